@@ -2,7 +2,7 @@
 
 import { algorithms, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, ParameterDefinition } from '#algorithms'
-import { servicesOf } from '../runs/plan/resolve.ts'
+import { servicesOf } from '../runs/plan/lock-setup.ts'
 import { planScenario, scenarios } from '../runs/scenarios/index.ts'
 import {
   EVIDENCE_LEGEND,

@@ -3,8 +3,7 @@
 import { isProtocol } from '#algorithms'
 import { CLIENT_AIMS, pickMs, pickOne } from '#sim'
 import type { Aim, Moment, Stream } from '#sim'
-import { commitAims } from './targets.ts'
-import type { ClassTargets } from './classes/index.ts'
+import type { LockWithClients } from '../plan/lock-setup.ts'
 
 /** Events that only some clients have, and rarely. */
 const RARE = ['denied', 'released', 'queued', 'reentered', 'leaving-inner', 'lost'] as const
@@ -13,23 +12,36 @@ const RARE = ['denied', 'released', 'queued', 'reentered', 'leaving-inner', 'los
 const REQUESTS = ['acquiring', 'releasing'] as const
 
 /** An event of a lock, preferably of `client`, the one that the fault hits. */
-const ofLock = (stream: Stream, targets: ClassTargets, client: string | undefined): Aim => {
-  const { clients, setup, stores } = targets
+const ofLock = (stream: Stream, targets: LockWithClients, client: string | undefined): Aim => {
+  const { clients, servers, stores } = targets
   const node = client !== undefined && stream.pick(4) !== 0 ? client : pickOne(stream, clients)
   switch (stream.pick(8)) {
     case 0:
       return { node, event: pickOne(stream, RARE) }
     case 1:
-      return setup.servers.length === 0 || stream.pick(2) === 0
+      return servers.length === 0 || stream.pick(2) === 0
         ? { node: pickOne(stream, stores), event: pickOne(stream, ['store-read', 'store-written']) }
         : {
-            node: pickOne(stream, setup.servers),
+            node: pickOne(stream, servers),
             event: pickOne(stream, ['service-granted', 'service-revoked']),
           }
     default:
       return { node, event: pickOne(stream, CLIENT_AIMS) }
   }
 }
+
+/** Events after which a fault is most likely to disturb a commit protocol. */
+export const commitAims = ({ clients, servers }: LockWithClients): readonly Aim[] => [
+  ...clients.flatMap((node) => [
+    { node, event: 'transaction-began' as const },
+    { node, event: 'decided' as const },
+  ]),
+  ...servers.flatMap((node) => [
+    { node, event: 'voted' as const },
+    { node, event: 'pre-committed' as const },
+    { node, event: 'decided' as const },
+  ]),
+]
 
 /** A request is answered within `FEW_LATENCIES`, a few requests within `MANY_LATENCIES`. */
 const FEW_LATENCIES = 4
@@ -41,7 +53,7 @@ const NTH_MAX = 3
 /** A moment while requests are in flight: a fault then leaves them half done. */
 export const requestMoment = (
   stream: Stream,
-  { clients }: ClassTargets,
+  { clients }: LockWithClients,
   latencyMs: number,
   client: string | undefined,
 ): Moment => ({
@@ -54,12 +66,12 @@ export const requestMoment = (
 /** A moment aimed at an event: right then, within some latencies, or within a part of the lease. */
 export const aimedMoment = (
   stream: Stream,
-  targets: ClassTargets,
+  targets: LockWithClients,
   latencyMs: number,
   client: string | undefined,
 ): Moment => {
-  const { setup, leaseMs } = targets
-  const aim = isProtocol(setup.algorithm)
+  const { algorithm, leaseMs } = targets
+  const aim = isProtocol(algorithm)
     ? pickOne(stream, commitAims(targets))
     : ofLock(stream, targets, client)
   const at = { ...aim, nth: 1 + stream.pick(1 + stream.pick(NTH_MAX)) }

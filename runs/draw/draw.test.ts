@@ -2,10 +2,13 @@
 
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
+import { randomChoice } from '#sim'
 import { once, sampled } from '../../test/helpers/sample.ts'
+import { faultClassNamed } from './classes/index.ts'
 import { drawPlan } from './draw.ts'
 import { DRAWN_KINDS } from './kinds.ts'
-import { algorithmNamed, resolvePlan } from '../plan/resolve.ts'
+import { lockSetupOf } from '../plan/lock-setup.ts'
+import { algorithmNamed, parametersOf, resolvePlan } from '../plan/resolve.ts'
 
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed)
 
@@ -83,4 +86,19 @@ describe('a drawn plan', () => {
     expect(exact.length / SEEDS.length).toBeGreaterThan(0.5)
     expect(exact.length / SEEDS.length).toBeLessThan(0.85)
   })
+})
+
+once('a class of faults accepts its targets as programs of release c393ce7e pass them', () => {
+  const redlock = algorithmNamed('redlock')
+  const setup = lockSetupOf(redlock, parametersOf(redlock, {}))
+  const targets = { setup, clients: ['client-7'], stores: ['store'], leaseMs: 1_000, spanMs: 50 }
+  const faults = SEEDS.flatMap((seed) => {
+    const drawn = faultClassNamed('server-loss').draw(randomChoice(seed).stream('faults'), targets)
+    return 'skip' in drawn ? [] : drawn.faults
+  })
+  expect(new Set(faults.map((fault) => 'node' in fault && fault.node))).toEqual(
+    new Set(setup.servers),
+  )
+  const moments = faults.map(({ at }) => (typeof at === 'number' ? at <= 50 : at.node))
+  expect(new Set(moments)).toEqual(new Set([true, 'client-7']))
 })

@@ -7,7 +7,6 @@ import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { pickOne, randomChoice } from '#sim'
 import type { Stream } from '#sim'
-import { classTargetsOf } from './targets.ts'
 import { allFaultClasses, faultClassNamed } from './classes/index.ts'
 import { DRAWN_KINDS, FAULT_KINDS } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
@@ -18,8 +17,8 @@ import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
-import { lockSetupOf } from '../scenarios/scenario.ts'
-import type { LockSetup } from '../scenarios/scenario.ts'
+import { lockSetupOf, withClients } from '../plan/lock-setup.ts'
+import type { LockSetup } from '../plan/lock-setup.ts'
 
 /** Options for all drawn plans. */
 export interface ClassOverrides {
@@ -84,7 +83,7 @@ const menuOf = (
   setup: LockSetup,
   { under, faults: kinds = under === undefined ? DRAWN_KINDS : FAULT_KINDS }: DrawOptions,
 ): Menu | Skip => {
-  const targets = classTargetsOf(setup, 1)
+  const targets = withClients(setup, 1)
   if (under !== undefined) {
     const only = faultClassNamed(under)
     const drawn = only.draw(smallest, targets)

@@ -4,7 +4,7 @@ import { isProtocol } from '#algorithms'
 import { pickMs, pickOne } from '#sim'
 import type { Stream } from '#sim'
 import type { PlanInput } from '../plan/plan.ts'
-import type { LockSetup } from '../scenarios/scenario.ts'
+import type { LockSetup } from '../plan/lock-setup.ts'
 
 /** Clients, their work and their network. */
 export interface Shape {

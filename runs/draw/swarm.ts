@@ -2,14 +2,14 @@
 
 import { isProtocol } from '#algorithms'
 import { faults, pickMs, pickOne } from '#sim'
-import type { AnyFaultPlan, Stream } from '#sim'
-import { classTargetsOf, commitAims } from './targets.ts'
+import type { AnyFaultPlan, FaultTargets, Stream } from '#sim'
 import { ALL_SHAPES, CALM_SHAPES, drawShape } from './shape.ts'
 import type { Shape } from './shape.ts'
-import type { ClassTargets, ClassDraw, FaultClass } from './classes/index.ts'
-import { ensembleOf, lockSetupOf } from '../scenarios/scenario.ts'
-import type { LockSetup } from '../scenarios/scenario.ts'
-import { aimedMoment, requestMoment } from './aims.ts'
+import type { ClassDraw, FaultClass } from './classes/index.ts'
+import { lockSetupOf, withClients } from '../plan/lock-setup.ts'
+import { ensembleOf } from '../scenarios/scenario.ts'
+import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
+import { aimedMoment, commitAims, requestMoment } from './aims.ts'
 import { isForGood, mayBeWrong } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
 
@@ -46,7 +46,7 @@ const onlyOf = (kinds: readonly FaultKindName[], draw: ClassDraw): ClassDraw => 
 
 /** With several faults, one can undo the promotion that should replace a crashed server, so every server restarts. */
 const BACK_LEASES = 2
-const healed = (draw: ClassDraw, { leaseMs }: ClassTargets): ClassDraw => ({
+const healed = (draw: ClassDraw, { leaseMs }: LockWithClients): ClassDraw => ({
   ...draw,
   faults: draw.faults.map((fault) =>
     isForGood(fault) ? { ...fault, forMs: BACK_LEASES * leaseMs } : fault,
@@ -62,17 +62,22 @@ const both = (one: ClassDraw, other: ClassDraw): ClassDraw => ({
   services: { ...one.services, ...other.services },
 })
 
-const drawClass = (stream: Stream, menu: Menu, faultClass: FaultClass, targets: ClassTargets) => {
+const drawClass = (
+  stream: Stream,
+  menu: Menu,
+  faultClass: FaultClass,
+  targets: LockWithClients,
+) => {
   const draw = faultClass.draw(stream, targets)
   return 'skip' in draw ? nothing : onlyOf(menu.kinds, draw)
 }
 
 /** The targets after a draw, which may need another number of servers. */
-const targetsOf = ({ servers }: ClassDraw, targets: ClassTargets): ClassTargets =>
+const targetsOf = ({ servers }: ClassDraw, targets: LockWithClients): LockWithClients =>
   servers === undefined
     ? targets
-    : classTargetsOf(
-        lockSetupOf(targets.setup.algorithm, targets.setup.parameters, servers),
+    : withClients(
+        lockSetupOf(targets.algorithm, targets.parameters, servers),
         targets.clients.length,
       )
 
@@ -80,7 +85,7 @@ const targetsOf = ({ servers }: ClassDraw, targets: ClassTargets): ClassTargets 
 const retimed = (
   stream: Stream,
   draw: ClassDraw,
-  targets: ClassTargets,
+  targets: LockWithClients,
   latencyMs: number,
 ): ClassDraw => {
   const [fault] = draw.faults
@@ -92,17 +97,17 @@ const retimed = (
 const sharpened = (
   stream: Stream,
   fault: AnyFaultPlan,
-  targets: ClassTargets,
+  targets: LockWithClients,
   latencyMs: number,
 ): AnyFaultPlan => {
-  const { setup, clients } = targets
+  const { algorithm, clients, servers } = targets
   const client = faults[fault.kind].nodes(fault).find((node) => clients.includes(node))
-  const isOfServer = 'node' in fault && setup.servers.includes(fault.node)
+  const isOfServer = 'node' in fault && servers.includes(fault.node)
   const at =
-    (isOfServer || client !== undefined) && !isProtocol(setup.algorithm) && stream.pick(2) === 0
+    (isOfServer || client !== undefined) && !isProtocol(algorithm) && stream.pick(2) === 0
       ? requestMoment(stream, targets, latencyMs, client)
       : aimedMoment(stream, targets, latencyMs, client)
-  const leader = ensembleOf(setup)?.leader
+  const leader = ensembleOf(targets)?.leader
   return leader !== undefined && isOfServer && stream.pick(2) === 0
     ? { ...fault, at, node: leader }
     : { ...fault, at }
@@ -114,7 +119,7 @@ const DRAWS = [3, 4, 5] as const
 /** One draw of one fault class, as for the table, at the moments of its class or at any other. */
 const drawOneClass = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
   const shape = drawShape(stream, setup, CALM_SHAPES)
-  const targets = classTargetsOf(setup, shape.clients)
+  const targets = withClients(setup, shape.clients)
   const drawn = drawClass(stream, menu, pickOne(stream, menu.classes), targets)
   if (stream.pick(2) === 0) return { shape, drawn }
   return { shape, drawn: retimed(stream, drawn, targetsOf(drawn, targets), latencyOf(shape)) }
@@ -123,7 +128,7 @@ const drawOneClass = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
 /** Several draws of one or two classes, at moments of all kinds. */
 const drawClasses = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
   const shape = drawShape(stream, setup, ALL_SHAPES)
-  let targets = classTargetsOf(setup, shape.clients)
+  let targets = withClients(setup, shape.clients)
   const classes = [pickOne(stream, menu.classes), pickOne(stream, menu.classes)]
   const mixed = stream.pick(2) === 0 ? classes : classes.slice(0, 1)
   let drawn = nothing
@@ -154,20 +159,17 @@ const drawKinds = (stream: Stream, kinds: readonly FaultKindName[]): readonly Fa
 /** Several kinds of faults at once, with weights of their own for each plan. */
 const drawKindsMixed = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
   const shape = drawShape(stream, setup, ALL_SHAPES)
-  const targets = classTargetsOf(setup, shape.clients)
-  const faultCast = {
-    clients: targets.clients,
-    servers: setup.groups,
-    stores: targets.stores,
+  const targets = withClients(setup, shape.clients)
+  const faultTargets: FaultTargets = {
+    ...targets,
     ...(isProtocol(setup.algorithm) ? { aims: commitAims(targets) } : {}),
-    leaseMs: targets.leaseMs,
     spanMs: pickMs(stream, targets.leaseMs / 2, targets.leaseMs * 4),
   }
   const kinds = drawKinds(stream, menu.kinds)
   const mixed: AnyFaultPlan[] = []
   if (kinds.length > 0) {
     for (let count = 1 + stream.pick(FAULTS_MAX); count > 0; count--) {
-      const fault = faults[pickOne(stream, kinds)].draw(stream, faultCast) as
+      const fault = faults[pickOne(stream, kinds)].draw(stream, faultTargets) as
         AnyFaultPlan | undefined
       if (fault === undefined) continue
       mixed.push(stream.pick(3) === 0 ? sharpened(stream, fault, targets, latencyOf(shape)) : fault)
@@ -180,11 +182,11 @@ const drawKindsMixed = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => 
 /** Half of all runs have exact clocks; in the others some clocks are wrong and drift as on real machines. */
 const drawClocks = (
   stream: Stream,
-  { clients, setup }: ClassTargets,
+  { clients, servers }: LockWithClients,
 ): NonNullable<ClassDraw['clocks']> => {
   if (stream.pick(2) === 0) return {}
   const clocks: Record<string, { offsetMs: number; driftPpm: number }> = {}
-  for (const node of [...clients, ...setup.servers]) {
+  for (const node of [...clients, ...servers]) {
     if (stream.pick(3) !== 0) continue
     clocks[node] = {
       offsetMs: stream.pick(2_001) - 1_000,

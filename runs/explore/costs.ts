@@ -7,8 +7,8 @@ import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
-import { lockSetupOf } from '../scenarios/scenario.ts'
-import { groupsOf, parametersOf } from '../plan/resolve.ts'
+import { groupsOf, lockSetupOf } from '../plan/lock-setup.ts'
+import { parametersOf } from '../plan/resolve.ts'
 
 /** Measured costs of a lock, with one-way latencies of 1 ms. */
 export interface LockCosts {

@@ -3,7 +3,7 @@
 import { withNumerals } from '#checkers'
 import { faults } from '#sim'
 import type { AnyFaultPlan, FaultPlan } from '#sim'
-import { isClient } from './resolve.ts'
+import { isClient } from './lock-setup.ts'
 
 /** A text with its numbers grouped, and long durations in seconds: `15 s`, `2.5 s`. */
 export const inSeconds = (text: string): string =>

@@ -7,7 +7,8 @@ import { FACT_KINDS } from '#sim'
 import { didYouMean, InputError } from './errors.ts'
 import { parsePlan } from './plan.ts'
 import type { PlanInput } from './plan.ts'
-import { algorithmNamed, expectedOf, groupsOf, parametersOf, resolvePlan } from './resolve.ts'
+import { groupsOf } from './lock-setup.ts'
+import { algorithmNamed, expectedOf, parametersOf, resolvePlan } from './resolve.ts'
 
 const resolved = (
   input: Omit<PlanInput, 'format' | 'algorithm'> & { readonly algorithm?: string } = {},

@@ -1,52 +1,23 @@
 /** Resolves a plan: looks up names, reads parameters, lists nodes. Mistakes are reported here, before the run. */
 
-import { algorithms, isProtocol } from '#algorithms'
+import { algorithms } from '#algorithms'
 import type { AnyAlgorithm, Fencing, ParameterDefinition } from '#algorithms'
-import { FACT_KINDS, faults, numberedNames, serverNames, services } from '#sim'
+import { FACT_KINDS, faults, services } from '#sim'
 import type { AnyService } from '#sim'
 import { didYouMean, InputError, unknownName } from './errors.ts'
 import { fencingOf } from './fencing.ts'
 import type { Parameters } from './fencing.ts'
+import { lockSetupOf, nodesOfRun, withClients } from './lock-setup.ts'
+import type { LockWithClients, ServerGroup } from './lock-setup.ts'
 import { isPathReference } from './reference.ts'
 import { loadedAlgorithm } from './loaded.ts'
 import type { Plan } from './plan.ts'
 
-/** The servers of one service in a run. */
-export interface ServerGroup {
-  /** The name of the service. */
-  readonly service: string
-  /** Never look up a service by its name: a lock may bring a changed one with the same name. */
-  readonly definition: AnyService
-  readonly nodes: readonly string[]
-}
-
-/** A service that a lock needs, and the number of its servers unless the plan says otherwise. */
-export interface NeededServers {
-  readonly service: AnyService
-  readonly servers: number
-}
-
 /** A plan with all names looked up. */
-export interface ResolvedPlan {
+export interface ResolvedPlan extends LockWithClients {
   readonly plan: Plan
-  readonly algorithm: AnyAlgorithm
-  readonly parameters: Parameters
-  readonly clients: readonly string[]
-  readonly groups: readonly ServerGroup[]
-  /** Nodes of the lock's own jobs. */
-  readonly jobs: readonly string[]
   readonly fencing: Fencing
 }
-
-/** Name of the node that runs the protected store. */
-export const STORE = 'store'
-
-/** Whether a node is a client, by its name. */
-export const isClient = (node: string): boolean => node.startsWith('client-')
-
-/** The nodes of stores in a run: a lock protects one, a commit protocol none. */
-export const storesOf = (algorithm: AnyAlgorithm): readonly string[] =>
-  isProtocol(algorithm) ? [] : [STORE]
 
 /**
  * The lock with this name, or with this path if `loadAlgorithms` has loaded it.
@@ -134,33 +105,6 @@ export const parametersOf = (
   return values
 }
 
-/** The services that a lock needs, built-in or its own, by name. */
-export const servicesOf = ({ needs }: AnyAlgorithm): ReadonlyMap<string, NeededServers> =>
-  new Map(
-    Object.entries(needs).map(([name, need]) => [
-      name,
-      typeof need === 'object'
-        ? need
-        : { service: services[name as keyof typeof services], servers: need as number },
-    ]),
-  )
-
-/** The servers that a lock needs. `--servers` sets their number if the lock allows different ones. */
-export const groupsOf = (
-  algorithm: AnyAlgorithm,
-  servers: number | undefined,
-): readonly ServerGroup[] => {
-  if (servers !== undefined && algorithm.scales === undefined) {
-    throw new InputError(
-      `"servers": ${algorithm.name} runs on a fixed number of servers; leave the field out`,
-    )
-  }
-  return [...servicesOf(algorithm)].map(([service, { service: definition, servers: count }]) => {
-    const size = service === algorithm.scales ? (servers ?? count) : count
-    return { service, definition, nodes: serverNames(definition.nodeName, size) }
-  })
-}
-
 /**
  * Looks up all names in a plan.
  *
@@ -169,15 +113,9 @@ export const groupsOf = (
 export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
   const algorithm = lock ?? algorithmNamed(plan.algorithm)
   const parameters = parametersOf(algorithm, plan.parameters)
-  const groups = groupsOf(algorithm, plan.servers)
-  const clients = numberedNames('client', plan.clients)
-  const jobs = isProtocol(algorithm) ? [] : (algorithm.jobs ?? []).map(({ name }) => name)
+  const setup = withClients(lockSetupOf(algorithm, parameters, plan.servers), plan.clients)
   const clocks = Object.keys(plan.clocks)
-  const nodes = new Set(
-    plan.faults.length === 0 && clocks.length === 0
-      ? []
-      : [...clients, ...groups.flatMap((group) => group.nodes), ...jobs, ...storesOf(algorithm)],
-  )
+  const nodes = new Set(plan.faults.length === 0 && clocks.length === 0 ? [] : nodesOfRun(setup))
 
   checkFaults(plan, nodes)
   for (const node of clocks) {
@@ -185,10 +123,10 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
       throw new InputError(`clocks: there is no node "${node}"${listOf(nodes, node)}`)
   }
   for (const [service, options] of Object.entries(plan.services)) {
-    checkOptions(service, options, groups)
+    checkOptions(service, options, setup.groups)
   }
   const fencing = fencingOf(algorithm, parameters, plan.store.fencing)
-  return { plan, algorithm, parameters, clients, groups, jobs, fencing }
+  return { ...setup, plan, fencing }
 }
 
 const checkFaults = (plan: Plan, nodes: ReadonlySet<string>): void => {

@@ -8,7 +8,6 @@ import * as v from 'valibot'
 import type { ReadonlyDeep } from '../plan/issues.ts'
 import { FENCING, setting } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
-import { storesOf } from '../plan/resolve.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import type { ResolvedPlan } from '../plan/resolve.ts'
 
@@ -66,6 +65,7 @@ export const setupOf = ({
   clients,
   groups,
   jobs,
+  stores,
   fencing,
 }: ResolvedPlan): RunSetup => {
   const { name, claims } = algorithm
@@ -90,7 +90,7 @@ export const setupOf = ({
       clients,
       servers: groups.map(({ service, nodes }) => ({ service, nodes })),
       jobs,
-      stores: storesOf(algorithm),
+      stores,
     },
     fencing,
   }

@@ -1,7 +1,8 @@
 /** `clock-jump`: the wall clock of one server jumps ahead while the lock is held on a bare majority. */
 
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
-import type { LockSetup, ScenarioPlan } from './scenario.ts'
+import type { LockSetup } from '../plan/lock-setup.ts'
+import type { ScenarioPlan } from './scenario.ts'
 
 const jump = (setup: LockSetup): ScenarioPlan | { readonly skip: string } => {
   const { leaseMs, servers } = setup

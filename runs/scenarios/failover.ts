@@ -1,7 +1,8 @@
 /** `failover`: the leader crashes before it has replicated the grant, and a replica is promoted. */
 
 import { defineScenario, ensembleOf, isQuorum, nodesOf } from './scenario.ts'
-import type { LockSetup, ScenarioPlan } from './scenario.ts'
+import type { LockSetup } from '../plan/lock-setup.ts'
+import type { ScenarioPlan } from './scenario.ts'
 
 const replicated = (setup: LockSetup, service: string, nodeName: string): ScenarioPlan => {
   const { leaseMs } = setup

@@ -29,10 +29,11 @@ import { pauseAfterCheck } from './pause-after-check.ts'
 import { clientClockBack, pauseInFlight, vmSuspend } from './pause-in-flight.ts'
 import { preCommitPartition } from './pre-commit-partition.ts'
 import { rateDrift } from './rate-drift.ts'
-import { lockSetupOf } from './scenario.ts'
+import { lockSetupOf } from '../plan/lock-setup.ts'
 import type { Scenario } from './scenario.ts'
 
-export type { LockSetup, Scenario, ScenarioPlan } from './scenario.ts'
+export type { LockSetup } from '../plan/lock-setup.ts'
+export type { Scenario, ScenarioPlan } from './scenario.ts'
 
 /** Every scenario. */
 export const scenarios: readonly Scenario[] = [

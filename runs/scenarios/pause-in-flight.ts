@@ -2,7 +2,8 @@
 
 import { runsRealCode } from '#algorithms'
 import { acquisitionOf, defineScenario } from './scenario.ts'
-import type { LockSetup, ScenarioPlan } from './scenario.ts'
+import type { LockSetup } from '../plan/lock-setup.ts'
+import type { ScenarioPlan } from './scenario.ts'
 
 // The requests are sent when the acquisition begins; no reply can arrive within half a ms.
 const inFlight = (setup: LockSetup) => ({ ...acquisitionOf(setup), afterMs: 0.5 })

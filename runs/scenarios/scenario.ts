@@ -1,32 +1,11 @@
 /** The contract of a scenario: a published timeline as a plan, for every lock to which it applies. */
 
-import { isProtocol, runsRealCode } from '#algorithms'
-import type { AnyAlgorithm } from '#algorithms'
-import type { Parameters } from '../plan/fencing.ts'
+import { runsRealCode } from '#algorithms'
+import type { LockSetup } from '../plan/lock-setup.ts'
 import type { PlanInput } from '../plan/plan.ts'
-import { groupsOf } from '../plan/resolve.ts'
-import type { ServerGroup } from '../plan/resolve.ts'
 
 /** What a scenario adds to a plan that names a lock. */
 export type ScenarioPlan = Omit<PlanInput, 'format' | 'algorithm' | 'scenario' | 'seed'>
-
-/** A lock with its parameters and servers, as scenarios and drawn plans need it. */
-export interface LockSetup {
-  readonly algorithm: AnyAlgorithm
-  readonly parameters: Parameters
-  /**
-   * How long the lock stays taken without a sign of life from its holder; 10,000 ms for a lock that never expires. For a
-   * commit protocol, how long a participant waits before it acts on its own.
-   */
-  readonly leaseMs: number
-  /** How long a holder can work without faults; Infinity if the lock renews its lease, or has none. */
-  readonly holdMaxMs: number
-  /** How long a client waits for one reply before it tries again; 0 if at most a few seconds. */
-  readonly answerTimeoutMs: number
-  readonly groups: readonly ServerGroup[]
-  /** All servers of the lock. */
-  readonly servers: readonly string[]
-}
 
 /** A timeline of faults. It makes a plan for any lock. */
 export interface Scenario {
@@ -42,33 +21,6 @@ export interface Scenario {
 
 /** Defines a scenario. */
 export const defineScenario = (scenario: Scenario): Scenario => scenario
-
-const LEASE_FOR_EVER_MS = 10_000
-
-/** Collects what a scenario needs to know of a lock. */
-export const lockSetupOf = (
-  algorithm: AnyAlgorithm,
-  parameters: Parameters,
-  servers?: number,
-): LockSetup => {
-  const leaseMs = isProtocol(algorithm)
-    ? algorithm.timeoutMs(parameters as never)
-    : algorithm.leaseMs(parameters as never)
-  const groups = groupsOf(algorithm, servers)
-  return {
-    algorithm,
-    parameters,
-    leaseMs: Number.isFinite(leaseMs) ? leaseMs : LEASE_FOR_EVER_MS,
-    holdMaxMs: isProtocol(algorithm)
-      ? Infinity
-      : (algorithm.holdMaxMs?.(parameters as never) ?? leaseMs),
-    answerTimeoutMs: isProtocol(algorithm)
-      ? 0
-      : (algorithm.answerTimeoutMs?.(parameters as never) ?? 0),
-    groups,
-    servers: groups.flatMap(({ nodes }) => nodes),
-  }
-}
 
 /** Names of the servers of one service. */
 export const nodesOf = (setup: LockSetup, service: string): readonly string[] =>

@@ -1,6 +1,6 @@
 /** Equivalent plans that are easier to read: lower names, rounder seeds, no labels. */
 
-import { groupsOf } from '../plan/resolve.ts'
+import { groupsOf } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { renamed, swapping } from './node-names.ts'
 import { omitted } from './reduction.ts'

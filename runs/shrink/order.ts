@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { faults } from '#sim'
 import type { AnyFaultPlan, Moment } from '#sim'
-import { groupsOf } from '../plan/resolve.ts'
+import { groupsOf } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { DEFAULTS, isSame } from '../plan/defaults.ts'
 import type { FaultFields } from './simpler-faults.ts'

@@ -5,17 +5,10 @@ import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import type { Plan } from '../plan/plan.ts'
-import {
-  algorithmNamed,
-  groupsOf,
-  isClient,
-  parametersOf,
-  resolvePlan,
-  STORE,
-} from '../plan/resolve.ts'
+import { groupsOf, isClient, lockSetupOf, STORE } from '../plan/lock-setup.ts'
+import { algorithmNamed, parametersOf, resolvePlan } from '../plan/resolve.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { run } from '../run/run-plan.ts'
-import { lockSetupOf } from '../scenarios/scenario.ts'
 import { withLengths } from './simpler-faults.ts'
 import { momentOfClient } from './simpler-moments.ts'
 import { renamed } from './node-names.ts'

@@ -3,7 +3,7 @@
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import type { Plan } from '../plan/plan.ts'
-import { isClient, STORE } from '../plan/resolve.ts'
+import { isClient, STORE } from '../plan/lock-setup.ts'
 
 /** Parts such as `pause-client` and `crash-server`, sorted; empty if no fault was needed. */
 export type Signature = readonly string[]

@@ -1,6 +1,6 @@
 /** The size of a counterexample: what a reader has to keep in mind. */
 
-import { groupsOf } from '../plan/resolve.ts'
+import { groupsOf } from '../plan/lock-setup.ts'
 import type { RunResult } from '../run/run-plan.ts'
 
 /** The counted parts, the most important first. */

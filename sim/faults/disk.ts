@@ -46,7 +46,7 @@ export const disk = defineFault<v.InferOutput<typeof schema>>({
     return end
   },
   draw(stream, targets) {
-    const nodes = targets.servers.flatMap(({ definition, nodes }) =>
+    const nodes = targets.groups.flatMap(({ definition, nodes }) =>
       definition.disk === undefined ? [] : nodes,
     )
     if (nodes.length === 0) return undefined

@@ -41,7 +41,7 @@ export const failover = defineFault<v.InferOutput<typeof schema>>({
   },
   draw(stream, targets) {
     // Services that elect their own leader need no promotion; independent or single servers have no replica to promote.
-    const groups = targets.servers.filter(
+    const groups = targets.groups.filter(
       ({ definition, nodes }) => definition.replicas !== undefined && nodes.length > 1,
     )
     if (groups.length === 0) return undefined

@@ -46,7 +46,7 @@ export interface Aim {
 export interface FaultTargets {
   readonly clients: readonly string[]
   /** Servers of the lock, by service. */
-  readonly servers: readonly {
+  readonly groups: readonly {
     readonly definition: AnyService
     readonly nodes: readonly string[]
   }[]
@@ -174,4 +174,4 @@ export const drawLength = (stream: Stream, targets: FaultTargets): number =>
 
 /** Draws a client or a server of the lock. */
 export const anyNode = (stream: Stream, targets: FaultTargets): string =>
-  pickOne(stream, [...targets.clients, ...targets.servers.flatMap(({ nodes }) => nodes)])
+  pickOne(stream, [...targets.clients, ...targets.groups.flatMap(({ nodes }) => nodes)])

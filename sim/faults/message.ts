@@ -123,7 +123,7 @@ export const message = defineFault<Plan>({
   noun: ({ action }) => NOUNS[action],
   begin: beginRule,
   draw(stream, targets) {
-    const servers = [...targets.servers.flatMap(({ nodes }) => nodes), ...targets.stores]
+    const servers = [...targets.groups.flatMap(({ nodes }) => nodes), ...targets.stores]
     const client = pickOne(stream, targets.clients)
     const server = pickOne(stream, servers)
     const [from, to] = stream.pick(2) === 0 ? [client, server] : [server, client]

@@ -73,7 +73,7 @@ export const partition = defineFault<Plan>({
     return () => eachPair(plan, (from, to) => world.heal(world.node(from), world.node(to), hold))
   },
   draw(stream, targets) {
-    const servers = targets.servers.flatMap(({ nodes }) => nodes)
+    const servers = targets.groups.flatMap(({ nodes }) => nodes)
     if (servers.length === 0) return undefined
     const client = pickOne(stream, targets.clients)
     const cutOff = servers.filter(() => stream.pick(2) === 0)

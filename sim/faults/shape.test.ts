@@ -112,7 +112,7 @@ describe('the fields of a fault', () => {
 describe('a drawn fault', () => {
   const targets: FaultTargets = {
     clients: ['client-1', 'client-2'],
-    servers: [
+    groups: [
       { definition: services.redis, nodes: ['redis-1', 'redis-2', 'redis-3'] },
       {
         definition: services.zookeeper,
@@ -125,7 +125,7 @@ describe('a drawn fault', () => {
   }
   const nodes = [
     ...targets.clients,
-    ...targets.servers.flatMap((group) => group.nodes),
+    ...targets.groups.flatMap((group) => group.nodes),
     ...targets.stores,
   ]
 
@@ -169,7 +169,7 @@ describe('a drawn fault', () => {
   )
 
   it('is left out if it has no target', () => {
-    const alone: FaultTargets = { ...targets, servers: [] }
+    const alone: FaultTargets = { ...targets, groups: [] }
     const drawn = kinds.filter(
       (fault) => fault.draw(randomChoice(1).stream('faults'), alone) === undefined,
     )

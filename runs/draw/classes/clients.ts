@@ -3,7 +3,7 @@
 import { pickMs, pickOne } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { defineFaultClass } from './fault-class.ts'
-import { isClient } from '../../plan/resolve.ts'
+import { isClient } from '../../plan/lock-setup.ts'
 import { beyondLease, momentFor } from './moments.ts'
 
 const strikesClient =

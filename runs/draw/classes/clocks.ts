@@ -13,8 +13,7 @@ export const clockJump = defineFaultClass({
   summary: 'the wall clock of a server or a client jumps ahead or back by up to two leases',
   owns: (fault) => fault.kind === 'clock' && fault.jumpMs !== undefined,
   draw(stream, targets) {
-    const nodes =
-      stream.pick(3) === 0 ? targets.clients : [...targets.setup.servers, ...targets.clients]
+    const nodes = stream.pick(3) === 0 ? targets.clients : [...targets.servers, ...targets.clients]
     const faults: AnyFaultPlan[] = []
     for (let count = 1 + stream.pick(2); count > 0; count--) {
       const sign = stream.pick(3) === 0 ? -1 : 1
@@ -42,7 +41,7 @@ export const clockDrift = defineFaultClass({
   ownsClocks: 'driftPpm',
   draw(stream, targets) {
     const clocks: Record<string, { driftPpm: number }> = {}
-    for (const node of [...targets.clients, ...targets.setup.servers]) {
+    for (const node of [...targets.clients, ...targets.servers]) {
       if (stream.pick(2) === 0) continue
       clocks[node] = {
         driftPpm: (stream.pick(2) === 0 ? 1 : -1) * (1 + stream.pick(DRIFT_MAX_PPM)),

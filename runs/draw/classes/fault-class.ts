@@ -2,18 +2,12 @@
 
 import type { AnyFaultPlan, Stream } from '#sim'
 import type { Plan, PlanInput } from '../../plan/plan.ts'
-import type { LockSetup } from '../../scenarios/scenario.ts'
+import { withClients } from '../../plan/lock-setup.ts'
+import type { LockSetup, LockWithClients } from '../../plan/lock-setup.ts'
 
-/** The nodes that faults can hit, and the times to which they are scaled. */
-export interface ClassTargets {
+/** The targets as programs of release c393ce7e pass them, with the lock in a field. */
+type OldTargets = Pick<LockWithClients, 'clients' | 'stores' | 'leaseMs' | 'spanMs'> & {
   readonly setup: LockSetup
-  readonly clients: readonly string[]
-  /** The node of the store, if there is one. */
-  readonly stores: readonly string[]
-  /** How long the lock stays taken without a sign of life from its holder; always finite. */
-  readonly leaseMs: number
-  /** Faults begin within this time. */
-  readonly spanMs: number
 }
 
 /** What a class adds to a plan. */
@@ -25,7 +19,7 @@ export interface ClassDraw {
 }
 
 /** A class of faults: one column of the table. It draws nothing else, so that a violation shows which fault caused it. */
-export interface FaultClass {
+export interface FaultClass<Targets = LockWithClients | OldTargets> {
   readonly name: string
   /** Two letters, for the head of a column. */
   readonly code: string
@@ -40,7 +34,13 @@ export interface FaultClass {
   /** The same for clocks that are wrong from the start: which of their errors the class draws. */
   readonly ownsClocks?: 'offsetMs' | 'driftPpm'
   /** Draws the faults of one run, or gives the reason why they cannot happen to this lock. */
-  draw(stream: Stream, targets: ClassTargets): ClassDraw | { readonly skip: string }
+  draw(stream: Stream, targets: Targets): ClassDraw | { readonly skip: string }
 }
 
-export const defineFaultClass = (faultClass: FaultClass): FaultClass => faultClass
+const targetsNow = (targets: LockWithClients | OldTargets): LockWithClients =>
+  'setup' in targets ? { ...withClients(targets.setup, 0), ...targets } : targets
+
+export const defineFaultClass = (faultClass: FaultClass<LockWithClients>): FaultClass => ({
+  ...faultClass,
+  draw: (stream, targets) => faultClass.draw(stream, targetsNow(targets)),
+})

@@ -7,7 +7,7 @@ import type { FaultClass } from './fault-class.ts'
 import { lateMessage, lostReply, partition } from './network.ts'
 import { failover, serverCrash, serverDisk, serverLoss } from './servers.ts'
 
-export type { ClassTargets, ClassDraw, FaultClass } from './fault-class.ts'
+export type { ClassDraw, FaultClass } from './fault-class.ts'
 
 /** The classes of faults that the table of all locks has as columns. */
 export const faultClasses: readonly FaultClass[] = [

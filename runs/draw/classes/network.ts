@@ -3,16 +3,13 @@
 import { pickMs, pickOne } from '#sim'
 import type { AnyFaultPlan, Stream } from '#sim'
 import { defineFaultClass } from './fault-class.ts'
-import type { ClassTargets } from './fault-class.ts'
-import { isClient } from '../../plan/resolve.ts'
+import type { LockWithClients } from '../../plan/lock-setup.ts'
+import { isClient } from '../../plan/lock-setup.ts'
 import { anyLength, beyondLease, momentFor } from './moments.ts'
 
 /** A server of the lock or the store; the store more often, because late messages do most harm there. */
-const partnerOf = (stream: Stream, { setup, stores }: ClassTargets): string =>
-  pickOne(
-    stream,
-    stores.length > 0 && stream.pick(2) === 0 ? stores : [...setup.servers, ...stores],
-  )
+const partnerOf = (stream: Stream, { servers, stores }: LockWithClients): string =>
+  pickOne(stream, stores.length > 0 && stream.pick(2) === 0 ? stores : [...servers, ...stores])
 
 /** Requests or writes are lost, or late by up to two and a half leases. */
 export const lateMessage = defineFaultClass({
@@ -51,7 +48,7 @@ export const lostReply = defineFaultClass({
   owns: (fault) => fault.kind === 'message' && isClient(fault.to) && fault.action === 'lose',
   draw(stream, targets) {
     const to = pickOne(stream, targets.clients)
-    const { servers } = targets.setup
+    const { servers } = targets
     if (servers.length === 0) return { skip: 'it has no servers' }
     // A quorum can do without one of several replies, so sometimes all replies are lost.
     const silent = stream.pick(2) === 0 ? [pickOne(stream, servers)] : servers
@@ -73,7 +70,7 @@ export const partition = defineFaultClass({
   summary: 'a client or a server is cut off from others for a while, in one or both directions',
   owns: (fault) => fault.kind === 'partition' && fault.forMs !== undefined,
   draw(stream, targets) {
-    const { servers } = targets.setup
+    const { servers } = targets
     if (servers.length === 0) return { skip: 'it has no servers' }
     const client = pickOne(stream, targets.clients)
     const server = pickOne(stream, servers)

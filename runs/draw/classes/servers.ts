@@ -5,8 +5,9 @@ import type { AnyFaultPlan, Stream } from '#sim'
 import type { Plan } from '../../plan/plan.ts'
 import { durable, serversWithDisk } from '../../scenarios/scenario.ts'
 import { defineFaultClass } from './fault-class.ts'
-import type { ClassTargets, ClassDraw } from './fault-class.ts'
-import { isClient } from '../../plan/resolve.ts'
+import type { ClassDraw } from './fault-class.ts'
+import type { LockWithClients } from '../../plan/lock-setup.ts'
+import { isClient } from '../../plan/lock-setup.ts'
 import { anyLength, momentFor } from './moments.ts'
 
 /** Longer than the minute within which a free lock must be granted. */
@@ -14,7 +15,7 @@ const OUTAGE_MS = 90_000
 
 const crashOf = (
   stream: Stream,
-  targets: ClassTargets,
+  targets: LockWithClients,
   node: string,
   losesDisk: boolean,
 ): ClassDraw['faults'] => [
@@ -48,11 +49,11 @@ export const serverCrash = defineFaultClass({
     'a server crashes and restarts with all its data, because it writes to disk before it replies',
   owns: (fault, plan) => comesBack(fault) && !forgets(fault, plan),
   draw(stream, targets) {
-    const { servers } = targets.setup
+    const { servers } = targets
     if (servers.length === 0) return { skip: 'it has no servers' }
     return {
       faults: crashOf(stream, targets, pickOne(stream, servers), false),
-      services: durable(targets.setup),
+      services: durable(targets),
     }
   },
 })
@@ -65,7 +66,7 @@ export const serverDisk = defineFaultClass({
   summary: 'the disk of a server stalls or is slow; what has to be written waits',
   owns: ({ kind }) => kind === 'disk',
   draw(stream, targets) {
-    const servers = serversWithDisk(targets.setup)
+    const servers = serversWithDisk(targets)
     if (servers.length === 0) return { skip: 'its servers do not wait for a disk' }
     return {
       faults: [
@@ -77,7 +78,7 @@ export const serverDisk = defineFaultClass({
           ...(stream.pick(4) === 0 ? { writeMs: pickMs(stream, 10, 2_000) } : {}),
         },
       ],
-      services: durable(targets.setup),
+      services: durable(targets),
     }
   },
 })
@@ -90,7 +91,7 @@ export const serverLoss = defineFaultClass({
   summary: 'a server crashes and restarts empty: it has no persistence, or its disk is lost',
   owns: (fault, plan) => comesBack(fault) && forgets(fault, plan),
   draw(stream, targets) {
-    const { groups } = targets.setup
+    const { groups } = targets
     const kept = groups.map(({ definition }) => definition.keepsDisk)
     const servers = groups.flatMap(({ nodes }, index) => (kept[index] === undefined ? nodes : []))
     if (servers.length === 0) {
@@ -117,8 +118,8 @@ export const failover = defineFaultClass({
       (fault.kind === 'crash' && !isClient(fault.node)) ||
       (fault.kind === 'partition' && !fault.groups.flat().some(isClient))),
   draw(stream, targets) {
-    const { setup, leaseMs } = targets
-    const group = setup.groups.find(({ nodes }) => nodes.length > 0)
+    const { algorithm, parameters, groups, leaseMs } = targets
+    const group = groups.find(({ nodes }) => nodes.length > 0)
     if (group === undefined) return { skip: 'it has no servers' }
     const { service, definition, nodes } = group
     const { nodeName, firstLeader, replicas, options } = definition
@@ -136,13 +137,13 @@ export const failover = defineFaultClass({
       }
     }
     if (replicas === undefined) return { skip: 'its servers have no replicas' }
-    const own = setup.algorithm.services?.(setup.parameters as never)[service]
+    const own = algorithm.services?.(parameters as never)[service]
     const usual = options as Readonly<Record<string, unknown>>
     // Some locks define how their servers replicate.
     const replicates = Object.keys(replicas).some(
       (name) => own?.[name] !== undefined && own[name] !== usual[name],
     )
-    if (!replicates && (nodes.length > 1 || setup.algorithm.scales !== service)) {
+    if (!replicates && (nodes.length > 1 || algorithm.scales !== service)) {
       return { skip: 'its servers are independent, without replicas' }
     }
     const at = momentFor(stream, targets)

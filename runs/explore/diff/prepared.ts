@@ -8,7 +8,7 @@ import type { Plan } from '../../plan/plan.ts'
 import { algorithmNamed, parametersOf } from '../../plan/resolve.ts'
 import { planScenario, scenarios } from '../../scenarios/index.ts'
 import { isShown, planSequence, sections } from '../../scenarios/published/index.ts'
-import { lockSetupOf } from '../../scenarios/scenario.ts'
+import { lockSetupOf } from '../../plan/lock-setup.ts'
 import { scaledFault } from '../../shrink/nearby.ts'
 
 const leaseOf = (algorithm: AnyAlgorithm, parameters: Plan['parameters']): number =>

@@ -5,10 +5,10 @@ import { CLIENT_AIMS, faults as faultKinds, numberedNames, pickOne, randomChoice
 import type { AnyFaultPlan, FactKind, Moment, Stream, TraceEvent } from '#sim'
 import { DEFAULTS } from '../../plan/defaults.ts'
 import type { Plan } from '../../plan/plan.ts'
-import { isClient, parametersOf } from '../../plan/resolve.ts'
+import { isClient, lockSetupOf } from '../../plan/lock-setup.ts'
+import { parametersOf } from '../../plan/resolve.ts'
 import { run } from '../../run/run-plan.ts'
 import { startsOf, withStarts } from '../../shrink/starts.ts'
-import { lockSetupOf } from '../../scenarios/scenario.ts'
 import { withLengths } from '../../shrink/simpler-faults.ts'
 import { numberOfNode, renamed } from '../../shrink/node-names.ts'
 

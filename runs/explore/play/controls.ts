@@ -4,14 +4,14 @@ import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { CLIENT_AIMS, faults, whenWords } from '#sim'
 import type { AnyFaultPlan } from '#sim'
-import { commitAims, classTargetsOf } from '../../draw/targets.ts'
+import { commitAims } from '../../draw/aims.ts'
 import { LEASE_PARAMETERS } from '../../draw/request.ts'
 import { inSeconds } from '../../plan/fault-words.ts'
 import { settingsForFencing } from '../../plan/fencing.ts'
 import type { Parameters } from '../../plan/fencing.ts'
 import type { Plan } from '../../plan/plan.ts'
 import type { RunSetup } from '../../run/setup.ts'
-import { lockSetupOf } from '../../scenarios/scenario.ts'
+import { lockSetupOf, withClients } from '../../plan/lock-setup.ts'
 
 /** A moment at which a fault can begin, in words: `after client-1 had read the store`. */
 interface AimText {
@@ -67,7 +67,7 @@ const CLIENTS_MAX = 8
 
 const aimsOf = (algorithm: AnyAlgorithm, parameters: Parameters, plan: Plan): Controls['aims'] => {
   const setup = lockSetupOf(algorithm, parameters, plan.servers)
-  const targets = classTargetsOf(setup, Math.min(plan.clients, CLIENTS_MAX))
+  const targets = withClients(setup, Math.min(plan.clients, CLIENTS_MAX))
   const aims = isProtocol(algorithm)
     ? commitAims(targets)
     : targets.clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event })))

@@ -5,7 +5,7 @@ import { services } from '#sim'
 import type { AnyService } from '#sim'
 import * as v from 'valibot'
 import { didYouMean } from '../../plan/errors.ts'
-import { isClient, STORE } from '../../plan/resolve.ts'
+import { isClient, STORE } from '../../plan/lock-setup.ts'
 import { fieldsIn, plain, text } from './lock-fields.ts'
 
 const NAME = /^[a-z][a-z0-9-]*$/

@@ -1,0 +1,139 @@
+/** Who takes part in a run: a lock with its parameters, its nodes, and the times that follow from them. */
+
+import { isProtocol } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { numberedNames, serverNames, services } from '#sim'
+import type { AnyService } from '#sim'
+import { InputError } from './errors.ts'
+import type { Parameters } from './fencing.ts'
+
+/** The servers of one service in a run. */
+export interface ServerGroup {
+  /** The name of the service. */
+  readonly service: string
+  /** Never look up a service by its name: a lock may bring a changed one with the same name. */
+  readonly definition: AnyService
+  readonly nodes: readonly string[]
+}
+
+/** A service that a lock needs, and the number of its servers unless the plan says otherwise. */
+interface NeededServers {
+  readonly service: AnyService
+  readonly servers: number
+}
+
+/** A lock with its parameters and servers, as scenarios and drawn plans need it. */
+export interface LockSetup {
+  readonly algorithm: AnyAlgorithm
+  readonly parameters: Parameters
+  /**
+   * How long the lock stays taken without a sign of life from its holder; 10,000 ms for a lock that never expires. For a
+   * commit protocol, how long a participant waits before it acts on its own.
+   */
+  readonly leaseMs: number
+  /** How long a holder can work without faults; Infinity if the lock renews its lease, or has none. */
+  readonly holdMaxMs: number
+  /** How long a client waits for one reply before it tries again; 0 if at most a few seconds. */
+  readonly answerTimeoutMs: number
+  readonly groups: readonly ServerGroup[]
+  /** All servers of the lock. */
+  readonly servers: readonly string[]
+}
+
+/** The same with the other nodes of a run. A scenario gets only the lock, because it chooses the number of clients. */
+export interface LockWithClients extends LockSetup {
+  readonly clients: readonly string[]
+  /** Nodes of the lock's own jobs. */
+  readonly jobs: readonly string[]
+  /** The node of the protected store; a commit protocol has none. */
+  readonly stores: readonly string[]
+  /** Drawn faults begin within this time, in ms. */
+  readonly spanMs: number
+}
+
+/** Name of the node that runs the protected store. */
+export const STORE = 'store'
+
+/** Whether a node is a client, by its name. */
+export const isClient = (node: string): boolean => node.startsWith('client-')
+
+const LEASE_FOR_EVER_MS = 10_000
+
+/** The services that a lock needs, built-in or its own, by name. */
+export const servicesOf = ({ needs }: AnyAlgorithm): ReadonlyMap<string, NeededServers> =>
+  new Map(
+    Object.entries(needs).map(([name, need]) => [
+      name,
+      typeof need === 'object'
+        ? need
+        : { service: services[name as keyof typeof services], servers: need as number },
+    ]),
+  )
+
+/** The servers that a lock needs. `--servers` sets their number if the lock allows different ones. */
+export const groupsOf = (
+  algorithm: AnyAlgorithm,
+  servers: number | undefined,
+): readonly ServerGroup[] => {
+  if (servers !== undefined && algorithm.scales === undefined) {
+    throw new InputError(
+      `"servers": ${algorithm.name} runs on a fixed number of servers; leave the field out`,
+    )
+  }
+  return [...servicesOf(algorithm)].map(([service, { service: definition, servers: count }]) => {
+    const size = service === algorithm.scales ? (servers ?? count) : count
+    return { service, definition, nodes: serverNames(definition.nodeName, size) }
+  })
+}
+
+const timesOf = (algorithm: AnyAlgorithm, parameters: Parameters) => {
+  if (isProtocol(algorithm)) {
+    const leaseMs = algorithm.timeoutMs(parameters as never)
+    return { leaseMs, holdMaxMs: Infinity, answerTimeoutMs: 0 }
+  }
+  const leaseMs = algorithm.leaseMs(parameters as never)
+  return {
+    leaseMs,
+    holdMaxMs: algorithm.holdMaxMs?.(parameters as never) ?? leaseMs,
+    answerTimeoutMs: algorithm.answerTimeoutMs?.(parameters as never) ?? 0,
+  }
+}
+
+/** Collects what a run needs to know of a lock. */
+export const lockSetupOf = (
+  algorithm: AnyAlgorithm,
+  parameters: Parameters,
+  servers?: number,
+): LockSetup => {
+  const { leaseMs, holdMaxMs, answerTimeoutMs } = timesOf(algorithm, parameters)
+  const groups = groupsOf(algorithm, servers)
+  return {
+    algorithm,
+    parameters,
+    leaseMs: Number.isFinite(leaseMs) ? leaseMs : LEASE_FOR_EVER_MS,
+    holdMaxMs,
+    answerTimeoutMs,
+    groups,
+    servers: groups.flatMap(({ nodes }) => nodes),
+  }
+}
+
+/** Adds clients to a lock, with its jobs and the store that it protects. */
+export const withClients = (setup: LockSetup, clients: number): LockWithClients => {
+  const { algorithm, leaseMs } = setup
+  return {
+    ...setup,
+    clients: numberedNames('client', clients),
+    jobs: isProtocol(algorithm) ? [] : (algorithm.jobs ?? []).map(({ name }) => name),
+    stores: isProtocol(algorithm) ? [] : [STORE],
+    spanMs: 2 * leaseMs,
+  }
+}
+
+/** The names of all nodes of a run. */
+export const nodesOfRun = ({
+  clients,
+  servers,
+  jobs,
+  stores,
+}: LockWithClients): readonly string[] => [...clients, ...servers, ...jobs, ...stores]
