@@ -57,6 +57,9 @@ export type Verdict<Guarantee extends string = GuaranteeName> = contract.Verdict
 /** Every checker, in the order in which verdicts are printed. */
 export const checkers: readonly Checker[] = registry
 
+/** Their guarantees, in the same order. */
+export const guaranteeNames: readonly GuaranteeName[] = registry.map(({ guarantee }) => guarantee)
+
 /** The checkers of locks. */
 export const lockCheckers: readonly Checker[] = checkers.filter(({ about }) => about !== 'commits')
 

@@ -1,5 +1,6 @@
 /** Further functions of the library that take options, as programs call them: with a warning for unknown ones. */
 
+import { CAMPAIGN_OPTION_NAMES } from './campaign/campaign-options.ts'
 import * as comparison from './campaign/diff-versions.ts'
 import type { DiffRequest } from './campaign/diff-versions.ts'
 import type { FuzzRequest } from './campaign/fuzz-request.ts'
@@ -24,13 +25,11 @@ const PLAN_OPTIONS: OptionNames<PlanOptions> = { parameters: true, fencing: true
 
 /** `promise` is the name of `guarantee` in release 7df8c2d. */
 const FUZZ_REQUEST: OptionNames<FuzzRequest & { readonly promise: string }> = {
-  ...PLAN_OPTIONS,
+  ...CAMPAIGN_OPTION_NAMES,
   runs: true,
   timeMs: true,
-  seed: true,
   workers: true,
   until: true,
-  guarantee: true,
   promise: true,
   folder: true,
   fresh: true,
@@ -39,9 +38,7 @@ const FUZZ_REQUEST: OptionNames<FuzzRequest & { readonly promise: string }> = {
 }
 
 const DIFF_REQUEST: OptionNames<DiffRequest> = {
-  ...PLAN_OPTIONS,
-  seed: true,
-  guarantee: true,
+  ...CAMPAIGN_OPTION_NAMES,
   runs: true,
   timeMs: true,
   workers: true,

@@ -1,6 +1,7 @@
 /** `diff`: compares two versions of a lock, and shows what only one of them violates. */
 
 import { availableParallelism } from 'node:os'
+import { campaignWords } from '../../runs/campaign/campaign-options.ts'
 import { diff } from '../../runs/campaign/diff-versions.ts'
 import type { DiffRequest, DiffResult } from '../../runs/campaign/diff-versions.ts'
 import type { FoundDifference } from '../../runs/campaign/diff-jobs.ts'
@@ -26,7 +27,6 @@ import { loadWarily } from '../../runs/sandbox/threads/load-warily.ts'
 import { storyOfPlan } from '../../runs/story/rerun.ts'
 import { askDiff } from '../ask-diff.ts'
 import type { DiffOptions } from '../ask-diff.ts'
-import { fuzzOptions } from '../ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
 import { DOCS } from '../docs.ts'
 import { RUNS_MAX } from '../fuzz-budget.ts'
@@ -73,7 +73,7 @@ const nameOf = (reference: string): string =>
 /** The command that repeats a comparison with the same runs, even if a time limit ended it. */
 const repeatLine = (names: Names, { runs, seed }: DiffResult, request: DiffRequest): string => {
   const budget = ['--runs', String(Math.max(1, runs)), '--seed', String(seed)]
-  return commandLine(['diff', names.before, names.after, ...budget, ...fuzzOptions(request)])
+  return commandLine(['diff', names.before, names.after, ...budget, ...campaignWords(request)])
 }
 
 /** The time limit includes loading the versions. */

@@ -3,7 +3,7 @@
 import { fuzzExitCode, mostTelling } from '../../runs/campaign/fuzz-outcome.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
-import { sourceOf } from '../../runs/campaign/fuzz-state.ts'
+import { sourceOf } from '../../runs/campaign/campaign-options.ts'
 import { makeWritable } from '../../runs/files/text-file.ts'
 import { planOfRun } from '../../runs/explore/campaign.ts'
 import { referenceOf } from '../../runs/plan/loaded.ts'

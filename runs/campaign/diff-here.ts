@@ -1,7 +1,8 @@
 /** Compares two versions of a lock in this thread, also if they are in no file. */
 
 import { compareRuns } from '../explore/diff/compare.ts'
-import type { ComparedOptions, Versions } from '../explore/diff/compare.ts'
+import type { CampaignOptions } from '../explore/campaign.ts'
+import type { Versions } from '../explore/diff/compare.ts'
 import { explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import { trialsOf } from './diff-versions.ts'
@@ -10,7 +11,7 @@ import type { DiffResult } from './diff-versions.ts'
 /** The same as `diff`, but synchronous. It explains only the first guarantee that got worse, because each takes seconds. */
 export const worseHere = (
   versions: Versions,
-  { runs, ...options }: ComparedOptions & { readonly runs: number },
+  { runs, ...options }: CampaignOptions & { readonly runs: number },
 ): DiffResult => {
   const { before, after } = versions
   const { guarantee, seed } = options

@@ -2,9 +2,9 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import type { RunRange } from '../explore/campaign.ts'
+import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedPlans, compareRuns } from '../explore/diff/compare.ts'
-import type { ComparedOptions, Comparison, Side } from '../explore/diff/compare.ts'
+import type { Comparison, Side } from '../explore/diff/compare.ts'
 import { differenceOf } from '../explore/diff/difference.ts'
 import type { Difference } from '../explore/diff/difference.ts'
 import { currentHost } from '../plan/host.ts'
@@ -24,7 +24,7 @@ export interface FoundDifference {
 }
 
 /** Some runs of both versions. */
-export const compareJob: Job<ComparedOptions & RunRange, Comparison> = {
+export const compareJob: Job<CampaignOptions & RunRange, Comparison> = {
   module: import.meta.url,
   name: 'compareJob',
   work: (after, { from, to, skip, ...options }, [before = after]) =>
@@ -33,7 +33,7 @@ export const compareJob: Job<ComparedOptions & RunRange, Comparison> = {
 
 /** Suspects that violated the same guarantee. */
 export interface Trial {
-  readonly options: ComparedOptions
+  readonly options: CampaignOptions
   readonly failing: Side
   readonly guarantee: GuaranteeName
   /** The numbers of their runs, the simplest first. */

@@ -3,24 +3,18 @@
 import { runsRealCode } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { partsOf } from '../explore/campaign.ts'
-import type { RunRange } from '../explore/campaign.ts'
+import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedGuarantees, comparedPlans, runOfBeat, SIDES } from '../explore/diff/compare.ts'
-import type {
-  ComparedOptions,
-  Comparison,
-  Side,
-  Suspect,
-  Versions,
-} from '../explore/diff/compare.ts'
+import type { Comparison, Side, Suspect, Versions } from '../explore/diff/compare.ts'
 import { addSum, bySize, emptySum } from '../explore/sum.ts'
 import type { CampaignSum, LockError } from '../explore/sum.ts'
 import { InputError } from '../plan/errors.ts'
+import { campaignOptionsOf } from './campaign-options.ts'
 import { compareJob, explainJob } from './diff-jobs.ts'
 import type { FoundDifference, Trial } from './diff-jobs.ts'
 import { inOrder, LOST_MAX, sumOfLost } from './schedule.ts'
 import { openWorkers } from './workers.ts'
 import type { Workers } from './workers.ts'
-import { given } from '../plan/defaults.ts'
 
 /** The progress of a comparison. */
 interface DiffProgress {
@@ -31,7 +25,7 @@ interface DiffProgress {
 }
 
 /** The request for a comparison. Without a time limit, the same request gives the same result. */
-export interface DiffRequest extends ComparedOptions {
+export interface DiffRequest extends CampaignOptions {
   /** Maximum number of plans. */
   readonly runs: number
   /** Time limit in ms of real time. */
@@ -179,7 +173,7 @@ class DiffState {
 const comparisonOf = async (
   workers: Workers,
   { before, after }: Versions,
-  part: ComparedOptions & RunRange,
+  part: CampaignOptions & RunRange,
 ): Promise<Comparison> => {
   const lost: Record<Side, LockError[]> = { before: [], after: [] }
   const skip: number[] = []
@@ -211,11 +205,8 @@ const comparisonOf = async (
  */
 export const diff = async (versions: Versions, request: DiffRequest): Promise<DiffResult> => {
   const { before, after } = versions
-  const { seed, runs, guarantee, faults, parameters, fencing, signal } = request
-  const options: ComparedOptions = {
-    seed,
-    ...given({ guarantee, faults, parameters, fencing }),
-  }
+  const { seed, runs, guarantee, signal } = request
+  const options = campaignOptionsOf(request)
   comparedPlans(versions, options)
   const isSlow = [before, after].some(runsRealCode)
   const state = new DiffState(request)

@@ -5,8 +5,8 @@ import type { GuaranteeName } from '#checkers'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
+import type { CampaignOptions } from '../explore/campaign.ts'
 import type { LockError, Strikes, VerdictCounts } from '../explore/sum.ts'
-import type { PlanOptions } from '../draw/draw.ts'
 
 /** When a campaign ends: after all runs, at its time limit, or after the first violation of a guarantee that decides. */
 export const UNTIL = ['runs', 'time', 'found'] as const
@@ -24,18 +24,14 @@ export interface FuzzProgress {
 }
 
 /** The request for a campaign. The same request gives the same result, unless there is a time limit. */
-export interface FuzzRequest extends PlanOptions {
+export interface FuzzRequest extends CampaignOptions {
   /** Maximum number of runs. */
   readonly runs: number
   /** Time limit in ms of real time. Parts that have begun are finished. */
   readonly timeMs?: number
-  /** The random seed. */
-  readonly seed: number
   /** Number of threads; 1 by default. Does not affect the result. */
   readonly workers?: number
   readonly until?: (typeof UNTIL)[number]
-  /** Check only this guarantee. It then decides the exit code, even if the lock does not document it. */
-  readonly guarantee?: GuaranteeName
   /** The folder for the counterexamples, from which an interrupted campaign resumes. */
   readonly folder?: string
   /** Ignore the results of an earlier campaign in the folder. */

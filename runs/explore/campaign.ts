@@ -16,6 +16,14 @@ import { rerunRemark, rerunsOf } from './rerun-check.ts'
 import { addBrokenOff, addError, addRun, addSum, emptySum } from './sum.ts'
 import type { CampaignSum } from './sum.ts'
 
+/** The options that affect the runs of a campaign. */
+export interface CampaignOptions extends PlanOptions {
+  /** The random seed. */
+  readonly seed: number
+  /** Check only this guarantee. It then decides the exit code, even if the lock does not document it. */
+  readonly guarantee?: GuaranteeName
+}
+
 /** Where the plans of a campaign come from. Both forms give each run number a plan, however many runs there are. */
 export type PlanSource =
   /** One class of faults, by name; the number of a run is the seed of its plan. */

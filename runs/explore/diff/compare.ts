@@ -5,7 +5,6 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { seedOfRun, SimulationError } from '#sim'
 import { planDrawer } from '../../draw/draw.ts'
-import type { PlanOptions } from '../../draw/draw.ts'
 import { withoutMissing } from '../../draw/request.ts'
 import { currentHost } from '../../plan/host.ts'
 import type { Plan } from '../../plan/plan.ts'
@@ -17,7 +16,7 @@ import type { RunResult } from '../../run/run-plan.ts'
 import { signatureOf } from '../../shrink/signature.ts'
 import { preparedPlans } from './prepared.ts'
 import { PLAN_SEEDS } from '../campaign.ts'
-import type { RunRange } from '../campaign.ts'
+import type { CampaignOptions, RunRange } from '../campaign.ts'
 import { addBrokenOff, addRun, emptySum, failingRunOf } from '../sum.ts'
 import type { CampaignSum, FailingRun } from '../sum.ts'
 
@@ -30,13 +29,6 @@ export interface Versions {
 export type Side = keyof Versions
 /** Both, the new one first, because its defects matter more. */
 export const SIDES = ['after', 'before'] as const
-
-/** Options that affect the plans. */
-export interface ComparedOptions extends PlanOptions {
-  readonly seed: number
-  /** Compare only this guarantee. */
-  readonly guarantee?: GuaranteeName
-}
 
 /** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
 const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
@@ -66,7 +58,7 @@ export const comparedGuarantees = (
  */
 export const comparedPlans = (
   versions: Versions,
-  { seed, ...options }: ComparedOptions,
+  { seed, ...options }: CampaignOptions,
 ): ((number: number) => Plan) => {
   const both = SIDES.map((side) => versions[side])
   const draws = both.map((algorithm) => planDrawer(algorithm, options) as (seed: number) => Plan)
@@ -135,7 +127,7 @@ const suspectsOf = (
 /** Compares both versions in some runs. */
 export const compareRuns = (
   versions: Versions,
-  options: ComparedOptions,
+  options: CampaignOptions,
   { from, to, skip = [] }: RunRange,
 ): Comparison => {
   const planOf = comparedPlans(versions, options)

@@ -1,0 +1,44 @@
+/** The options that `fuzz` and `diff` share. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { PlanOptions } from '../runs/draw/draw.ts'
+import { faultKindsNamed } from '../runs/draw/kinds.ts'
+import { oneOfWords, parametersFor } from '../runs/draw/request.ts'
+import { InputError } from '../runs/plan/errors.ts'
+import { FENCING } from '../runs/plan/plan.ts'
+
+/** The options as they were typed. */
+export interface CampaignFlags {
+  readonly runs?: number
+  readonly time?: number
+  readonly seed?: number
+  readonly workers?: number
+  readonly faults?: string
+  readonly guarantee?: string
+  readonly fencing?: string
+  readonly set?: readonly string[]
+  readonly full?: boolean
+  readonly html?: string
+  readonly json?: boolean
+}
+
+/**
+ * The options for the plans of these locks.
+ *
+ * @throws InputError for an unknown fault or kind of fencing, and for `--set` without exactly one lock
+ */
+export const askPlanOptions = (
+  locks: readonly AnyAlgorithm[],
+  { faults, fencing, set: settings = [] }: CampaignFlags,
+): PlanOptions => {
+  const lock = locks.length === 1 ? locks[0] : undefined
+  if (settings.length > 0 && lock === undefined)
+    throw new InputError('--set needs exactly one lock')
+  return {
+    ...(settings.length === 0 || lock === undefined
+      ? {}
+      : { parameters: parametersFor(lock, { settings }) }),
+    ...(faults === undefined ? {} : { faults: faultKindsNamed(faults.split(',')) }),
+    ...(fencing === undefined ? {} : { fencing: oneOfWords('--fencing', fencing, FENCING) }),
+  }
+}
