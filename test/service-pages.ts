@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { services } from '#sim'
+import { syntaxOf } from '../sim/services/redis/syntax.ts'
 import { cell, code, page, sentence, table } from '../bench/markdown.ts'
 import { childrenOf, SourceFile } from './helpers/declarations.ts'
 import type { Declaration, Doc, Syntax } from './helpers/declarations.ts'
@@ -17,6 +18,8 @@ interface Member {
   readonly file: SourceFile
   /** Its parameters; undefined for a field. */
   readonly parameters: readonly Syntax[] | undefined
+  /** The line that defines a Redis command, in place of its parameters. */
+  readonly line?: string
   /** Its declared type, if there is one: of a method, what it returns. */
   readonly type: Syntax | undefined
   /** `reply`: asks a server. `effect`: needs `yield*`, too, and returns something else. */
@@ -96,7 +99,7 @@ const keyedBy = (file: SourceFile, type: Syntax | undefined): Declaration | unde
   return file.find((query['exprName'] as { readonly name: string }).name)
 }
 
-/** The methods that a client has for each entry of a registry of commands: their parameters are those of its first function. */
+/** The methods that a client has for each entry of a registry of commands: their parameters are those of its line, or of its first function. */
 const commandsOf = ({ file, syntax }: Declaration): readonly Member[] => {
   const mapped = syntax['typeAnnotation'] as Syntax | undefined
   const registry = mapped?.type === 'TSMappedType' && keyedBy(file, mapped['constraint'] as Syntax)
@@ -105,12 +108,13 @@ const commandsOf = ({ file, syntax }: Declaration): readonly Member[] => {
     .filter(([, entry]) => !nameOf(entry).includes('-'))
     .map(([home, entry]) => {
       const [ask] = (entry['value'] as Syntax)['arguments'] as readonly Syntax[]
-      const parameters = ask?.['params'] as readonly Syntax[]
       return {
         name: nameOf(entry),
         doc: home.docOf(entry),
         file: home,
-        parameters,
+        ...(ask?.type === 'Literal'
+          ? { parameters: [], line: ask['value'] as string }
+          : { parameters: ask?.['params'] as readonly Syntax[] }),
         type: undefined,
         kind: 'reply',
       }
@@ -183,8 +187,15 @@ const parameterText = (file: SourceFile, written: Syntax): string => {
   return isPlain ? start : `${start}: ${shown}`
 }
 
-const callOf = (receiver: string, { name, kind, parameters, file }: Member): string => {
-  const shown = parameters?.map((each) => parameterText(file, each)).join(', ')
+const fieldTexts = (line: string): readonly string[] =>
+  syntaxOf(line).fields.map(
+    ({ name, kind }) => ({ text: name, whole: `${name}: number`, list: `...${name}` })[kind],
+  )
+
+const callOf = (receiver: string, { name, kind, parameters, line, file }: Member): string => {
+  const shown = (
+    line === undefined ? parameters?.map((each) => parameterText(file, each)) : fieldTexts(line)
+  )?.join(', ')
   const call = `${receiver}.${name}${shown === undefined ? '' : `(${shown})`}`
   return code(kind === 'plain' ? call : `yield* ${call}`)
 }

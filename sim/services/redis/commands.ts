@@ -17,7 +17,6 @@ import {
   hvals,
 } from './hashes.ts'
 import { lindex, llen, lmove, lrange, lrem, ltrim, pop, push } from './lists.ts'
-import { forgetScripts, knowsScripts, loadScript } from './lua-scripts.ts'
 import { publish, subscriberCounts } from './publish.ts'
 import { infoText, roleOf } from './info.ts'
 import {
@@ -60,6 +59,7 @@ import type {
   ZpopRequest,
   ZrangeRequest,
 } from './requests.ts'
+import { forgetScripts, knowsScripts, loadScript } from './script-cache.ts'
 import { useDatabase } from './sessions.ts'
 import { sadd, scard, sismember, smembers, srem } from './sets.ts'
 import {
@@ -116,18 +116,12 @@ export const commands = {
    * `SETNX key value`: stores the value if the key does not exist, without a time to live.
    * @returns whether it was stored
    */
-  setnx: writes(
-    (key: string, value: string) => ({ op: 'setnx', key, value }),
-    (state, { key, value }, origin) => setnx(state, key, value, origin),
-  ),
+  setnx: writes('setnx key value', setnx),
   /**
    * `GET key`: reads a string.
    * @returns the value, or null if there is no such key
    */
-  get: reads(
-    (key: string) => ({ op: 'get', key }),
-    (state, { key }) => get(state, key),
-  ),
+  get: reads('get key', get),
   /**
    * `GETSET key value`: replaces the value and removes the time to live. `ownedIf` only tells the checkers for which
    * old value, or below which number, the caller has acquired the lock.
@@ -143,18 +137,12 @@ export const commands = {
    * `DEL key …`: deletes keys.
    * @returns how many of them existed
    */
-  del: writes(
-    (...keys: readonly string[]) => ({ op: 'del', keys }),
-    (state, { keys }) => del(state, keys),
-  ),
+  del: writes('del keys…', del),
   /**
    * `EXISTS key …`: counts existing keys.
    * @returns how many of them exist
    */
-  exists: reads(
-    (...keys: readonly string[]) => ({ op: 'exists', keys }),
-    (state, { keys }) => exists(state, keys),
-  ),
+  exists: reads('exists keys…', exists),
   /**
    * `PEXPIRE key pxMs`: sets the time to live.
    * @returns 1, or 0 if there is no such key or the condition was not met
@@ -175,42 +163,27 @@ export const commands = {
    * `PTTL key`: reads the remaining time to live.
    * @returns the time in ms, -1 for a key that does not expire, -2 if there is no such key
    */
-  pttl: reads(
-    (key: string) => ({ op: 'pttl', key }),
-    (state, { key }) => pttl(state, key),
-  ),
+  pttl: reads('pttl key', pttl),
   /**
    * `INCR key`: adds 1 to a number; a missing key counts as 0.
    * @returns the new number
    */
-  incr: writes(
-    (key: string) => ({ op: 'incr', key }),
-    (state, { key }, origin) => incr(state, key, origin),
-  ),
+  incr: writes('incr key', incr),
   /**
    * `INCRBY key by`: adds a number, which may be negative.
    * @returns the new number
    */
-  incrby: writes(
-    (key: string, by: number) => ({ op: 'incrby', key, by }),
-    (state, { key, by }, origin) => incrBy(state, key, by, origin),
-  ),
+  incrby: writes('incrby key by#', incrBy),
   /**
    * `TTL key`: `pttl` in seconds.
    * @returns the time in seconds, -1 for a key that does not expire, -2 if there is no such key
    */
-  ttl: reads(
-    (key: string) => ({ op: 'ttl', key }),
-    (state, { key }) => ttl(state, key),
-  ),
+  ttl: reads('ttl key', ttl),
   /**
    * `PERSIST key`: removes the time to live.
    * @returns 1, or 0 if there was none
    */
-  persist: writes(
-    (key: string) => ({ op: 'persist', key }),
-    (state, { key }) => persist(state, key),
-  ),
+  persist: writes('persist key', persist),
   /**
    * `PEXPIREAT key atMs`: sets the date at which the key expires, in ms since 1970.
    * @returns 1, or 0 if there is no such key or the condition was not met
@@ -226,18 +199,12 @@ export const commands = {
    * `PEXPIRETIME key`: reads the date at which the key expires.
    * @returns the date in ms since 1970, -1 for a key that does not expire, -2 if there is no such key
    */
-  pexpiretime: reads(
-    (key: string) => ({ op: 'pexpiretime', key }),
-    (state, { key }) => pexpiretime(state, key),
-  ),
+  pexpiretime: reads('pexpiretime key', pexpiretime),
   /**
    * `EXPIRETIME key`: `pexpiretime` in seconds.
    * @returns the date in seconds since 1970, -1 for a key that does not expire, -2 if there is no such key
    */
-  expiretime: reads(
-    (key: string) => ({ op: 'expiretime', key }),
-    (state, { key }) => expiretime(state, key),
-  ),
+  expiretime: reads('expiretime key', expiretime),
   /**
    * `GETEX key`: reads a string and changes its time to live.
    * @returns the value, or null if there is no such key
@@ -254,18 +221,12 @@ export const commands = {
    * `RENAME key to`: renames a key, and replaces the one that had the new name.
    * @returns `OK`
    */
-  rename: writes(
-    (key: string, to: string) => ({ op: 'rename', key, to }),
-    (state, { key, to }, origin) => rename(state, key, to, origin),
-  ),
+  rename: writes('rename key to', rename),
   /**
    * `RENAMENX key to`: renames a key if the new name is unused.
    * @returns 1, or 0 if the name is in use
    */
-  renamenx: writes(
-    (key: string, to: string) => ({ op: 'renamenx', key, to }),
-    (state, { key, to }, origin) => renamenx(state, key, to, origin),
-  ),
+  renamenx: writes('renamenx key to', renamenx),
   /**
    * `COPY key to`: copies a key.
    * @returns 1, or 0 if there is no such key or the new name is in use
@@ -283,42 +244,27 @@ export const commands = {
    * `GETDEL key`: reads a string and deletes its key.
    * @returns the value, or null if there is no such key
    */
-  getdel: writes(
-    (key: string) => ({ op: 'getdel', key }),
-    (state, { key }) => getdel(state, key),
-  ),
+  getdel: writes('getdel key', getdel),
   /**
    * `MGET key …`: reads several strings.
    * @returns the values in order, with null for each key that holds no string
    */
-  mget: reads(
-    (...keys: readonly string[]) => ({ op: 'mget', keys }),
-    (state, { keys }) => mget(state, keys),
-  ),
+  mget: reads('mget keys…', mget),
   /**
    * `STRLEN key`: reads the length of a string.
    * @returns the length in bytes, 0 if there is no such key
    */
-  strlen: reads(
-    (key: string) => ({ op: 'strlen', key }),
-    (state, { key }) => strlen(state, key),
-  ),
+  strlen: reads('strlen key', strlen),
   /**
    * `TYPE key`: reads the type of a key.
    * @returns `string`, `list`, `hash`, `set`, `zset` or `none`
    */
-  type: reads(
-    (key: string) => ({ op: 'type', key }),
-    (state, { key }) => typeOf(state, key),
-  ),
+  type: reads('type key', typeOf),
   /**
    * `KEYS pattern`: finds keys by name.
    * @returns the names
    */
-  keys: reads(
-    (pattern: string) => ({ op: 'keys', pattern }),
-    (state, { pattern }) => ok(keysLike(state, pattern)),
-  ),
+  keys: reads('keys pattern', (state, pattern) => ok(keysLike(state, pattern))),
   /**
    * `SCAN 0 MATCH pattern TYPE type`: finds keys by name, all in one call.
    * @returns the next cursor, which is always 0, and the names
@@ -332,10 +278,7 @@ export const commands = {
    * `DBSIZE`: counts all keys.
    * @returns their number
    */
-  dbsize: reads(
-    () => ({ op: 'dbsize' }),
-    (state) => ok(state.keys.size),
-  ),
+  dbsize: reads('dbsize', (state) => ok(state.keys.size)),
   /**
    * `FLUSHALL`: deletes all keys.
    * @returns `OK`
@@ -372,10 +315,7 @@ export const commands = {
    * `GETRANGE key first last`: reads a part of a string.
    * @returns the part
    */
-  getrange: reads(
-    (key: string, first: number, last: number) => ({ op: 'getrange', key, first, last }),
-    (state, { key, first, last }) => getrange(state, key, first, last),
-  ),
+  getrange: reads('getrange key first# last#', getrange),
   /**
    * `DELEX key IFEQ value` of Redis 8.4 (`DELIFEQ` in Valkey 9): deletes the key if it holds this value.
    * @returns 1, or 0 if it was not deleted
@@ -388,46 +328,35 @@ export const commands = {
    * `TIME`: reads the server's wall clock. It does not advance during a script.
    * @returns seconds since 1970, and µs of the current second, both as strings
    */
-  time: reads(
-    () => ({ op: 'time' }),
-    ({ clockMs, options }) => {
-      const seconds = Math.floor(clockMs / 1_000)
-      const microseconds = Math.floor((clockMs - seconds * 1_000) * 1_000)
-      return ok([`${seconds + options.epochMs / 1_000}`, `${microseconds}`] as const)
-    },
-  ),
+  time: reads('time', ({ clockMs, options }) => {
+    const seconds = Math.floor(clockMs / 1_000)
+    const microseconds = Math.floor((clockMs - seconds * 1_000) * 1_000)
+    return ok([`${seconds + options.epochMs / 1_000}`, `${microseconds}`] as const)
+  }),
   /**
    * `RPUSH key element …`: appends to a list.
    * @returns the new length
    */
-  rpush: writes(
-    (key: string, ...elements: readonly string[]) => ({ op: 'rpush', key, elements }),
-    (state, { key, elements }, origin) => push(state, 'right', key, elements, origin),
+  rpush: writes('rpush key elements…', (state, key, elements, origin) =>
+    push(state, 'right', key, elements, origin),
   ),
   /**
    * `LPUSH key element …`: inserts at the front of a list.
    * @returns the new length
    */
-  lpush: writes(
-    (key: string, ...elements: readonly string[]) => ({ op: 'lpush', key, elements }),
-    (state, { key, elements }, origin) => push(state, 'left', key, elements, origin),
+  lpush: writes('lpush key elements…', (state, key, elements, origin) =>
+    push(state, 'left', key, elements, origin),
   ),
   /**
    * `LPOP key`: removes the first element of a list.
    * @returns the element, or null if the list is empty
    */
-  lpop: writes(
-    (key: string) => ({ op: 'lpop', key }),
-    (state, { key }, origin) => pop(state, 'left', key, origin),
-  ),
+  lpop: writes('lpop key', (state, key, origin) => pop(state, 'left', key, origin)),
   /**
    * `RPOP key`: removes the last element of a list.
    * @returns the element, or null if the list is empty
    */
-  rpop: writes(
-    (key: string) => ({ op: 'rpop', key }),
-    (state, { key }, origin) => pop(state, 'right', key, origin),
-  ),
+  rpop: writes('rpop key', (state, key, origin) => pop(state, 'right', key, origin)),
   /**
    * `LMOVE key to end toEnd`: moves an element from one end of a list to an end of another or the same list.
    * @returns the element, or null if the list is empty
@@ -446,171 +375,108 @@ export const commands = {
    * `LTRIM key first last`: keeps only these elements of a list.
    * @returns `OK`
    */
-  ltrim: writes(
-    (key: string, first: number, last: number) => ({ op: 'ltrim', key, first, last }),
-    (state, { key, first, last }, origin) => ltrim(state, key, first, last, origin),
-  ),
+  ltrim: writes('ltrim key first# last#', ltrim),
   /**
    * `LINDEX key index`: reads an element; negative indexes count from the end.
    * @returns the element, or null
    */
-  lindex: reads(
-    (key: string, index: number) => ({ op: 'lindex', key, index }),
-    (state, { key, index }) => lindex(state, key, index),
-  ),
+  lindex: reads('lindex key index#', lindex),
   /**
    * `LREM key count element`: removes equal elements: the first `count`, the last ones if it is negative, all if it
    * is 0.
    * @returns how many were removed
    */
-  lrem: writes(
-    (key: string, count: number, element: string) => ({ op: 'lrem', key, count, element }),
-    (state, { key, count, element }, origin) => lrem(state, key, count, element, origin),
-  ),
+  lrem: writes('lrem key count# element', lrem),
   /**
    * `LLEN key`: reads the length of a list.
    * @returns the length, 0 if there is no such key
    */
-  llen: reads(
-    (key: string) => ({ op: 'llen', key }),
-    (state, { key }) => llen(state, key),
-  ),
+  llen: reads('llen key', llen),
   /**
    * `LRANGE key first last`: reads elements, both ends included; negative indexes count from the end.
    * @returns the elements
    */
-  lrange: reads(
-    (key: string, first: number, last: number) => ({ op: 'lrange', key, first, last }),
-    (state, { key, first, last }) => lrange(state, key, first, last),
-  ),
+  lrange: reads('lrange key first# last#', lrange),
   /**
    * `HSET key field value`: sets a field of a hash.
    * @returns 1 if the field is new, else 0
    */
-  hset: writes(
-    (key: string, field: string, value: string) => ({ op: 'hset', key, field, value }),
-    (state, { key, field, value }, origin) => hset(state, key, field, value, origin),
-  ),
+  hset: writes('hset key field value', hset),
   /**
    * `HGET key field`: reads a field of a hash.
    * @returns the value, or null
    */
-  hget: reads(
-    (key: string, field: string) => ({ op: 'hget', key, field }),
-    (state, { key, field }) => hget(state, key, field),
-  ),
+  hget: reads('hget key field', hget),
   /**
    * `HDEL key field`: deletes a field of a hash, and with the last field the key.
    * @returns 1, or 0 if there is no such field
    */
-  hdel: writes(
-    (key: string, field: string) => ({ op: 'hdel', key, field }),
-    (state, { key, field }) => hdel(state, key, field),
-  ),
+  hdel: writes('hdel key field', hdel),
   /**
    * `HEXISTS key field`: checks for a field of a hash.
    * @returns 1 if it exists, else 0
    */
-  hexists: reads(
-    (key: string, field: string) => ({ op: 'hexists', key, field }),
-    (state, { key, field }) => hexists(state, key, field),
-  ),
+  hexists: reads('hexists key field', hexists),
   /**
    * `HINCRBY key field by`: adds to a number in a hash; a missing field counts as 0.
    * @returns the new number
    */
-  hincrby: writes(
-    (key: string, field: string, by: number) => ({ op: 'hincrby', key, field, by }),
-    (state, { key, field, by }, origin) => hincrby(state, key, field, by, origin),
-  ),
+  hincrby: writes('hincrby key field by#', hincrby),
   /**
    * `HVALS key`: reads the values of a hash.
    * @returns the values
    */
-  hvals: reads(
-    (key: string) => ({ op: 'hvals', key }),
-    (state, { key }) => hvals(state, key),
-  ),
+  hvals: reads('hvals key', hvals),
   /**
    * `HSETNX key field value`: sets a field of a hash if it does not exist.
    * @returns 1, or 0 if it exists
    */
-  hsetnx: writes(
-    (key: string, field: string, value: string) => ({ op: 'hsetnx', key, field, value }),
-    (state, { key, field, value }, origin) => hsetnx(state, key, field, value, origin),
-  ),
+  hsetnx: writes('hsetnx key field value', hsetnx),
   /**
    * `HGETALL key`: reads a hash.
    * @returns field, value, field, value …
    */
-  hgetall: reads(
-    (key: string) => ({ op: 'hgetall', key }),
-    (state, { key }) => hgetall(state, key),
-  ),
+  hgetall: reads('hgetall key', hgetall),
   /**
    * `HKEYS key`: reads the names of the fields of a hash.
    * @returns the names
    */
-  hkeys: reads(
-    (key: string) => ({ op: 'hkeys', key }),
-    (state, { key }) => hkeys(state, key),
-  ),
+  hkeys: reads('hkeys key', hkeys),
   /**
    * `HLEN key`: counts the fields of a hash.
    * @returns their number
    */
-  hlen: reads(
-    (key: string) => ({ op: 'hlen', key }),
-    (state, { key }) => hlen(state, key),
-  ),
+  hlen: reads('hlen key', hlen),
   /**
    * `HMGET key field …`: reads several fields of a hash.
    * @returns the values in order, with null for each missing field
    */
-  hmget: reads(
-    (key: string, ...fields: readonly string[]) => ({ op: 'hmget', key, fields }),
-    (state, { key, fields }) => hmget(state, key, fields),
-  ),
+  hmget: reads('hmget key fields…', hmget),
   /**
    * `SADD key member`: adds a member to a set.
    * @returns 1, or 0 if it was in the set
    */
-  sadd: writes(
-    (key: string, member: string) => ({ op: 'sadd', key, member }),
-    (state, { key, member }, origin) => sadd(state, key, member, origin),
-  ),
+  sadd: writes('sadd key member', sadd),
   /**
    * `SREM key member`: removes a member from a set.
    * @returns 1, or 0 if it was not in the set
    */
-  srem: writes(
-    (key: string, member: string) => ({ op: 'srem', key, member }),
-    (state, { key, member }) => srem(state, key, member),
-  ),
+  srem: writes('srem key member', srem),
   /**
    * `SISMEMBER key member`: checks for a member of a set.
    * @returns 1 if it is in the set, else 0
    */
-  sismember: reads(
-    (key: string, member: string) => ({ op: 'sismember', key, member }),
-    (state, { key, member }) => sismember(state, key, member),
-  ),
+  sismember: reads('sismember key member', sismember),
   /**
    * `SMEMBERS key`: reads a set.
    * @returns the members
    */
-  smembers: reads(
-    (key: string) => ({ op: 'smembers', key }),
-    (state, { key }) => smembers(state, key),
-  ),
+  smembers: reads('smembers key', smembers),
   /**
    * `SCARD key`: counts the members of a set.
    * @returns their number
    */
-  scard: reads(
-    (key: string) => ({ op: 'scard', key }),
-    (state, { key }) => scard(state, key),
-  ),
+  scard: reads('scard key', scard),
   /**
    * `ZADD key score member`: adds a member to a sorted set, or changes its score.
    * @returns 1 if it is new, else 0
@@ -637,18 +503,12 @@ export const commands = {
    * `ZSCORE key member`: reads the score of a member.
    * @returns the score, or null
    */
-  zscore: reads(
-    (key: string, member: string) => ({ op: 'zscore', key, member }),
-    (state, { key, member }) => zscore(state, key, member),
-  ),
+  zscore: reads('zscore key member', zscore),
   /**
    * `ZREM key member`: removes a member from a sorted set.
    * @returns 1, or 0 if there was none
    */
-  zrem: writes(
-    (key: string, member: string) => ({ op: 'zrem', key, member }),
-    (state, { key, member }) => zrem(state, key, member),
-  ),
+  zrem: writes('zrem key member', zrem),
   /**
    * `ZPOPMIN key count`: removes the members with the lowest scores, by default one.
    * @returns member, score, member, score …, lowest first
@@ -682,26 +542,17 @@ export const commands = {
    * `ZRANK key member`: reads the position of a member, from 0.
    * @returns the position, or null if it does not exist
    */
-  zrank: reads(
-    (key: string, member: string) => ({ op: 'zrank', key, member }),
-    (state, { key, member }) => zrank(state, key, member),
-  ),
+  zrank: reads('zrank key member', zrank),
   /**
    * `ZCARD key`: counts the members of a sorted set.
    * @returns their number
    */
-  zcard: reads(
-    (key: string) => ({ op: 'zcard', key }),
-    (state, { key }) => zcard(state, key),
-  ),
+  zcard: reads('zcard key', zcard),
   /**
    * `ZCOUNT key min max`: counts the members between two scores: `5`, `(5` without 5 itself, `-inf`, `+inf`.
    * @returns their number
    */
-  zcount: reads(
-    (key: string, min: string, max: string) => ({ op: 'zcount', key, min, max }),
-    zcount,
-  ),
+  zcount: reads('zcount key min max', (state, key, min, max) => zcount(state, { key, min, max })),
   /**
    * `ZRANGEBYSCORE key min max`: reads the members between two scores, written as for `zcount`.
    * @returns the members, lowest score first
@@ -722,17 +573,15 @@ export const commands = {
    * `ZREMRANGEBYSCORE key min max`: removes the members between two scores, written as for `zcount`.
    * @returns how many were removed
    */
-  zremrangebyscore: writes(
-    (key: string, min: string, max: string) => ({ op: 'zremrangebyscore', key, min, max }),
-    zremrangebyscore,
+  zremrangebyscore: writes('zremrangebyscore key min max', (state, key, min, max) =>
+    zremrangebyscore(state, { key, min, max }),
   ),
   /**
    * `PUBLISH channel message`: sends a message to the current subscribers of a channel.
    * @returns how many connections to this server get it
    */
-  publish: reads(
-    (channel: string, message: string) => ({ op: 'publish', channel, message }),
-    (state, { channel, message }, _origin, out) => publish(state, channel, message, out),
+  publish: reads('publish channel message', (state, channel, message, _origin, out) =>
+    publish(state, channel, message, out),
   ),
   /**
    * `PUBSUB NUMSUB channel …`: counts subscribers.

@@ -1,70 +1,20 @@
-/** EVAL, EVALSHA and SCRIPT: Lua scripts that run on the commands of the model. */
+/** EVAL and EVALSHA: Lua scripts that run on the commands of the model. */
 
 import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { CommandRequest } from './commands.ts'
 import { fromBytes, toBytes } from './lua/bytes.ts'
-import { compile } from './lua/compile.ts'
 import { numberText, shown } from './lua/numbers.ts'
 import { GLOBALS, labelled } from './lua/redis-library.ts'
-import { sha1 } from './lua/sha1.ts'
 import { CHUNK, LuaError, LuaTable, Run } from './lua/values.ts'
-import type { LuaFunction, LuaValue, RedisAccess } from './lua/values.ts'
-import { NO_SCRIPT, OK, StatusReply } from './refusals.ts'
+import type { LuaValue, RedisAccess } from './lua/values.ts'
+import { NO_SCRIPT, StatusReply } from './refusals.ts'
 import type { EvalLuaRequest, EvalShaRequest, TogetherRequest } from './requests.ts'
+import { loadScript } from './script-cache.ts'
 import { ScriptError } from './script.ts'
 import type { RedisState } from './state.ts'
 import { formOf, requestIn } from './forms.ts'
 import type { Form } from './forms.ts'
-
-/** A compiled script. It has no state, so all servers and runs can share it. */
-export interface LuaScript {
-  readonly sha: string
-  readonly main: LuaFunction | LuaError
-}
-
-/** The scripts that were compiled in this thread, by their text: it takes longer to compile them than to run them. */
-const compiled = new Map<string, LuaScript>()
-const COMPILED_MAX = 200
-
-const compileOnce = (text: string): LuaScript => {
-  const known = compiled.get(text)
-  if (known !== undefined) return known
-  const bytes = toBytes(text)
-  let main: LuaFunction | LuaError
-  try {
-    main = compile(bytes)
-  } catch (error) {
-    if (!(error instanceof LuaError)) throw error
-    main = error
-  }
-  const script = { sha: sha1(bytes), main }
-  if (compiled.size === COMPILED_MAX) compiled.clear()
-  compiled.set(text, script)
-  return script
-}
-
-/** SCRIPT LOAD: the SHA-1 by which EVALSHA finds the script until the server restarts. */
-export const loadScript = ({ scripts }: RedisState, text: string): Reply<string> => {
-  const script = compileOnce(text)
-  if (script.main instanceof LuaError) {
-    return refused(`ERR Error compiling script (new function): ${shown(script.main.value)}`)
-  }
-  scripts.set(script.sha, script)
-  return ok(script.sha)
-}
-
-/** SCRIPT EXISTS: 1 or 0 for each name. */
-export const knowsScripts = (
-  { scripts }: RedisState,
-  names: readonly string[],
-): Reply<readonly number[]> => ok(names.map((name) => (scripts.has(name.toLowerCase()) ? 1 : 0)))
-
-/** SCRIPT FLUSH. */
-export const forgetScripts = ({ scripts }: RedisState): Reply<string> => {
-  scripts.clear()
-  return OK
-}
 
 /** Converts an answer of the model for a script (script_lua.c, redisProtocolToLuaType). */
 const toLua = (value: unknown, form: Form): LuaValue => {

@@ -1,0 +1,61 @@
+/** SCRIPT: the Lua scripts that a server knows. */
+
+import { ok, refused } from '../../kernel/reply.ts'
+import type { Reply } from '../../kernel/reply.ts'
+import { toBytes } from './lua/bytes.ts'
+import { compile } from './lua/compile.ts'
+import { shown } from './lua/numbers.ts'
+import { sha1 } from './lua/sha1.ts'
+import { LuaError } from './lua/values.ts'
+import type { LuaFunction } from './lua/values.ts'
+import { OK } from './refusals.ts'
+import type { RedisState } from './state.ts'
+
+/** A compiled script. It has no state, so all servers and runs can share it. */
+export interface LuaScript {
+  readonly sha: string
+  readonly main: LuaFunction | LuaError
+}
+
+/** The scripts that were compiled in this thread, by their text: it takes longer to compile them than to run them. */
+const compiled = new Map<string, LuaScript>()
+const COMPILED_MAX = 200
+
+const compileOnce = (text: string): LuaScript => {
+  const known = compiled.get(text)
+  if (known !== undefined) return known
+  const bytes = toBytes(text)
+  let main: LuaFunction | LuaError
+  try {
+    main = compile(bytes)
+  } catch (error) {
+    if (!(error instanceof LuaError)) throw error
+    main = error
+  }
+  const script = { sha: sha1(bytes), main }
+  if (compiled.size === COMPILED_MAX) compiled.clear()
+  compiled.set(text, script)
+  return script
+}
+
+/** SCRIPT LOAD: the SHA-1 by which EVALSHA finds the script until the server restarts. */
+export const loadScript = ({ scripts }: RedisState, text: string): Reply<string> => {
+  const script = compileOnce(text)
+  if (script.main instanceof LuaError) {
+    return refused(`ERR Error compiling script (new function): ${shown(script.main.value)}`)
+  }
+  scripts.set(script.sha, script)
+  return ok(script.sha)
+}
+
+/** SCRIPT EXISTS: 1 or 0 for each name. */
+export const knowsScripts = (
+  { scripts }: RedisState,
+  names: readonly string[],
+): Reply<readonly number[]> => ok(names.map((name) => (scripts.has(name.toLowerCase()) ? 1 : 0)))
+
+/** SCRIPT FLUSH. */
+export const forgetScripts = ({ scripts }: RedisState): Reply<string> => {
+  scripts.clear()
+  return OK
+}
