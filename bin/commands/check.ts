@@ -120,7 +120,7 @@ export const command = defineCommand<CheckOptions>({
     const { junit, sarif, github = false } = options
     const isShown = isText || junit !== undefined || sarif !== undefined
     const stories = isShown ? storiesOf(result) : new Map()
-    if (junit !== undefined) writeWhole(junit, await checkJunit(result, stories))
+    if (junit !== undefined) writeWhole(junit, checkJunit(result, stories))
     if (sarif !== undefined) writeWhole(sarif, await checkSarif(result, stories))
     const pages =
       html === undefined

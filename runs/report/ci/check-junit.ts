@@ -1,6 +1,5 @@
 /** The result of a check as JUnit XML: a suite for each lock, a case for each counterexample and each guarantee. */
 
-import type { Builder } from 'junit-report-builder'
 import type { CheckResult } from '../../check/check-folder.ts'
 import type { LockCheck } from '../../check/check-lock.ts'
 import type { CheckDifference } from '../../check/differences.ts'
@@ -11,14 +10,11 @@ import { checkFindings } from './check-findings.ts'
 import { textOf } from './finding.ts'
 import { inRepository } from './repository-path.ts'
 import { shortened } from './shortened.ts'
+import { xmlDocument } from './xml.ts'
+import type { XmlElement } from './xml.ts'
 
 /** Lists of failed tests show this attribute in a line or two. The complete text is in the failure itself. */
 const MESSAGE_MAX = 500
-
-/** The module as Node imports it. Its declarations describe one more level of `default`. */
-interface Module {
-  readonly default: Builder
-}
 
 interface Case {
   readonly name: string
@@ -44,29 +40,51 @@ const casesOf = ({ files, verdicts, differences }: LockCheck): readonly Case[] =
   },
 ]
 
-/** The document. The builder leaves out the characters that XML forbids. */
-export const checkJunit = async (result: CheckResult, stories: Stories): Promise<string> => {
-  // Loaded only when JUnit XML is requested.
-  const { default: junit } = (await import('junit-report-builder')) as unknown as Module
-  const builder = junit.newBuilder()
-  const findings = checkFindings(result, stories)
-  for (const lock of result.locks) {
-    const suite = builder.testSuite().name(printableLines(lock.algorithm))
-    for (const { name, file, failures } of casesOf(lock)) {
-      const one = suite
-        .testCase()
-        .className(printableLines(lock.algorithm))
-        .name(printableLines(name))
-      if (file !== undefined) one.file(printableLines(inRepository(splitPath(file).file)))
-      const [first] = failures
-      if (first === undefined) continue
-      one.failure(shortened(printableLines(first.message), MESSAGE_MAX), first.kind).stacktrace(
-        findings
-          .filter(({ difference }) => failures.includes(difference))
-          .map((finding) => printableLines(textOf([finding])))
-          .join('\n\n'),
-      )
-    }
+type Findings = ReturnType<typeof checkFindings>
+
+const failureOf = (
+  failures: readonly CheckDifference[],
+  findings: Findings,
+): readonly XmlElement[] =>
+  failures.slice(0, 1).map(({ message, kind }) => ({
+    name: 'failure',
+    attributes: { message: shortened(printableLines(message), MESSAGE_MAX), type: kind },
+    inside: findings
+      .filter(({ difference }) => failures.includes(difference))
+      .map((finding) => printableLines(textOf([finding])))
+      .join('\n\n'),
+  }))
+
+const countsOf = (cases: readonly Case[]) => ({
+  tests: cases.length,
+  failures: cases.filter(({ failures }) => failures.length > 0).length,
+  errors: 0,
+  skipped: 0,
+})
+
+const suiteOf = (lock: LockCheck, findings: Findings): XmlElement => {
+  const algorithm = printableLines(lock.algorithm)
+  const cases = casesOf(lock)
+  return {
+    name: 'testsuite',
+    attributes: { name: algorithm, ...countsOf(cases) },
+    inside: cases.map(({ name, file, failures }) => ({
+      name: 'testcase',
+      attributes: {
+        classname: algorithm,
+        name: printableLines(name),
+        file: file === undefined ? undefined : printableLines(inRepository(splitPath(file).file)),
+      },
+      inside: failureOf(failures, findings),
+    })),
   }
-  return builder.build()
+}
+
+export const checkJunit = (result: CheckResult, stories: Stories): string => {
+  const findings = checkFindings(result, stories)
+  return xmlDocument({
+    name: 'testsuites',
+    attributes: countsOf(result.locks.flatMap(casesOf)),
+    inside: result.locks.map((lock) => suiteOf(lock, findings)),
+  })
 }
