@@ -51,7 +51,12 @@ const plainEnvironment = (): NodeJS.ProcessEnv => ({
   NO_COLOR: '1',
 })
 
-const execute = (cwd: string, program: string, words: readonly string[], shell: boolean): Ended => {
+export const execute = (
+  cwd: string,
+  program: string,
+  words: readonly string[],
+  shell: boolean,
+): Ended => {
   const { status, stdout, stderr, error } = spawnSync(program, words, {
     cwd,
     encoding: 'utf8',
