@@ -234,7 +234,6 @@ describe('locksim run --sequence', () => {
 
   it.each([
     ['run --sequence B99.1', 'there is no sequence "B99.1"'],
-    ['run --sequence A16.Z7', 'A16.Z7 has no run: '],
     ['run --sequence B1.2 --scenario calm', 'use only one of --plan, --scenario'],
     ['run redlock --sequence B1.2', 'the sequence B1.2 is about redis-set-px'],
   ])('%s: says what is wrong', async (line, said) => {

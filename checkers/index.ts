@@ -60,6 +60,15 @@ export const checkers: readonly Checker[] = registry
 /** Their guarantees, in the same order. */
 export const guaranteeNames: readonly GuaranteeName[] = registry.map(({ guarantee }) => guarantee)
 
+/** The guarantees that a lock can document. `contention` says something about the run, not about the lock. */
+export const claimableGuarantees: readonly GuaranteeName[] = guaranteeNames.filter(
+  (name) => name !== 'contention',
+)
+
+/** Whether a violation means that nobody gets in, and not two at once. The two are never added up. */
+export const isLiveness = (guarantee: string): boolean =>
+  checkers.some((checker) => checker.guarantee === guarantee && checker.kind === 'liveness')
+
 /** The checkers of locks. */
 export const lockCheckers: readonly Checker[] = checkers.filter(({ about }) => about !== 'commits')
 

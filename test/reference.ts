@@ -8,7 +8,6 @@ import { lockPages } from '../bench/lock-pages.ts'
 import { cell, code, page, sentence, table } from '../bench/markdown.ts'
 import { scenarios } from '../runs/scenarios/index.ts'
 import { sections } from '../runs/scenarios/published/index.ts'
-import { isShown } from '../runs/scenarios/published/sequence.ts'
 import type { Sequence, Shows } from '../runs/scenarios/published/sequence.ts'
 import { conformancePage } from './conformance/page.ts'
 import { exportsPage } from './exports-page.ts'
@@ -246,9 +245,7 @@ const showsText = (shows: Shows): string =>
     .join(', ')
 
 const sequenceLine = (sequence: Sequence): readonly string[] => {
-  const { row, tells } = sequence
-  if (!isShown(sequence)) return [row, cell(tells), '', cell(sequence.note)]
-  const { lock, shows, repaired, note } = sequence
+  const { row, tells, lock, shows, repaired, note } = sequence
   const repair =
     repaired === undefined
       ? []
@@ -266,9 +263,12 @@ const sequenceLine = (sequence: Sequence): readonly string[] => {
 const sequencesPage = (): string =>
   page(
     'Published fault sequences',
-    `Sequences of faults from articles, manuals and bug reports, with the verdicts of their runs, or the reason why no run shows them.
+    `Sequences of faults from articles, manuals and bug reports, with the verdicts of their runs.
 \`npx locksim run --sequence A9.1\` shows the story of a row, \`--sequence A9.1/repaired\` that of the repaired lock. A test runs
-each of them with three seeds.`,
+each of them with three seeds.
+
+Published failures are missing if they need what locksim does not simulate: the memory model and the interrupts of the JVM, a query planner,
+a semaphore, several locks or protected rows in one run, or a client that releases twice or repeats a write whose reply was lost.`,
     sections.map(({ section, title, sequences }) =>
       [
         `## ${section}: ${title}`,

@@ -167,13 +167,6 @@ export const accepted: Readonly<Record<string, readonly Accepted[]>> = {
       why: TYPE_ONLY,
     },
   ],
-  'runs/report/verdict-signs.ts': [
-    {
-      from: "checkers.find((checker) => checker.guarantee === guarantee)?.kind === 'liveness'",
-      to: "checkers.find(checker => checker.guarantee === guarantee).kind === 'liveness'",
-      why: EVERY_CHECKER,
-    },
-  ],
   'runs/run/outcome.ts': [
     {
       from: 'checkers.find((checker) => checker.guarantee === guarantee)?.occasional === true',

@@ -110,7 +110,7 @@ export const recheck = (
 
   const isBroken = breaks(algorithm, guarantee)
   let tried = 0
-  for (const near of nearby(plan, leaseOf(algorithm, plan))) {
+  for (const near of nearby(plan, presentLease(algorithm, plan))) {
     tried++
     if (canRun(isBroken, near)) {
       const message = `still violated, by a similar plan (no. ${tried}): ${changeOf(plan, near)}`
@@ -130,7 +130,7 @@ export const recheck = (
 }
 
 /** The lease of the lock with the parameters of the plan, without those that the lock no longer has. */
-const leaseOf = (algorithm: AnyAlgorithm, { parameters }: Plan): number => {
+const presentLease = (algorithm: AnyAlgorithm, { parameters }: Plan): number => {
   if (!isLock(algorithm)) return Infinity
   const known = Object.entries(parameters).filter(([name]) =>
     Object.hasOwn(algorithm.parameters, name),

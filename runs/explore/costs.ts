@@ -7,8 +7,8 @@ import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
-import { groupsOf, lockSetupOf } from '../plan/lock-setup.ts'
-import { parametersOf } from '../plan/resolve.ts'
+import { groupsOf } from '../plan/lock-setup.ts'
+import { leaseOf } from '../plan/resolve.ts'
 
 /** Measured costs of a lock, with one-way latencies of 1 ms. */
 export interface LockCosts {
@@ -112,7 +112,7 @@ export const costsOf = (
   algorithm: AnyAlgorithm,
   given: Readonly<Record<string, number | boolean | string>> = {},
 ): LockCosts => {
-  const { leaseMs } = lockSetupOf(algorithm, parametersOf(algorithm, given))
+  const leaseMs = leaseOf(algorithm, given)
   const workMs = Math.min(leaseMs / 20, 100)
   const alone = runOf(algorithm, {
     clients: 1,

@@ -10,7 +10,7 @@ import type { Plan } from '../plan/plan.ts'
 import { commandLine } from '../plan/repeat.ts'
 import { run } from '../run/run-plan.ts'
 import { planScenario, scenarios } from '../scenarios/index.ts'
-import { isShown, planSequence, sections } from '../scenarios/published/index.ts'
+import { planSequence, sequences } from '../scenarios/published/index.ts'
 
 /** A plan that was written by hand. */
 interface HandMade {
@@ -34,14 +34,12 @@ const handMadeFor = (algorithm: AnyAlgorithm): readonly HandMade[] => {
     const command = commandLine(['run', referenceOf(algorithm), '--scenario', name])
     return 'skip' in plan ? [] : [{ name: `scenario ${name}`, command, plan }]
   })
-  const published = sections
-    .flatMap(({ sequences }) => sequences)
-    .flatMap((sequence): readonly HandMade[] => {
-      if (!isShown(sequence) || sequence.lock !== referenceOf(algorithm)) return []
-      const { row } = sequence
-      const command = commandLine(['run', '--sequence', row])
-      return [{ name: `sequence ${row}`, command, plan: planSequence(sequence, 0) }]
-    })
+  const published = sequences.flatMap((sequence): readonly HandMade[] => {
+    if (sequence.lock !== referenceOf(algorithm)) return []
+    const { row } = sequence
+    const command = commandLine(['run', '--sequence', row])
+    return [{ name: `sequence ${row}`, command, plan: planSequence(sequence, 0) }]
+  })
   return [...played, ...published]
 }
 

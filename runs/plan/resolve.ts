@@ -105,6 +105,10 @@ export const parametersOf = (
   return values
 }
 
+/** The lease of a lock with these parameters, as in its `LockSetup`. */
+export const leaseOf = (algorithm: AnyAlgorithm, given: Plan['parameters']): number =>
+  lockSetupOf(algorithm, parametersOf(algorithm, given)).leaseMs
+
 /**
  * Looks up all names in a plan.
  *

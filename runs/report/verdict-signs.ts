@@ -1,6 +1,6 @@
 /** How verdicts are shown: sign, colour, word and legend. To change this, change only this file. */
 
-import { checkers } from '#checkers'
+import { checkers, isLiveness } from '#checkers'
 import type { Checker, VerdictName } from '#checkers'
 import type { Campaign, Cell } from '../explore/cells.ts'
 import { EXIT } from '../run/outcome.ts'
@@ -73,10 +73,6 @@ const SIGNS = {
 
 /** The name of a sign. */
 export type Sign = keyof typeof SIGNS
-
-/** Whether a violation means that nobody gets in, and not two at once. The two are never added up. */
-const isLiveness = (guarantee: string): boolean =>
-  checkers.find((checker) => checker.guarantee === guarantee)?.kind === 'liveness'
 
 /** The subjects of these guarantees, locks first. */
 export const aboutOf = (verdicts: readonly { readonly guarantee: string }[]): readonly About[] => {

@@ -1,6 +1,7 @@
 /** The contract of a scenario: a published timeline as a plan, for every lock to which it applies. */
 
 import { runsRealCode } from '#algorithms'
+import { majorityOf } from '#sim'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { PlanInput } from '../plan/plan.ts'
 
@@ -71,7 +72,7 @@ export const isQuorum = (setup: LockSetup): boolean => nodesOf(setup, 'redis').l
 
 /** The first servers, just enough for a majority. */
 export const firstMajority = ({ servers }: LockSetup): readonly string[] =>
-  servers.slice(0, Math.floor(servers.length / 2) + 1)
+  servers.slice(0, majorityOf(servers.length))
 
 /**
  * For locks on a majority of independent servers: cuts client-1 off from the last servers while it acquires, so that it
@@ -90,7 +91,5 @@ export const bareMajority = (setup: LockSetup): NonNullable<ScenarioPlan['faults
 }
 
 /** The server to be hit by the fault: the last one of the bare majority, or the only one. */
-export const pivot = (setup: LockSetup): string => {
-  const { servers } = setup
-  return servers[isQuorum(setup) ? Math.floor(servers.length / 2) : 0] as string
-}
+export const pivot = (setup: LockSetup): string =>
+  (isQuorum(setup) ? firstMajority(setup).at(-1) : setup.servers[0]) as string

@@ -1,6 +1,6 @@
 /** The counterexample document: the smallest plan with which a lock violates a guarantee, and the cause. */
 
-import { checkers } from '#checkers'
+import { guaranteeNames } from '#checkers'
 import * as v from 'valibot'
 import { didYouMean } from '../plan/errors.ts'
 import { openObject, SCHEMA_FIELD } from '../plan/issues.ts'
@@ -19,12 +19,8 @@ const name = v.pipe(words, v.nonEmpty('the name of a lock, or the path of its mo
 export const guaranteeName = v.pipe(
   v.string('the name of a guarantee'),
   v.check(
-    (guarantee) => checkers.some((checker) => checker.guarantee === guarantee),
-    ({ input }) =>
-      `the name of a guarantee${didYouMean(
-        input,
-        checkers.map(({ guarantee }) => guarantee),
-      )}`,
+    (guarantee) => guaranteeNames.some((name) => name === guarantee),
+    ({ input }) => `the name of a guarantee${didYouMean(input, guaranteeNames)}`,
   ),
 )
 

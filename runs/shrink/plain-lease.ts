@@ -5,8 +5,8 @@ import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import type { Plan } from '../plan/plan.ts'
-import { groupsOf, isClient, lockSetupOf, STORE } from '../plan/lock-setup.ts'
-import { algorithmNamed, parametersOf, resolvePlan } from '../plan/resolve.ts'
+import { groupsOf, isClient, STORE } from '../plan/lock-setup.ts'
+import { algorithmNamed, leaseOf, resolvePlan } from '../plan/resolve.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { run } from '../run/run-plan.ts'
 import { withLengths } from './simpler-faults.ts'
@@ -56,14 +56,11 @@ const carriedOver = (algorithm: AnyAlgorithm, plan: Plan): readonly number[] => 
   )
 }
 
-const leaseOf = (algorithm: AnyAlgorithm, { parameters }: Plan): number =>
-  lockSetupOf(algorithm, parametersOf(algorithm, parameters)).leaseMs
-
 /** Whether nothing in a plan can affect the reference lease. Then it need not be run. */
 export const isCalmForReference = (algorithm: AnyAlgorithm, plan: Plan): boolean =>
   isProtocol(algorithm) ||
   (carriedOver(algorithm, plan).length === 0 &&
-    2 * plan.workload.workMs <= leaseOf(algorithm, plan))
+    2 * plan.workload.workMs <= leaseOf(algorithm, plan.parameters))
 
 /** The plan with the reference lease, and the same clients, work, network and store. */
 const referencePlan = (algorithm: AnyAlgorithm, plan: Plan): Plan => {
@@ -72,7 +69,7 @@ const referencePlan = (algorithm: AnyAlgorithm, plan: Plan): Plan => {
   return {
     ...rest,
     algorithm: LEASE,
-    parameters: { ttlMs: leaseOf(algorithm, plan) },
+    parameters: { ttlMs: leaseOf(algorithm, plan.parameters) },
     services: {},
     store: {},
     workload: { ...plan.workload, nested: false },
@@ -158,7 +155,7 @@ export const onReference = (
   if (isProtocol(algorithm)) return 'survives'
   const isFenced = resolvePlan(plan, algorithm).fencing !== 'off'
   if (isFenced && KEPT_BY_FENCING.includes(guarantee)) return 'survives'
-  if (isHopeless(plan, leaseOf(algorithm, plan), guarantee)) return 'fails'
+  if (isHopeless(plan, leaseOf(algorithm, plan.parameters), guarantee)) return 'fails'
   if (isCalmForReference(algorithm, plan)) return 'survives'
   const same = referencePlan(algorithm, plan)
   const lease = algorithmNamed(LEASE)

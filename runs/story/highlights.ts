@@ -1,6 +1,6 @@
 /** The short form of a story: the rows that explain one violation, or the turning points of a run without any. */
 
-import { checkers } from '#checkers'
+import { isLiveness } from '#checkers'
 import { faults } from '#sim'
 import type { Row } from './rows.ts'
 import type { Clash, Story } from './story.ts'
@@ -37,15 +37,12 @@ const requestBefore = (rows: readonly Row[], index: number): number =>
     ({ kind, source }, at) => at < index && kind === 'request-sent' && source !== undefined,
   )
 
-/** What never happens has no last event: later faults may be the reason. */
-const isLiveness = (guarantee: string): boolean =>
-  checkers.find((checker) => checker.guarantee === guarantee)?.kind === 'liveness'
-
 const clashingRows = (rows: readonly Row[], { events }: Clash): readonly number[] =>
   rows.flatMap((row, index) => (row.events.some((event) => events.includes(event)) ? [index] : []))
 
 const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
   const clashing = clashingRows(rows, clash)
+  // What never happens has no last event: later faults may be the reason.
   const last = isLiveness(clash.guarantee) ? rows.length : (clashing.at(-1) ?? rows.length)
   const causes = clashing
     .filter((index) => rows[index]?.kind === 'service-revoked')

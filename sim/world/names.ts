@@ -1,6 +1,6 @@
 /** Names of nodes and of their random streams. Each is built only once. */
 
-// Every run uses the same few names. To build, hash and compare them only once saves 3 % of a Redlock run.
+// Every run uses the same few names. Building, hashing and comparing each only once saves 3 % of a Redlock run.
 
 /** Joins two names and caches the result. */
 class Joint {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { b03 } from '../../runs/scenarios/published/b03-npm-packages.ts'
-import { isShown, planSequence } from '../../runs/scenarios/published/index.ts'
+import { planSequence } from '../../runs/scenarios/published/index.ts'
 import { areOthers, once, sampled } from '../helpers/sample.ts'
 import { knownDifferences } from './differences.ts'
 import { commandsOfBoth, LOCKS, onBoth } from './both.ts'
@@ -81,13 +81,11 @@ describe('published sequences', () => {
   it('give the same results with the packages and their models, except for the listed differences', () => {
     const found: Record<string, string> = {}
     const compared: string[] = []
-    const forms = b03.sequences
-      .filter(isShown)
-      .flatMap((sequence) =>
-        [false, true]
-          .slice(0, sequence.repaired === undefined ? 1 : 2)
-          .map((isRepaired) => ({ sequence, isRepaired })),
-      )
+    const forms = b03.sequences.flatMap((sequence) =>
+      [false, true]
+        .slice(0, sequence.repaired === undefined ? 1 : 2)
+        .map((isRepaired) => ({ sequence, isRepaired })),
+    )
     for (const { sequence, isRepaired } of sampled(forms)) {
       const both = onBoth(planSequence(sequence, 0, isRepaired))
       if (both === undefined) continue

@@ -5,14 +5,10 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { ClassOverrides } from '../../draw/draw.ts'
 import { referenceOf } from '../../plan/loaded.ts'
 import type { Plan } from '../../plan/plan.ts'
-import { algorithmNamed, parametersOf } from '../../plan/resolve.ts'
+import { algorithmNamed, leaseOf } from '../../plan/resolve.ts'
 import { planScenario, scenarios } from '../../scenarios/index.ts'
-import { isShown, planSequence, sections } from '../../scenarios/published/index.ts'
-import { lockSetupOf } from '../../plan/lock-setup.ts'
+import { planSequence, sequences } from '../../scenarios/published/index.ts'
 import { scaledFault } from '../../shrink/nearby.ts'
-
-const leaseOf = (algorithm: AnyAlgorithm, parameters: Plan['parameters']): number =>
-  lockSetupOf(algorithm, parametersOf(algorithm, parameters)).leaseMs
 
 /** Whether both run on the same servers. */
 const isSimilar = (one: AnyAlgorithm, other: AnyAlgorithm): boolean =>
@@ -49,12 +45,10 @@ export const preparedPlans = (
     ...scenarios
       .map((scenario) => planScenario(scenario, algorithm, 0, overrides))
       .flatMap((plan) => ('skip' in plan ? [] : [plan])),
-    ...sections
-      .flatMap(({ sequences }) => sequences)
-      .flatMap((sequence) =>
-        isShown(sequence) && isSimilar(algorithm, algorithmNamed(sequence.lock))
-          ? [adapted(planSequence(sequence, 0), algorithm, overrides)]
-          : [],
-      ),
+    ...sequences.flatMap((sequence) =>
+      isSimilar(algorithm, algorithmNamed(sequence.lock))
+        ? [adapted(planSequence(sequence, 0), algorithm, overrides)]
+        : [],
+    ),
   ]
 }

@@ -5,8 +5,8 @@ import { CLIENT_AIMS, faults as faultKinds, numberedNames, pickOne, randomChoice
 import type { AnyFaultPlan, FactKind, Moment, Stream, TraceEvent } from '#sim'
 import { DEFAULTS } from '../../plan/defaults.ts'
 import type { Plan } from '../../plan/plan.ts'
-import { isClient, lockSetupOf } from '../../plan/lock-setup.ts'
-import { parametersOf } from '../../plan/resolve.ts'
+import { isClient } from '../../plan/lock-setup.ts'
+import { leaseOf } from '../../plan/resolve.ts'
 import { run } from '../../run/run-plan.ts'
 import { startsOf, withStarts } from '../../shrink/starts.ts'
 import { withLengths } from '../../shrink/simpler-faults.ts'
@@ -201,7 +201,7 @@ export const similarPlans = (
   algorithm: AnyAlgorithm,
   counts: { readonly near: number; readonly far: number },
 ): Similar => {
-  const { leaseMs } = lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters))
+  const leaseMs = leaseOf(algorithm, plan.parameters)
   const times = retimed(plan, algorithm)
   const timed = (number: number): Plan => times[number % times.length] as Plan
   const near = Array.from({ length: counts.near }, (_, number) =>

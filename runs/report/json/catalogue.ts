@@ -6,7 +6,7 @@ import { faults } from '#sim'
 import { allFaultClasses } from '../../draw/classes/index.ts'
 import { MOODS } from '../../plan/old-names.ts'
 import { scenarios } from '../../scenarios/index.ts'
-import { isShown, sections } from '../../scenarios/published/index.ts'
+import { sequences } from '../../scenarios/published/index.ts'
 
 /** All names that locksim knows. */
 export const catalogue = () => ({
@@ -37,13 +37,11 @@ export const catalogue = () => ({
     mood: MOODS[kind],
   })),
   classes: allFaultClasses.map(({ name, summary }) => ({ name, summary })),
-  sequences: sections.flatMap(({ sequences }) =>
-    sequences.map((sequence) => ({
-      name: sequence.row,
-      summary: sequence.tells,
-      algorithm: isShown(sequence) ? sequence.lock : null,
-    })),
-  ),
+  sequences: sequences.map(({ row, tells, lock }) => ({
+    name: row,
+    summary: tells,
+    algorithm: lock,
+  })),
 })
 
 /** The sections of `list`. */

@@ -2,7 +2,7 @@
 
 import { algorithms, isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { checkers } from '#checkers'
+import { claimableGuarantees } from '#checkers'
 import * as v from 'valibot'
 import { didYouMean, InputError } from '../../plan/errors.ts'
 import { describeValue, explainIssue } from '../../plan/issues.ts'
@@ -17,10 +17,6 @@ export const NAME_EXPECTED =
 
 /** Whether this is a valid name for a lock. */
 export const isAlgorithmName = (name: string): boolean => NAME.test(name)
-
-const guarantees = checkers
-  .map(({ guarantee }) => guarantee)
-  .filter((name) => name !== 'contention')
 
 const known = (what: string, names: readonly string[]) =>
   v.picklist(
@@ -62,7 +58,7 @@ const base = {
   useWhen: v.optional(v.string('a sentence')),
   claims: v.array(
     v.looseObject({
-      guarantee: known('a guarantee', guarantees),
+      guarantee: known('a guarantee', claimableGuarantees),
       from: text('the source of the claim'),
     }),
     'a list of { guarantee, from }; an empty one if it claims nothing',

@@ -1,6 +1,6 @@
 /** Validates the exports of a module that uses real code as a lock. */
 
-import { checkers } from '#checkers'
+import { claimableGuarantees } from '#checkers'
 import * as v from 'valibot'
 import { didYouMean, InputError } from '../../plan/errors.ts'
 import { describeValue, explainIssue } from '../../plan/issues.ts'
@@ -10,13 +10,10 @@ import { moduleError } from '../load/module-error.ts'
 import { isAlgorithmName, NAME_EXPECTED } from '../load/check-shape.ts'
 import { theRealm } from './realm.ts'
 
-const guarantees = checkers
-  .map(({ guarantee }) => guarantee)
-  .filter((name) => name !== 'contention')
-
 const guarantee = v.picklist(
-  guarantees,
-  ({ input }) => `a guarantee${typeof input === 'string' ? didYouMean(input, guarantees) : ''}`,
+  claimableGuarantees,
+  ({ input }) =>
+    `a guarantee${typeof input === 'string' ? didYouMean(input, claimableGuarantees) : ''}`,
 )
 
 const claim = v.union([

@@ -43,16 +43,4 @@ export const a07 = defineSequences('A7', 'optimistic version column', [
     shows: { 'lost-update': 'held' },
     note: 'The slow client writes nothing in 20 s, while the others write more than a thousand times. The starvation checker does not see this: it counts grants, and this lock grants at once.',
   },
-  {
-    row: 'A7.3',
-    tells:
-      'the UPDATE is applied but its reply is lost; the repeated UPDATE finds another version and reports a conflict with its own write',
-    note: 'The workload does not repeat a write whose reply is lost, because it cannot know whether that is safe; it counts the write as unknown. To repeat it, the row would need the request’s ID beside its version.',
-  },
-  {
-    row: 'A7.4',
-    tells:
-      'two rows share a constraint, but each is checked alone: both writes succeed (write skew)',
-    note: 'The protected store is a single counter, so there is no constraint over two rows.',
-  },
 ])

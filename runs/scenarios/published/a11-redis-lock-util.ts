@@ -378,11 +378,6 @@ export const a11 = defineSequences('A11', 'every defect of RedisLockUtil and of 
     },
   },
   {
-    row: 'A11.U1',
-    tells: 'the usage example calls unLock, which does not exist',
-    note: 'It does not compile, so there is nothing to run; redis-setnx-published assumes that each scheme releases with its own method.',
-  },
-  {
     row: 'A11.U2',
     tells:
       'the exception for a refused caller is created but not thrown, and the caller continues without the lock',

@@ -236,12 +236,6 @@ export const a16 = defineSequences('A16', 'ZooKeeper, the published class Distri
     note: 'A pause of 5 s makes the reply and the event arrive together. The waiter sleeps for 30 s, and then finds the node gone.',
   },
   {
-    row: 'A16.Z7',
-    tells:
-      'latch is not volatile, and process() checks it and then uses it: a NullPointerException, or a lost wake-up',
-    note: 'The memory model of the JVM is not simulated: processes of a node see each other’s writes at once, and nothing happens between two effects. A wake-up lost in this way looks like A16.Z6.',
-  },
-  {
     row: 'A16.Z8',
     tells: 'tryLock(5, SECONDS) waits for 5 ms and then enters',
     lock,
@@ -306,11 +300,6 @@ export const a16 = defineSequences('A16', 'ZooKeeper, the published class Distri
       plan: withParameters(lostDelete, { closesAnyway: true }),
       shows: { 'deadlock-freedom': 'held' },
     },
-  },
-  {
-    row: 'A16.Z13',
-    tells: 'unlock without a lock, or a second unlock, throws before it closes the session',
-    note: 'A workload releases what it was granted, once. The session that stays open holds no node.',
   },
   {
     row: 'A16.Z14',
@@ -448,17 +437,6 @@ export const a16 = defineSequences('A16', 'ZooKeeper, the published class Distri
     },
   },
   {
-    row: 'A16.Z24',
-    tells:
-      'the session ends between create and getChildren, the client’s own node is missing, and a negative index is used',
-    note: 'This does not happen in this way: according to its code, the library reports CONNECTIONLOSS or SESSIONEXPIRED before it returns a list without the node, which is the case of A16.Z10. The index is used where the list is empty for another reason: A16.Z22.',
-  },
-  {
-    row: 'A16.Z25',
-    tells: 'an interrupt is wrapped without restoring the flag, and the node stays',
-    note: 'Processes are not interrupted here. The node that stays is that of A16.Z10.',
-  },
-  {
     row: 'A16.Z26',
     tells:
       'the watch of a wait that timed out fires later and counts down the latch of the next wait',
@@ -471,16 +449,5 @@ export const a16 = defineSequences('A16', 'ZooKeeper, the published class Distri
       shows: { 'exclusion/belief': 'held' },
     },
     note: 'Two crashed waiters keep the defect of A16.Z3 out of this run: the client behind the deleted node has crashed, too.',
-  },
-  {
-    row: 'A16.Z27',
-    tells:
-      'newCondition() returns null, this escapes from the constructor, and the list of exceptions is not synchronised',
-    note: 'These are faults of a Java object, and none of them reaches a server.',
-  },
-  {
-    row: 'A16.Z28',
-    tells: 'all locks share one directory: each acquire lists the nodes of all locks',
-    note: 'This affects only the cost in a system with many locks, and a run has one.',
   },
 ])

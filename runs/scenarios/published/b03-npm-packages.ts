@@ -309,10 +309,4 @@ export const b03 = defineSequences('B3', 'npm packages: redlock and redis-semaph
       shows: { 'exclusion/belief': 'held' },
     },
   },
-  {
-    row: 'B3c.4',
-    tells:
-      'the package’s Semaphore ranks its holders by their own clocks, and one whose clock is ahead evicts all others',
-    note: 'This is not a lock: its sorted set admits several holders. redis-queue with pruneBy=client-clock has the same defect in a lock (A18.6).',
-  },
 ])

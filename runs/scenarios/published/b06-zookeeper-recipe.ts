@@ -109,9 +109,4 @@ export const b06 = defineSequences('B6', 'ZooKeeper’s recipe page and its Writ
     },
     note: 'Not in the collection: found by randomly drawn plans. The comment in the code assumes that the client is closing, but unlock does not close it.',
   },
-  {
-    row: 'B6.D37',
-    tells: 'the recipe in C chose the wrong predecessor',
-    note: 'The recipe of the C library is not modelled; a mutant of zk-sequential that chooses another node than the next lower one is caught by the fairness checker.',
-  },
 ])

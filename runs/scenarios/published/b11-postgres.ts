@@ -146,9 +146,4 @@ export const b11 = defineSequences('B11', 'PostgreSQL advisory locks', [
     },
     note: 'The repair narrows the gap to one interval; effects outside the database that are in flight are not undone.',
   },
-  {
-    row: 'B11.5',
-    tells: 'the planner evaluates pg_advisory_lock for rows that LIMIT then drops',
-    note: 'The simulated server has no planner, so the order of LIMIT and of a function in the select list does not exist here. The effect, a lock in a pooled session that nobody knows of, is that of B11.1.',
-  },
 ])

@@ -42,11 +42,9 @@ import { b14 } from './b14-spring.ts'
 import { b15 } from './b15-kubernetes.ts'
 import { b16 } from './b16-fenced-lock.ts'
 import { b16Memcached } from './b16-memcached.ts'
-import { isShown } from './sequence.ts'
-import type { SequencePlan, SequenceSection, ShownSequence } from './sequence.ts'
+import type { Sequence, SequencePlan, SequenceSection } from './sequence.ts'
 
-export type { SequenceSection, Shows, ShownSequence } from './sequence.ts'
-export { isShown } from './sequence.ts'
+export type { Sequence, SequenceSection, Shows } from './sequence.ts'
 
 /** Every section, in the order of the sources. */
 // prettier-ignore
@@ -93,35 +91,32 @@ export const sections: readonly SequenceSection[] = [
   b16,
 ]
 
+/** The sequences of all sections. */
+export const sequences: readonly Sequence[] = sections.flatMap((section) => section.sequences)
+
 /** Suffix of a row's name for its repaired form. */
 const REPAIRED = '/repaired'
 
 /** Names under which sequences can be run: rows, and rows with `/repaired`. */
 const sequenceNames = (): readonly string[] =>
-  sections.flatMap(({ sequences }) =>
-    sequences
-      .filter(isShown)
-      .flatMap(({ row, repaired }) => (repaired === undefined ? [row] : [row, row + REPAIRED])),
-  )
+  sequences.flatMap(({ row, repaired }) => (repaired === undefined ? [row] : [row, row + REPAIRED]))
 
 /**
  * The sequence of this row, and whether its repaired form is meant.
  *
- * @throws InputError that names the nearest known row, or says why this one cannot be run
+ * @throws InputError that names the nearest known row
  */
 export const sequenceNamed = (
   name: string,
-): { readonly sequence: ShownSequence; readonly isRepaired: boolean } => {
+): { readonly sequence: Sequence; readonly isRepaired: boolean } => {
   const isRepaired = name.endsWith(REPAIRED)
   const row = isRepaired ? name.slice(0, -REPAIRED.length) : name
-  const all = sections.flatMap(({ sequences }) => sequences)
-  const found = all.find((sequence) => sequence.row.toLowerCase() === row.toLowerCase())
+  const found = sequences.find((sequence) => sequence.row.toLowerCase() === row.toLowerCase())
   if (found === undefined) {
     throw new InputError(
       `there is no sequence "${name}"${didYouMean(row, sequenceNames())}; \`locksim list sequences\` shows them all`,
     )
   }
-  if (!isShown(found)) throw new InputError(`${found.row} has no run: ${found.note}`)
   if (isRepaired && found.repaired === undefined) {
     throw new InputError(`${found.row} has no repaired form`)
   }
@@ -149,7 +144,7 @@ const built = (name: string, lock: string, plan: SequencePlan, seed: number): Pl
 }
 
 /** The plan of a sequence, or of its repaired form. */
-export const planSequence = (sequence: ShownSequence, seed: number, isRepaired = false): Plan => {
+export const planSequence = (sequence: Sequence, seed: number, isRepaired = false): Plan => {
   const { lock, plan, repaired } = sequence
   return isRepaired && repaired !== undefined
     ? built(sequence.row + REPAIRED, repaired.lock ?? lock, repaired.plan, seed)
@@ -159,9 +154,9 @@ export const planSequence = (sequence: ShownSequence, seed: number, isRepaired =
 /** What happens in the sequence that a plan came from, and what was repaired; undefined if it came from none. */
 export const sequenceText = ({ sequence }: Pick<Plan, 'sequence'>): string | undefined => {
   const [row, repaired] = sequence?.split('/') ?? []
-  const found = sections.flatMap(({ sequences }) => sequences).find((one) => one.row === row)
+  const found = sequences.find((one) => one.row === row)
   if (found === undefined) return undefined
-  return repaired !== undefined && isShown(found) && found.repaired !== undefined
+  return repaired !== undefined && found.repaired !== undefined
     ? `${found.tells}; repaired: ${found.repaired.how}`
     : found.tells
 }

@@ -19,8 +19,8 @@ interface Repair {
   readonly shows: Shows
 }
 
-/** A sequence that a run shows. */
-export interface ShownSequence {
+/** A published fault sequence. */
+export interface Sequence {
   /** Its number in the collection, e.g. `A2.1`. */
   readonly row: string
   /** What happens, in one sentence without a full stop. */
@@ -33,25 +33,12 @@ export interface ShownSequence {
   readonly note?: string
 }
 
-/** A sequence that no run can show, with the reason in `note`. */
-interface NotedSequence {
-  readonly row: string
-  readonly tells: string
-  readonly note: string
-}
-
-/** A published fault sequence. */
-export type Sequence = ShownSequence | NotedSequence
-
 /** The sequences of one section of the sources. */
 export interface SequenceSection {
   readonly section: string
   readonly title: string
   readonly sequences: readonly Sequence[]
 }
-
-/** Whether a run can show this sequence. */
-export const isShown = (sequence: Sequence): sequence is ShownSequence => 'lock' in sequence
 
 /** Defines the sequences of one section. */
 export const defineSequences = (

@@ -3,12 +3,12 @@
 import { describe, expect, it } from 'vitest'
 import { once, sampled } from '../../../test/helpers/sample.ts'
 import { run } from '../../run/run-plan.ts'
-import { isShown, planSequence, sections } from './index.ts'
-import type { Shows, ShownSequence } from './index.ts'
+import { planSequence, sections, sequences } from './index.ts'
+import type { Sequence, Shows } from './index.ts'
 
 const SEEDS = sampled([1, 2, 3])
 
-const across = (sequence: ShownSequence, shows: Shows, isRepaired: boolean) =>
+const across = (sequence: Sequence, shows: Shows, isRepaired: boolean) =>
   SEEDS.map((seed) => {
     const { verdicts } = run(planSequence(sequence, seed, isRepaired))
     return Object.fromEntries(
@@ -18,18 +18,16 @@ const across = (sequence: ShownSequence, shows: Shows, isRepaired: boolean) =>
     )
   })
 
-const rows = sections.flatMap(({ sequences }) => sequences)
-
 once('rows are named once each', () => {
-  const names = rows.map(({ row }) => row)
+  const names = sequences.map(({ row }) => row)
   expect(new Set(names).size).toBe(names.length)
   for (const name of names) expect(name).toMatch(/^[AB]\d+[a-d]?\.[A-Za-z]?\d+[a-z]?$/)
 })
 
 describe.each(sections.map((section) => [section.section, section] as const))(
   'section %s',
-  (_name, { sequences }) => {
-    for (const sequence of sequences.filter(isShown)) {
+  (_name, section) => {
+    for (const sequence of section.sequences) {
       const { row, tells, shows, repaired } = sequence
       it(`${row}: ${tells}`, () => {
         expect(Object.keys(shows).length).toBeGreaterThan(0)
