@@ -16,7 +16,7 @@ export const wholeNumber =
   }
 
 /** Reads a duration in ms. */
-export const milliseconds = (text: string): number => {
+export const plainMs = (text: string): number => {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text)
   throw new InvalidArgumentError('Expected a number of ms, 0 or more.')
 }

@@ -5,13 +5,13 @@ import { SimulationError } from '#sim'
 import { isTrusted } from '../runs/plan/loaded.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { mainViolation, outcomeOf } from '../runs/run/outcome.ts'
-import type { Ended } from '../runs/run/outcome.ts'
+import type { EndedRun } from '../runs/run/outcome.ts'
 import type { SimilarEnded } from '../runs/sandbox/threads/rehearse.ts'
 import type { SimilarPlans } from '../runs/sandbox/threads/similar-runs.ts'
 import type { ShrinkOptions, Shrunk } from '../runs/shrink/shrink-plan.ts'
 
 /** A run that may have violated a guarantee. */
-export interface RunToReport extends Ended {
+export interface RunToReport extends EndedRun {
   readonly algorithm: AnyAlgorithm
   /** The guarantee that the user named, if any. */
   readonly asked?: string | undefined

@@ -28,7 +28,7 @@ import { withOldFields } from './report/json/old-fields.ts'
 import * as json from './report/json/run-json.ts'
 import { asciiGlyphs, unicodeGlyphs } from './report/text/style.ts'
 import * as outcomes from './run/outcome.ts'
-import type { Claims, Ended, Outcome } from './run/outcome.ts'
+import type { Claims, EndedRun, Outcome } from './run/outcome.ts'
 import type { RunResult } from './run/run-plan.ts'
 import { resolvePlan } from './plan/resolve.ts'
 import { setupOf } from './run/setup.ts'
@@ -159,16 +159,16 @@ export const drawClassPlan = (
 
 /** A lock, and its run: the run itself, or the three parts of it that the outcome needs. */
 type OutcomeInput =
-  | [algorithm: Claims, run: Ended, asked?: string]
-  | [algorithm: Claims, plan: Plan, verdicts: Ended['verdicts'], landed: Ended['landed']]
+  | [algorithm: Claims, run: EndedRun, asked?: string]
+  | [algorithm: Claims, plan: Plan, verdicts: EndedRun['verdicts'], landed: EndedRun['landed']]
 
 /**
  * The outcome of a run: the guarantees that it violated or did not test, and the exit code. `asked` is the guarantee that
  * the user named, if any.
  */
 export const outcomeOf = (...input: OutcomeInput): Outcome => {
-  if (!Array.isArray(input[2])) return outcomes.outcomeOf(...(input as [Claims, Ended, string?]))
-  const [algorithm, plan, verdicts, landed] = input as [Claims, Plan, Ended['verdicts'], []]
+  if (!Array.isArray(input[2])) return outcomes.outcomeOf(...(input as [Claims, EndedRun, string?]))
+  const [algorithm, plan, verdicts, landed] = input as [Claims, Plan, EndedRun['verdicts'], []]
   return outcomes.outcomeOf(algorithm, { plan, verdicts, landed })
 }
 

@@ -7,7 +7,7 @@ import { BUILT, makeFolder, moduleOf, outside } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { PlansResult, PlansTask } from '../runs/sandbox/threads/plans-task.ts'
-import type { Ended } from '../runs/sandbox/threads/pool.ts'
+import type { TaskEnd } from '../runs/sandbox/threads/pool.ts'
 
 /** The code of the module, and the expected message. */
 interface Row extends Plant {
@@ -284,7 +284,7 @@ describe.skipIf(!BUILT)('a module that (needs `npm run build`)', () => {
           filename: pathToFileURL(resolve('dist/runs/sandbox/threads/plans-task.js')).href,
         },
       },
-    ) as readonly Ended<PlansResult>[]
+    ) as readonly TaskEnd<PlansResult>[]
     const hostile = ended.filter((_one, index) => index % 2 === 0)
     const others = ended.filter((_one, index) => index % 2 === 1)
     expect(hostile.map((one) => 'mishap' in one && one.mishap.beat)).toEqual(hostile.map(() => 0))

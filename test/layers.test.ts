@@ -1,7 +1,7 @@
 /** The layers of the code: which folders may import which others. See docs/architecture.md. */
 
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -73,11 +73,12 @@ const importsOf = (file: string): readonly Import[] =>
     return { file, target: target.replaceAll('\\', '/'), isType: groups['type'] !== undefined }
   })
 
-const files = ['sim', 'algorithms', 'checkers', 'runs', 'bin'].flatMap((folder) =>
+const allFiles = ['sim', 'algorithms', 'checkers', 'runs', 'bin'].flatMap((folder) =>
   readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .map((path) => `${folder}/${path.replaceAll('\\', '/')}`)
-    .filter((path) => /\.tsx?$/.test(path) && !/\.test\.tsx?$/.test(path)),
+    .filter((path) => /\.tsx?$/.test(path)),
 )
+const files = allFiles.filter((path) => !/\.test\.tsx?$/.test(path))
 const imports = files.flatMap(importsOf)
 
 /** The layer of a file: the narrowest that contains it; -1 for packages. */
@@ -132,5 +133,31 @@ describe('the layers', () => {
     )
     expect(imports.some(({ target }) => target === name)).toBe(true)
     expect(found.map(described)).toEqual([])
+  })
+})
+
+describe('in runs and bin', () => {
+  const isOurs = (file: string): boolean => /^(?:runs|bin)\//.test(file)
+  const repeated = (names: readonly string[]): readonly string[] =>
+    names.filter((name, index) => names.indexOf(name) !== index)
+
+  it('no two files have the same name, except index.ts', () => {
+    const names = allFiles.filter(isOurs).map((file) => basename(file))
+    expect(names.length).toBeGreaterThan(400)
+    expect(repeated(names.filter((name) => name !== 'index.ts'))).toEqual([])
+  })
+
+  it('no two exported types have the same name', () => {
+    const names = files
+      .filter(isOurs)
+      .flatMap((file) =>
+        [
+          ...readFileSync(join(ROOT, file), 'utf8').matchAll(
+            /^export (?:interface|type|class) (\w+)/gm,
+          ),
+        ].map(([, name = '']) => name),
+      )
+    expect(names.length).toBeGreaterThan(200)
+    expect(repeated(names)).toEqual([])
   })
 })

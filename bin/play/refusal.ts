@@ -3,7 +3,7 @@
 import type { IncomingHttpHeaders } from 'node:http'
 
 /** Why a request is refused. */
-export interface Refusal {
+export interface HttpRefusal {
   readonly status: number
   readonly error: string
 }
@@ -28,7 +28,7 @@ export const BODY_MAX_BYTES = 1_000_000
 export const refusalOf = (
   { method, headers, isForData }: Asked,
   port: number,
-): Refusal | undefined => {
+): HttpRefusal | undefined => {
   const { host, origin } = headers
   if (host !== `127.0.0.1:${port}` && host !== `localhost:${port}`) {
     return { status: 403, error: 'this server only answers at localhost' }

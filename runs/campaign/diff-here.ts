@@ -5,7 +5,7 @@ import type { CampaignOptions } from '../explore/campaign.ts'
 import type { Versions } from '../explore/diff/compare.ts'
 import { explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
-import { trialsOf } from './diff-versions.ts'
+import { suspectGroupsOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
 
 /** The same as `diff`, but synchronous. It explains only the first guarantee that got worse, because each takes seconds. */
@@ -17,7 +17,7 @@ export const worseHere = (
   const { guarantee, seed } = options
   const { sums, suspects } = compareRuns(versions, options, { from: 0, to: runs })
   let worse: FoundDifference | undefined
-  for (const trial of trialsOf(versions, guarantee, suspects)) {
+  for (const trial of suspectGroupsOf(versions, guarantee, suspects)) {
     if (trial.failing === 'before') continue
     worse = explainJob.work(after, { ...trial, options, timeMs: undefined }, [before]).found
     if (worse !== undefined) break

@@ -6,7 +6,7 @@ import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedPlans, compareRuns } from '../explore/diff/compare.ts'
 import type { Comparison, Side } from '../explore/diff/compare.ts'
 import { differenceOf } from '../explore/diff/difference.ts'
-import type { Difference } from '../explore/diff/difference.ts'
+import type { VersionDifference } from '../explore/diff/difference.ts'
 import { currentHost } from '../plan/host.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { withoutTraps } from '../sandbox/traps.ts'
@@ -20,7 +20,7 @@ export interface FoundDifference {
   readonly failing: Side
   readonly guarantee: GuaranteeName
   readonly counterexample: Counterexample
-  readonly similar: Difference['similar']
+  readonly similar: VersionDifference['similar']
 }
 
 /** Some runs of both versions. */
@@ -32,7 +32,7 @@ export const compareJob: Job<CampaignOptions & RunRange, Comparison> = {
 }
 
 /** Suspects that violated the same guarantee. */
-export interface Trial {
+export interface SuspectGroup {
   readonly options: CampaignOptions
   readonly failing: Side
   readonly guarantee: GuaranteeName
@@ -57,7 +57,7 @@ interface Examined {
 
 const explain = (
   after: AnyAlgorithm,
-  { options, failing, guarantee, runs, timeMs }: Trial,
+  { options, failing, guarantee, runs, timeMs }: SuspectGroup,
   [before = after]: readonly AnyAlgorithm[],
 ): Examined => {
   const versions = { before, after }
@@ -93,7 +93,7 @@ const explain = (
 }
 
 /** Finds the first suspect that is no coincidence. */
-export const explainJob: Job<Trial, Examined> = {
+export const explainJob: Job<SuspectGroup, Examined> = {
   module: import.meta.url,
   name: 'explainJob',
   work: explain,

@@ -11,7 +11,7 @@ import type { CampaignSum, LockError } from '../explore/sum.ts'
 import { InputError } from '../plan/errors.ts'
 import { campaignOptionsOf } from './campaign-options.ts'
 import { compareJob, explainJob } from './diff-jobs.ts'
-import type { FoundDifference, Trial } from './diff-jobs.ts'
+import type { FoundDifference, SuspectGroup } from './diff-jobs.ts'
 import { inOrder, LOST_MAX, sumOfLost } from './schedule.ts'
 import { openWorkers } from './workers.ts'
 import type { Workers } from './workers.ts'
@@ -94,11 +94,11 @@ const likelyFirst = (
 }
 
 /** What to examine: the suspects of each version and guarantee. */
-export const trialsOf = (
+export const suspectGroupsOf = (
   versions: Versions,
   guarantee: GuaranteeName | undefined,
   suspects: readonly Suspect[],
-): readonly Pick<Trial, 'failing' | 'guarantee' | 'runs'>[] =>
+): readonly Pick<SuspectGroup, 'failing' | 'guarantee' | 'runs'>[] =>
   SIDES.flatMap((failing) =>
     comparedGuarantees(versions, guarantee).flatMap((name) => {
       const ofGuarantee = suspects.filter((one) => one.guarantee === name)
@@ -224,7 +224,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     // Some explanations take long, so they are given up.
     signal?.addEventListener('abort', close)
     await inOrder(
-      trialsOf(versions, guarantee, state.suspects),
+      suspectGroupsOf(versions, guarantee, state.suspects),
       (trial) =>
         workers.run(explainJob, after, { ...trial, options, timeMs: state.leftMs }, [before]),
       {

@@ -22,7 +22,7 @@ import type { Notice } from './fuzz-folder.ts'
 import type { FuzzProgress, FuzzRequest, FuzzResult } from './fuzz-request.ts'
 import { sourceOf } from './campaign-options.ts'
 import { FuzzState } from './fuzz-state.ts'
-import type { Made } from './fuzz-state.ts'
+import type { ShrunkViolation } from './fuzz-state.ts'
 import type { Journal } from './journal.ts'
 import { counterexampleOfRun, inOrder, sumOfPart } from './schedule.ts'
 import { openWorkers, thisThread } from './workers.ts'
@@ -82,7 +82,7 @@ const campaign = async (
   } finally {
     journal?.close()
   }
-  const explain = (violations: readonly Violation[]): Promise<readonly Made[]> =>
+  const explain = (violations: readonly Violation[]): Promise<readonly ShrunkViolation[]> =>
     Promise.all(
       violations.map(async (violation) => ({
         violation,
@@ -202,7 +202,7 @@ export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzRes
     const { compared, ...wanted } = state.wanted
     state.take(runComparing(algorithm, state.source, { ...part, ...wanted }, compared))
   }
-  const explain = (violations: readonly Violation[]): readonly Made[] =>
+  const explain = (violations: readonly Violation[]): readonly ShrunkViolation[] =>
     violations.map((violation) => ({ violation, ...explainedOf(algorithm, violation) }))
   const first = explain(state.violations())
   return state.result([...first, ...explain(state.further(first))])

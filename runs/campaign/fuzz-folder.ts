@@ -10,7 +10,7 @@ import { fileNameOf, writeCounterexample } from '../files/counterexample-file.ts
 import type { WatchedCode } from './code.ts'
 import { causeNameOf } from './fuzz-outcome.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
-import { codeChanges, differencesOf, headOf, identityOf, readHeadAt } from './head.ts'
+import { codeChanges, requestChanges, headOf, identityOf, readHeadAt } from './head.ts'
 import type { CampaignHead } from './head.ts'
 import { openJournal } from './journal.ts'
 import type { Journal } from './journal.ts'
@@ -108,7 +108,7 @@ const removeJournals = (records: string): void => {
 const prepare = (folder: string, here: CampaignHead, fresh: boolean, notice: Notice): void => {
   const records = join(folder, RECORDS)
   const there = fresh ? undefined : headThere(folder, notice)
-  const differences = there === undefined ? [] : differencesOf(there, here)
+  const differences = there === undefined ? [] : requestChanges(there, here)
   // Another request may be a mistake, and to start again would lose the progress of the earlier one.
   if (differences.length > 0) {
     throw new InputError(

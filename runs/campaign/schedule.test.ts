@@ -5,7 +5,7 @@ import { checkJob } from '../check/check-lock.ts'
 import { runCampaign } from '../explore/campaign.ts'
 import { InputError } from '../plan/errors.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
-import type { Ended } from '../sandbox/threads/pool.ts'
+import type { TaskEnd } from '../sandbox/threads/pool.ts'
 import {
   counterexampleOfRun,
   inOrder,
@@ -63,7 +63,7 @@ describe('a part of a campaign', () => {
       { work }: Job<Input, Answer>,
       algorithm: typeof lock,
       input: Input,
-    ): Promise<Ended<Answer>> {
+    ): Promise<TaskEnd<Answer>> {
       const { skip = [] } = input as { readonly skip?: readonly number[] }
       const left = runs.filter((run) => run === undefined || !skip.includes(run))
       if (left.length === 0) return { answer: work(algorithm, input, []) }

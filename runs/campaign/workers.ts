@@ -5,7 +5,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { isReachable, isTrusted, referenceOf } from '../plan/loaded.ts'
 import { lockOf } from '../sandbox/threads/load-in-thread.ts'
 import { canGuard, openPool } from '../sandbox/threads/pool.ts'
-import type { Ended, GuardedPool } from '../sandbox/threads/pool.ts'
+import type { TaskEnd, GuardedPool } from '../sandbox/threads/pool.ts'
 
 /** Work on one lock, or on several versions of it. Input and result are plain data. */
 export interface Job<Input, Answer> {
@@ -24,7 +24,7 @@ export interface Workers {
     algorithm: AnyAlgorithm,
     input: Input,
     others?: readonly AnyAlgorithm[],
-  ): Promise<Ended<Answer>>
+  ): Promise<TaskEnd<Answer>>
   /** Ends running jobs with an error of the kind `closed`. */
   close(): Promise<void>
 }
@@ -87,7 +87,7 @@ const threads = (count: number): Workers => {
         name: 'runSentJob',
         workers: count,
       })
-      return pool.run(sent) as Promise<Ended<Answer>>
+      return pool.run(sent) as Promise<TaskEnd<Answer>>
     },
     close: async () => pool?.close(),
   }

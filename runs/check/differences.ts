@@ -71,7 +71,7 @@ export interface Case {
 }
 
 /** The recorded results of the lock, if any, and the fresh runs to compare with. */
-export interface Context {
+export interface CheckBasis {
   readonly record: LockRecord | undefined
   readonly budget: Budget
 }
@@ -89,12 +89,12 @@ const difference = (
   { file, counterexample }: Partial<CheckDifference> = {},
 ): CheckDifference => ({ kind, guarantee, file, message, counterexample })
 
-const wasRecorded = ({ recorded }: Case, { record }: Context): string => {
+const wasRecorded = ({ recorded }: Case, { record }: CheckBasis): string => {
   if (recorded !== undefined) return `is recorded as ${recorded}`
   return record === undefined ? 'should hold' : 'has no recorded verdict'
 }
 
-const ofFile = (one: Case, file: Rechecked, context: Context): readonly CheckDifference[] => {
+const ofFile = (one: Case, file: Rechecked, context: CheckBasis): readonly CheckDifference[] => {
   const { guarantee, recorded, decides } = one
   const { path, counterexample, recheck } = file
   const { outcome, message } = recheck
@@ -112,7 +112,7 @@ const ofFile = (one: Case, file: Rechecked, context: Context): readonly CheckDif
     : []
 }
 
-const ofVerdict = (one: Case, context: Context): readonly CheckDifference[] => {
+const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
   const { guarantee, recorded, now, files, decides, isDoubtful, smallest, violated } = one
   const { record, budget } = context
   if (now === recorded) return []
@@ -143,7 +143,7 @@ const ofVerdict = (one: Case, context: Context): readonly CheckDifference[] => {
 }
 
 /** The differences for one guarantee. */
-export const differencesOf = (one: Case, context: Context): readonly CheckDifference[] => {
+export const differencesOf = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
   const ofFiles = one.files.flatMap((file) => ofFile(one, file, context))
   const all = ofFiles.length > 0 ? ofFiles : ofVerdict(one, context)
   const { record } = context

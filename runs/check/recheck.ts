@@ -15,7 +15,13 @@ import { algorithmNamed, parametersOf } from '../plan/resolve.ts'
 import { breaks } from '../shrink/shrink-plan.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import { nearby } from '../shrink/nearby.ts'
-import { firstDifference, firstMissing, inWords, linesOf, outlineOf } from '../shrink/outline.ts'
+import {
+  firstDifferentLine,
+  firstMissing,
+  inWords,
+  storyLines,
+  outlineOf,
+} from '../shrink/outline.ts'
 
 /** The result of repeating a counterexample. */
 export type Recheck =
@@ -73,7 +79,7 @@ const untested = (
 ): string | undefined => {
   const fault = missedFault(plan, result.landed)
   if (fault === undefined && verdict?.verdict === 'held') return undefined
-  const missing = firstMissing(story, linesOf(facts))
+  const missing = firstMissing(story, storyLines(facts))
   const expected =
     missing === undefined ? '' : `expected ${inWords(missing.line)} at step ${missing.step}`
   const why = fault ?? `${guarantee} is ${verdict?.verdict ?? 'not checked'}`
@@ -81,7 +87,7 @@ const untested = (
 }
 
 const differenceWords = (recorded: readonly string[], story: readonly string[]): string => {
-  const found = firstDifference(recorded, story)
+  const found = firstDifferentLine(recorded, story)
   return found === undefined
     ? 'the same story, with different messages or times in between'
     : `the story differs from step ${found.step} on: ${found.line}`

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { EXIT, exitCodeOf, weigh } from '../run/outcome.ts'
-import type { ExitCode, Weighed } from '../run/outcome.ts'
+import type { ExitCode, WeighedVerdicts } from '../run/outcome.ts'
 import { matrixGuarantees, verdictOfRuns } from './cells.ts'
 import type { MatrixRow } from './cells.ts'
 import { addSum, emptySum } from './sum.ts'
@@ -16,7 +16,7 @@ interface JudgedRuns {
 }
 
 /** The outcome of many runs. */
-export interface CampaignOutcome extends Weighed<JudgedRuns> {
+export interface CampaignOutcome extends WeighedVerdicts<JudgedRuns> {
   readonly exitCode: ExitCode
 }
 

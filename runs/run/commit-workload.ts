@@ -3,7 +3,7 @@
 import { mark, sleep } from '#sim'
 import type { Activity, Fact, Node, Origin, Process } from '#sim'
 import type { AnyProtocol, Coordinator, LogRecord, Needs } from '#algorithms'
-import { generator, IDLE, startOf } from './run-context.ts'
+import { checkedGenerator, IDLE, startOf } from './run-context.ts'
 import type { Workload, RunContext } from './run-context.ts'
 
 /** The row that every transaction changes, so that they compete for it. */
@@ -93,12 +93,12 @@ function* coordinatorLife(
       { kind: 'note', text: `finds ${transaction} in its log: ${record}` },
       origin(transaction, 'opening'),
     )
-    yield* generator('recover', protocol.recover(me, record, values))
+    yield* checkedGenerator('recover', protocol.recover(me, record, values))
   }
   while (coordinator.roundsDone < plan.rounds) {
     const hold = `${name}#${++coordinator.attempts}`
     yield* mark({ kind: 'transaction-began', hold }, origin(hold, 'acquiring'))
-    const outcome = yield* generator('coordinate', protocol.coordinate(meFor(hold), values))
+    const outcome = yield* checkedGenerator('coordinate', protocol.coordinate(meFor(hold), values))
     yield* mark({ kind: 'transaction-ended', hold, outcome }, origin(hold, 'opening'))
     coordinator.roundsDone++
     if (coordinator.roundsDone < plan.rounds && thinkMs > 0) yield* sleep(thinkMs)

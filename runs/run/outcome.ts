@@ -22,7 +22,7 @@ interface Judged {
 }
 
 /** Verdicts, grouped by what they mean for the exit code. */
-export interface Weighed<One extends Judged = Judged> {
+export interface WeighedVerdicts<One extends Judged = Judged> {
   /** Violated guarantees that decide the exit code. */
   readonly broken: readonly One[]
   /** Violated guarantees that do not, because the lock does not document them. */
@@ -32,7 +32,7 @@ export interface Weighed<One extends Judged = Judged> {
 }
 
 /** The outcome of a run. */
-export interface Outcome extends Weighed<Verdict<string>> {
+export interface Outcome extends WeighedVerdicts<Verdict<string>> {
   readonly exitCode: ExitCode
   /** `cut off at 1,500 ms` if the run reached its limit of events before it was over. */
   readonly cutOff?: string
@@ -86,7 +86,7 @@ export const weigh = <One extends Judged>(
   lock: Claims,
   verdicts: readonly One[],
   asked?: string,
-): Weighed<One> => {
+): WeighedVerdicts<One> => {
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated')
   return {
     broken: violated.filter(({ guarantee }) => decides(lock, guarantee, asked)),
@@ -98,7 +98,7 @@ export const weigh = <One extends Judged>(
 }
 
 /** The exit code for these verdicts. */
-export const exitCodeOf = ({ broken, whyInconclusive }: Weighed): ExitCode => {
+export const exitCodeOf = ({ broken, whyInconclusive }: WeighedVerdicts): ExitCode => {
   if (broken.length > 0) return EXIT.broken
   return whyInconclusive.length > 0 ? EXIT.inconclusive : EXIT.held
 }
@@ -122,7 +122,7 @@ const missed = (plan: Plan, landed: readonly number[]): readonly string[] => {
 }
 
 /** A run, as far as its outcome depends on it. */
-export interface Ended {
+export interface EndedRun {
   readonly plan: Plan
   readonly verdicts: readonly Verdict<string>[]
   readonly landed: readonly number[]
@@ -139,7 +139,7 @@ const hanging = (remarks: readonly Remark[]): readonly string[] =>
   )
 
 /** A written plan without a time limit of its own, whose rounds take longer than the default. */
-const unfinished = ({ plan, why }: Ended): readonly string[] => {
+const unfinished = ({ plan, why }: EndedRun): readonly string[] => {
   const { drawn, clients, rounds, horizonMs, workload } = plan
   const { workMs, thinkMs } = workload
   const neededMs = Math.max(rounds * (workMs + thinkMs), clients * rounds * workMs)
@@ -154,7 +154,7 @@ const unfinished = ({ plan, why }: Ended): readonly string[] => {
  * The outcome of a run: the guarantees that it violated or did not test, and the exit code. `asked` is the guarantee that
  * the user named, if any.
  */
-export const outcomeOf = (algorithm: Claims, ended: Ended, asked?: string): Outcome => {
+export const outcomeOf = (algorithm: Claims, ended: EndedRun, asked?: string): Outcome => {
   const { plan, verdicts, landed, remarks = [], why, endedAtMs = 0 } = ended
   const weighed = weigh(algorithm, verdicts, asked)
   const isCutOff = why === 'event-budget'

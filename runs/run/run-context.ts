@@ -37,7 +37,10 @@ export const startOf = (startMs: readonly number[], index: number): number =>
   startMs[Math.min(index, startMs.length - 1)] as number
 
 /** Checks that a function of a lock returned a generator. JavaScript code may return anything. */
-export const generator = <Answer>(name: string, returned: Process<Answer>): Process<Answer> => {
+export const checkedGenerator = <Answer>(
+  name: string,
+  returned: Process<Answer>,
+): Process<Answer> => {
   const { next } = (returned ?? {}) as Partial<Process<Answer>>
   if (typeof next === 'function') return returned
   throw new SimulationError(

@@ -15,7 +15,7 @@ import type {
 import type { AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { Plan } from '../plan/plan.ts'
-import { generator } from './run-context.ts'
+import { checkedGenerator } from './run-context.ts'
 
 /** Name of the one lock that all clients use. */
 export const LOCK = 'lock'
@@ -77,7 +77,7 @@ export function* jobLife(
     lost: nothingIsLost,
   }
   const job = algorithm.jobs?.find((one) => one.name === name)
-  if (job !== undefined) yield* generator(`the job ${name}`, job.run(me, parameters))
+  if (job !== undefined) yield* checkedGenerator(`the job ${name}`, job.run(me, parameters))
 }
 
 /** The client learns that it has lost its hold. */
@@ -121,7 +121,7 @@ export function* clientLife(shared: Shared, member: ClientState, first: boolean)
   const me: { -readonly [Field in keyof Client<Needs, unknown>]: Client<Needs, unknown>[Field] } =
     clientOf(shared, member)
   if (algorithm.open !== undefined) {
-    me.session = yield* generator('open', algorithm.open(me, parameters))
+    me.session = yield* checkedGenerator('open', algorithm.open(me, parameters))
   }
   const store = shared.store(member.node)
 
@@ -129,7 +129,7 @@ export function* clientLife(shared: Shared, member: ClientState, first: boolean)
     const hold = `${name}#${++member.attempts}`
     member.lostWhy = undefined
     yield* mark({ kind: 'acquiring', hold }, origin(hold, 'acquiring'))
-    const held = checkedGrant(yield* generator('acquire', algorithm.acquire(me, parameters)))
+    const held = checkedGrant(yield* checkedGenerator('acquire', algorithm.acquire(me, parameters)))
     if (held === undefined) {
       yield* mark({ kind: 'denied', hold })
       const retry = shared.stream('retry', name)
@@ -145,13 +145,13 @@ export function* clientLife(shared: Shared, member: ClientState, first: boolean)
       changedSince = yield* useStore(member, store, hold, held, shared, () =>
         enterAgain(shared, me, hold),
       )
-    } else yield* generator('work', algorithm.work(me, held, parameters))
+    } else yield* checkedGenerator('work', algorithm.work(me, held, parameters))
 
     member.believes = undefined
     member.validityOf = undefined
     yield* mark({ kind: 'releasing', hold }, origin(hold, 'releasing'))
     const outcome = checkedOutcome(
-      yield* generator('release', algorithm.release(me, held, parameters)),
+      yield* checkedGenerator('release', algorithm.release(me, held, parameters)),
     )
     yield* mark({ kind: 'released', hold, outcome }, origin(hold, 'opening'))
     // A client that lost the race for a compare-and-set has done nothing, and repeats the round.
@@ -190,7 +190,7 @@ function* enterAgain(
   hold: string,
 ): Process {
   yield* mark({ kind: 'reentering', hold })
-  const inner = checkedGrant(yield* generator('acquire', algorithm.acquire(me, parameters)))
+  const inner = checkedGrant(yield* checkedGenerator('acquire', algorithm.acquire(me, parameters)))
   if (inner === undefined) {
     yield* mark({ kind: 'reentry-denied', hold })
     return
@@ -201,7 +201,7 @@ function* enterAgain(
   )
   yield* mark({ kind: 'leaving-inner', hold })
   const outcome = checkedOutcome(
-    yield* generator('release', algorithm.release(me, inner, parameters)),
+    yield* checkedGenerator('release', algorithm.release(me, inner, parameters)),
   )
   yield* mark({ kind: 'left-inner', hold, outcome })
 }

@@ -175,7 +175,7 @@ export const faultsToName = (
   plan.faults.length <= WEIGHED_MAX ? faultsNeeded(algorithm, plan, guarantee) : undefined
 
 /** A run that violated a guarantee. */
-export interface Violation {
+export interface ViolatingRun {
   readonly plan: Plan
   /** The faults that took effect, by their index in the plan. */
   readonly landed: readonly number[]
@@ -193,7 +193,7 @@ export const explainViolation = ({
   verdict,
   leaseMs,
   algorithm,
-}: Violation): CauseAndHarm => {
+}: ViolatingRun): CauseAndHarm => {
   const needed = algorithm && faultsToName(algorithm, plan, verdict.guarantee)
   const faults = needed ?? plan.faults.filter((_fault, index) => landed.includes(index))
   // If there are many, name those that do harm themselves. Partitions and failovers are in the story.
@@ -208,4 +208,5 @@ export const explainViolation = ({
 }
 
 /** The same as one sentence. */
-export const headlineOf = (violation: Violation): string => sentenceOf(explainViolation(violation))
+export const headlineOf = (violation: ViolatingRun): string =>
+  sentenceOf(explainViolation(violation))

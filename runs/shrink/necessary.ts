@@ -40,7 +40,7 @@ const withoutWords = (guarantee: string, verdict: ReturnType<typeof verdictOn>):
     : `${guarantee} ${WORDS[verdict.verdict]}: ${verdict.evidence}`
 
 /** A fault of a plan, and whether the guarantee holds without it. */
-export interface Weighed extends NecessaryFault {
+export interface WeighedFault extends NecessaryFault {
   readonly necessary: boolean
 }
 
@@ -49,7 +49,7 @@ export const weighedFaults = (
   algorithm: AnyAlgorithm,
   plan: Plan,
   guarantee: string,
-): readonly Weighed[] =>
+): readonly WeighedFault[] =>
   plan.faults.map((fault, index) => {
     const verdict = verdictOn(
       algorithm,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
-import { firstDifference, firstMissing, inWords, linesOf, outlineOf } from './outline.ts'
+import { firstDifferentLine, firstMissing, inWords, storyLines, outlineOf } from './outline.ts'
 
 let atMs = 0
 const fact = (node: string, kind: string, rest: object = {}): FactEvent =>
@@ -15,7 +15,7 @@ const hold = (client: string, number: number): FactEvent[] => [
 
 describe('a story', () => {
   it('has a line for each key fact, without times, and counts what comes again', () => {
-    expect(linesOf([...hold('client-1', 1), ...hold('client-1', 2)])).toEqual([
+    expect(storyLines([...hold('client-1', 1), ...hold('client-1', 2)])).toEqual([
       'client-1 acquiring',
       'client-1 service-granted',
       'client-1 granted',
@@ -34,7 +34,9 @@ describe('a story', () => {
         fact('client-2', 'denied'),
       ]).flat()
     const other = hold('client-2', 1).map((event) => ({ ...event, atMs: 0 }))
-    expect(linesOf([...asks(1), ...hold('client-2', 1)])).toEqual(linesOf([...asks(70), ...other]))
+    expect(storyLines([...asks(1), ...hold('client-2', 1)])).toEqual(
+      storyLines([...asks(70), ...other]),
+    )
   })
 
   it('ends with the violation', () => {
@@ -50,8 +52,8 @@ describe('a story', () => {
     expect(abridged).toHaveLength(40)
     expect(abridged).toContain('…')
     expect(abridged.at(-1)).toBe('client-1 released (50th)')
-    expect(firstMissing(abridged, linesOf(facts))).toBeUndefined()
-    expect(firstMissing(abridged, linesOf(facts.slice(0, -1)))).toEqual({
+    expect(firstMissing(abridged, storyLines(facts))).toBeUndefined()
+    expect(firstMissing(abridged, storyLines(facts.slice(0, -1)))).toEqual({
       step: 40,
       line: 'client-1 released (50th)',
     })
@@ -76,9 +78,9 @@ describe('laying a recorded story beside a run', () => {
   })
 
   it('names the first difference, also where one of them is over', () => {
-    expect(firstDifference(recorded, recorded)).toBeUndefined()
-    expect(firstDifference(recorded, ['a granted'])).toEqual({ step: 2, line: 'b granted' })
-    expect(firstDifference(recorded, ['a granted', 'c granted'])?.line).toBe('c granted')
+    expect(firstDifferentLine(recorded, recorded)).toBeUndefined()
+    expect(firstDifferentLine(recorded, ['a granted'])).toEqual({ step: 2, line: 'b granted' })
+    expect(firstDifferentLine(recorded, ['a granted', 'c granted'])?.line).toBe('c granted')
   })
 
   it.each([

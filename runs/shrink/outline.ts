@@ -77,7 +77,7 @@ const ordinal = (number: number): string => {
 }
 
 /** All lines of a story, without a limit. */
-export const linesOf = (facts: readonly FactEvent[]): readonly string[] => {
+export const storyLines = (facts: readonly FactEvent[]): readonly string[] => {
   const lines: string[] = []
   const counts = new Map<string, number>()
   const repeating = new Map<string, Set<FactKind>>()
@@ -116,14 +116,14 @@ export const outlineOf = (
   facts: readonly FactEvent[],
   witness: Verdict['witness'],
 ): readonly string[] => {
-  const lines = linesOf(upToWitness(facts, witness))
+  const lines = storyLines(upToWitness(facts, witness))
   if (lines.length <= LINES_MAX) return lines
   const kept = LINES_MAX - LINES_FIRST - 1
   return [...lines.slice(0, LINES_FIRST), ELLIPSIS, ...lines.slice(-kept)]
 }
 
 /** A line of a recorded story, with its number, counted from 1. */
-export interface Step {
+export interface NumberedLine {
   readonly step: number
   readonly line: string
 }
@@ -135,7 +135,7 @@ export interface Step {
 export const firstMissing = (
   recorded: readonly string[],
   lines: readonly string[],
-): Step | undefined => {
+): NumberedLine | undefined => {
   let from = 0
   for (const [index, line] of recorded.entries()) {
     if (line === ELLIPSIS) continue
@@ -147,10 +147,10 @@ export const firstMissing = (
 }
 
 /** The first line in which two stories differ; undefined if they are equal. */
-export const firstDifference = (
+export const firstDifferentLine = (
   recorded: readonly string[],
   story: readonly string[],
-): Step | undefined => {
+): NumberedLine | undefined => {
   const length = Math.max(recorded.length, story.length)
   for (let index = 0; index < length; index++) {
     if (recorded[index] !== story[index]) {

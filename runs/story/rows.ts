@@ -15,7 +15,7 @@ import {
 } from './message-rows.ts'
 import type { Answers } from './message-rows.ts'
 import { PROMPT_MS, sentenceOf } from './sentences.ts'
-import type { Context, Sentence, Tone } from './sentences.ts'
+import type { SentenceContext, Sentence, Tone } from './sentences.ts'
 
 /** One line of a story, as plain data. */
 export interface Row {
@@ -137,7 +137,7 @@ const isEffectOf = (fault: TraceEvent, next: TraceEvent | undefined): next is Tr
 /** All rows of a run, before repetitions are merged. */
 const allRows = (plan: Plan, { fencing }: RunSetup, events: readonly TraceEvent[]): Draft[] => {
   const volleys = volleysOf(events, answersOf(events))
-  const context: Context = {
+  const context: SentenceContext = {
     board: startBoard(plan),
     promptWrites: promptWritesOf(events),
     comparesValues: fencing === 'compare',

@@ -23,7 +23,7 @@ export interface Sentence {
 export const PROMPT_MS = 100
 
 /** Data that a sentence needs besides the event. */
-export interface Context {
+export interface SentenceContext {
   readonly board: Board
   /** Holds whose write reached the store soon after it was sent. */
   readonly promptWrites: ReadonlySet<string>
@@ -114,7 +114,7 @@ const faultSentence = (
 /** The sentence for an event; undefined if another row covers it. */
 export const sentenceOf = (
   event: TraceEvent,
-  { board, promptWrites, comparesValues }: Context,
+  { board, promptWrites, comparesValues }: SentenceContext,
 ): Sentence | undefined => {
   const { node } = event
   switch (event.kind) {

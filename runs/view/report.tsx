@@ -3,12 +3,12 @@
 import { render } from 'preact'
 import type { RunPage } from '../core.ts'
 import { RunView } from './run/run-view.tsx'
-import { sentenceOf } from './words.ts'
+import { pageSentence } from './words.ts'
 
 const page = document.querySelector('#page')
 const data = JSON.parse(document.querySelector('#data')?.textContent ?? '') as RunPage
 
-document.title = `${data.picture.setup.lock.name}: ${sentenceOf(data.picture.headline.text)}`
+document.title = `${data.picture.setup.lock.name}: ${pageSentence(data.picture.headline.text)}`
 if (page !== null) {
   render(
     <RunView picture={data.picture} copies={data.copies} closest={data.closest} ownsAddress />,

@@ -24,7 +24,7 @@ const MS = /\b(\d[\d,]*(?:\.\d+)?) ms\b/g
  * A text of the core as a sentence: `client-1 is paused for 23,873 ms` becomes `Client 1 is paused for 23.9 s`. With `isExact`, times keep
  * all their digits.
  */
-export const sentenceOf = (text: string, isExact = false): string => {
+export const pageSentence = (text: string, isExact = false): string => {
   const shown = text
     .replace(CLIENT, (word, number: string) =>
       word.startsWith('C') ? `Client${NO_BREAK}${number}` : `client${NO_BREAK}${number}`,
@@ -41,7 +41,7 @@ export const sentenceOf = (text: string, isExact = false): string => {
 
 /** The same in the middle of a sentence. */
 export const clauseOf = (text: string): string => {
-  const sentence = sentenceOf(text)
+  const sentence = pageSentence(text)
   return sentence.charAt(0).toLowerCase() + sentence.slice(1)
 }
 

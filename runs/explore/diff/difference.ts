@@ -40,7 +40,7 @@ export interface Contrast {
 }
 
 /** A plan with which only one version violates the guarantee. */
-export interface Difference extends Shrunk {
+export interface VersionDifference extends Shrunk {
   /** The number of similar plans, and with how many of them the failing version violates the guarantee. The other one never does. */
   readonly similar: { readonly runs: number; readonly violated: number }
 }
@@ -80,7 +80,7 @@ export const differenceOf = (
   { failing, other, guarantee }: Contrast,
   plan: Plan,
   isOver: () => boolean = () => false,
-): Difference | undefined => {
+): VersionDifference | undefined => {
   const effort = [failing, other].some(runsRealCode) ? EFFORT_OF_REAL_CODE : EFFORT
   const fails = violating({ algorithm: failing }, guarantee)
   const stillFails = withExtraRequest(failing).map((one) => violating(one, guarantee))

@@ -1,7 +1,11 @@
 /** Finds the lock in a module of the user: the class, object or functions, and the methods that acquire and release it. */
 
 import { isWork } from './arguments.ts'
-import { constructorParametersOf, parametersOf, returnedFieldsOf } from './function-signature.ts'
+import {
+  constructorParametersOf,
+  functionParameters,
+  returnedFieldsOf,
+} from './function-signature.ts'
 import type { Parameter, Written } from './function-signature.ts'
 
 /** A method or a function. */
@@ -77,7 +81,7 @@ const firstNamed = (methods: Methods, patterns: readonly RegExp[]): Method | und
   for (const pattern of patterns) {
     for (const [name, method] of methods) {
       if (!pattern.test(name)) continue
-      return { name, parameters: parametersOf(method), returned: returnedFieldsOf(method) }
+      return { name, parameters: functionParameters(method), returned: returnedFieldsOf(method) }
     }
   }
   return undefined

@@ -54,7 +54,7 @@ export const returnedFieldsOf = (method: Written | string): ReadonlySet<string> 
 export type Written = (...given: readonly never[]) => unknown
 
 /** The parameters of a function or method, given as a value or as source text. */
-export const parametersOf = (method: Written | string): readonly Parameter[] => {
+export const functionParameters = (method: Written | string): readonly Parameter[] => {
   const source = String(method)
   const [, single] = /^(?:async\s+)?([\w$]+)\s*=>/.exec(source) ?? []
   return single === undefined
@@ -65,7 +65,7 @@ export const parametersOf = (method: Written | string): readonly Parameter[] => 
 /** The parameters of the constructor of a class, which may be inherited. */
 export const constructorParametersOf = (constructed: Written): readonly Parameter[] => {
   const source = String(constructed)
-  if (!source.startsWith('class')) return parametersOf(constructed)
+  if (!source.startsWith('class')) return functionParameters(constructed)
   const found = /\bconstructor\s*\(/.exec(source)
   if (found !== null) return parametersFrom(source, found.index + found[0].length - 1)
   const parent = Object.getPrototypeOf(constructed) as Written

@@ -5,7 +5,7 @@ import { commandLine } from '../../plan/repeat.ts'
 import { importsLocksim, isRealCode } from '../../sandbox/load/real-code.ts'
 import { exportsOf } from '../../sandbox/process/module.ts'
 import { clientsWanted } from './arguments.ts'
-import { parametersOf } from './function-signature.ts'
+import { functionParameters } from './function-signature.ts'
 import type { Written } from './function-signature.ts'
 
 const LOST = /^_?(?:on)?_?lost$/i
@@ -13,11 +13,11 @@ const LOST = /^_?(?:on)?_?lost$/i
 /** Whether `acquire` takes the arguments that locksim passes, a name and a callback for a lost lock, and `release` takes one value. */
 const isAdapter = ({ acquire, release }: Readonly<Record<string, unknown>>): boolean => {
   if (typeof acquire !== 'function' || typeof release !== 'function') return false
-  const parameters = parametersOf(acquire as Written)
+  const parameters = functionParameters(acquire as Written)
   return (
     clientsWanted(parameters) === 'none' &&
     parameters.slice(1).every(({ name }) => LOST.test(name)) &&
-    parametersOf(release as Written).length <= 1
+    functionParameters(release as Written).length <= 1
   )
 }
 

@@ -12,8 +12,7 @@ import { run } from '../../run/run-plan.ts'
 import { theRealm } from '../../sandbox/process/realm.ts'
 import { loadWarily } from '../../sandbox/threads/load-warily.ts'
 
-/** The result. */
-export interface Trial {
+export interface TriedModule {
   /** The lock; undefined if it does not work. */
   readonly lock: AnyAlgorithm | undefined
   /** The reason why it does not work. */
@@ -44,7 +43,7 @@ export const writeModule = (path: string, text: string): void => {
 }
 
 /** Loads a module and runs its lock. */
-const tried = async (path: string): Promise<Trial & { readonly runs: boolean }> => {
+const tried = async (path: string): Promise<TriedModule & { readonly runs: boolean }> => {
   try {
     const reference = relativeReference(resolve(path))
     const [lock] = await loadWarily([reference], { typed: [reference] })
@@ -60,8 +59,8 @@ const tried = async (path: string): Promise<Trial & { readonly runs: boolean }> 
 const NEVER_ENDS = /\bloop\b[^?]*\?$/
 
 /** Writes the first of these texts whose lock works; if none does, the first that runs at all. */
-export const writeBest = async (path: string, texts: readonly string[]): Promise<Trial> => {
-  const failed: (Trial & { readonly runs: boolean; readonly text: string })[] = []
+export const writeBest = async (path: string, texts: readonly string[]): Promise<TriedModule> => {
+  const failed: (TriedModule & { readonly runs: boolean; readonly text: string })[] = []
   for (const text of texts) {
     writeModule(path, text)
     const trial = await tried(path)

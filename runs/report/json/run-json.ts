@@ -7,7 +7,7 @@ import { VERDICTS } from '#checkers'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import { decides, isClaimed, outcomeOf } from '../../run/outcome.ts'
-import type { Ended } from '../../run/outcome.ts'
+import type { EndedRun } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { factEvent } from '../../run/trace.ts'
 import { error, exitCode } from './error-json.ts'
@@ -139,7 +139,7 @@ export const runsJson = (
 ): RunsJson => ({ format: 'locksim-runs/1', exitCode: code, runs })
 
 /** The input for the JSON value of a run. */
-export interface RunJsonInput extends Ended {
+export interface RunJsonInput extends EndedRun {
   readonly setup: Pick<RunSetup, 'lock'>
   readonly hash: string
   readonly events: number

@@ -2,7 +2,7 @@
 
 import { listOf } from '#sim'
 import { EXIT } from '../../run/outcome.ts'
-import type { ExitCode, Weighed } from '../../run/outcome.ts'
+import type { ExitCode, WeighedVerdicts } from '../../run/outcome.ts'
 import { signOfOutcome, statement } from '../verdict-signs.ts'
 import { pageOf } from './style.ts'
 import type { Style } from './style.ts'
@@ -10,7 +10,7 @@ import type { Style } from './style.ts'
 /** The input for a conclusion. */
 export interface Concluded {
   readonly name: string
-  readonly outcome: Weighed & { readonly exitCode: ExitCode }
+  readonly outcome: WeighedVerdicts & { readonly exitCode: ExitCode }
   /** Whether it is about many runs. */
   readonly many?: boolean
   /** The only guarantee that was checked. */

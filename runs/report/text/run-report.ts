@@ -4,7 +4,7 @@ import { countOf, numeral, withNumerals } from '#checkers'
 import type { OrphanPhantom } from '#checkers'
 import { faults } from '#sim'
 import { outcomeOf } from '../../run/outcome.ts'
-import type { Ended, Outcome } from '../../run/outcome.ts'
+import type { EndedRun, Outcome } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { scenarios } from '../../scenarios/index.ts'
 import type { Story } from '../../story/story.ts'
@@ -15,7 +15,7 @@ import type { Style } from './style.ts'
 import { proofs, verdictTable } from './verdict-lines.ts'
 
 /** The input for a report: a run, or a saved trace. */
-export interface RunReportInput extends Ended {
+export interface RunReportInput extends EndedRun {
   readonly setup: RunSetup
   readonly story: Story
   readonly measures: OrphanPhantom

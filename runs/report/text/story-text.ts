@@ -189,7 +189,7 @@ export const rowText = ({ text, source, times, untilMs }: Row): string => {
 }
 
 /** One row. Its first line has the times; the others continue the board. */
-export const linesOf = (
+export const rowLines = (
   row: Row,
   clashing: Sign | undefined,
   layout: RowLayout,
@@ -242,7 +242,7 @@ export const storyText = (story: Story, style: Style, guarantees?: readonly stri
   const lines = abridged(story.rows, (row) => clashing(row) !== undefined).flatMap((row) =>
     typeof row === 'number'
       ? indented(layout.leadColumns, `… ${numeral(row)} lines left out …`, style, style.paint.dim)
-      : linesOf(row, clashing(row), layout, style),
+      : rowLines(row, clashing(row), layout, style),
   )
   return pageOf([style.paint.dim(layout.head), ...lines, '', ...legend(story, layout.nodes, style)])
 }

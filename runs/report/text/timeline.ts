@@ -8,7 +8,7 @@ import { nodesShown, serversShown } from '../../story/picture/shown-nodes.ts'
 import type { Story } from '../../story/story.ts'
 import { briefPage } from './run-brief.ts'
 import type { RunBriefInput } from './run-brief.ts'
-import { clashSign, clockText, linesOf } from './story-text.ts'
+import { clashSign, clockText, rowLines } from './story-text.ts'
 import { pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
 import { numbersLine, timesLine } from './timeline/timeline-axis.ts'
@@ -89,7 +89,7 @@ const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string =>
       const number = style.paint.strong(String(index + 1).padStart(numberColumns))
       const lead = (): string =>
         `${number} ${clockText(row.atMs, wholeColumns, FRACTION_COLUMNS)}  `
-      return linesOf(row, clashSign(row, clashes), { ...layout, lead }, style)
+      return rowLines(row, clashSign(row, clashes), { ...layout, lead }, style)
     }),
   )
 }

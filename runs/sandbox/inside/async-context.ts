@@ -1,14 +1,14 @@
 /** `async_hooks`: values that follow the code through its promises, timers and sockets. */
 
-import type { Context } from '../process/outside.ts'
+import type { AsyncContext } from '../process/outside.ts'
 import { host } from './environment.ts'
 import { checkFunction } from './node-errors.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 
 type Task<Result> = (...given: readonly unknown[]) => Result
 
 /** Runs a function in a context, and restores the previous one. */
-const within = <Result>(context: Context, task: () => Result): Result => {
+const within = <Result>(context: AsyncContext, task: () => Result): Result => {
   const before = host.context()
   host.enter(context)
   try {
@@ -19,7 +19,7 @@ const within = <Result>(context: Context, task: () => Result): Result => {
 }
 
 /** The current context with another value for one storage. */
-const contextWith = (key: object, value: unknown): Context => {
+const contextWith = (key: object, value: unknown): AsyncContext => {
   const context = host.context()
   return { ...context, stores: new Map(context.stores).set(key, value) }
 }
@@ -111,7 +111,7 @@ class AsyncResource {
 }
 
 export const asyncHooks = (): object =>
-  moduleOf('async_hooks', {
+  partialModule('async_hooks', {
     own: {
       AsyncLocalStorage,
       AsyncResource,

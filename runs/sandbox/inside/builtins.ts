@@ -7,7 +7,7 @@ import { asyncHooks } from './async-context.ts'
 import { crypto } from './crypto.ts'
 import { diagnostics } from './diagnostics.ts'
 import { EventEmitter } from './events.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 import { os } from './os.ts'
 import { path, url } from './path.ts'
 import { perfHooks } from './performance.ts'
@@ -27,7 +27,7 @@ const general = (name: string): Refusal => ({
 })
 
 const worker = (): object =>
-  moduleOf('worker_threads', {
+  partialModule('worker_threads', {
     available: ['markAsUncloneable', 'markAsUntransferable'],
     own: { isMainThread: true, threadId: 0, parentPort: null, workerData: null },
     refusal: { because: NO_OTHERS, instead: 'an async function' },
@@ -39,7 +39,7 @@ const deaf = function <This>(this: This): This {
 }
 
 const cluster = (): object =>
-  moduleOf('cluster', {
+  partialModule('cluster', {
     own: {
       isPrimary: true,
       isMaster: true,
@@ -58,7 +58,7 @@ const cluster = (): object =>
 
 /** Copies of the language's own objects, and an empty heap. */
 const v8 = (): object =>
-  moduleOf('v8', {
+  partialModule('v8', {
     available: ['serialize'],
     own: {
       deserialize: (bytes: Buffer): unknown =>
@@ -97,7 +97,7 @@ const OWN: Readonly<Record<string, () => unknown>> = {
   timers: () => ({ ...timers, promises: timersPromises }),
   'timers/promises': () => timersPromises,
   tls: part('tls', 'tls'),
-  tty: () => moduleOf('tty', { own: { isatty: () => false }, refusal: general('tty') }),
+  tty: () => partialModule('tty', { own: { isatty: () => false }, refusal: general('tty') }),
   url: () => url,
   util: () => util,
   v8,
@@ -114,7 +114,7 @@ const REFUSALS: Readonly<Record<string, Refusal>> = {
 const make = (name: string): unknown => {
   if (Object.hasOwn(OWN, name)) return OWN[name]?.()
   if (AVAILABLE.test(name)) return host.builtin(name)
-  return moduleOf(name, { refusal: REFUSALS[name] ?? general(name) })
+  return partialModule(name, { refusal: REFUSALS[name] ?? general(name) })
 }
 
 const made = new Map<string, unknown>()

@@ -2,7 +2,7 @@
 
 import { host } from './environment.ts'
 import { withCallback } from './callback.ts'
-import { moduleOf, refused } from './partial-modules.ts'
+import { partialModule, refused } from './partial-modules.ts'
 import { randomness, webcrypto } from './random.ts'
 
 const found = host.builtin('crypto')
@@ -44,7 +44,7 @@ const subtle = {
 export const globalCrypto = { ...webcrypto, subtle }
 
 export const crypto = (): object =>
-  moduleOf('crypto', {
+  partialModule('crypto', {
     available: (name) => AVAILABLE.test(name),
     own: {
       ...randomness,

@@ -1,7 +1,7 @@
 /** `dns`: a name is its own address, which the simulated network resolves. */
 
 import { outside } from './environment.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 
 interface Address {
   readonly address: string
@@ -28,7 +28,7 @@ const lookup = (name: string, ...rest: readonly unknown[]): void => {
 
 const order = { getDefaultResultOrder: () => 'verbatim', setDefaultResultOrder: () => undefined }
 
-export const dnsPromises = moduleOf('dns/promises', {
+export const dnsPromises = partialModule('dns/promises', {
   own: {
     ...order,
     lookup: async (name: string, options: Options = {}) => {
@@ -39,7 +39,7 @@ export const dnsPromises = moduleOf('dns/promises', {
   refusal: REFUSAL,
 })
 
-export const dns = moduleOf('dns', {
+export const dns = partialModule('dns', {
   own: { ...order, lookup, promises: dnsPromises },
   refusal: REFUSAL,
 })

@@ -3,7 +3,7 @@
 import { host, outside } from './environment.ts'
 import { withCallback } from './callback.ts'
 import { systemError } from './node-errors.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 import { printing } from './printing.ts'
 
 type Call = (...given: readonly unknown[]) => unknown
@@ -102,7 +102,7 @@ const sync: Readonly<Record<string, Call>> = Object.fromEntries([
 
 const names = [...LOOKS, ...READS].map((key) => [key, key.replace('Sync', '')] as const)
 
-export const fsPromises = moduleOf('fs/promises', {
+export const fsPromises = partialModule('fs/promises', {
   own: Object.fromEntries(
     names.map(([key, name]) => [
       name,
@@ -119,7 +119,7 @@ for (const call of [sync['realpathSync'], later['realpath']]) {
   Object.assign(call as Call, { native: call })
 }
 
-export const fs = moduleOf('fs', {
+export const fs = partialModule('fs', {
   available: ['Stats', 'Dirent'],
   own: {
     ...sync,

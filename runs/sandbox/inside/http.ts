@@ -5,7 +5,7 @@ import type { Cancel, HttpOutcome, HttpResponse } from '../process/outside.ts'
 import { host as node, outside } from './environment.ts'
 import { aborted, coded, connectionError } from './node-errors.ts'
 import { EventEmitter } from './events.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 import { Socket } from './net.ts'
 import { httpServers, httpsServers } from './server.ts'
 import { timers } from './timers.ts'
@@ -282,7 +282,7 @@ const client = (name: string, Own: typeof Agent, servers: object): object => {
       optionsOf(given),
       given.find((each) => typeof each === 'function') as () => void,
     )
-  return moduleOf(name, {
+  return partialModule(name, {
     available: ['validateHeaderName', 'validateHeaderValue'],
     own: {
       Agent: Own,

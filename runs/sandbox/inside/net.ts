@@ -6,7 +6,7 @@ import type { Heard, Pipe } from '../process/outside.ts'
 import { host, outside } from './environment.ts'
 import { endpointOf } from './endpoint.ts'
 import { coded, connectionError, systemError } from './node-errors.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 import { servers } from './server.ts'
 import { timers } from './timers.ts'
 
@@ -254,7 +254,7 @@ const connect = (...given: readonly unknown[]): Socket => {
   return new Socket(typeof options === 'object' ? (options as DuplexOptions) : {}).connect(...given)
 }
 
-export const net = moduleOf('net', {
+export const net = partialModule('net', {
   available: ['isIP', 'isIPv4', 'isIPv6', 'BlockList', 'SocketAddress'],
   own: {
     Socket,

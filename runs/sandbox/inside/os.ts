@@ -1,7 +1,7 @@
 /** `os`: one small machine for each process. */
 
 import { outside } from './environment.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 
 const GIGABYTE = 2 ** 30
 const HOME = '/home/node'
@@ -13,7 +13,7 @@ const cpu = {
 }
 
 export const os = (): object =>
-  moduleOf('os', {
+  partialModule('os', {
     own: {
       arch: () => 'x64',
       availableParallelism: () => 1,

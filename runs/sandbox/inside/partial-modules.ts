@@ -41,7 +41,7 @@ const isAvailable = (available: Offer['available'], key: string): boolean =>
   typeof available === 'function' ? available(key) : (available ?? []).includes(key)
 
 /** Creates a module of Node for simulated processes. */
-export const moduleOf = (name: string, { available, own = {}, refusal }: Offer): object => {
+export const partialModule = (name: string, { available, own = {}, refusal }: Offer): object => {
   const found = host.builtin(name)
   const made: Record<string, unknown> = {}
   for (const key of Object.keys(found)) {

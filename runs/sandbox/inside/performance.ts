@@ -1,6 +1,6 @@
 /** `perf_hooks`, which measures only time. */
 
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 
 /** An observer without events, because the garbage collector and the event loop belong to the host. */
 export class PerformanceObserver {
@@ -28,7 +28,7 @@ const monitorEventLoopDelay = () => ({
 
 export const perfHooks = (): object =>
   Object.defineProperty(
-    moduleOf('perf_hooks', {
+    partialModule('perf_hooks', {
       own: { PerformanceObserver, monitorEventLoopDelay, performance: undefined },
       refusal: {
         because: 'measures the machine that locksim runs on',

@@ -1,7 +1,7 @@
 /** `tls`: the same connections without encryption. */
 
 import { outside } from './environment.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 import { Socket } from './net.ts'
 
 interface Options {
@@ -43,7 +43,7 @@ export class TLSSocket extends Socket {
   }
 }
 
-export const tls = moduleOf('tls', {
+export const tls = partialModule('tls', {
   available: ['getCiphers', 'convertALPNProtocols'],
   own: {
     TLSSocket,

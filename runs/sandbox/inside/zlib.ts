@@ -3,7 +3,7 @@
 import { Transform } from 'node:stream'
 import { host } from './environment.ts'
 import { withCallback } from './callback.ts'
-import { moduleOf } from './partial-modules.ts'
+import { partialModule } from './partial-modules.ts'
 
 type Compress = (...given: readonly unknown[]) => Buffer
 
@@ -33,7 +33,7 @@ const streamOf = (compress: Compress) => (options: object) => {
 
 const capitalized = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1)
 
-export const zlib = moduleOf('zlib', {
+export const zlib = partialModule('zlib', {
   available: (name) => name.endsWith('Sync') || name.startsWith('crc32'),
   own: {
     // Under their old names as well.

@@ -3,7 +3,7 @@
 import { compileFunction } from 'node:vm'
 import type { Context } from 'node:vm'
 import { parseError, transform, TYPESCRIPT } from './transform.ts'
-import type { Failure } from './transform.ts'
+import type { CompileFailure } from './transform.ts'
 
 /** A module to compile for a context. */
 interface Source {
@@ -37,7 +37,7 @@ const MARK = 'Object.defineProperty(exports, "__esModule"'
 const AWAIT = /\bawait\b/
 
 /** The engine reports the line in the first line of the stack, and marks the column. */
-const placeOf = (error: Error, source: string): Failure => {
+const placeOf = (error: Error, source: string): CompileFailure => {
   const [first = '', , marks = ''] = (error.stack ?? '').split('\n')
   const line = Number(/:(\d+)$/.exec(first)?.[1] ?? 1)
   const isAwait = error.message.startsWith('await is only valid')

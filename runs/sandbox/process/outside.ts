@@ -77,7 +77,7 @@ export interface Outside {
 }
 
 /** Values that follow code through its promises, timers and sockets. */
-export interface Context {
+export interface AsyncContext {
   /** Values of `AsyncLocalStorage`, by storage. */
   readonly stores?: ReadonlyMap<object, unknown>
 }
@@ -129,8 +129,8 @@ export interface HostFunctions {
   isLoaded(file: string): boolean
   /** How the running program sees the files of its project. */
   view(): View
-  context(): Context
-  enter(context: Context): void
+  context(): AsyncContext
+  enter(context: AsyncContext): void
   readonly global: typeof globalThis
   /** A global of the host. Some are created on first use, which must happen in the host. */
   globalNamed(name: string): unknown

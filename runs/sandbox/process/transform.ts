@@ -7,7 +7,7 @@ import { createJiti } from 'jiti'
 import { PACKAGE_FOLDER, VERSION } from '../../files/version.ts'
 import { setFields } from './class-fields.ts'
 import { definesFields, isLegacy, runTypeScript, settingsFor } from './typescript.ts'
-import type { Made } from './typescript.ts'
+import type { MappedCode } from './typescript.ts'
 
 /** Increased when the same source gives different code, because the transformer caches its output. */
 const FORM = 2
@@ -34,7 +34,7 @@ const FIELD_HELPER =
 const METADATA_HELPER = /(Reflect\.metadata\?\.\("design:\w+".*?\|\| \(\()t\) => t\)/gs
 
 /** The reason why a module cannot be compiled. */
-export interface Failure {
+export interface CompileFailure {
   readonly line: number
   /** From 0. */
   readonly column: number
@@ -42,7 +42,7 @@ export interface Failure {
 }
 
 /** An error with its place in the format that `moduleError` expects. */
-export const parseError = (file: string, { line, column, message }: Failure): SyntaxError =>
+export const parseError = (file: string, { line, column, message }: CompileFailure): SyntaxError =>
   new SyntaxError(`ParseError: ${message.trim()} ${file}:${line}:${column}`)
 
 /** The part of a syntax tree that is used here. */
@@ -180,7 +180,7 @@ const backToLines =
   })
 
 /** The unsupported syntax that caused a failure. */
-const foreignIn = ({ message }: Failure): string | undefined =>
+const foreignIn = ({ message }: CompileFailure): string | undefined =>
   Object.values(FOREIGN).find((each) => message.includes(each))
 
 interface Job {
@@ -193,7 +193,7 @@ interface Job {
 }
 
 /** Runs the transformer; returns the code or the failure. */
-const tryBabel = ({ source, name, isTypeScript, plugins }: Job): string | Failure => {
+const tryBabel = ({ source, name, isTypeScript, plugins }: Job): string | CompileFailure => {
   const syntax = ['decoratorAutoAccessors', ...(isTypeScript ? [] : ['decorators'])]
   const babel = {
     parserOpts: { plugins: syntax },
@@ -202,17 +202,17 @@ const tryBabel = ({ source, name, isTypeScript, plugins }: Job): string | Failur
   }
   const code = jiti.transform({ filename: name, ts: isTypeScript, async: false, babel, source })
   const [, failure] = FAILED.exec(code) ?? []
-  return failure === undefined ? code : (JSON.parse(failure) as Failure)
+  return failure === undefined ? code : (JSON.parse(failure) as CompileFailure)
 }
 
-const codeOf = (made: string | Failure, file: string): string => {
+const codeOf = (made: string | CompileFailure, file: string): string => {
   if (typeof made === 'string') return made
   const message = foreignIn(made) ?? made.message
   throw parseError(file, { ...made, message })
 }
 
 /** Turns the output of TypeScript into a module. */
-const fromTypeScript = ({ code, map }: Made, job: Job): string => {
+const fromTypeScript = ({ code, map }: MappedCode, job: Job): string => {
   const plugins = [backToLines(map)]
   return codeOf(tryBabel({ ...job, source: code, isTypeScript: false, plugins }), job.file)
 }

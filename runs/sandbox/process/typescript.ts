@@ -72,13 +72,17 @@ const optionsFrom = (settings: Settings): object => ({
 const INLINE_MAP = /sourceMappingURL=data:[^,]*,(\S+)\s*$/
 
 /** Compiled code with its source map. */
-export interface Made {
+export interface MappedCode {
   readonly code: string
   readonly map: SourceMap
 }
 
 /** Compiles a module; undefined if there is no compiler. */
-export const runTypeScript = (source: string, file: string, settings: Settings): Made | undefined =>
+export const runTypeScript = (
+  source: string,
+  file: string,
+  settings: Settings,
+): MappedCode | undefined =>
   withoutTraps(() => {
     const compiler = typeScriptFor(file)
     if (compiler === undefined) return undefined

@@ -19,7 +19,7 @@ export interface Mishap {
 }
 
 /** How a task ended. */
-export type Ended<Answer> = { readonly answer: Answer } | { readonly mishap: Mishap }
+export type TaskEnd<Answer> = { readonly answer: Answer } | { readonly mishap: Mishap }
 
 /** The code to run, the number of threads, and their limits. */
 export interface PoolOptions extends Limits {
@@ -34,7 +34,7 @@ export interface GuardedPool<Task, Answer> {
   /**
    * Runs a task in one of the threads. Errors of the task are thrown here; the loss of its thread is a result.
    */
-  run(task: Task): Promise<Ended<Answer>>
+  run(task: Task): Promise<TaskEnd<Answer>>
   /** Ends all threads. Tasks that are still running end with a mishap of the kind `closed`. */
   close(): Promise<void>
 }
@@ -115,7 +115,7 @@ export const openPool = <Task, Answer>({
   let isClosed = false
 
   /** Undefined if another task may have caused the failure. */
-  const attempt = async (task: Task): Promise<Ended<Answer> | undefined> => {
+  const attempt = async (task: Task): Promise<TaskEnd<Answer> | undefined> => {
     const pool = await opening
     const watched = watch.begin()
     const { memory, stop } = watched

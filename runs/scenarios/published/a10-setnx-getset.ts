@@ -52,7 +52,7 @@ export const betweenGetAndDel = {
  * client-1 crashes with the lock; two minutes later client-2 takes it over. client-3, whose clock is 50 s behind,
  * loses the race and overwrites the timestamp; client-4 finds it expired while client-2 works.
  */
-export const shortened = {
+export const shortenedLease = {
   clients: 4,
   network: ONE_MS,
   parameters: { ...SECONDS, expire: 60 },
@@ -173,12 +173,12 @@ export const a10 = defineSequences('A10', 'Redis SETNX, GET and GETSET', [
     row: 'A10.7',
     tells: 'the loser of a race overwrites the winner’s timestamp with an earlier one',
     lock: 'redis-setnx-getset-published',
-    plan: shortened,
+    plan: shortenedLease,
     shows: { 'exclusion/belief': 'violated' },
     repaired: {
       how: 'the server keeps the time, and no other client can change it',
       lock: 'redis-set-px',
-      plan: { ...shortened, parameters: { ttlMs: 60_000 } },
+      plan: { ...shortenedLease, parameters: { ttlMs: 60_000 } },
       shows: { 'exclusion/belief': 'held' },
     },
   },

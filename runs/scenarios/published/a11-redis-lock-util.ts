@@ -6,7 +6,7 @@ import {
   heldUp,
   lateRelease,
   milliseconds,
-  shortened,
+  shortenedLease,
   skewed,
 } from './a10-setnx-getset.ts'
 import { defineSequences } from './sequence.ts'
@@ -238,12 +238,12 @@ export const a11 = defineSequences('A11', 'every defect of RedisLockUtil and of 
     row: 'A11.R12',
     tells: 'a GETSET that loses the race overwrites the winner’s timestamp',
     lock: 'redis-setnx-getset-published',
-    plan: shortened,
+    plan: shortenedLease,
     shows: { 'exclusion/belief': 'violated' },
     repaired: {
       how: 'SET with NX and PX instead of GETSET',
       lock: 'redis-set-px',
-      plan: { ...shortened, parameters: { ttlMs: 60_000 } },
+      plan: { ...shortenedLease, parameters: { ttlMs: 60_000 } },
       shows: { 'exclusion/belief': 'held' },
     },
   },

@@ -1,7 +1,7 @@
 /** The picture of a run: the true holder of the lock, below it what each client believes, and at the bottom the data. */
 
 import type { ComponentChildren } from 'preact'
-import { sentenceOf } from '../words.ts'
+import { pageSentence } from '../words.ts'
 import { AXIS_HEIGHT, Axis } from './axis.tsx'
 import { ClientLane } from './client-lane.tsx'
 import { DataLane, Writes } from './data-lane.tsx'
@@ -82,7 +82,7 @@ export const Chart = ({
       viewBox={`0 0 ${width} ${height}`}
       class="chart"
       role="img"
-      aria-label={sentenceOf(picture.headline.text)}
+      aria-label={pageSentence(picture.headline.text)}
     >
       <Patterns drawing={drawing} />
       {lock && <Ground drawing={drawing} lane={lock} />}

@@ -5,7 +5,7 @@ import { beliefParts } from '../../story/picture/belief-parts.ts'
 import type { BeliefPart } from '../../story/picture/belief-parts.ts'
 import { beliefTexts, disturbanceText } from '../../story/picture/lane-texts.ts'
 import { lengthText } from '../words.ts'
-import { barOf, colourOf, endOf, fits, hatchOf, textColourOf, visible, widthOf } from './drawing.ts'
+import { barOf, colourOf, endX, fits, hatchOf, textColourOf, visible, widthOf } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import { Bands } from './bands.tsx'
 import type { Lane } from './layout.ts'
@@ -107,7 +107,7 @@ export const ClientLane = ({ drawing, lane }: OfLane) => {
   )
   return (
     <>
-      <line x1={left} x2={endOf(drawing)} y1={middle} y2={middle} class="life" />
+      <line x1={left} x2={endX(drawing)} y1={middle} y2={middle} class="life" />
       <Bands drawing={drawing} lane={lane} />
       {beliefs.flatMap(beliefParts).map((part) => (
         <BeliefBar drawing={drawing} lane={lane} part={part} pauses={pauses} />

@@ -101,7 +101,7 @@ export const barOf = ({ scale }: Drawing, { fromMs, toMs }: Span): Bar => {
 }
 
 /** Where the run ends. Only the lane of the data goes on, to show the result. */
-export const endOf = ({ scale, view, picture }: Drawing): number =>
+export const endX = ({ scale, view, picture }: Drawing): number =>
   scale.x(Math.min(view.toMs, picture.endMs))
 
 /** Narrower periods are drawn only where nothing else is. */

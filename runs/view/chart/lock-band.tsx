@@ -1,8 +1,8 @@
 /** The band at the top: to whom the servers had granted the lock, and how much of the lease was left. */
 
 import type { Grant } from '../../core.ts'
-import { sentenceOf, titleOf } from '../words.ts'
-import { barOf, colourOf, endOf, fits, textColourOf, visible, widthOf } from './drawing.ts'
+import { pageSentence, titleOf } from '../words.ts'
+import { barOf, colourOf, endX, fits, textColourOf, visible, widthOf } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import type { Lane } from './layout.ts'
 
@@ -46,7 +46,7 @@ const Lost = ({ drawing, grant, lane, others }: GrantProps) => {
   )
   const { x, width } = barOf(drawing, { fromMs: grant.toMs, toMs: untilMs })
   if (width < 3) return null
-  const text = sentenceOf(`grant to ${grant.client} lost`)
+  const text = pageSentence(`grant to ${grant.client} lost`)
   return (
     <>
       <rect
@@ -144,7 +144,7 @@ export const LockBand = ({ drawing, lane }: { readonly drawing: Drawing; readonl
   const grants = visible(drawing, drawing.picture.grants)
   return (
     <>
-      <rect x={left} y={lane.top} width={endOf(drawing) - left} height={lane.height} class="free" />
+      <rect x={left} y={lane.top} width={endX(drawing) - left} height={lane.height} class="free" />
       {isUnknown && (
         <text x={left + 10} y={lane.top + lane.height / 2 + 5} class="soft">
           No server shows which client has the lock

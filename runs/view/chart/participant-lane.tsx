@@ -1,6 +1,6 @@
 /** The lane of a participant in a commit protocol: hatched while it is in doubt, and its decisions. */
 
-import { barOf, colourOf, endOf, fits, hatchOf, textColourOf, visible } from './drawing.ts'
+import { barOf, colourOf, endX, fits, hatchOf, textColourOf, visible } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import { Bands } from './bands.tsx'
 import type { Lane } from './layout.ts'
@@ -19,7 +19,7 @@ export const ParticipantLane = ({
   const middle = top + height / 2
   return (
     <>
-      <line x1={layout.left} x2={endOf(drawing)} y1={middle} y2={middle} class="life" />
+      <line x1={layout.left} x2={endX(drawing)} y1={middle} y2={middle} class="life" />
       <Bands drawing={drawing} lane={lane} />
       {visible(
         drawing,

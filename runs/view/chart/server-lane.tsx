@@ -3,7 +3,7 @@
 import type { Disturbance } from '../../core.ts'
 import { disturbanceText } from '../../story/picture/lane-texts.ts'
 import { lengthText } from '../words.ts'
-import { barOf, colourOf, endOf, fits, visible } from './drawing.ts'
+import { barOf, colourOf, endX, fits, visible } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import type { Lane } from './layout.ts'
 import { Diamond } from './signs.tsx'
@@ -54,7 +54,7 @@ export const ServerLane = ({ drawing, lane }: OfLane) => {
   const middle = top + height / 2
   return (
     <>
-      <line x1={layout.left} x2={endOf(drawing)} y1={middle} y2={middle} class="life" />
+      <line x1={layout.left} x2={endX(drawing)} y1={middle} y2={middle} class="life" />
       {visible(
         drawing,
         picture.votes.filter(({ server }) => server === name),

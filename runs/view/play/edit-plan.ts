@@ -85,7 +85,7 @@ export const withoutFault = (plan: PlanInput, index: number): PlanInput => ({
 })
 
 /** Sets parameters of the lock. */
-export const withParameters = (
+export const withSettings = (
   plan: PlanInput,
   parameters: NonNullable<PlanInput['parameters']>,
 ): PlanInput => ({ ...plan, parameters: { ...plan.parameters, ...parameters } })
@@ -100,7 +100,7 @@ export const withFencing = (plan: PlanInput, isOn: boolean): PlanInput => ({
 export const withTokensChecked = (
   plan: PlanInput,
   needed: NonNullable<PlanInput['parameters']>,
-): PlanInput => withFencing(withParameters(plan, needed), true)
+): PlanInput => withFencing(withSettings(plan, needed), true)
 
 /** Sets whether clients check their lease before they write. */
 export const withCareful = (plan: PlanInput, careful: boolean): PlanInput => ({

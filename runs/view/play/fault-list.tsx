@@ -1,7 +1,7 @@
 /** The faults in words, one per line, with fields for everything that can be dragged in the picture. */
 
 import { useState } from 'preact/hooks'
-import { clauseOf, sentenceOf, titleOf } from '../words.ts'
+import { clauseOf, pageSentence, titleOf } from '../words.ts'
 import {
   delayedTo,
   delayOf,
@@ -95,7 +95,7 @@ interface OfFault {
 
 const FaultLine = ({ run, index, fault, edit }: OfRun & OfFault) => {
   const said = run.controls.faults[index]
-  const text = sentenceOf(said?.text ?? fault.kind)
+  const text = pageSentence(said?.text ?? fault.kind)
   const fields = fault as unknown as Readonly<Record<string, number | undefined>>
   return (
     <li>

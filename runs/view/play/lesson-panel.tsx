@@ -1,7 +1,7 @@
 /** The present step of the lesson: what to do, or what was learnt. */
 
 import { LESSON } from './lesson.ts'
-import type { Attempt, Step } from './lesson.ts'
+import type { Attempt, LessonStep } from './lesson.ts'
 
 /** The panel. Steps are counted from 1. */
 export const LessonPanel = ({
@@ -17,7 +17,7 @@ export const LessonPanel = ({
   readonly onStep: (number: number) => void
   readonly onLeave: () => void
 }) => {
-  const step = LESSON[number - 1] as Step
+  const step = LESSON[number - 1] as LessonStep
   const hint = isDone ? undefined : step.hint?.(attempt)
   const isLast = number === LESSON.length
   return (

@@ -9,17 +9,17 @@ import {
   withFencing,
   withLength,
   withMoment,
-  withParameters,
+  withSettings,
 } from './edit-plan.ts'
 import { LESSON } from './lesson.ts'
-import type { Attempt, Step } from './lesson.ts'
+import type { Attempt, LessonStep } from './lesson.ts'
 import { NEW_FAULTS, newFault } from './new-fault.ts'
 
 const played = (plan: PlanInput): Attempt => ({ run: playRun({ plan }) })
 
 const longLease = (plan: PlanInput): PlanInput => {
   const { lease } = played(plan).run.controls
-  return withParameters(plan, { [lease?.parameter ?? '']: 30_000 })
+  return withSettings(plan, { [lease?.parameter ?? '']: 30_000 })
 }
 
 const crashed = (plan: PlanInput): PlanInput => {
@@ -46,7 +46,7 @@ const SOLUTIONS: readonly (readonly ((plan: PlanInput) => PlanInput)[])[] = [
 describe('the lesson', () => {
   it.each(LESSON.map((step, index) => [index + 1, step] as const))(
     'recognises the solution of step %i, and nothing before it',
-    (number, step: Step) => {
+    (number, step: LessonStep) => {
       let plan = step.start
       for (const change of SOLUTIONS[number - 1] ?? []) {
         expect(step.isDone(played(plan))).toBe(false)
@@ -69,7 +69,7 @@ describe('the lesson', () => {
   })
 
   it('accepts both changes of step 2 in any order', () => {
-    const { start, isDone } = LESSON[1] as Step
+    const { start, isDone } = LESSON[1] as LessonStep
     expect(isDone(played(crashed(start)))).toBe(false)
     expect(isDone(played(longLease(crashed(start))))).toBe(true)
   })

@@ -10,7 +10,7 @@ export interface Attempt {
   readonly found?: Found | undefined
 }
 
-export interface Step {
+export interface LessonStep {
   /** What the picture shows. */
   readonly about: string
   readonly task: string
@@ -72,7 +72,7 @@ const hasLongLease = ({ run }: Attempt): boolean => (run.controls.lease?.ms ?? 0
 
 const isCareful = ({ run }: Attempt): boolean => run.picture.plan.workload?.careful === true
 
-export const LESSON: readonly Step[] = [
+export const LESSON: readonly LessonStep[] = [
   {
     about:
       'Client 1 was paused for longer than its lease. Client 2 got the lock and wrote a value. Then client 1 resumed and overwrote it.',

@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import type { FaultDrag } from '../chart/fault-handles.tsx'
 import { RunView } from '../run/run-view.tsx'
-import { sentenceOf } from '../words.ts'
+import { pageSentence } from '../words.ts'
 import { addressOf, readAddress } from './play-address.ts'
 import type { Address } from './play-address.ts'
 import {
@@ -17,7 +17,7 @@ import { newFault, PAUSE } from './new-fault.ts'
 import { FaultList } from './fault-list.tsx'
 import { LessonPanel } from './lesson-panel.tsx'
 import { LESSON } from './lesson.ts'
-import type { Step } from './lesson.ts'
+import type { LessonStep } from './lesson.ts'
 import type { Found, LocksAnswer } from './protocol.ts'
 import { RunChoice } from './run-choice.tsx'
 import { SearchStatus, useSearch } from './search.tsx'
@@ -99,7 +99,7 @@ export const Playground = ({
   const open = async (address: Address, writing: Writing): Promise<string | undefined> => {
     const before = lessonNumber.current
     const step = LESSON[(address.lesson ?? 0) - 1]
-    const played = address.played ?? { plan: (step ?? (LESSON[0] as Step)).start }
+    const played = address.played ?? { plan: (step ?? (LESSON[0] as LessonStep)).start }
     const isShort = address.played === undefined || 'request' in address.played
     lessonNumber.current = address.lesson
     const why = await session.open(played, isShort ? address : undefined, writing)
@@ -146,19 +146,21 @@ export const Playground = ({
   const isSolved =
     lesson !== undefined &&
     shown !== undefined &&
-    (LESSON[lesson.number - 1] as Step).isDone({ run: shown.run, found: lesson.found })
+    (LESSON[lesson.number - 1] as LessonStep).isDone({ run: shown.run, found: lesson.found })
   useEffect(() => {
     if (isSolved) setLesson((before) => before && { ...before, isDone: true })
   }, [isSolved])
   useUndoKeys(session)
   const title = shown?.run.picture.headline.text
   useEffect(() => {
-    if (title !== undefined) document.title = `${sentenceOf(title)} · locksim`
+    if (title !== undefined) document.title = `${pageSentence(title)} · locksim`
   }, [title])
 
   if (shown === undefined) {
     return (
-      <p role="status">{problem === undefined ? 'Loading the simulator…' : sentenceOf(problem)}</p>
+      <p role="status">
+        {problem === undefined ? 'Loading the simulator…' : pageSentence(problem)}
+      </p>
     )
   }
   const { run, entry } = shown
@@ -206,7 +208,7 @@ export const Playground = ({
       <SearchStatus search={search} onMore={(from) => search.begin(entry.plan, from)} />
       {problem !== undefined && (
         <p class="problem" role="alert">
-          {sentenceOf(problem)}
+          {pageSentence(problem)}
         </p>
       )}
       {lesson !== undefined && (

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { PlanInput } from '../../core.ts'
-import { sentenceOf } from '../words.ts'
+import { pageSentence } from '../words.ts'
 import type { FindProgress, Found } from './protocol.ts'
 import { messageOf } from './simulator.ts'
 import type { Simulator } from './simulator.ts'
@@ -118,7 +118,7 @@ export const SearchStatus = ({
           )}
         </p>
       )}
-      {problem !== undefined && <p>{sentenceOf(problem)}</p>}
+      {problem !== undefined && <p>{pageSentence(problem)}</p>}
     </div>
   )
 }

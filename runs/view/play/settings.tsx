@@ -5,7 +5,7 @@ import {
   withCareful,
   withFencing,
   withLength,
-  withParameters,
+  withSettings,
   withTokensChecked,
 } from './edit-plan.ts'
 import type { PlayedRun } from './protocol.ts'
@@ -65,7 +65,7 @@ export const Settings = ({ run, edit }: { readonly run: PlayedRun; readonly edit
           label="Lease"
           ms={lease.ms}
           onChange={(ms, isDraft) =>
-            edit((plan) => withParameters(plan, { [lease.parameter]: ms }), isDraft)
+            edit((plan) => withSettings(plan, { [lease.parameter]: ms }), isDraft)
           }
         />
       )}

@@ -1,7 +1,7 @@
 /** How to fix the violation that the headline is about. */
 
 import type { Advice } from '../../core.ts'
-import { sentenceOf } from '../words.ts'
+import { pageSentence } from '../words.ts'
 
 const Effect = ({ options, onTry }: { readonly options: string; readonly onTry?: Try }) =>
   onTry === undefined ? (
@@ -30,7 +30,7 @@ export const AdviceLine = ({
   <p class="advice">
     {advice !== undefined && (
       <>
-        <b>Fix:</b> {sentenceOf(advice.text, true)}
+        <b>Fix:</b> {pageSentence(advice.text, true)}
         {advice.page !== undefined && (
           <>
             , see <code>docs/{advice.page}</code> of locksim

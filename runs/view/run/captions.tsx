@@ -2,7 +2,7 @@
 
 import type { Moment } from '../../core.ts'
 import type { Drawing } from '../chart/drawing.ts'
-import { momentText, sentenceOf } from '../words.ts'
+import { momentText, pageSentence } from '../words.ts'
 
 /** A moment with its index in the run. */
 export interface Numbered {
@@ -85,7 +85,7 @@ export const Captions = ({
               onDblClick={() => onZoom(moment.atMs)}
             >
               <time>{momentText(moment.atMs, drawing.layout.isShort)}</time>{' '}
-              <span>{sentenceOf(moment.text, drawing.layout.isShort)}.</span>
+              <span>{pageSentence(moment.text, drawing.layout.isShort)}.</span>
               {moment.source !== undefined && <code>{moment.source}</code>}
             </button>
           </li>

@@ -6,7 +6,7 @@ import type { Picture } from '../../core.ts'
 import type { Choices } from './state.ts'
 
 /** What the keys change. */
-export interface Controls {
+export interface KeyTargets {
   readonly element: RefObject<HTMLElement | null>
   readonly picture: Picture
   readonly choices: Choices
@@ -41,7 +41,7 @@ const isTyping = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches('input, textarea, select')
 
 /** Listens for the keys. */
-export const useKeys = (controls: Controls): void => {
+export const useKeys = (controls: KeyTargets): void => {
   const latest = useRef(controls)
   latest.current = controls
   useLayoutEffect(() => {

@@ -8,7 +8,7 @@ import type { Mark } from '../chart/chart.tsx'
 import { drawingOf } from '../chart/drawing.ts'
 import { FaultHandles } from '../chart/fault-handles.tsx'
 import type { FaultDrag } from '../chart/fault-handles.tsx'
-import { clauseOf, momentText, sentenceOf } from '../words.ts'
+import { clauseOf, momentText, pageSentence } from '../words.ts'
 import { AdviceLine } from './advice-line.tsx'
 import { Captions } from './captions.tsx'
 import { CopyMenu } from './copy-menu.tsx'
@@ -215,9 +215,9 @@ export const RunView = ({
             <span class="sign-of-tone" aria-hidden="true">
               {tone === 'harm' ? KINDS[kind] : SIGNS[tone]}
             </span>{' '}
-            {sentenceOf(text)}
+            {pageSentence(text)}
           </h1>
-          {detail !== undefined && <p class="detail">{sentenceOf(detail)}</p>}
+          {detail !== undefined && <p class="detail">{pageSentence(detail)}</p>}
           {!hidesAdvice && (picture.advice !== undefined || onDragFault !== undefined) && (
             <AdviceLine advice={picture.advice} onTry={onTryAdvice} />
           )}

@@ -1,7 +1,7 @@
 /** The verdicts: violated ones first, each with its evidence, its explanation and the events that clash. */
 
 import type { Picture, PictureVerdict } from '../../core.ts'
-import { momentText, sentenceOf } from '../words.ts'
+import { momentText, pageSentence } from '../words.ts'
 
 const GROUPS = [
   { verdict: 'violated', sign: '✗' },
@@ -34,10 +34,10 @@ const Violated = ({
           ? 'violated'
           : `violated, but not documented by ${setup.lock.name}`}
     </summary>
-    <p>{sentenceOf(one.evidence, true)}.</p>
+    <p>{pageSentence(one.evidence, true)}.</p>
     <ol>
       {one.proof.map((sentence) => (
-        <li>{sentenceOf(sentence, true)}</li>
+        <li>{pageSentence(sentence, true)}</li>
       ))}
     </ol>
     {one.clash.length > 0 && (

@@ -4,7 +4,7 @@ import type { Moment, Picture } from '../../core.ts'
 import { Chart, heightOf } from '../chart/chart.tsx'
 import { drawingOf } from '../chart/drawing.ts'
 import { placesOf } from '../run/captions.tsx'
-import { momentText, sentenceOf } from '../words.ts'
+import { momentText, pageSentence } from '../words.ts'
 
 const MARGIN = 10
 const CHART_TOP = 74
@@ -39,7 +39,7 @@ export const Still = ({
   const drawing = drawingOf({ picture, view, width: inner, id: 'run' })
   const anchors = captions.map(({ atMs }) => drawing.scale.x(atMs))
   const places = placesOf(anchors, inner)
-  const texts = captions.map(({ text }) => wrapped(`${sentenceOf(text)}.`, places.width - 8))
+  const texts = captions.map(({ text }) => wrapped(`${pageSentence(text)}.`, places.width - 8))
   const top = CHART_TOP + heightOf(drawing)
   const lines = Math.max(...texts.map(({ length }) => length)) + 1
   const height = top + LEADERS_HEIGHT + lines * LINE_HEIGHT + MARGIN
@@ -55,9 +55,9 @@ export const Still = ({
       <rect width={width} height={height} rx={6} class="void" />
       <g transform={`translate(${MARGIN},0)`}>
         <text y={32} style={{ fontSize: '21px', fontWeight: 600 }}>
-          {sentenceOf(text)}
+          {pageSentence(text)}
         </text>
-        <text y={54}>{sentenceOf(detail ?? '')}</text>
+        <text y={54}>{pageSentence(detail ?? '')}</text>
         <g transform={`translate(0,${CHART_TOP})`}>
           <Chart drawing={drawing} width={inner} />
         </g>

@@ -1,7 +1,7 @@
 /** The description of a lock, with the smallest run for each guarantee that it violates. */
 
 import type { LockTable, TableLock } from '../../explore/lock-table.ts'
-import { sentenceOf } from '../words.ts'
+import { pageSentence } from '../words.ts'
 import { addressOfLock, addressOfRun } from './run-links.ts'
 
 interface LockDetailsProps {
@@ -46,7 +46,7 @@ export const LockDetails = ({ lock, classes }: LockDetailsProps) => {
   return (
     <div class="details">
       <section>
-        <p>{sentenceOf(summary)}.</p>
+        <p>{pageSentence(summary)}.</p>
         {useWhen !== undefined && (
           <p>
             <b>When to use it:</b> {useWhen}

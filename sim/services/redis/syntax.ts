@@ -48,7 +48,6 @@ export type ArgumentsOf<Line> = Spread<WordsOf<Line>>
 /** The same with a list as one value, as the server gets them. */
 export type ValuesOf<Line> = Values<WordsOf<Line>>
 
-/** The request. */
 export type RequestOf<Line> = { readonly op: Split<Line>[0] } & {
   readonly [Word in WordsOf<Line>[number] as NameOf<Word> & string]: ValueOf<Word>
 }

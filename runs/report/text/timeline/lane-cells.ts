@@ -49,7 +49,7 @@ const fitted = (text: string, { length }: Room): string | undefined => {
 }
 
 /** A line of this width. */
-export const cellsOf = (width: number, ground: string, groundColour: Colour = same): Cells => {
+export const emptyCells = (width: number, ground: string, groundColour: Colour = same): Cells => {
   const cells: Cell[] = Array.from({ length: width }, () => ({
     character: ground,
     colour: groundColour,

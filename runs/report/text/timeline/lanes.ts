@@ -5,7 +5,7 @@ import { beliefParts } from '../../../story/picture/belief-parts.ts'
 import { beliefTexts } from '../../../story/picture/lane-texts.ts'
 import { counterOf } from '../../../story/picture/operations.ts'
 import type { Operation } from '../../../story/picture/operations.ts'
-import { cellsOf } from './lane-cells.ts'
+import { emptyCells } from './lane-cells.ts'
 import type { Cells } from './lane-cells.ts'
 import type { Chart } from './timeline-chart.ts'
 import { drawFaults, nameFaults } from './fault-cells.ts'
@@ -13,7 +13,7 @@ import type { Colour } from '../style.ts'
 
 /** A lane of this character. It ends with the run: only that of the data goes on, to show the result. */
 const laneOf = ({ style, width, endColumn }: Chart, ground: string): Cells => {
-  const line = cellsOf(width, ground, style.paint.dim)
+  const line = emptyCells(width, ground, style.paint.dim)
   if (endColumn < width) line.fill(endColumn, width, ' ')
   return line
 }
@@ -100,7 +100,7 @@ export const participantLane = (chart: Chart, node: string): Cells => {
 export const dataLane = (chart: Chart): Cells => {
   const { picture, style, width, columnOf, colourOf } = chart
   const { glyphs, paint } = style
-  const line = cellsOf(width, glyphs.lane, paint.dim)
+  const line = emptyCells(width, glyphs.lane, paint.dim)
   const writes = picture.operations.filter(({ kind }) => kind !== 'read')
   const { start, expected } = counterOf(picture.operations)
   const edges = [...writes.map(({ atMs }) => columnOf(atMs)), width]

@@ -2,7 +2,7 @@
 
 import { numeral } from '#checkers'
 import type { Row } from '../../../story/rows.ts'
-import { cellsOf } from './lane-cells.ts'
+import { emptyCells } from './lane-cells.ts'
 import type { Cells } from './lane-cells.ts'
 import type { Chart } from './timeline-chart.ts'
 
@@ -16,7 +16,7 @@ const lineOf = (
   textOf: (row: Row, index: number) => string,
   colour: 'strong' | 'dim',
 ): Cells => {
-  const line = cellsOf(width, ' ')
+  const line = emptyCells(width, ' ')
   let free = 0
   rows.forEach((row, index) => {
     const text = textOf(row, index)
