@@ -1,4 +1,4 @@
-/** `locksim`: the public API. docs/library.md explains every name. Other modules may change at any time. */
+/** `locksim`: the public API. docs/reference/exports.md lists every name. Other modules may change at any time. */
 
 import './sandbox/node-host.ts'
 

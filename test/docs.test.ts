@@ -1,16 +1,23 @@
 /** Checks the documentation: runs its commands, reads its plans, follows its links. UPDATE=1 rewrites the generated parts. */
 
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, dirname, join, relative } from 'node:path'
+import { basename, dirname, join, posix, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { FACT_KINDS } from '#sim'
 import { asProject } from './helpers/as-project.ts'
 import { onAPage } from './helpers/on-a-page.ts'
 import { program } from '../bin/program.ts'
 import { redisCounted } from './examples/redis-counted.ts'
-import { redisWaiting } from './examples/redis-waiting.ts'
 import { areOthers, once } from './helpers/sample.ts'
 import { anchorsOf, blocksOf, inlineCommandsOf, linksOf, pages } from './helpers/markdown.ts'
 import type { Block } from './helpers/markdown.ts'
@@ -53,10 +60,8 @@ const locksim = async (line: string): Promise<{ code: number; out: string }> => 
     /\.(jsonl?|ts|html)$/.test(word) ? placeOf(word) : word,
   )
   if (words[0] === 'new') words.push('--dir', folder)
-  // Readers of the tutorial have registered the lock that the command names.
-  const added: AnyAlgorithm[] = [redisCounted, redisWaiting].filter(({ name }) =>
-    line.includes(name),
-  )
+  // Readers of docs/adding-a-lock.md have registered the lock that the command names.
+  const added: AnyAlgorithm[] = line.includes(redisCounted.name) ? [redisCounted] : []
   const registry = algorithms as AnyAlgorithm[]
   registry.push(...added)
   try {
@@ -134,14 +139,10 @@ const excerpt = (out: string, ranges: string): string => {
     .join('…\n')
 }
 
-/**
- * An example as a page shows it: without its first line, and the first lock of the tutorial with the imports that it
- * has in `algorithms/`. The second lock is not TypeScript yet.
- */
+/** An example as a page shows it: without its first line, and a new built-in lock with the imports that it has in `algorithms/`. */
 const asShown = (source: string): string =>
   source
     .replace(/^\/\*\* The example of .* \*\/\n\n/, '')
-    .replace(/^\/\*\* The tutorial’s (?:second )?lock: o/, '/** O')
     .replace(/^(import .* from '\.\/[\w-]+)\.ts'$/gm, "$1.mjs'")
     .replace(
       /^(import \{ (?:duration|count|flag|oneOf).*) '#algorithms'$/gm,
@@ -267,6 +268,15 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
   return { problems, text }
 }
 
+/** Whether a link on a page leads to no file, or to no heading in it. */
+const isBroken = (path: string, target: string): boolean => {
+  if (/^https?:/.test(target)) return false
+  const [file = '', anchor] = target.split('#')
+  const found = file === '' ? path : join(dirname(path), file)
+  if (!existsSync(join(ROOT, found))) return true
+  return anchor !== undefined && !anchorsOf(textOf(found)).includes(anchor)
+}
+
 /** Pages whose commands take long. */
 const SLOW_PAGES = [
   ...['adding-a-lock', 'comparing-locks', 'diff', 'fencing', 'findings', 'fuzzing', 'own-lock'],
@@ -284,14 +294,7 @@ describe.each(areOthers ? SLOW_PAGES : pages(ROOT))('%s', (path) => {
   )
 
   once('has links that work', () => {
-    const broken = linksOf(textOf(path)).filter((target) => {
-      if (/^https?:/.test(target)) return false
-      const [file = '', anchor] = target.split('#')
-      const found = file === '' ? path : join(dirname(path), file)
-      if (!existsSync(join(ROOT, found))) return true
-      return anchor !== undefined && !anchorsOf(textOf(found)).includes(anchor)
-    })
-    expect(broken).toEqual([])
+    expect(linksOf(textOf(path)).filter((target) => isBroken(path, target))).toEqual([])
   })
 
   once('contains no path of a developer’s machine', () => {
@@ -348,9 +351,31 @@ describe('docs/reference/output.md', () => {
   })
 })
 
-describe('the example of the library', () => {
-  once('runs', async () => {
-    const said = await outputOf(() => import('./examples/library.ts'))
-    expect(said).toMatch(/^exclusion\/belief violated/m)
+describe('the pages that messages name', () => {
+  once('exist, with their headings', () => {
+    const sources = ['runs', 'bin'].flatMap((top) =>
+      readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' })
+        .filter((path) => /(?<!\.test)\.tsx?$/.test(path))
+        .map((path) => textOf(join(top, path))),
+    )
+    const named = sources.flatMap((text) => [
+      ...text.matchAll(/(?:page: '|locksim\/docs\/)([\w/-]+\.md(?:#[\w-]+)?)/g),
+    ])
+    expect(named.length).toBeGreaterThan(3)
+    const targets = named.map(([, target = '']) => target)
+    expect(targets.filter((target) => isBroken('docs/tutorial.md', target))).toEqual([])
+  })
+})
+
+describe('the README', () => {
+  once('leads to every page in at most two clicks', () => {
+    const all = pages(ROOT)
+    const linkedFrom = (path: string): readonly string[] =>
+      linksOf(textOf(path))
+        .map((target) => posix.join(dirname(path), target.replace(/#.*/, '')))
+        .filter((target) => all.includes(target))
+    const first = linkedFrom('README.md')
+    const reached = new Set(['README.md', ...first, ...first.flatMap(linkedFrom)])
+    expect(all.filter((path) => !reached.has(path))).toEqual([])
   })
 })

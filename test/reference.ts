@@ -126,14 +126,33 @@ const KINDS = {
   coverage: 'says whether the run tested anything',
 } as const
 
+const VERDICTS = [
+  [
+    '`held`',
+    '✓',
+    'The guarantee was tested and not violated. That is evidence for these runs, not a proof.',
+  ],
+  [
+    '`violated`',
+    '✗',
+    'Two clients were in at once, or did similar harm. `--full` shows the events and a proof.',
+  ],
+  ['', '⊘', 'Nobody got in, or too late.'],
+  ['', '~', 'Either of these, for a guarantee that does not decide the exit code.'],
+  ['`untested`', '?', 'Nothing could have violated it, for example because no clients competed.'],
+  ['`inconclusive`', '?', 'The run ended too early for a verdict.'],
+  ['`not offered`', '·', 'The lock lacks what the guarantee is about, such as tokens or a queue.'],
+]
+
 const checkersPage = (): string =>
   page(
-    'Checkers',
+    'Guarantees and verdicts',
     `${namesOf(checkers.map(({ guarantee }) => ({ name: guarantee })))}
 
-Each checker checks one guarantee, and reads only the facts of a run, never the lock. A verdict is \`held\`, \`violated\` (with the
-conflicting facts and an explanation), \`untested\`, \`inconclusive\` (the run was cut off too early) or \`not offered\`. The page of a
-[lock](locks.md) lists the guarantees that it documents.`,
+Each guarantee has a checker, which reads only the facts of a run, never the lock, and gives one of these verdicts. The page of a
+[lock](locks.md) lists the guarantees that it documents, and [the exit code](../json.md#exit-codes) follows from their verdicts.
+
+${table(['verdict', 'sign', 'meaning'], VERDICTS)}`,
     checkers.map(({ guarantee, about, summary, source, kind, sees }) =>
       [
         `## ${guarantee}`,

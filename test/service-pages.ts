@@ -351,7 +351,7 @@ const servicePage = (service: string, summary: string): string => {
     `What a lock can ask of ${service}`,
     `${sentence(summary)} Its servers have [options](../services.md#${service}).
 
-[Reading a model](../../reading-a-model.md#replies) explains replies, timeouts and connections, and the functions \`sleep\`, \`spawn\`,
+[Write a model](../../own-lock.md#replies) explains replies, timeouts and connections, and the functions \`sleep\`, \`spawn\`,
 \`receive\` and others. Below, a parameter without a type is a string. To annotate your own functions, import the types of the clients
 from \`locksim\`; \`ServiceClients['${service}']\` is the type of \`me.services.${service}\`.`,
     [

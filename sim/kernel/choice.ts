@@ -110,8 +110,9 @@ class RandomChoice implements Choice {
 }
 
 /**
- * Random numbers from a seed: seedrandom's alea reads the seed, and each stream continues from there with its name. To seed alea again
- * for each of some thirty streams would cost more than the numbers that most of them draw.
+ * Random numbers from a seed: seedrandom's alea reads the seed, and each stream continues from there with its name.
+ *
+ * Seeding alea again for each of some thirty streams would cost more than the numbers that most of them draw.
  */
 export const randomChoice = (seed: number): Choice => new RandomChoice(seed)
 

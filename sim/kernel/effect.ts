@@ -27,9 +27,9 @@ export type Op = (typeof Op)[keyof typeof Op]
 export const opName = (op: Op): string =>
   (Object.keys(Op) as (keyof typeof Op)[]).find((name) => Op[name] === op) ?? `effect ${op}`
 
+// The third parameter of the generator must be `unknown`: with `never`, generators without a declared type cannot delegate.
 /**
  * A running piece of active code: a generator whose `yield*`s are effects.
- * The third parameter must be `unknown`: with `never`, un-annotated generators refuse to delegate.
  *
  * Put generator functions into a module or a class, not into a function that is called in each run: the engine keeps an object for each
  * of them that refers to everything around it, so the whole run stays in memory until the next full garbage collection.

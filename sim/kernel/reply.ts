@@ -2,7 +2,7 @@
 
 /**
  * The outcome of a call. After a `timeout` (or a connection reset while the request was under way) the request **may have been executed**:
- * half of all published lock bugs come from treating it as a failure.
+ * many published lock bugs come from treating it as a failure.
  */
 export type Reply<Value> =
   | { readonly ok: true; readonly value: Value }

@@ -47,7 +47,7 @@ export const checkSarif = async (result: CheckResult, stories: Stories): Promise
     {
       id: OWN_CODE,
       summary: 'the code of a lock runs without breaking the rules of the simulation',
-      page: 'misbehaving-locks.md',
+      page: 'own-lock.md#errors-in-the-code-of-a-lock',
     },
   ]
   for (const { id, summary, page } of rules) {

@@ -53,7 +53,7 @@ export type RequestOf<Line> = { readonly op: Split<Line>[0] } & {
 }
 
 /** A field of a request. */
-export interface Field {
+interface Field {
   readonly name: string
   readonly kind: 'text' | 'whole' | 'list'
 }
