@@ -29,7 +29,7 @@ const mistake = (body: (stub: SmallClient) => Process<unknown>): SimulationError
 
 const here = { node: 'client-1', process: 'watchdog', atMs: 5 }
 
-describe('a mistake of an active thing', () => {
+describe('a mistake of a process', () => {
   it('forgets yield*', () => {
     const error = mistake(function* () {
       void sleep(1)
@@ -133,7 +133,7 @@ describe('a mistake of an active thing', () => {
     expect(error.place).toEqual({ ...here, effect: 'sleep' })
   })
 
-  it('is laid at the door of the child that made it', () => {
+  it('is reported for the child process that made it', () => {
     const child = mistake(function* () {
       function* hasty(): Process {
         yield* sleep(2)
@@ -167,7 +167,7 @@ describe('a mistake of an active thing', () => {
 })
 
 describe('a mistake of locksim', () => {
-  it('is not laid at the door of the process that ran last', () => {
+  it('is not blamed on the process that ran last', () => {
     const { start, run, at } = smallWorld()
     start(function* () {
       yield* sleep(1)

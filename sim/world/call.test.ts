@@ -231,7 +231,7 @@ describe('one more request', () => {
 })
 
 describe('a datagram', () => {
-  it('that is lost on its way out is never heard of', () => {
+  it('that is lost never reaches the server, and its call times out', () => {
     const { ask, run, said, heard, apply } = calling({ datagrams: true })
     apply('server', { kind: 'lose' })
     ask(['a', 'b'])

@@ -145,7 +145,7 @@ describe('a pause of a server', () => {
     expect(heard()).toEqual(['echo a of client-1 at 500', 'echo b of client-1 at 500'])
   })
 
-  it('lets its tick wait', () => {
+  it('delays its tick until it resumes', () => {
     const { start, run, at, world, server, heard } = smallWorld()
     start(function* ({ first }) {
       yield* first.call({ op: 'wake', atMs: 100 })

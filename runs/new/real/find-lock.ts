@@ -26,7 +26,6 @@ export interface Source {
   readonly made: readonly Parameter[]
 }
 
-/** The lock. */
 export interface FoundLock extends Source {
   readonly acquire: Method
   /** Undefined if the value returned by `acquire` is released instead. */

@@ -28,7 +28,6 @@ const asMessage = (text: string): string => {
 const asUri = (path: string): string =>
   isAbsolute(path) ? pathToFileURL(path).href : path.split('/').map(encodeURIComponent).join('/')
 
-/** The document. */
 export const checkSarif = async (result: CheckResult, stories: Stories): Promise<string> => {
   // Loaded only when SARIF is requested.
   const { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } =

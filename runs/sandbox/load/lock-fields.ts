@@ -22,7 +22,6 @@ const method = (what: string) =>
       typeof input === 'function' ? `${what} that is not async: nothing is awaited` : what,
   )
 
-/** A function. */
 export const plain = method('a function')
 /** A generator function. */
 export const generator = method('a generator function')

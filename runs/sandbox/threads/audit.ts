@@ -180,7 +180,7 @@ const audit = async (request: AuditRequest): Promise<readonly Nondeterminism[]> 
       const fresh = await freshThread.run(task)
       const stateful = partings(first, again).slice(0, tracedMax)
       const other = partings(first, fresh).slice(0, tracedMax)
-      // Gives both threads the same number of passes, so that only the loaded modules can differ.
+      // Gives both threads the same number of runs, so that only the loaded modules can differ.
       if (other.length > 0) await freshThread.run(task)
       return [
         ...refused,

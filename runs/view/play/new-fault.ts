@@ -35,7 +35,6 @@ export const PAUSE: NewFault = {
   make: ({ node, at, leaseMs }) => ({ kind: 'pause', node, at, forMs: toTick(LATE * leaseMs) }),
 }
 
-/** The menu. */
 export const NEW_FAULTS: readonly NewFault[] = [
   PAUSE,
   {

@@ -298,7 +298,7 @@ describe('participants that choose a new coordinator', () => {
     expect(stages()).toEqual(['aborted', 'aborted', 'aborted'])
   })
 
-  it('of whom one has not even been asked abort', () => {
+  it('abort if one of them was never asked to vote', () => {
     const { ask, pass, stages } = startGroup(2, { onTimeout: 'terminate' })
     ask(2, 'can-commit')
     pass(200)

@@ -18,7 +18,6 @@ export interface Selection {
   readonly limit?: number | undefined
 }
 
-/** A statement. */
 export type Statement =
   | { readonly kind: 'begin'; readonly isolation?: Isolation | undefined }
   | { readonly kind: 'commit' }
