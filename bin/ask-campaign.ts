@@ -1,4 +1,4 @@
-/** The options that `fuzz` and `diff` share. */
+/** The options that `fuzz`, `diff` and `matrix` share. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { PlanOptions } from '../runs/draw/draw.ts'
@@ -7,7 +7,7 @@ import { oneOfWords, parametersFor } from '../runs/draw/request.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { FENCING } from '../runs/plan/plan.ts'
 
-/** The options as they were typed. */
+/** The options of `fuzz` and `diff` as they were typed. */
 export interface CampaignFlags {
   readonly runs?: number
   readonly time?: number
@@ -29,7 +29,7 @@ export interface CampaignFlags {
  */
 export const askPlanOptions = (
   locks: readonly AnyAlgorithm[],
-  { faults, fencing, set: settings = [] }: CampaignFlags,
+  { faults, fencing, set: settings = [] }: Pick<CampaignFlags, 'faults' | 'fencing' | 'set'>,
 ): PlanOptions => {
   const lock = locks.length === 1 ? locks[0] : undefined
   if (settings.length > 0 && lock === undefined)

@@ -4,10 +4,8 @@ import { availableParallelism } from 'node:os'
 import { algorithms } from '#algorithms'
 import { runMatrix } from '../../runs/campaign/matrix-campaigns.ts'
 import { faultClassNamed, faultClasses } from '../../runs/draw/classes/index.ts'
-import { oneOfWords, parametersFor } from '../../runs/draw/request.ts'
+import { oneOfWords } from '../../runs/draw/request.ts'
 import { plannedCells } from '../../runs/explore/witness.ts'
-import { InputError } from '../../runs/plan/errors.ts'
-import { FENCING } from '../../runs/plan/plan.ts'
 import { parametersOf } from '../../runs/plan/resolve.ts'
 import { matrixExitCode, matrixJson } from '../../runs/report/json/matrix-json.ts'
 import { matrixMarkdown } from '../../runs/report/markdown/matrix-markdown.ts'
@@ -20,6 +18,7 @@ import {
   matrixTable,
 } from '../../runs/report/text/matrix-text.ts'
 import { loadWarily } from '../../runs/sandbox/threads/load-warily.ts'
+import { askPlanOptions } from '../ask-campaign.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { collected, wholeNumber } from '../option-values.ts'
@@ -74,27 +73,20 @@ export const command = defineCommand<MatrixOptions>({
   async run(names, options, io) {
     const format =
       options.json === true ? 'json' : oneOfWords('--format', options.format ?? 'text', FORMATS)
-    const fencing =
-      options.fencing === undefined ? undefined : oneOfWords('--fencing', options.fencing, FENCING)
     const everyLock = names.length === 0
     const asNamed = everyLock ? algorithms : await loadWarily([...new Set(names)], { typed: names })
     const classes =
       options.under === undefined ? faultClasses : [...new Set(options.under)].map(faultClassNamed)
-    const settings = options.set ?? []
     const [lock] = asNamed
-    if (settings.length > 0 && (lock === undefined || asNamed.length > 1)) {
-      throw new InputError('--set needs exactly one lock')
-    }
-    const parameters =
-      lock === undefined || settings.length === 0 ? {} : parametersFor(lock, { settings })
+    const overrides = { parameters: {}, ...askPlanOptions(asNamed, options) }
+    const { parameters, fencing } = overrides
     if (lock !== undefined) parametersOf(lock, parameters)
-    const overrides = { parameters, ...(fencing === undefined ? {} : { fencing }) }
     const { able: locks, skipped } = withTokens(asNamed, { everyLock, ...overrides })
 
     const style = styleOf(io)
     const asked = [
       ...(fencing === undefined ? [] : ['--fencing', fencing]),
-      ...settings.flatMap((setting) => ['--set', setting]),
+      ...(options.set ?? []).flatMap((setting) => ['--set', setting]),
     ]
     const isTable = format === 'text' && locks.length > 1
     const table = matrixTable(

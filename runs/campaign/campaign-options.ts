@@ -4,6 +4,7 @@ import * as v from 'valibot'
 import { guaranteeNames } from '#checkers'
 import { FAULT_KINDS } from '../draw/kinds.ts'
 import type { CampaignOptions, PlanSource } from '../explore/campaign.ts'
+import { given } from '../plan/defaults.ts'
 import { FENCING, setting } from '../plan/plan.ts'
 import type { OptionNames } from '../plan/unknown-names.ts'
 
@@ -27,12 +28,8 @@ export const CAMPAIGN_OPTION_NAMES = Object.fromEntries(
 
 /** These options of a request, and nothing else: the rest cannot always be saved or sent to a thread. */
 export const campaignOptionsOf = (request: CampaignOptions): CampaignOptions => ({
+  ...given(Object.fromEntries(CAMPAIGN_OPTIONS.map((name) => [name, request[name]]))),
   seed: request.seed,
-  ...Object.fromEntries(
-    CAMPAIGN_OPTIONS.flatMap((name) =>
-      request[name] === undefined ? [] : [[name, request[name]]],
-    ),
-  ),
 })
 
 /** The part of a request that determines the plans. */
