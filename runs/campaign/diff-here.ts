@@ -17,9 +17,9 @@ export const worseHere = (
   const { guarantee, seed } = options
   const { sums, suspects } = compareRuns(versions, options, { from: 0, to: runs })
   let worse: FoundDifference | undefined
-  for (const trial of suspectGroupsOf(versions, guarantee, suspects)) {
-    if (trial.failing === 'before') continue
-    worse = explainJob.work(after, { ...trial, options, timeMs: undefined }, [before]).found
+  for (const group of suspectGroupsOf(versions, guarantee, suspects)) {
+    if (group.failing === 'before') continue
+    worse = explainJob.work(after, { ...group, options, timeMs: undefined }, [before]).found
     if (worse !== undefined) break
   }
   const found = worse === undefined ? [] : [worse]

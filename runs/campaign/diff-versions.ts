@@ -225,8 +225,8 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     signal?.addEventListener('abort', close)
     await inOrder(
       suspectGroupsOf(versions, guarantee, state.suspects),
-      (trial) =>
-        workers.run(explainJob, after, { ...trial, options, timeMs: state.leftMs }, [before]),
+      (group) =>
+        workers.run(explainJob, after, { ...group, options, timeMs: state.leftMs }, [before]),
       {
         lanes: workers.lanes,
         isOver: () => signal?.aborted === true,

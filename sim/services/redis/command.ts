@@ -5,13 +5,13 @@ import type { Origin } from '../../kernel/trace.ts'
 import type { Outbox } from '../service.ts'
 import type { RedisState } from './state.ts'
 import { requestOf, syntaxOf } from './syntax.ts'
-import type { ArgumentsOf, Known, RequestOf, Syntax, ValuesOf } from './syntax.ts'
+import type { ArgumentsOf, Known, RequestOf, CommandSyntax, ValuesOf } from './syntax.ts'
 
 export interface Command<Args extends readonly unknown[], Request, Value> {
   /** Whether it may change keys. A replica refuses such commands. */
   readonly writes: boolean
   /** Its syntax, if it is defined by a line. */
-  readonly syntax?: Syntax
+  readonly syntax?: CommandSyntax
   /** The request for the arguments of the client's method. */
   readonly ask: (...args: Args) => Request
   readonly run: (state: RedisState, request: Request, origin: Origin, out: Outbox) => Reply<Value>

@@ -53,20 +53,20 @@ export type RequestOf<Line> = { readonly op: Split<Line>[0] } & {
 }
 
 /** A field of a request. */
-interface Field {
+interface RequestField {
   readonly name: string
   readonly kind: 'text' | 'whole' | 'list'
 }
 
 /** A line, taken apart. */
-export interface Syntax {
+export interface CommandSyntax {
   readonly op: string
-  readonly fields: readonly Field[]
+  readonly fields: readonly RequestField[]
 }
 
-export const syntaxOf = (line: string): Syntax => {
+export const syntaxOf = (line: string): CommandSyntax => {
   const [op = '', ...words] = line.split(' ')
-  const fields = words.map((word): Field => {
+  const fields = words.map((word): RequestField => {
     const kind = word.endsWith('…') ? 'list' : word.endsWith('#') ? 'whole' : 'text'
     return { name: kind === 'text' ? word : word.slice(0, -1), kind }
   })
@@ -75,7 +75,7 @@ export const syntaxOf = (line: string): Syntax => {
 
 /** The request for these arguments. `number` converts those that are whole numbers. */
 export const requestOf = <Argument>(
-  { op, fields }: Syntax,
+  { op, fields }: CommandSyntax,
   args: readonly Argument[],
   number: (argument: Argument) => unknown = (argument) => argument,
 ): object => {
