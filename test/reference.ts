@@ -6,6 +6,7 @@ import { checkers } from '#checkers'
 import { faults, services } from '#sim'
 import { lockPages } from '../bench/lock-pages.ts'
 import { cell, code, page, sentence, table } from '../bench/markdown.ts'
+import { unicodeGlyphs } from '../runs/report/text/style.ts'
 import { scenarios } from '../runs/scenarios/index.ts'
 import { sections } from '../runs/scenarios/published/index.ts'
 import type { Sequence, Shows } from '../runs/scenarios/published/sequence.ts'
@@ -129,19 +130,31 @@ const KINDS = {
 const VERDICTS = [
   [
     '`held`',
-    '✓',
+    unicodeGlyphs.good,
     'The guarantee was tested and not violated. That is evidence for these runs, not a proof.',
   ],
   [
     '`violated`',
-    '✗',
+    unicodeGlyphs.unsafe,
     'Two clients were in at once, or did similar harm. `--full` shows the events and a proof.',
   ],
-  ['', '⊘', 'Nobody got in, or too late.'],
-  ['', '~', 'Either of these, for a guarantee that does not decide the exit code.'],
-  ['`untested`', '?', 'Nothing could have violated it, for example because no clients competed.'],
-  ['`inconclusive`', '?', 'The run ended too early for a verdict.'],
-  ['`not offered`', '·', 'The lock lacks what the guarantee is about, such as tokens or a queue.'],
+  ['', unicodeGlyphs.stuck, 'Nobody got in, or too late.'],
+  [
+    '',
+    unicodeGlyphs.aside,
+    'In a summary: either of these, for a guarantee that does not decide the exit code.',
+  ],
+  [
+    '`untested`',
+    unicodeGlyphs.unsure,
+    'Nothing could have violated it, for example because no clients competed.',
+  ],
+  ['`inconclusive`', unicodeGlyphs.unsure, 'The run ended too early for a verdict.'],
+  [
+    '`not offered`',
+    unicodeGlyphs.none,
+    'The lock lacks what the guarantee is about, such as tokens or a queue.',
+  ],
 ]
 
 const checkersPage = (): string =>
