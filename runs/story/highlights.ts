@@ -31,12 +31,6 @@ const rankOfFault = ({ kind, fault }: Row): number => {
   return fault === undefined || (faults[fault]?.effect ?? 'harm') === 'harm' ? 1 : 2
 }
 
-/** The request that made a server change or remove a grant, because the server's row is not clear without it. */
-const requestBefore = (rows: readonly Row[], index: number): number =>
-  rows.findLastIndex(
-    ({ kind, source }, at) => at < index && kind === 'request-sent' && source !== undefined,
-  )
-
 const clashingRows = (rows: readonly Row[], { events }: Clash): readonly number[] =>
   rows.flatMap((row, index) => (row.events.some((event) => events.includes(event)) ? [index] : []))
 
@@ -44,9 +38,6 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
   const clashing = clashingRows(rows, clash)
   // What never happens has no last event: later faults may be the reason.
   const last = isLiveness(clash.guarantee) ? rows.length : (clashing.at(-1) ?? rows.length)
-  const causes = clashing
-    .filter((index) => rows[index]?.kind === 'service-revoked')
-    .map((index) => requestBefore(rows, index))
   const isAbout = ({ actor, client = actor }: Row): boolean => clash.nodes.includes(client)
   /** Whether this client takes the lock once more before the violation. */
   const isRepeated = ({ actor }: Row, index: number): boolean =>
@@ -58,12 +49,31 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
     if (clashing.includes(index)) return 0
     // Writes that the store refuses afterwards did no harm.
     if (index > last) return isOneOf(['store-refused'], row) ? 2 : undefined
-    if (causes.includes(index)) return 1
     if (row.tone === 'fault') return rankOfFault(row)
     if (!isAbout(row)) return undefined
     if (isOneOf(['lost', 'service-revoked'], row)) return 2
     if (isOneOf(TURNS, row)) return row.kind === 'granted' && isRepeated(row, index) ? 3 : 2
     return row.source !== undefined && isOneOf(['acquiring'], row) ? 4 : undefined
+  }
+}
+
+/** The requests that explain a clashing row are kept with it. Others come right after the rows of the rank that they explain. */
+const withRequests = (rows: readonly Row[], rankOf: Rank): Rank => {
+  const inherited = new Map<number, number>()
+  for (const [index, row] of rows.entries()) {
+    for (const request of row.explainedBy ?? []) {
+      const own = rankOf(row, index)
+      if (own === undefined) continue
+      inherited.set(
+        request,
+        Math.min(own === 0 ? 0 : own + 0.5, inherited.get(request) ?? Infinity),
+      )
+    }
+  }
+  return (row, index) => {
+    const ranks = [rankOf(row, index), ...row.events.map((event) => inherited.get(event))]
+    const known = ranks.filter((rank) => rank !== undefined)
+    return known.length === 0 ? undefined : Math.min(...known)
   }
 }
 
@@ -77,7 +87,7 @@ const ROWS_MAX = 12
 
 /**
  * The same story with at most `rowsMax` rows: those that explain how this guarantee was violated, or the first clash if left out. Every
- * clashing event is among them, however many there are. Times are true times only.
+ * clashing event is among them, however many there are, and so are the requests that explain them. Times are true times only.
  */
 export const highlightsOf = (
   story: Story,
@@ -86,7 +96,7 @@ export const highlightsOf = (
 ): Story => {
   const { rows, clashes } = story
   const clash = clashes.find((one) => one.guarantee === guarantee)
-  const rankOf = clash === undefined ? rankOfTurns : rankFor(rows, clash)
+  const rankOf = clash === undefined ? rankOfTurns : withRequests(rows, rankFor(rows, clash))
   const ranked = rows.flatMap((row, index) => {
     const rank = rankOf(row, index)
     return rank === undefined ? [] : [{ index, rank }]

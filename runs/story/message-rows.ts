@@ -1,5 +1,6 @@
 /** Messages in a story: requests and their replies, in one line for parallel requests. */
 
+import { CONNECTION_BREAKS } from '#sim'
 import type { TraceEvent } from '#sim'
 import { nodesText } from './nodes-text.ts'
 
@@ -104,7 +105,11 @@ export const answersOf = (events: readonly TraceEvent[]): Answers => {
   const answers = new Map<number, string>()
   for (const event of events) {
     if (event.kind === 'reply-sent') sent.set(event.message, replyText(event.body))
-    else if (event.kind === 'reply-arrived') {
+    else if (event.kind === 'message-lost') {
+      const reply = sent.get(event.message)
+      if (reply !== undefined && event.why === CONNECTION_BREAKS)
+        sent.set(event.message, `${reply}, but the reply is lost`)
+    } else if (event.kind === 'reply-arrived') {
       if (!answers.has(event.message))
         answers.set(event.message, sent.get(event.message) ?? 'a reply')
     } else if (event.kind === 'timed-out') answers.set(event.message, NO_ANSWER)

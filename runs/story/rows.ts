@@ -5,6 +5,7 @@ import type { Plan } from '../plan/plan.ts'
 import type { RunSetup } from '../run/setup.ts'
 import { startBoard } from './board.ts'
 import type { Snapshot } from './board.ts'
+import type { ExplainingRequests } from './explaining-requests.ts'
 import {
   answersOf,
   isShownByParticipant,
@@ -39,6 +40,8 @@ export interface Row {
   readonly untilMs: number
   /** The events of the row, by their index in the trace. The first is the main one. */
   readonly events: readonly number[]
+  /** The requests whose replies explain it, by their index in the trace. */
+  readonly explainedBy?: readonly number[]
   /** The board after the row: beliefs and grants. */
   readonly board: Snapshot
 }
@@ -47,6 +50,8 @@ export interface Row {
 interface Draft extends Row {
   /** Rows with the same key are merged, up to the next row without a key. */
   readonly key: string | undefined
+  /** Whether it has a request that explains another row. It is not merged into an earlier row, or into a refused attempt. */
+  readonly explains: boolean
   readonly events: number[]
   times: number
   untilMs: number
@@ -135,7 +140,13 @@ const isEffectOf = (fault: TraceEvent, next: TraceEvent | undefined): next is Tr
   FAULT_EFFECTS.includes(next.kind)
 
 /** All rows of a run, before repetitions are merged. */
-const allRows = (plan: Plan, { fencing }: RunSetup, events: readonly TraceEvent[]): Draft[] => {
+const allRows = (
+  plan: Plan,
+  { fencing }: RunSetup,
+  events: readonly TraceEvent[],
+  explaining: ExplainingRequests,
+): Draft[] => {
+  const explainers = new Set([...explaining.values()].flat())
   const volleys = volleysOf(events, answersOf(events))
   const context: SentenceContext = {
     board: startBoard(plan),
@@ -155,10 +166,17 @@ const allRows = (plan: Plan, { fencing }: RunSetup, events: readonly TraceEvent[
     // A fault is announced before it takes effect. Its row shows the state of the node afterwards.
     for (let next = events[seen]; isEffectOf(event, next); next = events[seen]) see(next)
     const volley = volleys.get(event)
+    const explains = volley?.events.some((one) => explainers.has(one)) ?? false
+    const explainedBy = explaining.get(index) ?? []
     const sentence: Sentence | undefined =
       volley === undefined
         ? sentenceOf(event, context)
-        : { actor: event.node, text: volley.text, tone: 'quiet', mergeable: true }
+        : {
+            actor: event.node,
+            text: volley.text,
+            tone: explains ? 'plain' : 'quiet',
+            mergeable: true,
+          }
     if (sentence === undefined) return
     const { actor, text, tone = 'plain', mergeable = false } = sentence
     if (volley?.source !== undefined) lastSources.set(actor, volley.source)
@@ -176,7 +194,9 @@ const allRows = (plan: Plan, { fencing }: RunSetup, events: readonly TraceEvent[
       times: 1,
       untilMs: event.atMs,
       events: volley?.events ?? [index],
+      ...(explainedBy.length === 0 ? {} : { explainedBy }),
       board: context.board.snapshot(),
+      explains,
       key: mergeable ? `${actor} ${text}` : undefined,
     })
   })
@@ -188,7 +208,7 @@ const merged = (rows: readonly Draft[]): Draft[] => {
   const result: Draft[] = []
   const known = new Map<string, Draft>()
   for (const row of rows) {
-    const first = row.key === undefined ? undefined : known.get(row.key)
+    const first = row.key === undefined || row.explains ? undefined : known.get(row.key)
     if (first !== undefined) {
       first.times++
       first.untilMs = row.atMs
@@ -223,7 +243,7 @@ const attempts = (rows: readonly Draft[]): Draft[] => {
       }
     }
     const [first, ...more] = volleys
-    if (denied === undefined) {
+    if (denied === undefined || volleys.some(({ explains }) => explains)) {
       if (first?.atMs !== row.atMs) return row
       gone.add(first)
       const events = [...row.events, ...first.events]
@@ -258,5 +278,8 @@ export const rowsOf = (
   plan: Plan,
   setup: RunSetup,
   events: readonly TraceEvent[],
+  explaining: ExplainingRequests,
 ): readonly Row[] =>
-  merged(attempts(allRows(plan, setup, events))).map(({ key: _key, ...row }) => row)
+  merged(attempts(allRows(plan, setup, events, explaining))).map(
+    ({ key: _key, explains: _explains, ...row }) => row,
+  )

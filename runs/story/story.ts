@@ -4,6 +4,7 @@ import type { Verdict } from '#checkers'
 import type { TraceEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import type { RunSetup } from '../run/setup.ts'
+import { explainingRequestsOf } from './explaining-requests.ts'
 import { nearMissOf } from './near-miss.ts'
 import type { NearMiss } from './near-miss.ts'
 import { rowsOf } from './rows.ts'
@@ -94,12 +95,14 @@ const clashOf = ({ guarantee, witness }: Verdict<string>, events: readonly Trace
 export const storyOf = ({ plan, setup, events, verdicts }: StoryInput): Story => {
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated')
   const nearMiss = violated.length > 0 ? undefined : nearMissOf(setup, events)
+  const clashes = violated.map((verdict) => clashOf(verdict, events))
+  const blocking = clashes.find(({ guarantee }) => guarantee === 'deadlock-freedom')?.events ?? []
   return {
     setup,
     about: setup.lock.kind === 'protocol' ? 'commit' : 'lock',
     nodes: nodesOf(setup.nodes, events),
-    rows: rowsOf(plan, setup, events),
-    clashes: violated.map((verdict) => clashOf(verdict, events)),
+    rows: rowsOf(plan, setup, events, explainingRequestsOf(events, blocking)),
+    clashes,
     ...(nearMiss === undefined ? {} : { nearMiss }),
   }
 }

@@ -18,6 +18,9 @@ const WOKE_TOO_LATE = 4
 const BREAK_REQUEST = 5
 const BREAK_REPLY = 6
 
+/** Why a message is lost, if its client gets an error instead of the reply. */
+export const CONNECTION_BREAKS = 'the connection breaks'
+
 /** The body of a request that changes nothing. The server answers it without its service. */
 export const NOTHING = { op: 'nothing' } as const
 
@@ -185,7 +188,7 @@ export class Call implements Target, RequestInput<unknown> {
     const passage = world.connections.pass(connection, link, operation, this, tag, payload)
     const { fate, atMs, action } = passage
     if (fate === 'breaks') {
-      this.recordLost(link, 'the connection breaks')
+      this.recordLost(link, CONNECTION_BREAKS)
       kernel.at(atMs, this, tag === REPLY ? BREAK_REPLY : BREAK_REQUEST, undefined)
       return
     }

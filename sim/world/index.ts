@@ -1,5 +1,6 @@
 /** The world: nodes with their clocks, the network, and the servers on them. */
 
+export { CONNECTION_BREAKS } from './call.ts'
 export { Clock } from './clock.ts'
 export { Costs } from './costs.ts'
 export type { ActivityCosts } from './costs.ts'
