@@ -24,6 +24,7 @@ import {
   reads,
   refuses,
   released,
+  prolongs,
   serves,
   told,
   writes,
@@ -243,6 +244,12 @@ const mutants: Readonly<Record<GuaranteeName, readonly Mutant[]>> = {
         }),
         serves(4, two),
       ],
+    },
+    {
+      fault: 'takes a renewal by another client for one by the holder',
+      change: (event) =>
+        event.kind === 'service-prolonged' ? { ...event, kind: 'service-renewed' } : event,
+      trace: [...served(), prolongs(20, two, one)],
     },
     {
       fault: 'does not look at who asked',

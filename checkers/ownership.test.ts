@@ -1,4 +1,4 @@
-/** ownership: which requests may end a hold. */
+/** ownership: which requests may end or renew a hold. */
 
 import { describe, expect, it } from 'vitest'
 
@@ -11,6 +11,7 @@ import {
   did,
   drops,
   granted,
+  prolongs,
   released,
   serves,
   told,
@@ -149,6 +150,53 @@ describe('a background task', () => {
     const sweeps = [...lateRelease, renews, ends(200, two, 'sweeper', 'opening')]
     expect(judgeEvents(ownership, [...taken, ...sweeps], { leaseMs: 50 }).verdict).toBe('violated')
     expect(judgeEvents(ownership, [...taken, ...sweeps], { leaseMs: 20 }).verdict).toBe('held')
+  })
+})
+
+describe('a grant that a server lost and has again', () => {
+  const sweeps = (cause: 'lost' | 'expired') =>
+    judgeEvents(
+      ownership,
+      [
+        ...taken,
+        ...lateRelease,
+        drops(170, two, cause),
+        serves(180, two),
+        ends(200, two, 'sweeper', 'opening'),
+      ],
+      { leaseMs: 50 },
+    ).verdict
+
+  it('is as old as before', () => {
+    expect(sweeps('lost')).toBe('held')
+  })
+
+  it('is new if it had ended in another way', () => {
+    expect(sweeps('expired')).toBe('violated')
+  })
+})
+
+describe('a renewal of the lock of another client', () => {
+  it('is a violation, whose witness ends with the first such renewal', () => {
+    const first = prolongs(105, two, one)
+    const finding = judgeEvents(ownership, [...taken, first, prolongs(108, two, one)])
+    expect(finding).toMatchObject({
+      verdict: 'violated',
+      evidence: '0 releases, 1 hold renewed by a request made for another',
+      measures: { violations: 1 },
+    })
+    expect(finding.witness?.events).toEqual([granted(2, one), serves(101, two), first])
+    expect(finding.witness?.proof.slice(-2)).toEqual([
+      'redis renewed the hold client-2#1 at 105 ms because of a background request of client-1#1.',
+      'client-1 renewed the lock that client-2 held.',
+    ])
+  })
+
+  it('is counted beside the holds that were ended', () => {
+    expect(judge(prolongs(111, two, one), drops(112, two, 'request', one))).toMatchObject({
+      evidence: '1 release, 1 hold ended and 1 hold renewed by a request made for another',
+      measures: { violations: 2 },
+    })
   })
 })
 

@@ -1,4 +1,4 @@
-/** ownership: no client ends a hold that is not its own, neither by a release nor from a background task. */
+/** ownership: no client ends or renews a hold that is not its own, neither by a release nor from a background task. */
 
 import type { FactEvent, FactOf, Origin } from '#sim'
 import { defineChecker } from './checker.ts'
@@ -12,6 +12,9 @@ type Revoked = FactOf<'service-revoked'>
 /** A grant that a request ended. */
 type Ended = Revoked & { readonly by: Origin }
 
+/** What a request did to a grant that is not its own. */
+type Harm = Ended | FactOf<'service-prolonged'>
+
 const isByRequest = (event: Revoked): event is Ended =>
   event.cause === 'request' && event.by !== undefined
 
@@ -24,6 +27,8 @@ interface Attempt {
   succeeded: boolean
   /** When the servers granted it or its holder renewed it; undefined if it is no longer granted. */
   servedSinceMs: number | undefined
+  /** The same for a grant that a server lost. It may come back from the disk or a replica, and is then as old as before. */
+  lostSinceMs?: number | undefined
 }
 
 const requestOf = ({ hold, client, activity }: Origin, succeeded: boolean): string => {
@@ -32,7 +37,8 @@ const requestOf = ({ hold, client, activity }: Origin, succeeded: boolean): stri
   return succeeded ? `a background request of ${hold}` : `a request of the failed attempt ${hold}`
 }
 
-const harmText = ({ by, client, hold }: Ended): string => {
+const harmText = ({ kind, by, client, hold }: Harm): string => {
+  if (kind === 'service-prolonged') return `${by.client} renewed the lock that ${client} held.`
   const isRelease = by.activity === 'releasing'
   if (by.client === client) {
     return `${client} ${isRelease ? 'released' : 'ended'} the wrong one of its holds, ${hold}.`
@@ -42,25 +48,26 @@ const harmText = ({ by, client, hold }: Ended): string => {
     : `${by.client} took the lock away from ${client}.`
 }
 
-const explain = (history: readonly FactEvent[], ended: Ended): Witness => {
-  const { by, hold } = ended
+const explain = (history: readonly FactEvent[], harm: Harm): Witness => {
+  const { by, hold } = harm
   let granted: FactEvent | undefined
   let entered: FactEvent | undefined
   let released: FactEvent | undefined
   for (const event of history) {
-    if (event === ended) break
+    if (event === harm) break
     if (event.kind === 'service-granted' && event.hold === hold) granted = event
     if (event.kind === 'granted' && event.hold === by.hold) entered = event
     if (event.kind === 'releasing' && event.hold === by.hold) released = event
   }
   const request = requestOf(by, entered !== undefined)
+  const verb = harm.kind === 'service-prolonged' ? 'renewed' : 'ended'
   return {
-    events: inTraceOrder(history, [granted, released ?? entered, ended]),
+    events: inTraceOrder(history, [granted, released ?? entered, harm]),
     proof: [
-      ...(by.activity === 'opening' ? [] : lifeOf(history, by.client, by.hold, ended)),
+      ...(by.activity === 'opening' ? [] : lifeOf(history, by.client, by.hold, harm)),
       ...(granted === undefined ? [] : [serviceGrantOf(granted)]),
-      `${ended.node} ended the hold ${hold} at ${inMs(ended.atMs)} because of ${request}.`,
-      harmText(ended),
+      `${harm.node} ${verb} the hold ${hold} at ${inMs(harm.atMs)} because of ${request}.`,
+      harmText(harm),
     ],
   }
 }
@@ -84,7 +91,9 @@ const checkOwnership = (
   /** Whether the servers have answered one of them. */
   let isTested = false
   let violations = 0
-  let first: Ended | undefined
+  /** Holds that another client renewed. */
+  const prolonged = new Set<string>()
+  let first: Harm | undefined
 
   const attemptOf = (hold: string): Attempt => {
     let attempt = attempts.get(hold)
@@ -136,18 +145,23 @@ const checkOwnership = (
   const grant = (event: FactOf<'service-granted'>): void => {
     isServed = true
     standing++
-    attemptOf(event.hold).servedSinceMs = event.atMs
+    const attempt = attemptOf(event.hold)
+    attempt.servedSinceMs = attempt.lostSinceMs ?? event.atMs
     for (const one of undecided) if (one.by.hold !== event.hold) accuse(one)
     undecided = []
   }
 
   const conclude = (): Finding => {
     undecided.forEach(accuse)
-    const measures = { violations, releases }
+    const measures = { violations: violations + prolonged.size, releases }
     const seen = countOf(releases, 'release')
     if (first !== undefined) {
+      const harms = [
+        ...(violations > 0 ? [`${countOf(violations, 'hold')} ended`] : []),
+        ...(prolonged.size > 0 ? [`${countOf(prolonged.size, 'hold')} renewed`] : []),
+      ]
       return violated(
-        `${seen}, ${countOf(violations, 'hold')} ended by a request made for another`,
+        `${seen}, ${harms.join(' and ')} by a request made for another`,
         measures,
         explain(facts, first),
       )
@@ -195,11 +209,17 @@ const checkOwnership = (
         case 'service-renewed':
           attemptOf(event.hold).servedSinceMs = event.atMs
           break
+        case 'service-prolonged':
+          prolonged.add(event.hold)
+          first ??= event
+          break
         case 'service-revoked': {
           standing--
           if (event.by?.activity === 'releasing') isTested = true
           if (isByRequest(event) && event.by.hold !== event.hold) check(event)
-          attemptOf(event.hold).servedSinceMs = undefined
+          const attempt = attemptOf(event.hold)
+          attempt.lostSinceMs = event.cause === 'lost' ? attempt.servedSinceMs : undefined
+          attempt.servedSinceMs = undefined
           break
         }
         default:
@@ -220,6 +240,9 @@ const checkOwnership = (
  *   restart it is another holder;
  * - a job of the lock, such as a sweeper, that removes such grants: this is how the lock expires.
  *
+ * A request that gives more time to the lease of another client is a violation too, such as a PEXPIRE that does not compare the owner.
+ * A client may renew a lease that it shares with others, and those of the other clients of its process.
+ *
  * A process that was started inside acquire counts as acquiring until acquire returns the lock, and from then on as a background
  * task of the hold.
  */
@@ -227,11 +250,12 @@ export const ownership = defineChecker({
   guarantee: 'ownership',
   code: 'ow',
   kind: 'safety',
-  summary: 'no client ends a hold that is not its own, by a release or from a background task',
+  summary:
+    'no client ends or renews a hold that is not its own, by a release or from a background task',
   source:
     'redis.io, "Distributed Locks with Redis": why a client must not remove a lock created by another; Jepsen OwnerAwareMutex',
   remedy:
-    'release with the token of the same acquire, not a shared one; compare and delete in one step',
+    'release with the token of the same acquire, not a shared one; compare and delete or renew in one step',
   sees: [
     'acquiring',
     'granted',
@@ -243,6 +267,7 @@ export const ownership = defineChecker({
     'service-granted',
     'service-renewed',
     'service-revoked',
+    'service-prolonged',
   ],
   start: checkOwnership,
 })

@@ -5,6 +5,7 @@ import type { Node, Origin, RevokeCause, Server, ServiceClients, World } from '#
 import type { AnyLock } from '#algorithms'
 import { checkedOrigins } from './check-returns.ts'
 import type { Plan } from '../plan/plan.ts'
+import { watchProlonged } from './prolonged-grants.ts'
 import { startOf } from './run-context.ts'
 import type { Workload, RunContext } from './run-context.ts'
 import { STORE } from '../plan/lock-setup.ts'
@@ -50,6 +51,8 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
       for (const node of jobs) startJob(shared, node)
     },
     changed: grants.look,
+    changing: grants.remember,
+    ...watchProlonged(world, lock, resolved, members, grants.holders),
     handled: watchServers(world, lock, resolved),
     deserted: drain,
   }
@@ -123,8 +126,7 @@ const watchGrants = (
       throw new SimulationError(`its ${what}() threw ${wordsOf(error)}`, place, error)
     }
   }
-  const lookAtQueue = (server: Server): void => {
-    const now = ask(server, 'waiting')
+  const compareQueue = (server: Server, now: readonly Origin[]): void => {
     if (now.length === 0 ? queue.length === 0 : sameHolds(now, queue)) return
     for (const { client, hold } of missing(queue, now)) {
       world.state(server.node, { kind: 'unqueued', client, hold })
@@ -141,28 +143,48 @@ const watchGrants = (
       world.state(server.node, { kind: 'service-renewed', client, hold })
     }
   }
+  const compare = (
+    server: Server,
+    now: readonly Origin[],
+    cause: RevokeCause,
+    by: Origin | undefined,
+    isStated: boolean,
+  ): void => {
+    // Most changes are one vote of several, and do not change the holder.
+    if (now.length === 0 ? before.length === 0 : sameHolds(now, before)) {
+      if (by !== undefined && isStated) renewed(server, by)
+      return
+    }
+    for (const { client, hold } of missing(before, now)) {
+      world.state(
+        server.node,
+        by === undefined
+          ? { kind: 'service-revoked', client, hold, cause }
+          : { kind: 'service-revoked', client, hold, cause, by },
+      )
+    }
+    for (const { client, hold } of missing(now, before)) {
+      world.state(server.node, { kind: 'service-granted', client, hold })
+    }
+    before = now
+  }
+  /** Changes in the middle of an input. Their facts wait for its end, because a fact can trigger a crash of the server. */
+  const earlier: (() => void)[] = []
   return {
+    holders: (): readonly Origin[] => before,
+    remember(server: Server, cause: RevokeCause, by: Origin | undefined): void {
+      const waiting = doorway === undefined ? undefined : ask(server, 'waiting')
+      const now = ask(server, 'holders')
+      earlier.push(() => {
+        if (waiting !== undefined) compareQueue(server, waiting)
+        compare(server, now, cause, by, true)
+      })
+    },
     look(server: Server, cause: RevokeCause, by: Origin | undefined, isStated: boolean): void {
       if (server.node.name === STORE) return
-      if (doorway !== undefined) lookAtQueue(server)
-      const now = ask(server, 'holders')
-      // Most changes are one vote of several, and do not change the holder.
-      if (now.length === 0 ? before.length === 0 : sameHolds(now, before)) {
-        if (by !== undefined && isStated) renewed(server, by)
-        return
-      }
-      for (const { client, hold } of missing(before, now)) {
-        world.state(
-          server.node,
-          by === undefined
-            ? { kind: 'service-revoked', client, hold, cause }
-            : { kind: 'service-revoked', client, hold, cause, by },
-        )
-      }
-      for (const { client, hold } of missing(now, before)) {
-        world.state(server.node, { kind: 'service-granted', client, hold })
-      }
-      before = now
+      while (earlier.length > 0) earlier.shift()?.()
+      if (doorway !== undefined) compareQueue(server, ask(server, 'waiting'))
+      compare(server, ask(server, 'holders'), cause, by, isStated)
     },
   }
 }

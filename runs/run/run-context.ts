@@ -1,7 +1,7 @@
 /** The contract of a workload: what the clients of a run do, and how it follows the servers. */
 
 import { SimulationError } from '#sim'
-import type { FactEvent, Node, Origin, Process, RevokeCause, Server, Stream, World } from '#sim'
+import type { FactEvent, Node, Observer, Origin, Process, Stream, World } from '#sim'
 import type { ResolvedPlan } from '../plan/resolve.ts'
 
 /** What a workload gets from the run. */
@@ -16,15 +16,11 @@ export interface RunContext {
   readonly stream: (kind: string, client: string) => Stream
 }
 
-/** A workload: created after the servers, started after the faults are armed. */
-export interface Workload {
+/** A workload: created after the servers, started after the faults are armed. It may observe the servers. */
+export interface Workload extends Partial<Omit<Observer, 'fact' | 'record'>> {
   begin(): void
   /** A fact was stated. */
   saw?(event: FactEvent): void
-  /** A server's data changed in a way that matters to the checkers. */
-  changed?(server: Server, cause: RevokeCause, by: Origin | undefined, isStated: boolean): void
-  /** While a full trace is recorded: a server has handled an input, or one of its clocks has changed. */
-  handled?(server: Server): void
   /** No client will do anything any more. */
   deserted?(): void
 }

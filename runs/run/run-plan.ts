@@ -127,6 +127,9 @@ export const run = <Guarantee extends string = GuaranteeName>(
         workload.saw?.(event)
       },
       changed: (server, cause, by, isStated) => workload.changed?.(server, cause, by, isStated),
+      changing: (server, cause, by) => workload.changing?.(server, cause, by),
+      handling: (server, by) => workload.handling?.(server, by),
+      prolonged: (server, by, without) => workload.prolonged?.(server, by, without),
       handled: (server) => workload.handled?.(server),
       ...(options.record === undefined ? {} : { record: options.record }),
     },

@@ -1,4 +1,4 @@
-/** For full traces: to which holds the data of each single server grant the lock, and until when. */
+/** To which holds the data of each single server grant the lock, and until when. */
 
 import type { Origin, Server, World } from '#sim'
 import type { AnyLock } from '#algorithms'
@@ -11,42 +11,39 @@ interface ServerGrant {
   readonly untilMs: number | undefined
 }
 
-interface Watched {
-  /** What `holders` gets: every server of the service has the data of this one, so a majority rule gives its vote. */
-  readonly views: unknown
-  /** Its grants as last stated, by hold. */
-  readonly grants: Map<string, ServerGrant>
-}
-
 const NOBODY: readonly Origin[] = []
 
-/** Returns a function that states how the grants of one server have changed. */
-export const watchServers = (
+/** The holds to which one server grants the lock, if it has these data. Every server of its service gets them, so a majority rule gives its vote. */
+export const holdersOn = (
   world: World,
   lock: AnyLock,
   { parameters, groups }: ResolvedPlan,
+  server: Server,
+  data: unknown = server.view,
+): readonly Origin[] => {
+  if (!server.node.up) return NOBODY
+  const one = { node: server.node.name, up: true, data }
+  const views = groups.map(({ service }) => {
+    const all = world.views(service)
+    return [service, service === server.service.name ? all.map(() => one) : all]
+  })
+  try {
+    const holders = lock.holders(Object.fromEntries(views) as never, LOCK, parameters as never)
+    return checkedOrigins('holders', holders)
+  } catch {
+    // A user's rule may need the data of certain servers. Any other error is reported when it is asked about all of them.
+    return NOBODY
+  }
+}
+
+/** For full traces: returns a function that states how the grants of one server have changed. */
+export const watchServers = (
+  world: World,
+  lock: AnyLock,
+  resolved: ResolvedPlan,
 ): ((server: Server) => void) => {
-  const watched = new Map<Server, Watched>()
-
-  const watch = (server: Server): Watched => {
-    const views = groups.map(({ service }) => {
-      const all = world.views(service)
-      return [service, service === server.service.name ? all.map(() => all[server.index]) : all]
-    })
-    const one: Watched = { views: Object.fromEntries(views), grants: new Map() }
-    watched.set(server, one)
-    return one
-  }
-
-  const holdersOn = ({ node }: Server, { views }: Watched): readonly Origin[] => {
-    if (!node.up) return NOBODY
-    try {
-      return checkedOrigins('holders', lock.holders(views as never, LOCK, parameters as never))
-    } catch {
-      // A user's rule may need the data of certain servers. Any other error is reported when it is asked about all of them.
-      return NOBODY
-    }
-  }
+  /** The grants of each server as last stated, by hold. */
+  const stated = new Map<Server, Map<string, ServerGrant>>()
 
   /** A lease that has expired may stay granted until a majority of the servers knows it. That is no new end. */
   const isSameEnd = (before: number | undefined, now: number | undefined): boolean => {
@@ -56,9 +53,9 @@ export const watchServers = (
 
   return (server) => {
     if (!server.counted) return
-    const one = watched.get(server) ?? watch(server)
-    const { grants } = one
-    const holders = holdersOn(server, one)
+    const grants = stated.get(server) ?? new Map<string, ServerGrant>()
+    stated.set(server, grants)
+    const holders = holdersOn(world, lock, resolved, server)
     for (const [hold, { client }] of grants) {
       if (holders.some((holder) => holder.hold === hold)) continue
       grants.delete(hold)

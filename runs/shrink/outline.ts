@@ -47,6 +47,8 @@ const lineOf = (event: FactEvent): Line | undefined => {
       return { who: event.client, what: kind }
     case 'store-refused':
       return { who: event.client, what: `${kind}: ${event.operation}` }
+    case 'service-prolonged':
+      return { who: event.client, what: `${kind}: request of ${event.by.client}` }
     case 'service-revoked': {
       const by =
         event.by === undefined || event.by.client === event.client ? '' : ` of ${event.by.client}`
@@ -172,6 +174,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   released: 'release by',
   'service-granted': 'grant by the servers to',
   'service-revoked': 'end of the grant by the servers to',
+  'service-prolonged': 'renewal by another client of the grant to',
   'store-read': 'read by',
   'store-written': 'write by',
   'store-refused': 'refusal by the store of',

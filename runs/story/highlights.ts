@@ -51,7 +51,7 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
     if (index > last) return isOneOf(['store-refused'], row) ? 2 : undefined
     if (row.tone === 'fault') return rankOfFault(row)
     if (!isAbout(row)) return undefined
-    if (isOneOf(['lost', 'service-revoked'], row)) return 2
+    if (isOneOf(['lost', 'service-revoked', 'service-prolonged'], row)) return 2
     if (isOneOf(TURNS, row)) return row.kind === 'granted' && isRepeated(row, index) ? 3 : 2
     return row.source !== undefined && isOneOf(['acquiring'], row) ? 4 : undefined
   }

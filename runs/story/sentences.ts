@@ -155,6 +155,8 @@ export const sentenceOf = (
       return { actor: node, text: `grants the lock to ${event.client}` }
     case 'service-renewed':
       return undefined
+    case 'service-prolonged':
+      return { actor: event.by.client, text: `renews the lock of ${event.client}`, mergeable: true }
     case 'service-revoked':
       return {
         actor: node,

@@ -215,6 +215,12 @@ export const FACTS = {
   decided: { ...owner, decision, cause: decisionCause },
   /** The outcome that the coordinator reported to its application. */
   'transaction-ended': { ...hold, outcome: v.picklist(['committed', 'aborted', 'unknown']) },
+  /** A request of another client moved the end of this hold's lease further away. */
+  'service-prolonged': {
+    ...owner,
+    /** The request that did it. */
+    by: origin,
+  },
 } as const satisfies EventTable
 
 const sent = { message: number, to: text }

@@ -82,6 +82,16 @@ export interface Outbox {
    * service's view again. Without this call, checkers miss the change.
    */
   changed(cause: RevokeCause, by?: Origin): void
+  /**
+   * Comes between two commands that one input applies, as when a server catches up with its leader. The run reads the view here too, so
+   * that each change is attributed to its own request.
+   */
+  nextCommand?(): void
+  /**
+   * States that a request gave more time to data that other clients wrote. `without` is the server's view without these data: it shows
+   * whether a grant depends on them.
+   */
+  prolonged?(by: Origin, without: unknown): void
   /** States a fact. Only the protected store and the participants of a commit protocol use it. */
   fact(fact: StoreFact | CommitFact): void
 }
@@ -181,12 +191,17 @@ export interface Service<State, Body, PeerBody, Options, Client, View> {
   /** The same on its wall clock, for a service whose `clock` is the monotonic one and whose data contain times. */
   wakeAtWallMs?(state: State): number
   /**
-   * For full traces: when the grant of this hold ends on the server's own clock unless it is renewed; Infinity if it never does, undefined
-   * if the server does not know. Missing for a service without leases.
+   * When the grant of this hold ends on the server's own clock unless it is renewed; Infinity if it never does, undefined if the server
+   * does not know. Missing for a service without leases.
    */
   leaseEndMs?(state: State, hold: string): number | undefined
   /** The same on its wall clock, for a service whose `clock` is the monotonic one. */
   leaseEndWallMs?(state: State, hold: string): number | undefined
+  /**
+   * Whether the end of a lease is compared before and after each request of another client, to see who renews a lock that is not its own.
+   * By default only for a service that is not built-in. Not needed if leases belong to sessions, or if the service states `prolonged`.
+   */
+  readonly comparesLeaseEnds?: boolean
   /** The typed client of the whole group, which has a port for each server. */
   client(ports: readonly [Port, ...Port[]], environment: StubEnvironment): Client
   /** The protocol that real client libraries speak on a port, if any is modelled. */

@@ -52,6 +52,7 @@ export const mixFact = (hash: RollingHash, fact: Fact, nowMs: number, site: numb
     case 'unqueued':
     case 'transaction-began':
     case 'pre-committed':
+    case 'service-prolonged':
       return hash.mixText(fact.hold)
     case 'voted':
       hash.mixText(fact.hold)

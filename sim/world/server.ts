@@ -81,6 +81,7 @@ export class Server implements Outbox {
   private readonly isOwn: boolean
   /** Whether its service is new: it need not state its changes. */
   private readonly isNew: boolean
+  private readonly comparesLeaseEnds: boolean
   /** Requests that have arrived and are not answered. */
   readonly outstanding: Call[] = []
   /** Requests that were sent and have neither arrived nor been lost yet. */
@@ -102,6 +103,10 @@ export class Server implements Outbox {
   /** The reason why the data changed in the current step, if they did, and the request that caused it. */
   private cause: RevokeCause | undefined
   private by: Origin | undefined
+  /** Whether the observer has seen that change, so that a further one has its own reason. */
+  private isChangeSeen = false
+  /** What the service stated with `prolonged` in the current step. */
+  private prolongations: (readonly [by: Origin, without: unknown])[] | undefined
 
   constructor(
     world: World,
@@ -121,6 +126,7 @@ export class Server implements Outbox {
     this.counted = service.name !== 'store'
     this.isOwn = !isBuiltIn(service)
     this.isNew = !Object.hasOwn(services, service.name)
+    this.comparesLeaseEnds = service.comparesLeaseEnds ?? this.isNew
     const which = service.clockWith?.(options) ?? service.clock
     this.clock = node[which]
     const wallMs = (): number => node.wall.read(world.kernel.nowMs)
@@ -174,6 +180,10 @@ export class Server implements Outbox {
   take(input: Input<unknown, unknown>): void {
     const nowMs = this.clock.read(this.world.kernel.nowMs)
     const { service, state, slowDisk } = this
+    const compareLeaseEnds =
+      this.comparesLeaseEnds && input.kind === 'request'
+        ? this.world.config.observer.handling?.(this, input.origin)
+        : undefined
     try {
       if (slowDisk === undefined) service.step(state, input, nowMs, this)
       else slowDisk.around(state, () => service.step(state, input, nowMs, slowDisk))
@@ -187,6 +197,13 @@ export class Server implements Outbox {
       this.cause = undefined
       this.world.changed(this, cause, this.by)
     } else if (this.isNew) this.lookAgain(input)
+    compareLeaseEnds?.()
+    const { prolongations } = this
+    if (prolongations === undefined) return
+    this.prolongations = undefined
+    for (const [by, without] of prolongations) {
+      this.world.config.observer.prolonged?.(this, by, without)
+    }
   }
 
   /** The checkers read the data of a new service after each input: a change that it forgets to state would give a wrong verdict. */
@@ -315,9 +332,22 @@ export class Server implements Outbox {
 
   changed(cause: RevokeCause, by?: Origin): void {
     // If there are several reasons in one step, the first one took the grant away.
-    if (this.cause !== undefined) return
+    if (this.cause !== undefined && !this.isChangeSeen) return
     this.cause = cause
     this.by = by
+    this.isChangeSeen = false
+  }
+
+  nextCommand(): void {
+    if (this.cause === undefined || this.isChangeSeen) return
+    this.world.config.observer.changing?.(this, this.cause, this.by)
+    this.by = undefined
+    this.isChangeSeen = true
+  }
+
+  prolonged(by: Origin, without: unknown): void {
+    this.prolongations ??= []
+    this.prolongations.push([by, without])
   }
 
   fact(fact: StoreFact | CommitFact): void {

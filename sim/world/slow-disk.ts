@@ -97,6 +97,14 @@ export class SlowDisk implements Outbox {
     this.server.changed(cause, by)
   }
 
+  nextCommand(): void {
+    this.server.nextCommand()
+  }
+
+  prolonged(by: Origin, without: unknown): void {
+    this.server.prolonged(by, without)
+  }
+
   fact(fact: StoreFact | CommitFact): void {
     this.server.fact(fact)
   }

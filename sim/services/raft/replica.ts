@@ -32,6 +32,7 @@ const applyCommitted = <Data, Body, Command>(
 ): void => {
   const { raft, machine } = replica
   while (replica.applied < raft.committed) {
+    out.nextCommand?.()
     const item = raft.log[replica.applied++]?.item
     if (item === undefined) continue
     const { command, origin, server, number } = item

@@ -43,6 +43,7 @@ const permits = (condition: PexpireRequest['condition'], oldMs: number, newMs: n
 
 /** Sets the expiry of a key. It keeps its owner, because this extends a lease and does not acquire the lock. */
 const endAt = (state: RedisState, key: string, entry: Entry, atMs: number): void => {
+  if (atMs > entry.expiresAtMs) state.prolonged.push(key)
   if (atMs <= state.nowMs) write(state, key, undefined)
   else store(state, key, entry.value, atMs, entry.origin, entry.origins)
 }

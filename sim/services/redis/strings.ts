@@ -175,6 +175,7 @@ export const ttl = (state: RedisState, key: string): Reply<number> => {
 export const persist = (state: RedisState, key: string): Reply<number> => {
   const entry = lookUp(state, key)
   if (entry === undefined || entry.expiresAtMs === Infinity) return ZERO
+  state.prolonged.push(key)
   store(state, key, entry.value, Infinity, entry.origin, entry.origins)
   return ONE
 }

@@ -278,6 +278,7 @@ export const sql = defineService({
   },
   wakeAtWallMs: nextExpiryMs,
   leaseEndWallMs: expiryOf,
+  comparesLeaseEnds: true,
   client: sqlClient,
   view: (state): SqlView => new View(state),
 })

@@ -43,6 +43,15 @@ export const crashed = (atMs: number, node: string): FactEvent =>
 export const serves = (atMs: number, hold: string, node = 'redis'): FactEvent =>
   at(atMs, node, { kind: 'service-granted', client: clientOf(hold), hold })
 
+/** A background request of `byHold` gives more time to the lease of `hold`. */
+export const prolongs = (atMs: number, hold: string, byHold: string): FactEvent =>
+  at(atMs, 'redis', {
+    kind: 'service-prolonged',
+    client: clientOf(hold),
+    hold,
+    by: { client: clientOf(byHold), hold: byHold, activity: 'holding' },
+  })
+
 /** A server revokes the grant; `byHold` names the hold whose release requested that. */
 export const drops = (
   atMs: number,
