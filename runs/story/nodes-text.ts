@@ -5,10 +5,10 @@ export const nodesText = (nodes: readonly string[]): string => {
   const parts: string[] = []
   let index = 0
   while (index < nodes.length) {
-    const [stem, first] = split(nodes[index] as string)
+    const [stem, first] = stemAndNumber(nodes[index] as string)
     let last = index
     while (first !== undefined && last + 1 < nodes.length) {
-      const [nextStem, number] = split(nodes[last + 1] as string)
+      const [nextStem, number] = stemAndNumber(nodes[last + 1] as string)
       if (nextStem !== stem || number !== first + (last + 1 - index)) break
       last++
     }
@@ -20,7 +20,8 @@ export const nodesText = (nodes: readonly string[]): string => {
   return parts.join(', ')
 }
 
-const split = (name: string): [string, number | undefined] => {
+/** `redis-3` is `redis-` and 3; `store` has no number. */
+export const stemAndNumber = (name: string): [string, number | undefined] => {
   const match = /^(.*-)(\d+)$/.exec(name)
   return match === null ? [name, undefined] : [match[1] as string, Number(match[2])]
 }

@@ -89,6 +89,24 @@ const told = (list: readonly TraceEvent[], style = plainStyle) =>
   storyText(storyOf({ plan, setup: setupOf(resolvePlan(plan)), events: list, verdicts: [] }), style)
 
 describe('story', () => {
+  it('has different headings for client-1 and consul-1, each above its column', () => {
+    const crash = { kind: 'crash', node: 'consul-1', at: 0 }
+    const consul = parsePlan({ format: plan.format, algorithm: 'consul-session', faults: [crash] })
+    const crashed: TraceEvent[] = [
+      { atMs: 0, node: 'consul-1', kind: 'crashed', silent: false },
+      { atMs: 1, node: 'consul-2', kind: 'service-granted', ...one },
+    ]
+    const setup = setupOf(resolvePlan(consul))
+    const text = storyText(
+      storyOf({ plan: consul, setup, events: crashed, verdicts: [] }),
+      plainStyle,
+    )
+    expect(text.split('\n').slice(0, 2)).toEqual([
+      ' true ms  c1 c2 co1 servers',
+      '   1      │  │  ×   c1        consul-2  grants the lock to client-1',
+    ])
+  })
+
   it('shows what each client believes beside what the servers say', () => {
     expect(`\n${told(events)}`).toMatchInlineSnapshot(`
       "
@@ -205,7 +223,7 @@ describe('story', () => {
       storyOf({ plan: crowd, setup: setupOf(resolvePlan(crowd)), events: granted, verdicts }),
       plainStyle,
     )
-    expect(text.split('\n')[0]).toContain('c1 c2 c3 c4 c5 c6 c20c25')
+    expect(text.split('\n')[0]).toContain('c1 c2 c3 c4 c5 c6 c20 c25')
   })
 
   it('says so when nothing happened', () => {

@@ -3,6 +3,7 @@
 import { numeral } from '#checkers'
 import { stateAt } from '../../story/board.ts'
 import type { Row } from '../../story/rows.ts'
+import { shortNamesOf } from '../../story/short-names.ts'
 import type { Clash, Story } from '../../story/story.ts'
 import { signed, signOfViolated } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
@@ -18,6 +19,7 @@ const WIDE_COLUMNS = 60
 const ROWS_MAX = 160
 const ROWS_AROUND = 10
 const FRACTION_COLUMNS = 4
+const CELL_COLUMNS = 2
 
 /** The columns of nodes: all clients, or the most important ones, and the involved servers. */
 const nodeColumns = ({ nodes }: Story, clashes: readonly Clash[]): readonly string[] => {
@@ -33,21 +35,16 @@ const nodeColumns = ({ nodes }: Story, clashes: readonly Clash[]): readonly stri
   return [...all.filter((node) => shown.includes(node)), ...namesOf(false, true).slice(0, room)]
 }
 
-/** `client-12` is `c12`, `redis-3` is `r3`, `store` is `st`. */
-const heading = (node: string): string => {
-  const match = /^(.).*-(\d+)$/.exec(node)
-  return printable(match === null ? node.slice(0, 2) : `${match[1]}${match[2]}`).slice(0, 3)
-}
-
 const BELIEFS = { none: 'idle', holds: 'believes', expired: 'expired', doubt: 'doubt' } as const
 
+/** The two signs of a node in a row. */
 const cell = (row: Row, node: string, client: number, { glyphs, paint }: Style): string => {
   const { belief, health } = stateAt(row.board, node)
-  if (health === 'down') return paint.bad(`${glyphs.down}  `)
-  if (health === 'gone') return '   '
+  if (health === 'down') return paint.bad(`${glyphs.down} `)
+  if (health === 'gone') return '  '
   const state = health === 'up' ? ' ' : glyphs[health]
   const acting = row.actor === node && health !== 'paused' ? glyphs.acts : state
-  const text = `${glyphs[BELIEFS[belief]]}${acting} `
+  const text = `${glyphs[BELIEFS[belief]]}${acting}`
   return client >= 0 ? paint.client(client, text) : text
 }
 
@@ -59,12 +56,10 @@ export const clockText = (ms: number, wholeColumns: number, fractionColumns: num
 }
 
 /** Who has the lock, or the decision. */
-const grantedText = ({ board }: Row, clients: readonly string[]): string =>
+const grantedText = ({ board }: Row, shortNames: ReadonlyMap<string, string>): string =>
   board.decided.length > 0
     ? board.decided.join('+')
-    : board.granted
-        .map((client) => (clients.includes(client) ? `c${clients.indexOf(client) + 1}` : '?'))
-        .join('+')
+    : board.granted.map((client) => printable(shortNames.get(client) ?? '?')).join('+')
 
 /** Keeps the rows around faults and clashes if there are too many. A number stands for as many omitted rows. */
 const abridged = (rows: readonly Row[], isMarked: (row: Row) => boolean): (Row | number)[] => {
@@ -139,6 +134,10 @@ const layoutOf = (
   const { rows, about } = story
   const clients = story.nodes.filter(({ role }) => role === 'client').map(({ name }) => name)
   const nodes = nodeColumns(story, clashes)
+  const shortNames = shortNamesOf(story.nodes.map(({ name }) => name))
+  const headings = nodes.map(
+    (node) => `${printable(shortNames.get(node) ?? '').padEnd(CELL_COLUMNS)} `,
+  )
   const times = rows.flatMap(({ atMs, wallMs = 0 }) => [atMs, Math.abs(wallMs)])
   const lastMs = times.reduce((last, ms) => Math.max(last, ms), 0)
   const hasSign = rows.some(({ wallMs = 0 }) => wallMs < 0)
@@ -150,18 +149,18 @@ const layoutOf = (
     style.columns >= OWN_CLOCK_COLUMNS && rows.some(({ wallMs }) => wallMs !== undefined)
   const longest = (texts: readonly string[]): number =>
     texts.reduce((most, { length }) => Math.max(most, length), 0)
-  const grantColumns = Math.max(7, longest(rows.map((row) => grantedText(row, clients))))
+  const grantColumns = Math.max(7, longest(rows.map((row) => grantedText(row, shortNames))))
   return {
     clients,
     nodes,
     leadColumns: timeColumns + 2 + (ownClocks ? timeColumns + 2 : 0),
-    boardColumns: nodes.length * 3 + grantColumns + 3,
+    boardColumns: headings.join('').length + grantColumns + 3,
     actorColumns: isWide ? Math.min(16, longest(rows.map(({ actor }) => actor)) + 2) : 0,
     head: [
       (isWide ? 'true ms' : 'ms').padStart(timeColumns),
       ...(ownClocks ? ['  ', 'own clock'.padStart(timeColumns)] : []),
       '  ',
-      ...nodes.map((node) => heading(node).padEnd(3)),
+      ...headings,
       about === 'commit' ? 'decided' : 'servers',
     ].join(''),
     lead({ atMs, wallMs }: Row): string {
@@ -172,8 +171,11 @@ const layoutOf = (
       return `${clockText(atMs, wholeColumns, fractionColumns)}  ${paint.dim(ownClocks ? `${own}  ` : '')}`
     },
     board(row: Row): string {
-      const cells = nodes.map((node) => cell(row, node, clients.indexOf(node), style))
-      const granted = grantedText(row, clients)
+      const cells = nodes.map((node, index) => {
+        const gap = ' '.repeat((headings[index] as string).length - CELL_COLUMNS)
+        return cell(row, node, clients.indexOf(node), style) + gap
+      })
+      const granted = grantedText(row, shortNames)
       const isSplit = row.board.granted.length > 1 || row.board.decided.length > 1
       const colour = isSplit ? paint.bad : granted === '' ? paint.dim : same
       return `${cells.join('')}${colour((granted || glyphs.nobody).padEnd(grantColumns))} `
