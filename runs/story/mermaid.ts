@@ -37,11 +37,10 @@ const arrowOf = ({ kind, actor, client }: Row, store: string | undefined): Arrow
   }
 }
 
-/** The nodes that a note is about, in order. The announcement of a fault names them in its text. */
-const nodesOf = ({ actor, text }: Row, names: readonly string[]): readonly string[] => {
+/** The nodes that a note is about, in order. */
+const nodesOf = ({ actor, affected = [] }: Row, names: readonly string[]): readonly string[] => {
   if (actor !== '') return [actor]
-  const words = text.split(/[\s,]+/)
-  const named = names.filter((name) => words.includes(name))
+  const named = names.filter((name) => affected.includes(name))
   return named.length === 0 ? names : named
 }
 

@@ -1,5 +1,6 @@
 /** The rows of a story: one for each event that matters. Parallel requests and refused attempts are merged. */
 
+import { faults } from '#sim'
 import type { AnyFaultPlan, TraceEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import type { RunSetup } from '../run/setup.ts'
@@ -15,23 +16,25 @@ import {
   volleyText,
 } from './message-rows.ts'
 import type { Answers } from './message-rows.ts'
+import { overwritesOf } from './overwrites.ts'
 import { PROMPT_MS, sentenceOf } from './sentences.ts'
 import type { SentenceContext, Sentence, Tone } from './sentences.ts'
+import { does } from './wording.ts'
+import type { Wording } from './wording.ts'
 
 /** One line of a story, as plain data. */
-export interface Row {
+export interface Row extends Wording {
   readonly atMs: number
   /** The wall clock of the node, if it differs from true time. */
   readonly wallMs?: number
-  /** The node that acts; empty for the announcement of a fault. */
-  readonly actor: string
   /** The kind of its main event. */
   readonly kind: TraceEvent['kind']
   /** The client that a row of a server is about. */
   readonly client?: string
   /** The kind of the fault that begins with it. */
   readonly fault?: AnyFaultPlan['kind']
-  readonly text: string
+  /** The nodes that its fault affects, if it announces the beginning or the end of one. */
+  readonly affected?: readonly string[]
   readonly tone: Tone
   /** The line of the lock's code that caused it, e.g. `my-lock.ts:12`, if it is in a file. */
   readonly source?: string
@@ -150,6 +153,8 @@ const allRows = (
   const volleys = volleysOf(events, answersOf(events))
   const context: SentenceContext = {
     board: startBoard(plan),
+    faultPlans: plan.faults,
+    overwrites: overwritesOf(events),
     promptWrites: promptWritesOf(events),
     comparesValues: fencing === 'compare',
   }
@@ -168,17 +173,17 @@ const allRows = (
     const volley = volleys.get(event)
     const explains = volley?.events.some((one) => explainers.has(one)) ?? false
     const explainedBy = explaining.get(index) ?? []
-    const sentence: Sentence | undefined =
+    const said: Sentence | undefined =
       volley === undefined
         ? sentenceOf(event, context)
         : {
-            actor: event.node,
-            text: volley.text,
+            ...does(event.node, volley.text, `sends ${volley.text}`),
             tone: explains ? 'plain' : 'quiet',
             mergeable: true,
           }
-    if (sentence === undefined) return
-    const { actor, text, tone = 'plain', mergeable = false } = sentence
+    if (said === undefined) return
+    const { actor, text, sentence, tone = 'plain', mergeable = false } = said
+    const fault = 'fault' in event ? plan.faults[event.fault] : undefined
     if (volley?.source !== undefined) lastSources.set(actor, volley.source)
     const source = event.kind === 'granted' ? lastSources.get(actor) : volley?.source
     rows.push({
@@ -188,7 +193,9 @@ const allRows = (
       kind: event.kind,
       ...('client' in event && event.client !== actor ? { client: event.client } : {}),
       ...(event.kind === 'fault-began' ? { fault: event.what as AnyFaultPlan['kind'] } : {}),
+      ...(fault === undefined ? {} : { affected: faults[fault.kind].nodes(fault) }),
       text,
+      sentence,
       tone,
       ...(source === undefined ? {} : { source }),
       times: 1,
@@ -251,7 +258,7 @@ const attempts = (rows: readonly Draft[]): Draft[] => {
         ...row,
         ...sourceOf(first),
         events,
-        text: `requests the lock: ${first.text}`,
+        ...does(actor, `requests the lock: ${first.text}`),
         key: undefined,
       }
     }
@@ -265,7 +272,7 @@ const attempts = (rows: readonly Draft[]): Draft[] => {
       ...row,
       ...sourceOf(first),
       events,
-      text,
+      ...does(actor, text),
       tone: 'quiet' as const,
       key: `${actor} ${text}`,
     }

@@ -5,15 +5,14 @@ import { faults } from '#sim'
 import type { AnyFaultPlan, TraceEvent } from '#sim'
 import type { Board } from './board.ts'
 import { requestText } from './message-rows.ts'
+import { does, its, states } from './wording.ts'
+import type { Wording } from './wording.ts'
 
 /** How prominent a sentence is. */
 export type Tone = 'plain' | 'quiet' | 'fault'
 
 /** One sentence of a story. */
-export interface Sentence {
-  /** The acting node; empty for the announcement of a fault. */
-  readonly actor: string
-  readonly text: string
+export interface Sentence extends Wording {
   readonly tone?: Tone
   /** Whether repetitions may be merged into one row. */
   readonly mergeable?: boolean
@@ -25,6 +24,10 @@ export const PROMPT_MS = 100
 /** Data that a sentence needs besides the event. */
 export interface SentenceContext {
   readonly board: Board
+  /** The faults of the plan. */
+  readonly faultPlans: readonly AnyFaultPlan[]
+  /** For a write that replaces a value unread, the client that had written it. */
+  readonly overwrites: ReadonlyMap<TraceEvent, string>
   /** Holds whose write reached the store soon after it was sent. */
   readonly promptWrites: ReadonlySet<string>
   /** Whether the store compares values instead of tokens. */
@@ -64,14 +67,12 @@ const grantedSentence = (
 ): Sentence => {
   const { node, token, validUntilMs, wallMs } = event
   const isAlone = board.believers().every((name) => name === node)
-  const parts = [
-    isAlone ? 'gets the lock' : 'gets the lock too',
-    ...(token === undefined ? [] : [`token ${token}`]),
-    ...(validUntilMs === undefined
-      ? []
-      : [`valid until ${numeral(validUntilMs)}${wallMs === undefined ? '' : ' by its clock'}`]),
-  ]
-  return { actor: node, text: parts.join(', ') }
+  const gets = `gets the lock${isAlone ? '' : ' too'}${token === undefined ? '' : `, token ${token}`}`
+  if (validUntilMs === undefined) return does(node, gets)
+  const until = `${gets}, valid until ${numeral(validUntilMs)}`
+  const unit = Number.isFinite(validUntilMs) ? ' ms' : ''
+  const clock = wallMs === undefined ? '' : ' by its clock'
+  return does(node, `${until}${clock}`, `${until}${unit}${clock}`)
 }
 
 const DECIDED = {
@@ -88,92 +89,91 @@ const decidedSentence = (event: Extract<TraceEvent, { kind: 'decided' }>): Sente
   // Its vote has shown that already.
   if (cause === 'votes' && node !== client) return undefined
   const verb = node === client ? `decides to ${decision}` : `${decision}s`
-  return { actor: node, text: `${verb} ${hold}${DECIDED[cause]}` }
-}
-
-/** That a fault is over: `client-1 is partitioned from redis for 500 ms` becomes `client-1 is no longer partitioned from redis`. */
-const overText = (text: string): string => {
-  const began = text.replace(/(?:, messages are held back)?(?: for [\d.]+ ms)?$/, '')
-  const over = began
-    .replace(/ cannot reach (.*)/, ' can reach $1 again')
-    .replace(/ (?:(is|are)|drift) /, (verb, be?: string) =>
-      be === undefined ? ` no longer${verb}` : `${verb}no longer `,
-    )
-  return over === began ? `ends: ${began}` : over
+  return does(node, `${verb} ${hold}${DECIDED[cause]}`)
 }
 
 const faultSentence = (
   event: Extract<TraceEvent, { kind: 'fault-began' | 'fault-ended' }>,
+  fault: AnyFaultPlan | undefined,
 ): Sentence | undefined => {
-  if (event.kind === 'fault-began')
-    return { actor: '', text: withNumerals(event.text), tone: 'fault' }
-  if (faults[event.what as AnyFaultPlan['kind']]?.endIsStated === true) return undefined
-  return { actor: '', text: withNumerals(overText(event.text)), tone: 'fault' }
+  const kind = fault && faults[fault.kind]
+  if (event.kind === 'fault-ended' && kind?.endIsStated === true) return undefined
+  const text =
+    event.kind === 'fault-began'
+      ? event.text
+      : ((fault && kind?.over?.(fault)) ?? `ends: ${event.text}`)
+  return { ...states('', withNumerals(text)), tone: 'fault' }
+}
+
+const writtenSentence = (
+  event: Extract<TraceEvent, { kind: 'store-written' }>,
+  { promptWrites, overwrites }: SentenceContext,
+): Sentence => {
+  const { client, hold, value, before, what } = event
+  if (what !== undefined) return does(client, what)
+  const overwritten = overwrites.get(event)
+  const values = `${value} over ${before}`
+  const inFull = overwritten === undefined ? values : `${value} over ${overwritten}’s ${before}`
+  return promptWrites.has(hold)
+    ? does(client, `writes ${values}`, `writes ${inFull}`)
+    : its(client, `delayed write arrives: ${values}`, `delayed write arrives: ${inFull}`)
 }
 
 /** The sentence for an event; undefined if another row covers it. */
-export const sentenceOf = (
-  event: TraceEvent,
-  { board, promptWrites, comparesValues }: SentenceContext,
-): Sentence | undefined => {
+export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentence | undefined => {
+  const { board, faultPlans, promptWrites, comparesValues } = context
   const { node } = event
   switch (event.kind) {
     case 'acquiring':
-      return { actor: node, text: 'requests the lock', mergeable: true }
+      return { ...does(node, 'requests the lock'), mergeable: true }
     case 'denied':
-      return { actor: node, text: 'does not get the lock', tone: 'quiet', mergeable: true }
+      return { ...does(node, 'does not get the lock'), tone: 'quiet', mergeable: true }
     case 'granted':
       return grantedSentence(event, board)
     case 'validity-ended': {
       const still = board.healthOf(node) === 'paused'
-      return {
-        actor: node,
-        text: `its lease has expired${still ? '; it is paused and does not notice' : ''}`,
-      }
+      return its(node, `lease has expired${still ? '; it is paused and does not notice' : ''}`)
     }
     case 'lost':
-      return { actor: node, text: `learns that the lock may be lost: ${event.why}` }
+      return does(node, `learns that the lock may be lost: ${event.why}`)
     case 'releasing':
-      return { actor: node, text: 'releases the lock' }
+      return does(node, 'releases the lock')
     case 'released': {
       const text = releasedText[event.outcome] ?? ''
-      return text === '' ? undefined : { actor: node, text }
+      return text === '' ? undefined : does(node, text)
     }
     case 'write-skipped':
-      return { actor: node, text: `does not write: ${event.why}` }
+      return does(node, `does not write: ${event.why}`)
     case 'read-failed':
-      return { actor: node, text: `cannot read: ${event.why}` }
+      return does(node, `cannot read: ${event.why}`)
     case 'write-sent':
       return promptWrites.has(event.hold)
         ? undefined
-        : { actor: node, text: `sends its write of ${event.value}` }
+        : does(node, `sends its write of ${event.value}`)
     case 'write-unknown':
-      return { actor: node, text: 'does not know whether its write was applied' }
+      return does(node, 'does not know whether its write was applied')
     case 'note':
-      return { actor: node, text: event.text, tone: 'quiet', mergeable: true }
+      return {
+        ...states(node, event.text),
+        sentence: `${node}: ${event.text}`,
+        tone: 'quiet',
+        mergeable: true,
+      }
     case 'service-granted':
-      return { actor: node, text: `grants the lock to ${event.client}` }
+      return does(node, `grants the lock to ${event.client}`)
     case 'service-renewed':
       return undefined
     case 'service-prolonged':
       return { actor: event.by.client, text: `renews the lock of ${event.client}`, mergeable: true }
     case 'service-revoked':
       return {
-        actor: node,
-        text: revokedText(event),
+        ...states(node, revokedText(event)),
         ...(isOwnRelease(event) ? { tone: 'quiet' } : {}),
       }
     case 'store-read':
-      return { actor: event.client, text: event.what ?? `reads ${event.value}` }
-    case 'store-written': {
-      if (event.what !== undefined) return { actor: event.client, text: event.what }
-      const values = `${event.value} over ${event.before}`
-      const prompt = promptWrites.has(event.hold)
-      return {
-        actor: event.client,
-        text: prompt ? `writes ${values}` : `its delayed write arrives: ${values}`,
-      }
-    }
+      return does(event.client, event.what ?? `reads ${event.value}`)
+    case 'store-written':
+      return writtenSentence(event, context)
     case 'store-refused': {
       const { token, highest, operation } = event
       const why = comparesValues
@@ -181,42 +181,44 @@ export const sentenceOf = (
         : token === undefined
           ? 'no token'
           : `token ${token} is older than ${highest}`
-      return { actor: event.client, text: `${operation} refused by the store: ${why}` }
+      return {
+        actor: event.client,
+        text: `${operation} refused by the store: ${why}`,
+        sentence: `the store refuses the ${operation} of ${event.client}: ${why}`,
+      }
     }
     case 'fault-began':
     case 'fault-ended':
-      return faultSentence(event)
+      return faultSentence(event, faultPlans[event.fault])
     case 'transaction-began':
-      return { actor: node, text: `begins ${event.hold}` }
+      return does(node, `begins ${event.hold}`)
     case 'voted':
-      return {
-        actor: node,
-        text:
-          event.vote === 'no'
-            ? `votes no on ${event.hold}, which is aborted there`
-            : `votes yes on ${event.hold}${event.locked ? ' and locks its row' : ''}`,
-      }
+      return does(
+        node,
+        event.vote === 'no'
+          ? `votes no on ${event.hold}, which is aborted there`
+          : `votes yes on ${event.hold}${event.locked ? ' and locks its row' : ''}`,
+      )
     case 'pre-committed':
-      return { actor: node, text: `pre-commits ${event.hold}` }
+      return does(node, `pre-commits ${event.hold}`)
     case 'decided':
       return decidedSentence(event)
     case 'transaction-ended':
-      return { actor: node, text: `reports ${event.hold} as ${event.outcome}` }
+      return does(node, `reports ${event.hold} as ${event.outcome}`)
     case 'resumed':
       // Another pause may go on, or the process may have crashed.
       return ['paused', 'down'].includes(board.healthOf(node))
         ? undefined
-        : { actor: node, text: 'resumes, unaware of the pause', tone: 'fault' }
+        : { ...does(node, 'resumes, unaware of the pause'), tone: 'fault' }
     case 'crashed':
       return event.why === undefined
         ? undefined
-        : { actor: node, text: `its process ends: ${event.why}`, tone: 'fault' }
+        : { ...its(node, `process ends: ${event.why}`), tone: 'fault' }
     case 'restarted':
-      return { actor: node, text: 'restarts', tone: 'fault' }
+      return { ...does(node, 'restarts'), tone: 'fault' }
     case 'push-arrived':
       return {
-        actor: node,
-        text: `receives from ${event.from}: ${requestText(event.body)}`,
+        ...does(node, `receives from ${event.from}: ${requestText(event.body)}`),
         tone: 'quiet',
         mergeable: true,
       }

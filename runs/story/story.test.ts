@@ -73,6 +73,28 @@ describe('the story of a run', () => {
     expect(textsOf(true)).toContain('client-1 can reach redis again')
   })
 
+  it.each([
+    [
+      { kind: 'clock', node: 'redis', driftPpm: 2_000 },
+      'the clocks of redis no longer drift by 2,000 ppm',
+    ],
+    [
+      { kind: 'message', from: 'client-1', to: 'redis', action: 'delay' },
+      'a message from client-1 to redis is no longer delayed by 5 ms',
+    ],
+  ] as const)('says in the words of a fault that it is over: %o', (fault, text) => {
+    const { rows } = storyOfPlan({ ...plan, faults: [{ ...fault, at: 0, forMs: 50 }] }, algorithm)
+    expect(rows.find(({ kind }) => kind === 'fault-ended')?.text).toBe(text)
+  })
+
+  it('has each row also as a whole sentence, which names the client whose write is lost', () => {
+    expect(story.rows.findLast(({ kind }) => kind === 'store-written')).toMatchObject({
+      actor: 'client-1',
+      text: 'writes 1 over 1',
+      sentence: 'client-1 writes 1 over client-2’s 1',
+    })
+  })
+
   it('marks the clash of one guarantee if only that is shown', () => {
     const told = storyOfPlan(plan, algorithm, 'lost-update')
     expect(told.clashes.map(({ guarantee }) => guarantee)).toEqual(['lost-update'])

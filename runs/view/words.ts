@@ -1,5 +1,7 @@
 /** Names and times as the page writes them. */
 
+import { capitalised } from '../story/wording.ts'
+
 const NO_BREAK = '\u00a0'
 
 /** `toLocaleString` would create one for each number, which takes longer than the rest of a chart. */
@@ -9,41 +11,31 @@ const NUMERALS = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
 export const numeral = (value: number): string => NUMERALS.format(value)
 
 /** `client-1` as a title: `Client 1`. */
-export const titleOf = (node: string): string => {
-  const shown = node.replace(/^client-(\d+)$/, `client${NO_BREAK}$1`)
-  return shown.charAt(0).toUpperCase() + shown.slice(1)
-}
+export const titleOf = (node: string): string => capitalised(clauseOf(node))
 
 /** The name of a client, but not where it is a part of another name: `client-1#2`, `lock/client-1`. */
-const CLIENT = /(?<![\w/:-])client-(\d+)(?![\w/#-]|[.:]\S)/gi
+const CLIENT = /(?<![\w/:-])(client)-(\d+)(?![\w/#-]|[.:]\S)/gi
 
 /** Times in a text, such as `23,873.5 ms`. */
 const MS = /\b(\d[\d,]*(?:\.\d+)?) ms\b/g
 
 /**
- * A text of the core as a sentence: `client-1 is paused for 23,873 ms` becomes `Client 1 is paused for 23.9 s`. With `isExact`, times keep
- * all their digits.
+ * A text with the names, times and quotation marks of the page: `client-1 is paused for 23,873 ms` becomes `client 1 is paused for 23.9 s`.
+ * With `isExact`, times keep all their digits. It works on finished text because proofs, errors and the notes of a lock exist only as text.
  */
-export const pageSentence = (text: string, isExact = false): string => {
-  const shown = text
-    .replace(CLIENT, (word, number: string) =>
-      word.startsWith('C') ? `Client${NO_BREAK}${number}` : `client${NO_BREAK}${number}`,
-    )
-    .replace(/\bvalid until [\d,.]*\d/, '$& ms')
+export const clauseOf = (text: string, isExact = false): string =>
+  text
+    .replace(CLIENT, `$1${NO_BREAK}$2`)
     .replace(MS, (exact, digits: string) =>
       isExact ? exact : lengthText(Number(digits.replaceAll(',', ''))),
     )
     .replace(/(\d) (ms|s)\b/g, `$1${NO_BREAK}$2`)
     .replace(/\b(from|to) store\b/g, '$1 the store')
     .replace(/"([^"]*)"/g, '“$1”')
-  return shown.charAt(0).toUpperCase() + shown.slice(1)
-}
 
-/** The same in the middle of a sentence. */
-export const clauseOf = (text: string): string => {
-  const sentence = pageSentence(text)
-  return sentence.charAt(0).toLowerCase() + sentence.slice(1)
-}
+/** The same as a sentence of its own. */
+export const pageSentence = (text: string, isExact = false): string =>
+  capitalised(clauseOf(text, isExact))
 
 /** A duration: `15 s`, `1.5 s`, `20 ms`. */
 export const lengthText = (ms: number): string => {

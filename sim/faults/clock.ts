@@ -42,17 +42,23 @@ const schema = v.pipe(
 
 type Plan = v.InferOutput<typeof schema>
 
+const changeWords = (
+  { node, jumpMs, driftPpm, slewPpm }: Plan,
+  adverb: '' | 'no longer ',
+): string =>
+  jumpMs !== undefined
+    ? `the wall clock of ${node} is ${adverb}set ${jumpMs < 0 ? 'back' : 'forward'} by ${Math.abs(jumpMs)} ms`
+    : driftPpm !== undefined
+      ? `the clocks of ${node} ${adverb}drift by ${driftPpm} ppm`
+      : `the wall clock of ${node} is ${adverb}slewed at ${slewPpm} ppm`
+
 /** An NTP step, a slew, or a bad oscillator. */
 export const clock = defineFault<Plan>({
   kind: 'clock',
   summary: 'a wall clock jumps forward or back or is slewed, or both clocks of a node drift',
   schema,
-  text: ({ node, jumpMs, driftPpm, slewPpm }) =>
-    jumpMs !== undefined
-      ? `the wall clock of ${node} is set ${jumpMs < 0 ? 'back' : 'forward'} by ${Math.abs(jumpMs)} ms`
-      : driftPpm !== undefined
-        ? `the clocks of ${node} drift by ${driftPpm} ppm`
-        : `the wall clock of ${node} is slewed at ${slewPpm} ppm`,
+  text: (plan) => changeWords(plan, ''),
+  over: (plan) => changeWords(plan, 'no longer '),
   past(plan) {
     const { node, at, forMs, jumpMs, driftPpm, slewPpm } = plan
     if (jumpMs !== undefined) {

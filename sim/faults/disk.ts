@@ -32,6 +32,8 @@ export const disk = defineFault<v.InferOutput<typeof schema>>({
     writeMs === undefined
       ? `the disk of ${node} stalls for ${forMs} ms`
       : `the disk of ${node} takes ${writeMs} ms for each write, for ${forMs} ms`,
+  over: ({ node, writeMs }) =>
+    `the disk of ${node} ${writeMs === undefined ? 'no longer stalls' : 'is no longer slow'}`,
   past: (plan) =>
     plan.writeMs === undefined
       ? `the disk of ${plan.node} stalled${lastingWords(plan, plan.node)}`

@@ -85,7 +85,9 @@ export interface FaultDefinition<Plan extends FaultPlan> {
   readonly schema: v.GenericSchema<unknown, Plan>
   /** In a few words, for the story: `client-1 is paused for 15000 ms`. */
   text(plan: Plan): string
-  /** The same in the past tense, with its moment: `client-1 was paused for 15000 ms right after it sent its write`. */
+  /** What the story says when it ends: `client-1 can reach redis again`. If left out: `ends: ` and its text. */
+  over?(plan: Plan): string
+  /** Its text in the past tense, with its moment: `client-1 was paused for 15000 ms right after it sent its write`. */
   past(plan: Plan): string
   /** What to call it after "the", if that is not its kind: `delayed message`. */
   noun?(plan: Plan): string

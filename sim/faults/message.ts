@@ -13,7 +13,7 @@ import {
   pickMs,
   pickOne,
 } from './fault.ts'
-import { lastingWords, ordinalWord, whenWords } from './words.ts'
+import { lastingWords, ordinalWord, sinceWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('message'),
@@ -56,7 +56,13 @@ const actionOf = ({ action, byMs }: Plan): MessageAction => {
   }
 }
 
-const effectWords = ({ action, byMs }: Plan, be: 'is' | 'was' | 'were'): string => {
+const subjectWords = ({ operation, from, to }: Plan): string =>
+  `${operation === undefined ? 'a message' : `"${operation}"`} from ${from} to ${to}`
+
+const effectWords = (
+  { action, byMs }: Plan,
+  be: 'is' | 'is no longer' | 'was' | 'were',
+): string => {
   switch (action) {
     case 'lose':
       return `${be} lost with ${be === 'were' ? 'their connections' : 'its connection'}`
@@ -83,7 +89,7 @@ const past = (plan: Plan): string => {
   if (nth === undefined && forMs !== undefined && count === undefined) {
     return `every ${what} ${link}${lastingWords(plan)} ${effectWords(plan, 'was')}`
   }
-  const since = at === 0 ? '' : ` ${whenWords(at).replace(/^right after/, 'after')}`
+  const since = at === 0 ? '' : ` ${sinceWords(at)}`
   const within = forMs === undefined ? '' : ` within ${forMs} ms`
   const first = ordinalWord(nth ?? 1)
   return (count ?? 1) === 1
@@ -117,8 +123,8 @@ export const message = defineFault<Plan>({
   summary:
     'messages on a link are lost, delayed, duplicated or reordered; if a reply is lost, the caller does not know the outcome',
   schema,
-  text: (plan) =>
-    `${plan.operation === undefined ? 'a message' : `"${plan.operation}"`} from ${plan.from} to ${plan.to} ${effectWords(plan, 'is')}`,
+  text: (plan) => `${subjectWords(plan)} ${effectWords(plan, 'is')}`,
+  over: (plan) => `${subjectWords(plan)} ${effectWords(plan, 'is no longer')}`,
   past,
   noun: ({ action }) => NOUNS[action],
   begin: beginRule,

@@ -36,17 +36,20 @@ const eachPair = ({ groups, oneWay }: Plan, visit: (from: string, to: string) =>
   })
 }
 
-/** `client-1 was partitioned from redis-1 and redis-2`, in the present or the past tense. */
-const cutWords = ({ groups, oneWay }: Plan, tense: 'present' | 'past'): string => {
+/** The words that differ between a partition that lasts, one in the past, and one that has just healed. */
+const PHASES = {
+  present: { one: 'is', several: 'are', reach: 'cannot reach', again: '' },
+  past: { one: 'was', several: 'were', reach: 'could not reach', again: '' },
+  over: { one: 'is no longer', several: 'are no longer', reach: 'can reach', again: ' again' },
+} as const
+
+/** `client-1 was partitioned from redis-1 and redis-2`. */
+const cutWords = ({ groups, oneWay }: Plan, phase: keyof typeof PHASES): string => {
   const [first = [], ...others] = groups
-  const isPast = tense === 'past'
-  if (oneWay === true) {
-    return `${listOf(first)} ${isPast ? 'could not' : 'cannot'} reach ${listOf(others.flat())}`
-  }
-  if (groups.length > 2) {
-    return `${groups.map(listOf).join(' | ')} ${isPast ? 'were' : 'are'} partitioned from one another`
-  }
-  const [one, several] = isPast ? ['was', 'were'] : ['is', 'are']
+  const { one, several, reach, again } = PHASES[phase]
+  if (oneWay === true) return `${listOf(first)} ${reach} ${listOf(others.flat())}${again}`
+  if (groups.length > 2)
+    return `${groups.map(listOf).join(' | ')} ${several} partitioned from one another`
   return `${listOf(first)} ${first.length === 1 ? one : several} partitioned from ${listOf(others.flat())}`
 }
 
@@ -63,6 +66,7 @@ export const partition = defineFault<Plan>({
   schema,
   text: (plan) =>
     `${cutWords(plan, 'present')}${plan.hold === true ? ', messages are held back' : ''}${lengthWords(plan.forMs)}`,
+  over: (plan) => cutWords(plan, 'over'),
   past,
   effect: 'cut',
   mustEnd: () => true,

@@ -146,9 +146,13 @@ describe('a drawn fault', () => {
           const event =
             typeof plan.at === 'object' && 'event' in plan.at ? plan.at.event : 'granted'
           expect(FACT_KINDS).toContain(event)
-          for (const words of [fault.text(plan), fault.past(plan)]) {
+          for (const words of [fault.text(plan), fault.past(plan), fault.over?.(plan) ?? '']) {
             expect(words).not.toMatch(/undefined|NaN|\n/)
           }
+          // The story says when it ends.
+          expect(plan.forMs === undefined || fault.endIsStated === true || 'over' in fault).toBe(
+            true,
+          )
           // So that shrinking ends.
           const calmer = fault.calmer?.(plan)?.kind ?? ''
           expect(names.indexOf(calmer)).toBeLessThan(names.indexOf(kind))

@@ -39,19 +39,25 @@ export const ordinalWord = (nth: number): string => ORDINALS[nth - 1] ?? `${nth}
 
 const timesWords = (nth: number): string => (nth === 1 ? '' : ` for the ${ordinalWord(nth)} time`)
 
-/** A moment: `at 5 ms`, `right after it sent its write`. `subject` is the node that the sentence is about. */
-export const whenWords = (at: Moment, subject?: string): string => {
+const momentWords = (at: Moment, subject: string | undefined, atOnce: string): string => {
   if (at === 0) return 'at the start'
   if (typeof at === 'number') return `at ${at} ms`
   const actor = at.node === subject ? 'it' : at.node
   const { afterMs = 0 } = at
-  const later = afterMs === 0 ? 'right' : `${afterMs} ms`
+  const later = afterMs === 0 ? atOnce : `${afterMs} ms after`
   const what =
     'step' in at
       ? `took step ${at.step}`
       : `${DID[at.event] ?? `reached "${at.event}"`}${timesWords(at.nth ?? 1)}`
-  return `${later} after ${actor} ${what}`
+  return `${later} ${actor} ${what}`
 }
+
+/** A moment from which on something is counted: `at 5 ms`, `after client-1 sent its write`. */
+export const sinceWords = (at: Moment): string => momentWords(at, undefined, 'after')
+
+/** A moment: `at 5 ms`, `right after it sent its write`. `subject` is the node that the sentence is about. */
+export const whenWords = (at: Moment, subject?: string): string =>
+  momentWords(at, subject, 'right after')
 
 /** The same for a fault that lasts: ` for 50 ms from the start`, ` for 50 ms, 3 ms after it sent its write`. */
 export const lastingWords = (

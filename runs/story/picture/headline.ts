@@ -4,10 +4,12 @@ import type { AnyAlgorithm } from '#algorithms'
 import { checkers, numeral } from '#checkers'
 import type { Checker, Verdict } from '#checkers'
 import type { Plan } from '../../plan/plan.ts'
+import { weigh } from '../../run/outcome.ts'
 import type { Outcome } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { explainViolation } from '../../shrink/cause.ts'
 import type { NearMiss } from '../near-miss.ts'
+import { capitalised } from '../wording.ts'
 import type { Operation } from './operations.ts'
 
 /** How bad it is. Only `good` may be shown in green. */
@@ -33,14 +35,23 @@ export interface HeadlineInput {
   readonly verdict: Verdict<string> | undefined
   /** The lock, if the plan may be run again to find out which faults matter. */
   readonly algorithm?: AnyAlgorithm | undefined
-  /** Whether no two clients wanted the lock at the same time, so that little was tested. */
-  readonly isAlone: boolean
+  readonly untested: readonly Verdict<string>[]
+  /** The guarantee that the user named, if any. */
+  readonly asked: string | undefined
   readonly nearMiss: NearMiss | undefined
   /** The first operation that the store refused. */
   readonly refused: Operation | undefined
 }
 
-const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+/** Why a run is inconclusive. If no two clients wanted the lock at the same time, that explains every untested guarantee. */
+const reasonsOf = ({ setup, outcome, untested, asked }: HeadlineInput): readonly string[] => {
+  if (!untested.some(({ guarantee }) => guarantee === 'contention')) return outcome.whyInconclusive
+  const explained = weigh(setup.lock, untested, asked).whyInconclusive
+  return [
+    'no two clients competed for the lock',
+    ...outcome.whyInconclusive.filter((one) => !explained.includes(one)),
+  ]
+}
 
 /** The headline of a run. */
 export const pictureHeadline = (input: HeadlineInput): Headline => {
@@ -62,8 +73,8 @@ export const pictureHeadline = (input: HeadlineInput): Headline => {
       tone: isHarmful ? 'harm' : 'warning',
       text: isPrevented
         ? `The store refused a stale operation of ${refused.client}`
-        : sentence(harm),
-      detail: sentence([...causes, ...cutOff].join('; ')),
+        : capitalised(harm),
+      detail: capitalised([...causes, ...cutOff].join('; ')),
       kind: checkers.find(({ guarantee }) => guarantee === verdict.guarantee)?.kind ?? 'safety',
     }
   }
@@ -71,25 +82,18 @@ export const pictureHeadline = (input: HeadlineInput): Headline => {
     const { client, atMs } = nearMiss
     return {
       tone: 'warning',
-      text: `${sentence(client)} wrote without the lock`,
+      text: `${capitalised(client)} wrote without the lock`,
       detail: [
         `No harm was done, by luck: no other client used the data around ${numeral(atMs)} ms`,
         ...cutOff,
       ].join('; '),
     }
   }
-  const { whyInconclusive } = outcome
-  const why = input.isAlone
-    ? [
-        'no two clients competed for the lock',
-        ...whyInconclusive.filter((one) => !one.endsWith(' is untested')),
-      ]
-    : whyInconclusive
-  return whyInconclusive.length > 0
+  return outcome.whyInconclusive.length > 0
     ? {
         tone: 'unclear',
         text: `No violation, but this run ${outcome.cutOff === undefined ? 'is inconclusive' : `was ${outcome.cutOff}`}`,
-        detail: sentence(why.join('; ')),
+        detail: capitalised(reasonsOf(input).join('; ')),
       }
     : {
         tone: 'good',

@@ -1,6 +1,7 @@
 /** What reached the protected store, and what harm it did. */
 
 import type { TraceEvent } from '#sim'
+import { overwritesOf } from '../overwrites.ts'
 import { grantsBehind } from './holds.ts'
 import type { Grant } from './holds.ts'
 
@@ -53,17 +54,11 @@ export const operationsOf = (
   const isHeld = (client: string, hold: string, atMs: number): boolean =>
     grants.length === 0 ||
     grantsOfHold(client, hold).some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)
-  let latest: StoreEvent | undefined
+  const overwrites = overwritesOf(events)
   return events.filter(isStoreEvent).map((event) => {
     const { kind, atMs, node, client, hold, token } = event
     const isWrite = kind === 'store-written'
-    const isBlind =
-      isWrite &&
-      event.what === undefined &&
-      event.value - 1 !== event.before &&
-      latest !== undefined
-    const overwritten = isBlind && latest?.hold !== hold ? latest?.client : undefined
-    if (isWrite) latest = event
+    const overwritten = overwrites.get(event)
     return {
       kind: kind === 'store-read' ? 'read' : isWrite ? 'written' : 'refused',
       atMs,

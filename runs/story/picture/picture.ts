@@ -98,21 +98,6 @@ export interface PictureInput {
 /** How many sentences explain a run. */
 const KEY_MOMENTS_MAX = 8
 
-/** The text of a row as a whole sentence. `overwritten` is the client whose write is lost by it. */
-const wholeSentence = ({ actor, kind, text }: Row, overwritten: string | undefined): string => {
-  // The text names the client whose request removed the lock.
-  if (actor === '' || kind === 'service-revoked') return text
-  if (kind === 'request-sent') return `${actor} sends ${text}`
-  if (kind === 'note') return `${actor}: ${text}`
-  if (kind === 'store-refused') {
-    return text.replace(/^(\w+) refused by the store/, `the store refuses the $1 of ${actor}`)
-  }
-  const full = text.startsWith('its ') ? `${actor}’s ${text.slice(4)}` : `${actor} ${text}`
-  return overwritten === undefined
-    ? full
-    : full.replace(/ over (\S+)$/, ` over ${overwritten}’s $1`)
-}
-
 /** The violation that the picture explains, if there is one. */
 export const violationIn = (input: PictureInput): Verdict<string> | undefined => {
   const { setup, asked, explained = asked } = input
@@ -137,9 +122,6 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
   const mainClash = clashOf(main?.guarantee)
   const holds = holdsOf(events, endMs, setup.lock.leaseMs)
   const operations = operationsOf(events, holds.grants)
-  const overwritten = new Map(
-    operations.map(({ client, atMs, overwrites }) => [`${client} ${atMs}`, overwrites]),
-  )
   const violated = [...outcome.broken, ...outcome.undocumented].map(({ guarantee }) => guarantee)
   const advice =
     main !== undefined && outcome.broken.length > 0
@@ -158,9 +140,8 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
       outcome,
       verdict: main,
       algorithm,
-      isAlone: verdicts.some(
-        ({ guarantee, verdict }) => guarantee === 'contention' && verdict === 'untested',
-      ),
+      untested: verdicts.filter(({ verdict }) => verdict === 'untested'),
+      asked,
       nearMiss: story.nearMiss,
       refused: operations.find(({ kind }) => kind === 'refused'),
     }),
@@ -182,11 +163,11 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
     messages: messagesOf(events),
     votes: votesOf(events, endMs),
     moments: story.rows.map((row, index) => {
-      const { atMs, actor, tone, source, times, events: own } = row
+      const { atMs, actor, sentence, tone, source, times, events: own } = row
       return {
         atMs,
         node: actor === '' ? (events[own[0] ?? -1]?.node ?? '') : actor,
-        text: wholeSentence(row, overwritten.get(`${actor} ${atMs}`)),
+        text: sentence,
         tone,
         ...(source === undefined ? {} : { source }),
         times,

@@ -1,7 +1,7 @@
 /** The faults in words, one per line, with fields for everything that can be dragged in the picture. */
 
 import { useState } from 'preact/hooks'
-import { clauseOf, pageSentence, titleOf } from '../words.ts'
+import { clauseOf, pageSentence } from '../words.ts'
 import {
   delayedTo,
   delayOf,
@@ -170,7 +170,7 @@ const AddFault = ({ run, edit }: OfRun) => {
       >
         {nodes.map((one) => (
           <option key={one} value={one}>
-            {clauseOf(titleOf(one))}
+            {clauseOf(one)}
           </option>
         ))}
       </select>

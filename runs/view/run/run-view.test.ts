@@ -123,7 +123,7 @@ describe('the search', () => {
     const texts = eventsFound(picture, 'TOO client-2 gets').map(
       (index) => picture.moments[index]?.text,
     )
-    expect(texts).toEqual(['client-2 gets the lock too, valid until 20,898'])
+    expect(texts).toEqual(['client-2 gets the lock too, valid until 20,898 ms'])
     expect(eventsFound(picture, '')).toHaveLength(picture.moments.length)
     expect(eventsFound(picture, 'no such event')).toEqual([])
   })
