@@ -119,3 +119,21 @@ describe('the story of a hold that another client ended', () => {
     expect(linesOf(blind, 'exclusion/effect', late, 12)).toContain('client-1 del → redis: 1')
   })
 })
+
+describe('the shortest story of a lease that another client renewed', () => {
+  it('has the request and its reply before the renewal', () => {
+    const renewing = defineAlgorithm({
+      ...rightKey,
+      *release(me) {
+        yield* me.services.redis.primary.del(me.lock)
+        yield* sleep(500)
+        yield* me.services.redis.primary.pexpire(me.lock, 2e9)
+        return 'ok' as const
+      },
+    })
+    expect(linesOf(renewing, 'ownership', { workload: { workMs: 1_000 } }).slice(-2)).toEqual([
+      'client-1 pexpire → redis: 1',
+      'client-1 renews the lock of client-2',
+    ])
+  })
+})

@@ -1,5 +1,6 @@
 /** The requests whose replies explain an event: the one that changed the grant of another hold, and those that left a grant behind. */
 
+import type { GuaranteeName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import { isUpkeep } from './message-rows.ts'
 
@@ -62,11 +63,13 @@ const requestsThatLeft = (
   return [...new Set([first, last])].filter((index) => index !== undefined)
 }
 
-/** The explaining requests of a run. `blocking` are the events that show that nobody got the lock. */
+/** The explaining requests of a run. `clashing` are the events that show a violation of a guarantee. */
 export const explainingRequestsOf = (
   events: readonly TraceEvent[],
-  blocking: readonly number[],
+  clashing: (guarantee: GuaranteeName) => readonly number[],
 ): ExplainingRequests => {
+  const blocking = clashing('deadlock-freedom')
+  const harmful = clashing('ownership')
   const explaining = new Map<number, readonly number[]>()
   const byClient = new Map<string, ReadonlyMap<number, number>>()
   /** What one hold does to another again and again is explained once. */
@@ -74,8 +77,10 @@ export const explainingRequestsOf = (
   for (const [index, event] of events.entries()) {
     if (event.kind === 'service-granted' && blocking.includes(index))
       explaining.set(index, requestsThatLeft(events, event.client, event.hold))
-    if (!('by' in event) || event.by === undefined || event.by.hold === event.hold) continue
+    if (!('by' in event) || event.by === undefined) continue
     const { client, hold } = event.by
+    // A client may end an earlier hold of its own.
+    if (client === event.client && !harmful.includes(index)) continue
     const change = `${event.kind} ${event.hold} ${hold}`
     if (explained.has(change)) continue
     explained.add(change)

@@ -164,7 +164,7 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
     case 'service-renewed':
       return undefined
     case 'service-prolonged':
-      return { actor: event.by.client, text: `renews the lock of ${event.client}`, mergeable: true }
+      return { ...does(event.by.client, `renews the lock of ${event.client}`), mergeable: true }
     case 'service-revoked':
       return {
         ...states(node, revokedText(event)),

@@ -96,12 +96,13 @@ export const storyOf = ({ plan, setup, events, verdicts }: StoryInput): Story =>
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated')
   const nearMiss = violated.length > 0 ? undefined : nearMissOf(setup, events)
   const clashes = violated.map((verdict) => clashOf(verdict, events))
-  const blocking = clashes.find(({ guarantee }) => guarantee === 'deadlock-freedom')?.events ?? []
+  const clashing = (name: string): readonly number[] =>
+    clashes.find(({ guarantee }) => guarantee === name)?.events ?? []
   return {
     setup,
     about: setup.lock.kind === 'protocol' ? 'commit' : 'lock',
     nodes: nodesOf(setup.nodes, events),
-    rows: rowsOf(plan, setup, events, explainingRequestsOf(events, blocking)),
+    rows: rowsOf(plan, setup, events, explainingRequestsOf(events, clashing)),
     clashes,
     ...(nearMiss === undefined ? {} : { nearMiss }),
   }
