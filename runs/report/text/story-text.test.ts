@@ -179,7 +179,7 @@ describe('story', () => {
        true ms  c1 c2 servers
          0      │  │╎ ·       ▶ client-2 | redis-5 cut for 100 ms
          1      │● │╎ ·         client-1  before
-       100      │  │  ·       ▶ ends: client-2 | redis-5 cut
+       100      │  │  ·       ▶ client-2 is no longer partitioned from redis-5
        101      │● │  ·         client-1  after
 
       ╎ partitioned   servers: lock holder, by their data
