@@ -1,7 +1,7 @@
-/** When a drawn fault begins: at an event of a client, of a server of the lock or of the store, or a little later. */
+/** The events to which a drawn fault is moved: of a client, of a server of the lock or of the store. */
 
 import { isProtocol } from '#algorithms'
-import { CLIENT_AIMS, pickMs, pickOne } from '#sim'
+import { CLIENT_AIMS, drawMomentAfter, pickOne } from '#sim'
 import type { Aim, Moment, Stream } from '#sim'
 import type { LockWithClients } from '../plan/lock-setup.ts'
 
@@ -47,21 +47,19 @@ export const commitAims = ({ clients, servers }: LockWithClients): readonly Aim[
 const FEW_LATENCIES = 4
 const MANY_LATENCIES = 16
 
-/** Highest occurrence of an event at which faults are aimed; mostly the first is chosen. */
-const NTH_MAX = 3
-
 /** A moment while requests are in flight: a fault then leaves them half done. */
 export const requestMoment = (
   stream: Stream,
   { clients }: LockWithClients,
   latencyMs: number,
   client: string | undefined,
-): Moment => ({
-  node: client ?? pickOne(stream, clients),
-  event: pickOne(stream, REQUESTS),
-  nth: 1 + stream.pick(NTH_MAX),
-  afterMs: eighths(stream, latencyMs * FEW_LATENCIES),
-})
+): Moment => {
+  const aim = { node: client ?? pickOne(stream, clients), event: pickOne(stream, REQUESTS) }
+  return drawMomentAfter(stream, aim, [1, 2, 3], [latencyMs * FEW_LATENCIES])
+}
+
+/** Occurrences of an event at which faults are aimed: mostly the first. */
+const OCCURRENCES = [1, 1, 1, 1, 1, 1, 2, 2, 2, 3] as const
 
 /** A moment aimed at an event: right then, within some latencies, or within a part of the lease. */
 export const aimedMoment = (
@@ -74,8 +72,7 @@ export const aimedMoment = (
   const aim = isProtocol(algorithm)
     ? pickOne(stream, commitAims(targets))
     : ofLock(stream, targets, client)
-  const at = { ...aim, nth: 1 + stream.pick(1 + stream.pick(NTH_MAX)) }
-  const withinMs = pickOne(stream, [
+  return drawMomentAfter(stream, aim, OCCURRENCES, [
     0,
     latencyMs * FEW_LATENCIES,
     latencyMs * FEW_LATENCIES,
@@ -83,11 +80,4 @@ export const aimedMoment = (
     leaseMs / 10,
     leaseMs / 4,
   ])
-  if (withinMs === 0) return at
-  return { ...at, afterMs: eighths(stream, withinMs) }
 }
-
-/** Times are multiples of 1/8 ms; within a few ms any of them can be drawn. */
-const FEW_MS = 20
-const eighths = (stream: Stream, withinMs: number): number =>
-  withinMs <= FEW_MS ? stream.pick(Math.round(withinMs * 8) + 1) / 8 : pickMs(stream, 0, withinMs)

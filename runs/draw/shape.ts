@@ -32,17 +32,25 @@ export interface Shapes {
   readonly networks: readonly Latency[]
   /** One in `longOneIn` plans has work that takes the whole lease. */
   readonly longOneIn: number
+  /** One in `laterOneIn` of the others has such work in a later round, which shows what an earlier hold has left behind. */
+  readonly laterOneIn: number
   /** In one in `spreadOneIn` of the others the clients start at different times within a lease, so that some start after the fault. */
   readonly spreadOneIn: number
 }
 
 /** For plans with one fault, which must hit the right moment. */
-export const CALM_SHAPES: Shapes = { networks: CALM_NETWORKS, longOneIn: 5, spreadOneIn: 4 }
+export const CALM_SHAPES: Shapes = {
+  networks: CALM_NETWORKS,
+  longOneIn: 5,
+  laterOneIn: 10,
+  spreadOneIn: 4,
+}
 
 /** For plans with many faults. On the last network some calls time out, but not so many that nothing works. */
 export const ALL_SHAPES: Shapes = {
   networks: [...CALM_NETWORKS, { minMs: 5, maxMs: 5 }, { minMs: 0.125, maxMs: 35 }],
   longOneIn: 12,
+  laterOneIn: 16,
   spreadOneIn: 8,
 }
 
@@ -54,6 +62,8 @@ const TURNOUTS = [
 ] as const
 /** If the work takes the whole lease, a few clients and one round are enough; more would be slow. */
 const LONG_TURNOUT = { clients: [2, 2, 3], rounds: [1] } as const
+/** The same if it does so in one later round. */
+const LATER_TURNOUT = { clients: [2, 2, 3], rounds: [2, 2, 3] } as const
 
 /** Shorter work, in leases. Waiting clients keep retrying, so longer work means more events per run. */
 const WORK_LEASES = [0.01, 0.05, 0.25] as const
@@ -73,13 +83,27 @@ const drawLongWork = (
     ? leaseMs * pickOne(stream, RENEWED_LEASES)
     : Math.max(holdMaxMs / 2, Math.floor(holdMaxMs - LATENCIES_OF_HOLD * maxMs))
 
+const drawShortWork = (stream: Stream, { leaseMs }: LockSetup): number =>
+  leaseMs * pickOne(stream, WORK_LEASES)
+
+/** Short work of different lengths, and then a long round that is not the first. */
+const drawRoundsWork = (
+  stream: Stream,
+  setup: LockSetup,
+  latency: Latency,
+  rounds: number,
+): number[] => [
+  ...Array.from({ length: 1 + stream.pick(rounds - 1) }, () => drawShortWork(stream, setup)),
+  drawLongWork(stream, setup, latency),
+]
+
 /** Most clients start close enough together to compete. */
 const STARTS_WITHIN_MS = 50
 const drawStarts = (stream: Stream, clients: number, withinMs: number): number[] =>
   Array.from({ length: clients }, (_, index) => (index === 0 ? 0 : pickMs(stream, 0, withinMs)))
 
 /** Shares of the lease after which a refused client tries again. Shorter ones cost thousands of events and find nothing more. */
-const RETRY_LEASES = [0.05, 0.1, 0.2, 0.3] as const
+const RETRY_LEASES = [0.1, 0.2, 0.4, 0.6] as const
 const RETRY_MIN_MS = 50
 /** With more clients than this, each waits longer. */
 const CROWDED = 3
@@ -99,24 +123,21 @@ const SHARED_ONE_IN = 3
 const drawLockShape = (
   stream: Stream,
   setup: LockSetup,
-  { networks, longOneIn, spreadOneIn }: Shapes,
+  { networks, longOneIn, laterOneIn, spreadOneIn }: Shapes,
 ): Shape => {
   const { leaseMs, algorithm } = setup
   const latencyMs = pickOne(stream, networks)
   const isLong = stream.pick(longOneIn) === 0
-  const turnout = isLong ? LONG_TURNOUT : pickOne(stream, TURNOUTS)
+  const isLater = !isLong && stream.pick(laterOneIn) === 0
+  const turnout = isLong ? LONG_TURNOUT : isLater ? LATER_TURNOUT : pickOne(stream, TURNOUTS)
   const clients = pickOne(stream, turnout.clients)
-  const workMs = isLong
-    ? drawLongWork(stream, setup, latencyMs)
-    : pickOne(
-        stream,
-        WORK_LEASES.map((share) => share * leaseMs),
-      )
+  const rounds = pickOne(stream, turnout.rounds)
+  const workMs = isLong ? drawLongWork(stream, setup, latencyMs) : drawShortWork(stream, setup)
   const startsWithinMs = isLong || stream.pick(spreadOneIn) === 0 ? leaseMs : STARTS_WITHIN_MS
   const mayNest = algorithm.claims.some(({ guarantee }) => guarantee === 'reentrancy')
   return {
     clients,
-    rounds: pickOne(stream, turnout.rounds),
+    rounds,
     workload: {
       startMs: drawStarts(stream, clients, startsWithinMs),
       workMs,
@@ -126,6 +147,7 @@ const drawLockShape = (
       ...(stream.pick(2) === 0 ? { storeTimeoutMs: Math.max(STORE_MIN_MS, leaseMs / 10) } : {}),
       ...(mayNest && stream.pick(2) === 0 ? { nested: true } : {}),
       ...(sharesProcess(setup) && stream.pick(SHARED_ONE_IN) === 0 ? { clientsPerProcess: 2 } : {}),
+      ...(isLater ? { roundsWorkMs: drawRoundsWork(stream, setup, latencyMs, rounds) } : {}),
     },
     network: { latencyMs },
   }

@@ -9,7 +9,7 @@ import type { ClassDraw, FaultClass } from './classes/index.ts'
 import { lockSetupOf, withClients } from '../plan/lock-setup.ts'
 import { ensembleOf } from '../scenarios/scenario.ts'
 import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
-import { aimedMoment, commitAims, requestMoment } from './aims.ts'
+import { aimedMoment, requestMoment } from './aims.ts'
 import { isForGood, mayBeWrong } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
 
@@ -162,7 +162,6 @@ const drawKindsMixed = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => 
   const targets = withClients(setup, shape.clients)
   const faultTargets: FaultTargets = {
     ...targets,
-    ...(isProtocol(setup.algorithm) ? { aims: commitAims(targets) } : {}),
     spanMs: pickMs(stream, targets.leaseMs / 2, targets.leaseMs * 4),
   }
   const kinds = drawKinds(stream, menu.kinds)

@@ -2,8 +2,8 @@
 
 import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { numberedNames, serverNames, services } from '#sim'
-import type { AnyService } from '#sim'
+import { CLIENT_AIMS, numberedNames, serverNames, services } from '#sim'
+import type { AnyService, FactKind } from '#sim'
 import { InputError } from './errors.ts'
 import type { Parameters } from './fencing.ts'
 
@@ -49,7 +49,11 @@ export interface LockWithClients extends LockSetup {
   readonly stores: readonly string[]
   /** Drawn faults begin within this time, in ms. */
   readonly spanMs: number
+  /** The facts of a client at which drawn faults begin. */
+  readonly clientAims: readonly FactKind[]
 }
+
+const COORDINATOR_AIMS = ['transaction-began', 'transaction-began', 'decided'] as const
 
 /** Name of the node that runs the protected store. */
 export const STORE = 'store'
@@ -127,6 +131,7 @@ export const withClients = (setup: LockSetup, clients: number): LockWithClients 
     jobs: isProtocol(algorithm) ? [] : (algorithm.jobs ?? []).map(({ name }) => name),
     stores: isProtocol(algorithm) ? [] : [STORE],
     spanMs: 2 * leaseMs,
+    clientAims: isProtocol(algorithm) ? COORDINATOR_AIMS : CLIENT_AIMS,
   }
 }
 

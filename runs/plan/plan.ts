@@ -18,6 +18,10 @@ const ms = v.pipe(
   v.finite('a finite number of ms'),
   v.minValue(0, 'a number of ms, 0 or more'),
 )
+const msList = v.pipe(
+  v.array(ms, 'a list of ms'),
+  v.minLength(1, 'a list of at least one number of ms'),
+)
 const signedMs = v.pipe(v.number('a number of ms'), v.finite('a finite number of ms'))
 const whole = (minimum: number, maximum: number) =>
   v.pipe(
@@ -73,10 +77,7 @@ export const planSchema = v.strictObject({
   workload: v.optional(
     v.strictObject({
       /** When each client begins, in ms; the last value applies to all further clients. */
-      startMs: v.optional(
-        v.pipe(v.array(ms, 'a list of ms'), v.minLength(1, 'a list of at least one number of ms')),
-        [0],
-      ),
+      startMs: v.optional(msList, [0]),
       /** Time between reading the store and writing it. */
       workMs: v.optional(ms, 100),
       /** Time between a release and the next attempt. */
@@ -91,6 +92,8 @@ export const planSchema = v.strictObject({
       clientsPerProcess: v.optional(whole(1, 10_000), 1),
       /** How long a client waits for the store. */
       storeTimeoutMs: v.optional(ms, 30_000),
+      /** The work of the first rounds, one entry per round, in ms. Further rounds take `workMs`. */
+      roundsWorkMs: v.optional(msList),
     }),
     {},
   ),

@@ -6,6 +6,7 @@ import { checkers, commitCheckers, countOf, inMs, lockCheckers } from '#checkers
 import type { Checker, RunEnd, Verdict, VerdictName } from '#checkers'
 import { faults } from '#sim'
 import { DEFAULTS } from '../plan/defaults.ts'
+import { totalWorkMs } from '../plan/work.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { Remark } from './warnings.ts'
 
@@ -141,8 +142,8 @@ const hanging = (remarks: readonly Remark[]): readonly string[] =>
 /** A written plan without a time limit of its own, whose rounds take longer than the default. */
 const unfinished = ({ plan, why }: EndedRun): readonly string[] => {
   const { drawn, clients, rounds, horizonMs, workload } = plan
-  const { workMs, thinkMs } = workload
-  const neededMs = Math.max(rounds * (workMs + thinkMs), clients * rounds * workMs)
+  const workMs = totalWorkMs(workload, rounds)
+  const neededMs = Math.max(workMs + rounds * workload.thinkMs, clients * workMs)
   return why === 'horizon' && !drawn && horizonMs === DEFAULTS.horizonMs && neededMs > horizonMs
     ? [
         `${inMs(horizonMs)} are too short for ${countOf(rounds, 'round')} of ${countOf(clients, 'client')} (horizonMs in the plan)`,

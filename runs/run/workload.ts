@@ -15,6 +15,7 @@ import type {
 import type { AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { Plan } from '../plan/plan.ts'
+import { workMsOfRound } from '../plan/work.ts'
 import { checkedGenerator } from './run-context.ts'
 
 /** Name of the one lock that all clients use. */
@@ -218,7 +219,8 @@ function* useStore(
   { plan, fencing }: Shared,
   again: () => Process,
 ): Process<boolean> {
-  const { storeTimeoutMs, careful, workMs, nested } = plan.workload
+  const { storeTimeoutMs, careful, nested } = plan.workload
+  const workMs = workMsOfRound(plan.workload, member.roundsDone)
   const read = yield* store.read(held.token, storeTimeoutMs)
   if (!read.ok) {
     yield* mark({ kind: 'read-failed', hold, why: read.code })

@@ -7,6 +7,7 @@ import type { Verdict } from '#checkers'
 import { faults as faultKinds, listOf } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import type { Plan } from '../plan/plan.ts'
+import { longestWorkMs } from '../plan/work.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { briefFaultWords, faultWords, inSeconds } from '../plan/fault-words.ts'
@@ -34,15 +35,12 @@ interface Limits {
 }
 
 /** Work that takes longer than the lease violates guarantees without any fault. */
-const workWords = (
-  { workload: { workMs } }: Plan,
-  { leaseMs, holdMaxMs }: Limits,
-): readonly string[] =>
-  workMs < holdMaxMs
+const workWords = ({ workload }: Plan, { leaseMs, holdMaxMs }: Limits): readonly string[] =>
+  longestWorkMs(workload) < holdMaxMs
     ? []
     : [
         inSeconds(
-          `the work took ${workMs} ms, longer than the lease of ${Math.min(leaseMs, holdMaxMs)} ms`,
+          `the work took ${longestWorkMs(workload)} ms, longer than the lease of ${Math.min(leaseMs, holdMaxMs)} ms`,
         ),
       ]
 

@@ -6,6 +6,7 @@ import { faults as faultKinds, ordinalWord } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { inSeconds } from '../plan/fault-words.ts'
 import type { Plan } from '../plan/plan.ts'
+import { longestWorkMs, withEachWork } from '../plan/work.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import type { FaultFields } from './simpler-faults.ts'
 import { replaced, without } from './reduction.ts'
@@ -115,11 +116,11 @@ export const amountsOfLease = (plan: Plan, algorithm: AnyAlgorithm): readonly Am
   return [{ value, limit: value * LEASE_TIMES, changed }]
 }
 
-/** The time for which each client works. */
+/** The longest time for which a client works. */
 export const amountsOfWork = (plan: Plan): readonly Amount[] => {
-  const { workMs } = plan.workload
+  const workMs = longestWorkMs(plan.workload)
   const changed = (shorter: number): Changed => ({
-    plan: { ...plan, workload: { ...plan.workload, workMs: shorter } },
+    plan: { ...plan, workload: withEachWork(plan.workload, (ms) => Math.min(ms, shorter)) },
     difference: insteadOf(`work of ${shorter} ms`, `${workMs} ms`),
   })
   return [{ value: workMs, limit: 0, changed }]

@@ -3,6 +3,7 @@
 import { faults } from '#sim'
 import type { AnyFaultPlan, FaultPlan } from '#sim'
 import type { Plan } from '../plan/plan.ts'
+import { longestWorkMs, withEachWork } from '../plan/work.ts'
 import { withLengths } from './simpler-faults.ts'
 
 const SEEDS = 16
@@ -80,9 +81,9 @@ export function* nearby(plan: Plan, leaseMs: number): Generator<Plan, void, void
     const scaled = { ...plan, faults: plan.faults.map((fault) => scaledFault(fault, by)) }
     const isBlamed = plan.faults.length === 0
     if (!isBlamed) yield scaled
-    const { workload } = plan
-    if (workload.workMs > 0 && (isBlamed || workload.workMs * by < leaseMs)) {
-      yield { ...scaled, workload: { ...workload, workMs: workload.workMs * by } }
+    const workMs = longestWorkMs(plan.workload)
+    if (workMs > 0 && (isBlamed || workMs * by < leaseMs)) {
+      yield { ...scaled, workload: withEachWork(plan.workload, (ms) => ms * by) }
     }
   }
   yield* underOtherSeeds(plan, plan.seed)

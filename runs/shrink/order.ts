@@ -55,9 +55,11 @@ const countUnusual = ({ workload, network }: Plan): number =>
   ].filter(([value, byDefault]) => !isSame(value, byDefault)).length
 
 const rankOfWorkload = ({ workload }: Plan): readonly number[] => {
-  const { startMs, careful, nested } = workload
+  const { startMs, careful, nested, roundsWorkMs = [] } = workload
   const byDefault = DEFAULTS.workload
   return [
+    roundsWorkMs.length,
+    ...roundsWorkMs.flatMap((ms) => rankOfNumber(ms, byDefault.workMs)),
     Number(careful),
     Number(nested),
     ...(['workMs', 'thinkMs', 'retryMs', 'storeTimeoutMs'] as const).flatMap((name) =>

@@ -92,11 +92,10 @@ const prolonged = (fault: AnyFaultPlan, by: number): AnyFaultPlan =>
 
 /** The usual work and network, even if faults must last longer for that: it makes the plan shorter. */
 export const usualForLonger: Reduction = function* (plan) {
-  const { workload } = plan
   for (let by = 0; by < LONGER_COUNT; by++) {
     const longer = { ...plan, faults: plan.faults.map((fault) => prolonged(fault, by)) }
     yield withWork(longer, DEFAULTS.workload)
-    for (const name of Object.keys(workload) as (keyof Plan['workload'])[]) {
+    for (const name of Object.keys(DEFAULTS.workload) as (keyof Plan['workload'])[]) {
       yield withWork(longer, { [name]: DEFAULTS.workload[name] })
     }
     yield withLatency(longer, DEFAULTS.network.latencyMs)

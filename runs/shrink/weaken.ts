@@ -4,6 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../plan/plan.ts'
 import { leavesNobody } from './unrecoverable.ts'
 import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
+import { evenerWork } from './even-work.ts'
 import { lowerNames, noLabels, rounderSeed, underOtherSeeds } from './labels.ts'
 import { fewerClients, fewerFaults, fewerRounds, fewerServers } from './members.ts'
 import { simplerMoments } from './simpler-moments.ts'
@@ -23,6 +24,7 @@ const parts: readonly Reduction[] = [
   fewerFaults,
   fewerClients,
   fewerRounds,
+  evenerWork,
   fewerServers,
   noLabels,
   exacterClocks,

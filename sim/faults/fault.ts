@@ -52,12 +52,14 @@ export interface FaultTargets {
   }[]
   /** The node of the store, if there is one. */
   readonly stores: readonly string[]
-  /** Facts at which drawn faults begin; `CLIENT_AIMS` if left out. */
-  readonly aims?: readonly Aim[]
+  /** The facts of a client at which drawn faults begin; `CLIENT_AIMS` if left out. */
+  readonly clientAims?: readonly FactKind[]
   /** The lease of the lock in ms; a finite stand-in if it never expires. */
   readonly leaseMs: number
   /** Faults should begin within this time, in ms. */
   readonly spanMs: number
+  /** Whether a fault that has a duration must last longer than the lease. */
+  readonly outlastsLease?: boolean
 }
 
 /** A fault in a plan. Fields that several kinds have mean the same in each of them. */
@@ -154,25 +156,45 @@ export const CLIENT_AIMS = [
   'releasing',
 ] as const
 
-/**
- * Draws the moment of a fault: half of them are a time, the others follow an action of a client, some with a short delay.
- * The latter find far more bugs.
- */
-export const drawMoment = (stream: Stream, targets: FaultTargets): Moment => {
-  if (stream.pick(2) === 0) return pickMs(stream, 0, targets.spanMs)
-  const aimed =
-    targets.aims === undefined
-      ? { node: pickOne(stream, targets.clients), event: pickOne(stream, CLIENT_AIMS) }
-      : pickOne(stream, targets.aims)
-  const aim = { ...aimed, nth: 1 + stream.pick(2) }
-  return stream.pick(2) === 0 ? aim : { ...aim, afterMs: pickMs(stream, 0, targets.leaseMs / 4) }
+/** Times are multiples of 1/8 ms; within a few ms any of them can be drawn. */
+const FEW_MS = 20
+
+/** Draws a moment after a fact: one of these occurrences of it, and a delay of up to one of these lengths. */
+export const drawMomentAfter = (
+  stream: Stream,
+  aim: Aim,
+  occurrences: readonly number[],
+  delaysMaxMs: readonly number[],
+): Moment => {
+  const at = { ...aim, nth: pickOne(stream, occurrences) }
+  const maxMs = pickOne(stream, delaysMaxMs)
+  if (maxMs === 0) return at
+  const afterMs =
+    maxMs <= FEW_MS ? stream.pick(Math.round(maxMs * 8) + 1) / 8 : pickMs(stream, 0, maxMs)
+  return { ...at, afterMs }
 }
 
-/** Draws the duration of a fault: half of them within a lease, the others up to 2.5 leases. */
-export const drawLength = (stream: Stream, targets: FaultTargets): number =>
-  stream.pick(2) === 0
-    ? pickMs(stream, 1, targets.leaseMs)
-    : pickMs(stream, targets.leaseMs, targets.leaseMs * 2.5)
+/**
+ * Draws the moment of a fault. One in four is a time. The others follow an action of a client, which finds far more bugs: of `node`, if
+ * that is a client.
+ */
+export const drawMoment = (stream: Stream, targets: FaultTargets, node?: string): Moment => {
+  const { clients, clientAims = CLIENT_AIMS, leaseMs, spanMs } = targets
+  if (stream.pick(4) === 0) return pickMs(stream, 0, spanMs)
+  const aim = {
+    node: node !== undefined && clients.includes(node) ? node : pickOne(stream, clients),
+    event: pickOne<FactKind>(stream, clientAims),
+  }
+  return drawMomentAfter(stream, aim, [1, 2], [0, 0, FEW_MS, leaseMs / 4])
+}
+
+/** Draws the duration of a fault: half of them are within a lease, a third of those very short; the others take up to 2.5 leases. */
+export const drawLength = (stream: Stream, { leaseMs, outlastsLease }: FaultTargets): number => {
+  if (outlastsLease === true || stream.pick(2) === 0) {
+    return pickMs(stream, leaseMs * 1.05, leaseMs * 2.5)
+  }
+  return pickMs(stream, 1, stream.pick(3) === 0 ? leaseMs / 10 : leaseMs)
+}
 
 /** Draws a client or a server of the lock. */
 export const anyNode = (stream: Stream, targets: FaultTargets): string =>

@@ -10,7 +10,15 @@ import { partition } from './partition.ts'
 import { pause } from './pause.ts'
 import { suspend } from './suspend.ts'
 
-export { CLIENT_AIMS, defineFault, pickMs, pickOne } from './fault.ts'
+export {
+  CLIENT_AIMS,
+  defineFault,
+  drawLength,
+  drawMoment,
+  drawMomentAfter,
+  pickMs,
+  pickOne,
+} from './fault.ts'
 export type { Aim, FaultTargets, FaultEffect, FaultKind, FaultPlan } from './fault.ts'
 export type { Form } from './fields.ts'
 export { armFaults } from './inject.ts'

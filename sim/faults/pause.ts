@@ -34,10 +34,13 @@ export const pause = defineFault<v.InferOutput<typeof schema>>({
     world.pause(world.node(node), false)
     return () => world.resume(world.node(node), false)
   },
-  draw: (stream, targets) => ({
-    kind: 'pause',
-    node: stream.pick(4) === 0 ? anyNode(stream, targets) : pickOne(stream, targets.clients),
-    at: drawMoment(stream, targets),
-    forMs: drawLength(stream, targets),
-  }),
+  draw(stream, targets) {
+    const node = stream.pick(4) === 0 ? anyNode(stream, targets) : pickOne(stream, targets.clients)
+    return {
+      kind: 'pause',
+      node,
+      at: drawMoment(stream, targets, node),
+      forMs: drawLength(stream, targets),
+    }
+  },
 })

@@ -39,10 +39,13 @@ export const suspend = defineFault<v.InferOutput<typeof schema>>({
     world.pause(world.node(node), true)
     return () => world.resume(world.node(node), true)
   },
-  draw: (stream, targets) => ({
-    kind: 'suspend',
-    node: pickOne(stream, targets.clients),
-    at: drawMoment(stream, targets),
-    forMs: drawLength(stream, targets),
-  }),
+  draw(stream, targets) {
+    const node = pickOne(stream, targets.clients)
+    return {
+      kind: 'suspend',
+      node,
+      at: drawMoment(stream, targets, node),
+      forMs: drawLength(stream, targets),
+    }
+  },
 })

@@ -1,15 +1,23 @@
 /** Classes of client faults: `none`, `client-crash`, `client-pause`, `client-suspend`. */
 
-import { pickMs, pickOne } from '#sim'
-import type { AnyFaultPlan } from '#sim'
+import { drawMoment, faults, pickMs, pickOne } from '#sim'
+import type { AnyFaultPlan, FaultTargets, Stream } from '#sim'
 import { defineFaultClass } from './fault-class.ts'
+import type { ClassDraw } from './fault-class.ts'
 import { isClient } from '../../plan/lock-setup.ts'
-import { beyondLease, momentFor } from './moments.ts'
 
 const strikesClient =
   (kind: 'crash' | 'pause' | 'suspend') =>
   (fault: AnyFaultPlan): boolean =>
     fault.kind === kind && isClient(fault.node)
+
+/** The fault as its kind draws it, but only for a client and for longer than the lease. */
+const drawBeyondLease =
+  (kind: 'pause' | 'suspend') =>
+  (stream: Stream, targets: FaultTargets): ClassDraw => {
+    const fault = faults[kind].draw(stream, { ...targets, groups: [], outlastsLease: true })
+    return { faults: fault === undefined ? [] : [fault as AnyFaultPlan] }
+  }
 
 /** No faults: only latencies and the order of events are random. */
 export const none = defineFaultClass({
@@ -33,7 +41,7 @@ export const clientCrash = defineFaultClass({
     const silent = stream.pick(3) === 0 ? { silent: true } : {}
     const back = stream.pick(2) === 0 ? {} : { forMs: pickMs(stream, 1, targets.leaseMs * 1.5) }
     return {
-      faults: [{ kind: 'crash', node, at: momentFor(stream, targets, node), ...silent, ...back }],
+      faults: [{ kind: 'crash', node, at: drawMoment(stream, targets, node), ...silent, ...back }],
     }
   },
 })
@@ -45,19 +53,7 @@ export const clientPause = defineFaultClass({
   kinds: ['pause'],
   summary: 'a client is paused for longer than its lease (GC, SIGSTOP); its clocks keep running',
   owns: strikesClient('pause'),
-  draw(stream, targets) {
-    const node = pickOne(stream, targets.clients)
-    return {
-      faults: [
-        {
-          kind: 'pause',
-          node,
-          at: momentFor(stream, targets, node),
-          forMs: beyondLease(stream, targets),
-        },
-      ],
-    }
-  },
+  draw: drawBeyondLease('pause'),
 })
 
 /** A client's machine is suspended for longer than its lease: its monotonic clock stops, too. */
@@ -67,17 +63,5 @@ export const clientSuspend = defineFaultClass({
   kinds: ['suspend'],
   summary: 'a client’s machine is suspended for longer than its lease; its monotonic clock stops',
   owns: strikesClient('suspend'),
-  draw(stream, targets) {
-    const node = pickOne(stream, targets.clients)
-    return {
-      faults: [
-        {
-          kind: 'suspend',
-          node,
-          at: momentFor(stream, targets, node),
-          forMs: beyondLease(stream, targets),
-        },
-      ],
-    }
-  },
+  draw: drawBeyondLease('suspend'),
 })

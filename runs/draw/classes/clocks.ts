@@ -1,9 +1,8 @@
 /** Classes of clock faults: `clock-jump`, `clock-drift`, `client-clock-skew`. */
 
-import { pickMs, pickOne } from '#sim'
+import { drawMoment, pickMs, pickOne } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { defineFaultClass } from './fault-class.ts'
-import { momentFor } from './moments.ts'
 
 /** Wall clocks jump ahead or back by up to two leases. */
 export const clockJump = defineFaultClass({
@@ -20,7 +19,7 @@ export const clockJump = defineFaultClass({
       faults.push({
         kind: 'clock',
         node: pickOne(stream, nodes),
-        at: momentFor(stream, targets),
+        at: drawMoment(stream, targets),
         jumpMs: sign * pickMs(stream, 1, targets.leaseMs * 2),
       })
     }

@@ -1,11 +1,11 @@
 /** Classes of network faults: `late-message`, `lost-reply`, `partition`. */
 
-import { pickMs, pickOne } from '#sim'
+import { drawLength, drawMoment, pickMs, pickOne } from '#sim'
 import type { AnyFaultPlan, Stream } from '#sim'
 import { defineFaultClass } from './fault-class.ts'
 import type { LockWithClients } from '../../plan/lock-setup.ts'
 import { isClient } from '../../plan/lock-setup.ts'
-import { anyLength, beyondLease, momentFor } from './moments.ts'
+import { anyLength } from './lengths.ts'
 
 /** A server of the lock or the store; the store more often, because late messages do most harm there. */
 const partnerOf = (stream: Stream, { servers, stores }: LockWithClients): string =>
@@ -28,7 +28,7 @@ export const lateMessage = defineFaultClass({
         kind: 'message',
         from,
         to: partnerOf(stream, targets),
-        at: momentFor(stream, targets, from),
+        at: drawMoment(stream, targets, from),
         nth: 1 + stream.pick(2),
         ...(isLate
           ? { action: 'delay', byMs: pickMs(stream, 1, targets.leaseMs * 2.5) }
@@ -52,7 +52,7 @@ export const lostReply = defineFaultClass({
     if (servers.length === 0) return { skip: 'it has no servers' }
     // A quorum can do without one of several replies, so sometimes all replies are lost.
     const silent = stream.pick(2) === 0 ? [pickOne(stream, servers)] : servers
-    const at = momentFor(stream, targets, to)
+    const at = drawMoment(stream, targets, to)
     const nth = 1 + stream.pick(2)
     return {
       faults: silent.map(
@@ -90,8 +90,11 @@ export const partition = defineFaultClass({
         {
           kind: 'partition',
           groups: groups.map((group) => [...group]),
-          at: momentFor(stream, targets, client),
-          forMs: stream.pick(2) === 0 ? beyondLease(stream, targets) : anyLength(stream, targets),
+          at: drawMoment(stream, targets, client),
+          forMs:
+            stream.pick(2) === 0
+              ? drawLength(stream, { ...targets, outlastsLease: true })
+              : anyLength(stream, targets),
           ...oneWay,
           ...hold,
         },

@@ -1,14 +1,14 @@
 /** Classes of server faults: `server-crash`, `server-loss`, `failover`. */
 
-import { pickMs, pickOne, services } from '#sim'
-import type { AnyFaultPlan, Stream } from '#sim'
+import { drawMoment, pickMs, pickOne, services } from '#sim'
+import type { AnyFaultPlan, Moment, Stream } from '#sim'
 import type { Plan } from '../../plan/plan.ts'
 import { durable, serversWithDisk } from '../../scenarios/scenario.ts'
 import { defineFaultClass } from './fault-class.ts'
 import type { ClassDraw } from './fault-class.ts'
 import type { LockWithClients } from '../../plan/lock-setup.ts'
 import { isClient } from '../../plan/lock-setup.ts'
-import { anyLength, momentFor } from './moments.ts'
+import { anyLength } from './lengths.ts'
 
 /** Longer than the minute within which a free lock must be granted. */
 const OUTAGE_MS = 90_000
@@ -22,7 +22,7 @@ const crashOf = (
   {
     kind: 'crash',
     node,
-    at: momentFor(stream, targets),
+    at: drawMoment(stream, targets),
     forMs: stream.pick(3) === 0 ? OUTAGE_MS : anyLength(stream, targets),
     ...(stream.pick(3) === 0 ? { silent: true } : {}),
     ...(losesDisk ? { losesDisk } : {}),
@@ -73,7 +73,7 @@ export const serverDisk = defineFaultClass({
         {
           kind: 'disk',
           node: pickOne(stream, servers),
-          at: momentFor(stream, targets),
+          at: drawMoment(stream, targets),
           forMs: stream.pick(3) === 0 ? OUTAGE_MS : anyLength(stream, targets),
           ...(stream.pick(4) === 0 ? { writeMs: pickMs(stream, 10, 2_000) } : {}),
         },
@@ -130,7 +130,7 @@ export const failover = defineFaultClass({
           {
             kind: 'crash',
             node,
-            at: momentFor(stream, targets),
+            at: drawMoment(stream, targets),
             forMs: anyLength(stream, targets),
           },
         ],
@@ -146,7 +146,7 @@ export const failover = defineFaultClass({
     if (!replicates && (nodes.length > 1 || algorithm.scales !== service)) {
       return { skip: 'its servers are independent, without replicas' }
     }
-    const at = momentFor(stream, targets)
+    const at = drawMoment(stream, targets)
     const lag = stream.pick(2) === 0
     const size = Math.max(2, nodes.length)
     const leader = `${nodeName}-1`
@@ -179,8 +179,6 @@ export const failover = defineFaultClass({
     }
   },
 })
-
-type Moment = ReturnType<typeof momentFor>
 
 /** When the same client tries to acquire the lock, or at any earlier time. */
 const before = (stream: Stream, at: Moment): Moment =>

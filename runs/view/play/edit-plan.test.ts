@@ -6,6 +6,7 @@ import { parsePlan } from '../../plan/plan.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
 import type { PlanInput } from '../../core.ts'
 import {
+  delayedTo,
   delayOf,
   draggedFault,
   roundedDrag,
@@ -21,6 +22,11 @@ const plans = fc
   .record({ lock: fc.constantFrom(...algorithms), seed: fc.nat(100_000) })
   .map(({ lock, seed }) => sparsePlan(drawPlan(lock, seed)))
   .filter(({ faults = [] }) => faults.length > 0)
+  // The page writes a delay of 0 as none.
+  .map(({ faults = [], ...plan }) => ({
+    ...plan,
+    faults: faults.map((fault) => ({ ...fault, at: delayedTo(fault.at, delayOf(fault.at)) })),
+  }))
 
 const edges = fc.constantFrom('start' as const, 'end' as const)
 const moves = fc.integer({ min: -400_000, max: 400_000 }).map((ticks) => ticks * TICK)

@@ -1,0 +1,28 @@
+/** How long the clients of a plan work, round by round. */
+
+import type { Plan } from './plan.ts'
+
+type Workload = Plan['workload']
+type Work = Pick<Workload, 'workMs' | 'roundsWorkMs'>
+
+/** The work of one round, counted from 0. */
+export const workMsOfRound = ({ workMs, roundsWorkMs }: Work, round: number): number =>
+  roundsWorkMs?.[round] ?? workMs
+
+/** The longest work that a workload names. */
+export const longestWorkMs = ({ workMs, roundsWorkMs = [] }: Work): number =>
+  roundsWorkMs.reduce((longest, ms) => Math.max(longest, ms), workMs)
+
+/** The work of one client in so many rounds. */
+export const totalWorkMs = ({ workMs, roundsWorkMs = [] }: Work, rounds: number): number =>
+  roundsWorkMs.slice(0, rounds).reduce((sum, ms) => sum + ms - workMs, rounds * workMs)
+
+/** The workload with the work of every round changed. */
+export const withEachWork = (workload: Workload, change: (ms: number) => number): Workload => {
+  const { workMs, roundsWorkMs } = workload
+  return {
+    ...workload,
+    workMs: change(workMs),
+    ...(roundsWorkMs === undefined ? {} : { roundsWorkMs: roundsWorkMs.map((ms) => change(ms)) }),
+  }
+}
