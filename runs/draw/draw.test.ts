@@ -34,6 +34,13 @@ describe('a drawn plan', () => {
     expect({ ...one, algorithm: '' }).not.toEqual({ ...other, algorithm: '' })
   })
 
+  once('gives a client that must see a record twice the time for both attempts', () => {
+    for (const seed of SEEDS) {
+      const { progressWithinMs, workload } = drawPlan(algorithmNamed('dynamodb-lease'), seed)
+      expect(progressWithinMs).toBeGreaterThan(4 * workload.retryMs)
+    }
+  })
+
   once('gives a lock with a long timeout the time to try again', () => {
     const lock = algorithmNamed('mysql-get-lock')
     const classPlan = drawPlan(lock, 0, {

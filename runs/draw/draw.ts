@@ -10,6 +10,7 @@ import type { Stream } from '#sim'
 import { allFaultClasses, faultClassNamed } from './classes/index.ts'
 import { DRAWN_KINDS, FAULT_KINDS } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
+import type { Shape } from './shape.ts'
 import { drawSwarm } from './swarm.ts'
 import type { Menu } from './swarm.ts'
 import { filledPlan } from '../plan/defaults.ts'
@@ -18,7 +19,7 @@ import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { lockSetupOf, withClients } from '../plan/lock-setup.ts'
-import type { LockSetup } from '../plan/lock-setup.ts'
+import type { LockSetup, ServerGroup } from '../plan/lock-setup.ts'
 
 /** Options for all drawn plans. */
 export interface ClassOverrides {
@@ -47,11 +48,22 @@ export interface Skip {
 const PROGRESS_LEASES = 3
 /** The same in reply timeouts: one request times out, and the next one succeeds. */
 const PROGRESS_ANSWERS = 2
+/** The same in retry delays, if the client must see the same record in two attempts: it waits for up to twice the delay before each. */
+const PROGRESS_RETRIES = 6
 const PROGRESS_MIN_MS = 60_000
 
+/** If no server ends a lease, clients have to watch the record of the holder. */
+const endsLeases = ({ definition }: ServerGroup): boolean =>
+  definition.leaseEndMs !== undefined || definition.leaseEndWallMs !== undefined
+
 /** Time within which a client must get a free lock. */
-const progressOf = ({ leaseMs, answerTimeoutMs }: LockSetup): number =>
-  Math.max(PROGRESS_MIN_MS, PROGRESS_LEASES * leaseMs, PROGRESS_ANSWERS * answerTimeoutMs)
+const progressOf = ({ leaseMs, answerTimeoutMs, groups }: LockSetup, retryMs: number): number =>
+  Math.max(
+    PROGRESS_MIN_MS,
+    PROGRESS_LEASES * leaseMs,
+    PROGRESS_ANSWERS * answerTimeoutMs,
+    groups.some(endsLeases) ? 0 : PROGRESS_RETRIES * retryMs,
+  )
 
 /** Faults begin within two leases and last for up to two and a half; recovery takes some time, too. */
 const FAULTS_LEASES = 5
@@ -64,8 +76,8 @@ const EVENTS_LONG = 5_000
 /** Real code opens connections, and sends more requests than a model. */
 const EVENTS_OF_REAL_CODE = 4
 
-const drawLimits = (stream: Stream, setup: LockSetup) => {
-  const progressWithinMs = progressOf(setup)
+const drawLimits = (stream: Stream, setup: LockSetup, { workload }: Shape) => {
+  const progressWithinMs = progressOf(setup, workload.retryMs ?? 0)
   const times = runsRealCode(setup.algorithm) ? EVENTS_OF_REAL_CODE : 1
   return stream.pick(LONG_ONE_IN) === 0
     ? {
@@ -140,7 +152,7 @@ export const planDrawer = (
       faults: [...drawn.faults],
       services: { ...shape.services, ...drawn.services },
       ...(fencing === undefined ? {} : { store: { fencing } }),
-      ...drawLimits(stream, setup),
+      ...drawLimits(stream, setup, shape),
     })
   }
 }

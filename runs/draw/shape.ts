@@ -120,6 +120,10 @@ const sharesProcess = ({ algorithm }: LockSetup): boolean =>
 /** In one in `SHARED_ONE_IN` plans two clients share a process, if this can affect the lock. */
 const SHARED_ONE_IN = 3
 
+/** Whether the lock asks several servers that know nothing of each other. */
+const hasVotes = ({ groups }: LockSetup): boolean =>
+  groups.some(({ definition, nodes }) => nodes.length >= 3 && definition.firstLeader === undefined)
+
 const drawLockShape = (
   stream: Stream,
   setup: LockSetup,
@@ -133,7 +137,10 @@ const drawLockShape = (
   const clients = pickOne(stream, turnout.clients)
   const rounds = pickOne(stream, turnout.rounds)
   const workMs = isLong ? drawLongWork(stream, setup, latencyMs) : drawShortWork(stream, setup)
-  const startsWithinMs = isLong || stream.pick(spreadOneIn) === 0 ? leaseMs : STARTS_WITHIN_MS
+  const usualMs = isLong || stream.pick(spreadOneIn) === 0 ? leaseMs : STARTS_WITHIN_MS
+  // Requests that cross split the votes, so that a long hold depends on every server that has voted for it.
+  const splitsVotes = isLong && hasVotes(setup) && stream.pick(2) === 0
+  const startsWithinMs = splitsVotes ? latencyMs.maxMs / 2 : usualMs
   const mayNest = algorithm.claims.some(({ guarantee }) => guarantee === 'reentrancy')
   return {
     clients,
