@@ -189,7 +189,7 @@ describe('a new fault', () => {
   it('has only weaker plans that can be run', async () => {
     const { algorithmNamed, drawPlan, parsePlan, weakenings } = await import('../runs/library.ts')
     const lock = algorithmNamed('redlock')
-    const drawn = Array.from({ length: 120 }, (_, seed) => drawPlan(lock, seed))
+    const drawn = Array.from({ length: 360 }, (_, seed) => drawPlan(lock, seed))
     const congested = drawn.filter(({ faults }) =>
       faults.some(({ kind }) => kind === (congestion.kind as string)),
     )
@@ -219,7 +219,7 @@ describe('a new lock', () => {
   it('is fuzzed', async () => {
     const { code, out } = await locksim('fuzz hasty-lock --runs 50 --workers 1')
     expect(code).toBe(1)
-    expect(out).toMatch(/✗ ownership /)
+    expect(out).toMatch(/^✗ hasty-lock violated .*ownership/m)
   })
 
   it('is described, with its own texts and its violations', async () => {
