@@ -8,7 +8,6 @@ import { checkersOf } from '../runs/run/outcome.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
 import { RUNS_MAX } from './fuzz-budget.ts'
-import { withTokens } from './with-tokens.ts'
 
 export interface DiffOptions extends CampaignFlags {
   readonly markdown?: string
@@ -26,7 +25,7 @@ export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest =
   const { guarantee } = options
   const guarantees = checkersOf(versions.after).map((checker) => checker.guarantee)
   const timeMs = options.time ?? (options.runs === undefined ? TIME_MS : undefined)
-  const request = {
+  return {
     seed: options.seed ?? 0,
     runs: options.runs ?? RUNS_MAX,
     ...given({ timeMs }),
@@ -35,6 +34,4 @@ export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest =
       ? {}
       : { guarantee: oneOfWords('--guarantee', guarantee, guarantees) }),
   }
-  withTokens([versions.after, versions.before], { everyLock: false, ...request })
-  return request
 }

@@ -42,7 +42,7 @@ export const withPages = (folder: string, result: FuzzResult): FuzzResult => ({
   ...result,
   found: result.found.map((one) => {
     const { counterexample, guarantee } = one
-    const name = basename(fileNameOf(counterexample, causeNameOf(one)), '.json')
+    const name = basename(fileNameOf(counterexample, causeNameOf(one, result.found)), '.json')
     const plan = parsePlan(counterexample.plan)
     const { algorithm } = result
     return { ...one, html: writePage(folder, name, { plan, algorithm, guarantee }) }
@@ -79,10 +79,17 @@ export const diffPages = (
   { result, references, repeat }: Pick<DiffReportInput, 'result' | 'references' | 'repeat'>,
 ): ReadonlyMap<FoundDifference, string> =>
   new Map(
-    result.found.map((difference) => {
-      const { failing, guarantee, counterexample } = difference
+    [...result.found, ...result.changes].map((difference, _index, all) => {
+      const { failing, guarantee, counterexample, ending } = difference
+      const first = all.find((one) => one.failing === failing && one.guarantee === guarantee)
       const algorithm = result.versions[failing]
-      const name = asFileName(`${failing}.${guarantee}`)
+      const name = asFileName(
+        [
+          failing,
+          guarantee,
+          ...(first === difference || ending === undefined ? [] : [ending.name]),
+        ].join('.'),
+      )
       // No command or test can load an old version from Git, so its page has only the name of the lock.
       const lock = references[failing] ?? algorithm.name
       const plan = parsePlan({ ...counterexample.plan, algorithm: lock })

@@ -80,12 +80,17 @@ describe('a store that checks tokens, for a lock that gives none', () => {
 describe('a lock that documents nothing and never frees its key', () => {
   it.each([
     ['run', KEEPS_ITS_KEY, '--scenario', 'calm'],
-    ['fuzz', KEEPS_ITS_KEY, '--runs', '20', '--workers', '1'],
     ['matrix', KEEPS_ITS_KEY, '--under', 'none', '--seeds', '20', '--workers', '1'],
   ])('fails %s: nobody gets in', async (...words) => {
     const { code, out } = await locksim(words)
     expect(code).toBe(1)
     expect(concluded(out)).toMatch(/^⊘ .*(violated:? deadlock-freedom|nobody gets in)/)
+  })
+
+  it('fails fuzz, whose first line says so', async () => {
+    const { code, out } = await locksim(['fuzz', KEEPS_ITS_KEY, '--runs', '20', '--workers', '1'])
+    expect(code).toBe(1)
+    expect(out).toMatch(/^⊘ \S+ has a mistake: /)
   })
 })
 

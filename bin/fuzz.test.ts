@@ -52,11 +52,11 @@ describe('locksim fuzz', () => {
     }
   })
 
-  it('fits on one or two screens unless everything is asked for', async () => {
+  it('fits on one screen unless everything is asked for', async () => {
     const { out } = await locksim(`fuzz redis-set-px ${small}`)
     expect(out).toMatch(/^✗ redis-set-px: \S/)
-    expect(out.split('\n').length).toBeLessThan(48)
-    expect(out).toMatch(/\nshow: {2}npx locksim run redis-set-px --plan '\{/)
+    expect(out.split('\n').length).toBeLessThanOrEqual(24)
+    expect(out).toMatch(/\nmore: {2}--full shows each counterexample with its command/)
     expect(out.trimEnd().split('\n').at(-1)).toMatch(/^again: npx locksim fuzz /)
   })
 

@@ -329,7 +329,8 @@ describe('locksim show', () => {
       const ran = await locksim(`run redlock --scenario gc-pause --seed 42${full}`, page)
       const shown = await locksim(`show ${path}${full}`, page)
       expect(shown.code).toBe(0)
-      expect(shown.out.split('again:')[0]).toBe(ran.out.split('again:')[0])
+      // Without running, no repair is tried.
+      expect(shown.out.split('again:')[0]).toBe(ran.out.replace(' (tried)', '').split('again:')[0])
     },
   )
 

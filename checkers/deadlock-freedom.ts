@@ -160,8 +160,7 @@ export const deadlockFreedom = defineChecker({
   summary: 'once faults are over, a free lock is granted in time if a client asks for it',
   source:
     'Herlihy and Shavit, The Art of Multiprocessor Programming, chapter 2: deadlock-freedom; redis.io, "Distributed Locks with Redis": liveness property A',
-  remedy:
-    'let the lock expire soon after its holder dies: a TTL, or a session with short keepalives',
+  remedy: 'check that each release ends the lock, and let the lock of a dead holder expire',
   sees: ['denied', ...WAIT_KINDS],
   start: checkProgress,
 })

@@ -219,7 +219,7 @@ describe('a new lock', () => {
   it('is fuzzed', async () => {
     const { code, out } = await locksim('fuzz hasty-lock --runs 50 --workers 1')
     expect(code).toBe(1)
-    expect(out).toMatch(/^✗ hasty-lock violated .*ownership/m)
+    expect(out).toMatch(/^✗ hasty-lock has (a|another) mistake: .*removes the lock/m)
   })
 
   it('is described, with its own texts and its violations', async () => {

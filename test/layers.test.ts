@@ -20,6 +20,7 @@ const LAYERS = [
   'runs/scenarios',
   'runs/draw',
   'runs/shrink',
+  'runs/answer',
   'runs/story',
   'runs/explore',
   'runs/core-calls.ts',

@@ -14,6 +14,7 @@ import { checkExitCode, checkJson } from '../../runs/report/json/check-json.ts'
 import { checkChanges, checkDifferences, checkLine } from '../../runs/report/text/check-text.ts'
 import type { Stories } from '../../runs/report/text/check-text.ts'
 import { storyOfPlan } from '../../runs/story/rerun.ts'
+import { DOCS } from '../docs.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { collected, wholeNumber } from '../option-values.ts'
@@ -81,7 +82,7 @@ export const command = defineCommand<CheckOptions>({
       .option('--json', 'print the result as JSON')
       .addHelpText(
         'after',
-        '\nExit codes: 0 as recorded, 1 any difference, 2 bad input, 130 interrupted',
+        '\nExit codes: 0 as recorded or no worse, 1 a difference, 2 bad input, 130 interrupted',
       )
   },
   async run([given], options, io) {
@@ -127,7 +128,7 @@ export const command = defineCommand<CheckOptions>({
         ? new Map()
         : (await import('../counterexample-pages.ts')).checkPages(result, html)
     if (isText) {
-      writePage(checkDifferences(result, { stories, pages }, style), io)
+      writePage(checkDifferences(result, { stories, pages, docs: DOCS }, style), io)
       if (update && !result.interrupted) writePage(checkChanges(result, style), io)
       if (github) io.out(checkGithub(result, stories), 'commands')
     } else writeJson(checkJson(result), io)

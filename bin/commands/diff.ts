@@ -1,4 +1,4 @@
-/** `diff`: compares two versions of a lock, and shows what only one of them violates. */
+/** `diff`: compares two versions of a lock, and shows the defects and limits that only one of them has. */
 
 import { availableParallelism } from 'node:os'
 import { campaignWords } from '../../runs/campaign/campaign-options.ts'
@@ -46,6 +46,8 @@ const nothingRun = (versions: Versions, { seed, guarantee }: DiffRequest): DiffR
   runs: 0,
   sums: { before: emptySum(), after: emptySum() },
   found: [],
+  changes: [],
+  tokens: undefined,
   undecided: [],
   stopped: 'runs',
 })
@@ -84,7 +86,10 @@ const withoutLoading = (request: DiffRequest, beganMs: number): DiffRequest =>
 
 /** The parts of the reports that depend on the result. */
 const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => ({
-  result: { ...result, ...withNames({ sums: result.sums, found: result.found }, opened) },
+  result: {
+    ...result,
+    ...withNames({ sums: result.sums, found: result.found, changes: result.changes }, opened),
+  },
   names,
   // An old version from Git has another path here.
   references: Object.fromEntries(

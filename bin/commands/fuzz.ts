@@ -1,7 +1,11 @@
-/** `fuzz`: runs a lock with many random plans, and shows the smallest counterexample of each violated guarantee. */
+/** `fuzz`: runs a lock with many random plans, and shows its defects and the limits of its kind, each with a repair. */
 
-import { fuzzExitCode, mostTelling } from '../../runs/campaign/fuzz-outcome.ts'
-import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
+import { fuzzExitCode } from '../../runs/campaign/fuzz-outcome.ts'
+import type {
+  FuzzRequest,
+  FuzzResult,
+  ViolatedGuarantee,
+} from '../../runs/campaign/fuzz-request.ts'
 import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
 import { sourceOf } from '../../runs/campaign/campaign-options.ts'
 import { makeWritable } from '../../runs/files/text-file.ts'
@@ -16,6 +20,7 @@ import type { FuzzReportInput } from '../../runs/report/text/fuzz-text.ts'
 import { EXIT, worstOf } from '../../runs/run/outcome.ts'
 import { printable } from '../../runs/plan/printable.ts'
 import { storyOfPlan } from '../../runs/story/rerun.ts'
+import type { Story } from '../../runs/story/story.ts'
 import { askFuzz, fuzzOptions } from '../ask-fuzz.ts'
 import type { FuzzOptions } from '../ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
@@ -28,18 +33,22 @@ import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
 import { skippedText, withTokens } from '../with-tokens.ts'
 
-/** The input for the report: the result, the story of a counterexample, and the plans of failed runs. */
+/** The input for the report: the result, the stories of its counterexamples, and the plans of failed runs. */
 const pageOf = (result: FuzzResult, request: FuzzRequest): FuzzReportInput => {
-  const { algorithm, found, mishaps, neverReleased } = result
-  const top = mostTelling(found)
+  const { algorithm, mishaps, neverReleased } = result
+  const stories = new Map<ViolatedGuarantee, Story>()
   const planOf = (failed: { readonly run: number } | undefined) =>
     failed === undefined ? undefined : planOfRun(algorithm, sourceOf(request), failed.run - 1)
   return {
     result,
     reference: referenceOf(algorithm),
     options: fuzzOptions(request),
-    story:
-      top === undefined ? undefined : storyOfPlan(parsePlan(top.counterexample.plan), algorithm),
+    storyOf(one) {
+      const story = stories.get(one) ?? storyOfPlan(parsePlan(one.counterexample.plan), algorithm)
+      stories.set(one, story)
+      return story
+    },
+    docs: DOCS,
     failedPlan: planOf(mishaps[0]),
     stuckPlan: planOf(neverReleased.first),
   }
@@ -73,7 +82,10 @@ export const command = defineCommand<FuzzOptions>({
         '--faults <kinds>',
         'only these faults, e.g. pause,clock (see `npx locksim list faults`)',
       )
-      .option('--until <end>', 'when to stop: found (first violation), time (with --time) or runs')
+      .option(
+        '--until <end>',
+        'when to stop: found (first violation), defect (first mistake of the lock), time (with --time) or runs',
+      )
       .option('--guarantee <name>', 'look for this guarantee only')
       .option('--out <folder>', 'save the counterexamples there; an interrupted campaign resumes')
       .option('--html <folder>', 'write a page for each counterexample')
@@ -129,7 +141,7 @@ export const command = defineCommand<FuzzOptions>({
       }
     } else {
       for (const result of results) {
-        const input = { ...pageOf(result, request), docs: DOCS }
+        const input = pageOf(result, request)
         // Errors in the lock's own code need the full report.
         const isBrief = options.full !== true && !hasOwnTrouble(result)
         writePage((isBrief ? fuzzBrief : fuzzReport)(input, style), io)

@@ -1,27 +1,51 @@
 /** Compares two versions of a lock in this thread, also if they are in no file. */
 
+import { probe } from '../answer/probes.ts'
 import { compareRuns } from '../explore/diff/compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
-import type { Versions } from '../explore/diff/compare.ts'
+import type { Side, Versions } from '../explore/diff/compare.ts'
+import { tokenChangeOf } from '../explore/diff/tokens.ts'
 import { explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
-import { suspectGroupsOf } from './diff-versions.ts'
+import { isWorse } from './diff-outcome.ts'
+import { suspectGroupsOf } from './diff-suspects.ts'
+import { probingOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
+import { isRegression } from '../answer/endings.ts'
 
-/** The same as `diff`, but synchronous. It explains only the first guarantee that got worse, because each takes seconds. */
+/** The same as `diff`, but synchronous. It explains only the first thing that got worse, because each takes seconds. */
 export const worseHere = (
   versions: Versions,
   { runs, ...options }: CampaignOptions & { readonly runs: number },
 ): DiffResult => {
   const { before, after } = versions
   const { guarantee, seed } = options
-  const { sums, suspects } = compareRuns(versions, options, { from: 0, to: runs })
-  let worse: FoundDifference | undefined
-  for (const group of suspectGroupsOf(versions, guarantee, suspects)) {
-    if (group.failing === 'before') continue
-    worse = explainJob.work(after, { ...group, options, timeMs: undefined }, [before]).found
-    if (worse !== undefined) break
+  const comparison = compareRuns(versions, options, { from: 0, to: runs })
+  const { sums } = comparison
+  const probedIn = (side: Side) => {
+    const probing = probingOf(versions[side], options, sums[side])
+    return probing === undefined ? [] : probe(versions[side], probing).failures
   }
-  const found = worse === undefined ? [] : [worse]
-  return { versions, guarantee, seed, runs, sums, found, undecided: [], stopped: 'runs' }
+  const probed = { before: probedIn('before'), after: probedIn('after') }
+  const found: FoundDifference[] = []
+  for (const group of suspectGroupsOf(versions, options, { ...comparison, probed })) {
+    const { failing, ending } = group
+    if (found.length > 0 || failing === 'before') break
+    if (ending !== undefined && !isRegression(ending)) continue
+    const difference = explainJob.work(after, { ...group, options, timeMs: undefined }, [before])
+    if (difference !== undefined && isWorse(difference)) found.push(difference)
+  }
+  const tokens = tokenChangeOf([before, after], options)
+  return {
+    versions,
+    guarantee,
+    seed,
+    runs,
+    sums,
+    found,
+    changes: [],
+    tokens,
+    undecided: [],
+    stopped: 'runs',
+  }
 }

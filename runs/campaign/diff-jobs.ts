@@ -1,26 +1,37 @@
-/** The work of threads for `diff`: comparing runs, and explaining what only one version violates. */
+/** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import { diagnose } from '../answer/diagnose.ts'
+import { isDefect } from '../answer/endings.ts'
+import type { Ending } from '../answer/endings.ts'
+import { HARMFUL } from '../answer/hold-failures.ts'
+import { repairOf } from '../answer/repair.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedPlans, compareRuns } from '../explore/diff/compare.ts'
 import type { Comparison, Side } from '../explore/diff/compare.ts'
+import type { Contrast } from '../explore/diff/contrast.ts'
 import { differenceOf } from '../explore/diff/difference.ts'
 import type { VersionDifference } from '../explore/diff/difference.ts'
+import { ownEndingOf } from '../explore/diff/own-ending.ts'
+import type { Explained } from '../explore/smallest.ts'
 import { currentHost } from '../plan/host.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { withoutTraps } from '../sandbox/traps.ts'
-import type { Counterexample } from '../shrink/counterexample.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
+import type { SuspectGroup } from './diff-suspects.ts'
 import type { Job } from './workers.ts'
 
-/** A guarantee that only one version violates, with the smallest plan that shows it. */
-export interface FoundDifference {
-  /** The version that violates it. */
+/** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
+export interface FoundDifference extends Explained {
+  /** The version that has it. */
   readonly failing: Side
   readonly guarantee: GuaranteeName
-  readonly counterexample: Counterexample
   readonly similar: VersionDifference['similar']
+  /** Whether the versions were compared by the name of the ending. Otherwise the other version did not violate the guarantee at all. */
+  readonly byName: boolean
+  /** Whether the other version makes the same mistake, which another defect hides. */
+  readonly wasHidden?: boolean
 }
 
 /** Some runs of both versions. */
@@ -31,70 +42,75 @@ export const compareJob: Job<CampaignOptions & RunRange, Comparison> = {
     compareRuns({ before, after }, options, { from, to, ...(skip === undefined ? {} : { skip }) }),
 }
 
-/** Suspects that violated the same guarantee. */
-export interface SuspectGroup {
+/** A group to examine. */
+interface Examination extends SuspectGroup {
   readonly options: CampaignOptions
-  readonly failing: Side
-  readonly guarantee: GuaranteeName
-  /** The numbers of their runs, the simplest first. */
-  readonly runs: readonly number[]
-  /** Time for all of them. */
+  /** The time that is left. */
   readonly timeMs: number | undefined
 }
 
-/** Share of the time for making a plan smaller. The rest is for checking the result. */
-const SHRINKING_SHARE = 0.5
-
-/** With so many of the likeliest suspects examined, the others hardly matter. */
+/** So many of the likeliest suspects are examined to the end, however busy the machine is. The others hardly matter. */
 const EXAMINED_MIN = 10
 
-/** The result of examining suspects. */
-interface Examined {
-  readonly found: FoundDifference | undefined
-  /** Whether the time was enough to tell a difference from coincidences. */
-  readonly isDecided: boolean
+/** A difference with its counterexample, and with its repair if the violation is part of the answer on the lock. */
+const foundDifference = (
+  { failing, options }: Examination,
+  { failing: algorithm, guarantee, ending: name }: Contrast,
+  { plan, minimal, similar }: VersionDifference,
+  known?: Ending,
+): FoundDifference => {
+  const examined = { algorithm, guarantee }
+  const byName = name !== undefined
+  const counterexample = counterexampleOf({ ...examined, plan, minimal, everyFault: byName })
+  const found = { failing, guarantee, counterexample, similar, byName }
+  const ending = known ?? diagnose(examined, plan)?.ending
+  const isHarmful = byName || guarantee === options.guarantee || HARMFUL.includes(guarantee)
+  if (ending === undefined || (isDefect(ending.name) && !isHarmful)) return found
+  return { ...found, ending, repair: repairOf(examined, plan, ending) }
 }
 
-const explain = (
+const examine = (
   after: AnyAlgorithm,
-  { options, failing, guarantee, runs, timeMs }: SuspectGroup,
+  group: Examination,
   [before = after]: readonly AnyAlgorithm[],
-): Examined => {
+): FoundDifference | undefined => {
+  const { options, failing, ending, own, suspects, timeMs = Infinity } = group
   const versions = { before, after }
   const nowMs = (): number => withoutTraps(() => performance.now())
-  const endsAtMs = nowMs() + SHRINKING_SHARE * (timeMs ?? Infinity)
-  const isOver = (): boolean => nowMs() > endsAtMs
+  const endsAtMs = nowMs() + timeMs
   const planOf = comparedPlans(versions, options)
-  const contrast = {
+  const contrastIn = (guarantee: GuaranteeName): Contrast => ({
     guarantee,
     failing: versions[failing],
     other: failing === 'after' ? before : after,
-  }
-  return currentHost().guarded(() => {
-    for (const [examined, number] of runs.entries()) {
-      beginRun(number)
-      const difference = differenceOf(contrast, planOf(number), isOver)
-      if (difference === undefined) {
-        if (isOver()) return { found: undefined, isDecided: examined >= EXAMINED_MIN }
-        continue
-      }
-      const { similar, plan, minimal } = difference
-      const counterexample = counterexampleOf({
-        algorithm: contrast.failing,
-        guarantee,
-        plan,
-        minimal,
-      })
-      const found = { failing, guarantee, counterexample, similar }
-      return { found, isDecided: true }
-    }
-    return { found: undefined, isDecided: true }
+    fencing: options.fencing,
+    ...(ending === undefined ? {} : { ending }),
   })
+  if (own !== undefined) {
+    const { guarantee, run = 0, plan = planOf(run) } = own
+    beginRun(run)
+    const contrast = contrastIn(guarantee)
+    const difference = ownEndingOf(contrast, plan)
+    if (difference !== undefined) {
+      const found = foundDifference(group, contrast, difference, difference.ending)
+      return difference.wasHidden ? { ...found, wasHidden: true } : found
+    }
+  }
+  for (const [examined, { run, guarantee }] of suspects.entries()) {
+    if (examined >= EXAMINED_MIN && nowMs() > endsAtMs) break
+    beginRun(run)
+    const contrast = contrastIn(guarantee)
+    const difference = differenceOf(contrast, planOf(run))
+    const found = difference && foundDifference(group, contrast, difference)
+    // What looked like this defect may need a limit as well.
+    if (found !== undefined && (ending === undefined || found.ending?.name === ending)) return found
+  }
+  return undefined
 }
 
-/** Finds the first suspect that is no coincidence. */
-export const explainJob: Job<SuspectGroup, Examined> = {
+/** Finds the first suspect of a group that is no coincidence. */
+export const explainJob: Job<Examination, FoundDifference | undefined> = {
   module: import.meta.url,
   name: 'explainJob',
-  work: explain,
+  work: (...given) => currentHost().guarded(() => examine(...given)),
 }

@@ -1,6 +1,7 @@
 /** The outcome of a comparison: whether the new version is worse, and whether the runs say enough. */
 
 import type { GuaranteeName } from '#checkers'
+import { isRegression } from '../answer/endings.ts'
 import { comparedGuarantees } from '../explore/diff/compare.ts'
 import type { Side } from '../explore/diff/compare.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
@@ -13,6 +14,44 @@ import type { DiffResult } from './diff-versions.ts'
 export const failuresOf = ({ found }: DiffResult, side: Side): readonly FoundDifference[] =>
   found.filter(({ failing }) => failing === side)
 
+/** Whether a version is worse for having this. A guarantee that was compared as a whole is one that is documented or was asked for. */
+export const isWorse = ({ byName, ending, wasHidden = false }: FoundDifference): boolean =>
+  !byName || (ending !== undefined && isRegression(ending.name) && !wasHidden)
+
+const nameOf = ({ ending, guarantee }: FoundDifference): string => ending?.name ?? guarantee
+
+/** Separates what counts from what only changed, and leaves out what is told twice. */
+export const sortedDifferences = (
+  all: readonly FoundDifference[],
+): Pick<DiffResult, 'found' | 'changes'> => {
+  const worse = all.filter((one) => one.failing === 'after' && isWorse(one))
+  const changes = all.filter((one) => one.failing === 'after' && !isWorse(one))
+  // Each version can have the same fault with plans on which the other one holds. That is no improvement.
+  const isShared = (one: FoundDifference): boolean =>
+    [...worse, ...changes].some((other) =>
+      one.byName ? nameOf(other) === nameOf(one) : other.guarantee === one.guarantee,
+    )
+  const better = all.filter(
+    (one) => one.failing === 'before' && one.wasHidden !== true && !isShared(one),
+  )
+  const once = (some: readonly FoundDifference[]) =>
+    some.filter(
+      (one) =>
+        some.find(
+          (other) =>
+            nameOf(other) === nameOf(one) || (!one.byName && other.guarantee === one.guarantee),
+        ) === one,
+    )
+  return {
+    found: [...once(worse), ...once(better)],
+    changes: changes.filter((one) => worse.every((other) => nameOf(other) !== nameOf(one))),
+  }
+}
+
+/** Whether the new version has lost the protection of its tokens. */
+export const hasLostTokens = ({ tokens }: DiffResult): boolean =>
+  tokens !== undefined && tokens !== 'new'
+
 /** Compared guarantees that both versions violate. */
 export const violatedByBoth = ({
   versions,
@@ -22,7 +61,7 @@ export const violatedByBoth = ({
 }: DiffResult): readonly GuaranteeName[] =>
   comparedGuarantees(versions, guarantee).filter(
     (name) =>
-      found.every((difference) => difference.guarantee !== name) &&
+      found.every((difference) => difference.byName || difference.guarantee !== name) &&
       Object.values(sums).every(({ guarantees }) => (guarantees[name]?.counts.violated ?? 0) > 0),
   )
 
@@ -47,10 +86,11 @@ export const diffOutcome = (result: DiffResult): DiffOutcome => {
     ...(result.sums.after.runs === 0 ? ['there were no runs'] : doubtsIn(result)),
     ...(result.undecided.length === 0
       ? []
-      : [`the time was too short to examine violations of ${result.undecided.join(', ')}`]),
+      : [`the examination of ${result.undecided.join(', ')} was cut off`]),
     ...(result.stopped === 'interrupted' ? ['the comparison was interrupted'] : []),
   ]
-  if (failuresOf(result, 'after').length > 0) return { exitCode: EXIT.broken, whyInconclusive }
+  if (failuresOf(result, 'after').length > 0 || hasLostTokens(result))
+    return { exitCode: EXIT.broken, whyInconclusive }
   const { before, after } = result.sums
   // Both versions may share an error that is not about the change.
   if (after.errors > before.errors) return { exitCode: EXIT.input, whyInconclusive }

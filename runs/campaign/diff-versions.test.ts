@@ -4,8 +4,8 @@ import { repaired, original, throwing } from '../../test/helpers/edited-locks.ts
 import { once, slow } from '../../test/helpers/sample.ts'
 import { comparedGuarantees } from '../explore/diff/compare.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
-import { diffOutcome } from './diff-outcome.ts'
-import { diff, withoutDoubtfulPraise } from './diff-versions.ts'
+import { diffOutcome, sortedDifferences } from './diff-outcome.ts'
+import { diff } from './diff-versions.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 
 const blind = algorithmNamed('redis-blind-delete')
@@ -89,7 +89,7 @@ describe('diff', () => {
       { failing: 'before', guarantee: 'ownership' },
       { failing: 'before', guarantee: 'fencing' },
     ] as FoundDifference[]
-    expect(withoutDoubtfulPraise(found)).toEqual([found[0], found[2]])
+    expect(sortedDifferences(found).found).toEqual([found[0], found[2]])
   })
 
   once('refuses a parameter that one of the versions does not have', async () => {

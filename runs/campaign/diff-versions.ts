@@ -1,18 +1,25 @@
 /** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
 
 import { runsRealCode } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import type { ProbeOptions } from '../answer/probes.ts'
 import { partsOf } from '../explore/campaign.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
-import { comparedGuarantees, comparedPlans, runOfBeat, SIDES } from '../explore/diff/compare.ts'
+import { comparedPlans, runOfBeat, SIDES } from '../explore/diff/compare.ts'
 import type { Comparison, Side, Suspect, Versions } from '../explore/diff/compare.ts'
-import { addSum, bySize, emptySum } from '../explore/sum.ts'
+import { fencingFor, tokenChangeOf } from '../explore/diff/tokens.ts'
+import type { TokenChange } from '../explore/diff/tokens.ts'
+import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum, LockError } from '../explore/sum.ts'
+import { given } from '../plan/defaults.ts'
 import { InputError } from '../plan/errors.ts'
 import { campaignOptionsOf } from './campaign-options.ts'
 import { compareJob, explainJob } from './diff-jobs.ts'
-import type { FoundDifference, SuspectGroup } from './diff-jobs.ts'
-import { inOrder, LOST_MAX, sumOfLost } from './schedule.ts'
+import type { FoundDifference } from './diff-jobs.ts'
+import { sortedDifferences } from './diff-outcome.ts'
+import { suspectGroupsOf } from './diff-suspects.ts'
+import { inOrder, LOST_MAX, probedBy, sumOfLost } from './schedule.ts'
 import { openWorkers } from './workers.ts'
 import type { Workers } from './workers.ts'
 
@@ -28,7 +35,7 @@ interface DiffProgress {
 export interface DiffRequest extends CampaignOptions {
   /** Maximum number of plans. */
   readonly runs: number
-  /** Time limit in ms of real time. */
+  /** Time limit in ms of real time. The likeliest differences are examined to the end, even if that takes longer. */
   readonly timeMs?: number
   /** Number of threads; 1 by default. */
   readonly workers?: number
@@ -47,78 +54,37 @@ export interface DiffResult {
   readonly runs: number
   /** What each version did in these runs. */
   readonly sums: Readonly<Record<Side, CampaignSum>>
-  /** At most one for each version and guarantee; those of the new version first. */
+  /** What makes the new version worse, then what only the old one has: at most one for each defect, limit and other guarantee. */
   readonly found: readonly FoundDifference[]
-  /** Guarantees that only the new version violated in some runs, without time to find out whether by chance. */
-  readonly undecided: readonly GuaranteeName[]
+  /** What only the new version shows without being worse: a new limit, or a defect that another one hid before. */
+  readonly changes: readonly FoundDifference[]
+  /** How its fencing tokens have changed. It is worse unless they are new. */
+  readonly tokens: TokenChange | undefined
+  /** Defects, limits and guarantees that only the new version showed in some runs, and whose examination was cut off. */
+  readonly undecided: readonly string[]
   readonly stopped: 'runs' | 'time' | 'interrupted' | 'mishaps'
 }
 
-/** Suspects of one guarantee that are examined. Coincidences are recognised after a few runs. */
-const SUSPECTS_MAX = 100
 /** The share of the time for the search; the rest is for explaining what it found. */
 const SEARCH_SHARE = 0.5
 
 /** Runs of real code per part. A part that has begun is finished when the time is over. */
 const SLOW_PART_RUNS = 50
 
-const countBy = (suspects: readonly Suspect[]): ReadonlyMap<string, number> => {
-  const counts = new Map<string, number>()
-  for (const { signature } of suspects) counts.set(signature, (counts.get(signature) ?? 0) + 1)
-  return counts
-}
-
-/**
- * The runs to examine. First come the combinations of faults with which this version fails more often than the other one:
- * coincidences are about as frequent on both sides. Of each combination the simplest run comes first.
- */
-const likelyFirst = (
-  suspects: readonly Suspect[],
-  opposite: readonly Suspect[],
-): readonly Suspect[] => {
-  const own = countBy(suspects)
-  const others = countBy(opposite)
-  const excessOf = ({ signature }: Suspect): number =>
-    (own.get(signature) ?? 0) - (others.get(signature) ?? 0)
-  const turns = new Map<string, number>()
-  return suspects
-    .toSorted(bySize)
-    .map((suspect) => {
-      const turn = turns.get(suspect.signature) ?? 0
-      turns.set(suspect.signature, turn + 1)
-      return { suspect, turn }
-    })
-    .sort((one, other) => one.turn - other.turn || excessOf(other.suspect) - excessOf(one.suspect))
-    .map(({ suspect }) => suspect)
-    .slice(0, SUSPECTS_MAX)
-}
-
-/** What to examine: the suspects of each version and guarantee. */
-export const suspectGroupsOf = (
-  versions: Versions,
-  guarantee: GuaranteeName | undefined,
-  suspects: readonly Suspect[],
-): readonly Pick<SuspectGroup, 'failing' | 'guarantee' | 'runs'>[] =>
-  SIDES.flatMap((failing) =>
-    comparedGuarantees(versions, guarantee).flatMap((name) => {
-      const ofGuarantee = suspects.filter((one) => one.guarantee === name)
-      const [own, opposite] = [true, false].map((isOwn) =>
-        ofGuarantee.filter((one) => (one.failing === failing) === isOwn),
-      ) as [Suspect[], Suspect[]]
-      const examined = likelyFirst(own, opposite).map(({ run }) => run)
-      return own.length === 0 ? [] : [{ failing, guarantee: name, runs: examined }]
-    }),
-  )
-
-/** Each version can violate the same guarantee with plans on which the other one holds. That is no improvement. */
-export const withoutDoubtfulPraise = (
-  found: readonly FoundDifference[],
-): readonly FoundDifference[] =>
-  found.filter(
-    ({ failing, guarantee }) =>
-      failing === 'after' ||
-      !found.some((other) => other.failing === 'after' && other.guarantee === guarantee),
-  )
+/** The request for the probes of a version; undefined if one guarantee is compared, which needs no names. */
+export const probingOf = (
+  algorithm: AnyAlgorithm,
+  options: CampaignOptions,
+  { runs, endings = [] }: CampaignSum,
+): ProbeOptions | undefined =>
+  options.guarantee === undefined && runs > 0
+    ? {
+        ...options,
+        ...given({ fencing: fencingFor(algorithm, options) }),
+        runs,
+        known: endings.map(({ ending }) => ending),
+      }
+    : undefined
 
 /** A running comparison. */
 class DiffState {
@@ -212,7 +178,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
   const state = new DiffState(request)
   const workers = openWorkers([after, before], request.workers ?? 1)
   const found: FoundDifference[] = []
-  const undecided: GuaranteeName[] = []
+  const undecided: string[] = []
   const close = (): void => void workers.close()
   try {
     state.report()
@@ -223,17 +189,29 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     )
     // Some explanations take long, so they are given up.
     signal?.addEventListener('abort', close)
+    const probedIn = async (side: Side) => {
+      const isCut = signal?.aborted === true || state.stopped === 'mishaps'
+      const probing = isCut ? undefined : probingOf(versions[side], options, state.sums[side])
+      return probing === undefined
+        ? []
+        : (await probedBy(workers, versions[side], probing)).failures
+    }
+    const [ofBefore, ofAfter] = await Promise.all([probedIn('before'), probedIn('after')])
+    const { sums, suspects } = state
     await inOrder(
-      suspectGroupsOf(versions, guarantee, state.suspects),
+      suspectGroupsOf(versions, options, {
+        sums,
+        suspects,
+        probed: { before: ofBefore, after: ofAfter },
+      }),
       (group) =>
         workers.run(explainJob, after, { ...group, options, timeMs: state.leftMs }, [before]),
       {
         lanes: workers.lanes,
         isOver: () => signal?.aborted === true,
-        taken(ended, { failing, guarantee: name }) {
-          const answer = 'answer' in ended ? ended.answer : undefined
-          if (answer?.found !== undefined) found.push(answer.found)
-          if (answer?.isDecided !== true && failing === 'after') undecided.push(name)
+        taken(ended, { failing, about }) {
+          if ('mishap' in ended && failing === 'after') undecided.push(about)
+          if ('answer' in ended && ended.answer !== undefined) found.push(ended.answer)
           state.report()
         },
       },
@@ -250,7 +228,8 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     seed,
     runs: state.runs,
     sums,
-    found: withoutDoubtfulPraise(found),
+    ...sortedDifferences(found),
+    tokens: tokenChangeOf([before, after], options),
     undecided,
     stopped,
   }

@@ -8,7 +8,7 @@ import { parsePlan } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
-import { causeNameOf, fuzzExitCode, mostTelling, untestedIn } from './fuzz-outcome.ts'
+import { causeNameOf, fuzzExitCode, untestedIn } from './fuzz-outcome.ts'
 import { toHold } from '../vitest/to-hold.ts'
 import type { FuzzRequest } from './fuzz-request.ts'
 import { PART_RUNS } from '../explore/campaign.ts'
@@ -157,12 +157,16 @@ describe('the outcome of a campaign', () => {
     expect(fuzzExitCode({ ...calm, mishapCount: 1 })).toBe(2)
   })
 
-  it('explains the deciding violation with the fewest faults, and those of any lease last', () => {
+  it('begins with the paused client, names the other limits, and ends with the other guarantees', () => {
     const { found } = result
-    expect(mostTelling(found)).toBe(found[0])
-    expect(found[0]).toMatchObject({ decides: true, anyLease: false })
-    expect(found.at(-1)?.anyLease).toBe(true)
-    expect(mostTelling(found.filter((one) => !one.decides))).toBeDefined()
-    expect(mostTelling([])).toBeUndefined()
+    expect(found[0]).toMatchObject({ decides: true, anyLease: true, ending: { way: 'paused' } })
+    const answered = found.filter(({ repair }) => repair !== undefined)
+    expect(answered.map(({ ending }) => ending?.name)).toEqual([
+      'late',
+      'forgets',
+      'failover',
+      'clock',
+    ])
+    expect(found.slice(0, answered.length)).toEqual(answered)
   })
 })

@@ -4,9 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { planDrawer } from '../draw/draw.ts'
 import { PART_RUNS, partsOf, planOfRun } from '../explore/campaign.ts'
 import type { RunRange } from '../explore/campaign.ts'
-import { runComparing } from '../explore/compare-causes.ts'
 import { explainedOf } from '../explore/smallest.ts'
-import type { Violation } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { InputError } from '../plan/errors.ts'
 import { fencingOf } from '../plan/fencing.ts'
@@ -22,9 +20,8 @@ import type { Notice } from './fuzz-folder.ts'
 import type { FuzzProgress, FuzzRequest, FuzzResult } from './fuzz-request.ts'
 import { sourceOf } from './campaign-options.ts'
 import { FuzzState } from './fuzz-state.ts'
-import type { ShrunkViolation } from './fuzz-state.ts'
 import type { Journal } from './journal.ts'
-import { counterexampleOfRun, inOrder, sumOfPart } from './schedule.ts'
+import { counterexampleOfRun, inOrder, partJob, probedBy, probeJob, sumOfPart } from './schedule.ts'
 import { openWorkers, thisThread } from './workers.ts'
 import type { Workers } from './workers.ts'
 
@@ -82,15 +79,13 @@ const campaign = async (
   } finally {
     journal?.close()
   }
-  const explain = (violations: readonly Violation[]): Promise<readonly ShrunkViolation[]> =>
-    Promise.all(
-      violations.map(async (violation) => ({
-        violation,
-        ...(await counterexampleOfRun(nearby, algorithm, violation)),
-      })),
-    )
-  const first = await explain(state.violations())
-  return state.result([...first, ...(await explain(state.further(first)))])
+  const { probing } = state
+  if (probing !== undefined) state.probed = await probedBy(workers, algorithm, probing)
+  const explained = state.violations().map(async (violation) => ({
+    violation,
+    ...(await counterexampleOfRun(nearby, algorithm, violation)),
+  }))
+  return state.result(await Promise.all(explained))
 }
 
 /** The number of plans that the audit repeats during the campaign. */
@@ -199,11 +194,11 @@ export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzRes
   const state = new FuzzState(algorithm, request)
   for (const part of partsOf({ from: 0, to: request.runs }, state)) {
     if (state.isOver()) break
-    const { compared, ...wanted } = state.wanted
-    state.take(runComparing(algorithm, state.source, { ...part, ...wanted }, compared))
+    state.take(partJob.work(algorithm, { ...part, ...state.wanted, source: state.source }, []))
   }
-  const explain = (violations: readonly Violation[]): readonly ShrunkViolation[] =>
-    violations.map((violation) => ({ violation, ...explainedOf(algorithm, violation) }))
-  const first = explain(state.violations())
-  return state.result([...first, ...explain(state.further(first))])
+  const { probing } = state
+  if (probing !== undefined) state.probed = probeJob.work(algorithm, probing, [])
+  return state.result(
+    state.violations().map((violation) => ({ violation, ...explainedOf(algorithm, violation) })),
+  )
 }

@@ -160,7 +160,7 @@ export const openFolder = (
           file: writeCounterexample(
             folder,
             { ...one.counterexample, code: codes.get(result.algorithm)?.atStart },
-            fileNameOf(one.counterexample, causeNameOf(one)),
+            fileNameOf(one.counterexample, causeNameOf(one, result.found)),
           ),
         })),
       })),

@@ -2,12 +2,14 @@
 
 import { describe, expect, it } from 'vitest'
 import type { GuaranteeName } from '#checkers'
+import { endingBy, namedRepair } from '../answer/endings.ts'
+import type { WayName } from '../answer/endings.ts'
 import { matrixGuarantees } from '../explore/cells.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { COUNTEREXAMPLE_FORMAT } from '../shrink/counterexample.ts'
-import { byTelling, causeNameOf, fuzzExitCode, mostTelling, untestedIn } from './fuzz-outcome.ts'
+import { byTelling, causeNameOf, fuzzExitCode, untestedIn } from './fuzz-outcome.ts'
 import type { Coverage, FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
 
 const algorithm = algorithmNamed('redlock')
@@ -21,6 +23,7 @@ const campaign = (verdicts: Coverage['verdicts'], others: Partial<FuzzResult> = 
     seed: 1,
     runs: 5,
     found: [],
+    unprobed: [],
     coverage: {
       runs: 5,
       contended: 5,
@@ -55,6 +58,10 @@ describe('the exit code of a campaign', () => {
     const nondeterminism = ['redlock, seed 7: another run']
     expect(fuzzExitCode(campaign({}, { nondeterminism }))).toBe(2)
     expect(fuzzExitCode(campaign(violated, { nondeterminism }))).toBe(2)
+  })
+
+  it('is 1 if only a probe violated a guarantee', () => {
+    expect(fuzzExitCode(campaign({}, { found: [found({}, { runs: 0 })] }))).toBe(1)
   })
 
   it('follows the guarantee that was asked for', () => {
@@ -106,7 +113,15 @@ const found = (
   ...others,
 })
 
+const ended = (way: WayName, plan: Partial<PlanInput> = {}): ViolatedGuarantee =>
+  found(plan, { ending: endingBy(way), repair: namedRepair(endingBy(way)) })
+
 describe('the name of a cause', () => {
+  it('has its ending if an earlier counterexample needs the same faults', () => {
+    const all = [ended('never-had-it'), ended('no-renewal')]
+    expect(all.map((one) => causeNameOf(one, all))).toEqual(['no-fault', 'no-fault.not-renewed'])
+  })
+
   it('says which faults it took and on what, and whether any lease fails by them', () => {
     expect(causeNameOf(found())).toBe('no-fault')
     expect(causeNameOf(found({ faults: [PAUSE, CRASH] }))).toBe('crash-server.pause-client')
@@ -117,21 +132,20 @@ describe('the name of a cause', () => {
 })
 
 describe('the counterexample that is shown first', () => {
-  /** Each is worse in one respect than the one before, and better in all that count less. */
   const inOrder = [
+    ended('no-renewal'),
+    ended('never-had-it', { faults: [PAUSE] }),
     found({ clients: 2, rounds: 1 }),
     found({ clients: 2, rounds: 2 }),
     found({ clients: 3, rounds: 1 }),
-    found({ clients: 2, rounds: 1, faults: [PAUSE, { ...PAUSE, at: 20 }] }),
-    found({ clients: 2, rounds: 1, faults: [CRASH] }),
+    ended('paused', { faults: [PAUSE, CRASH] }),
+    ended('forgets', { faults: [CRASH] }),
+    found({ faults: [PAUSE] }),
     found({}, { decides: false }),
-    found({}, { anyLease: true }),
   ]
 
-  it('is the lock’s own defect before any lease’s, one that decides, without trouble among servers, and small', () => {
+  it('is the simplest defect, then a guarantee that decides and is violated without any fault, then the paused client', () => {
     expect(inOrder.toReversed().toSorted(byTelling)).toEqual(inOrder)
-    expect(mostTelling(inOrder.toReversed())).toBe(inOrder[0])
-    expect(mostTelling([])).toBeUndefined()
   })
 
   it('takes a plan that leaves them out for one with two clients, one round and no faults', () => {

@@ -1,12 +1,13 @@
 /** The outcome of a campaign: its exit code, and the guarantees that it did not test. */
 
 import type { GuaranteeName } from '#checkers'
+import { ENDING_NAMES, isDefect } from '../answer/endings.ts'
 import { campaignOutcome } from '../explore/campaign-outcome.ts'
 import type { CampaignOutcome } from '../explore/campaign-outcome.ts'
 import { EXIT } from '../run/outcome.ts'
 import type { ExitCode } from '../run/outcome.ts'
 import { parsePlan } from '../plan/plan.ts'
-import { needsServerTrouble, signatureOf } from '../shrink/signature.ts'
+import { signatureOf } from '../shrink/signature.ts'
 import type { FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
 
 /** Guarantees that no run tested, although the lock offers them. */
@@ -28,7 +29,10 @@ export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
     nondeterminism,
     edited,
   } = result
-  const outcome = campaignOutcome(algorithm, coverage.verdicts, {
+  // What only a probe has violated did not hold either.
+  const probed = result.found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
+  const verdicts = { ...coverage.verdicts, ...Object.fromEntries(probed) }
+  const outcome = campaignOutcome(algorithm, verdicts, {
     runs,
     errors: mishapCount,
     asked,
@@ -47,30 +51,45 @@ export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
 /** 1 if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
 export const fuzzExitCode = (result: FuzzResult): ExitCode => fuzzOutcome(result).exitCode
 
-/** The name of a cause, the same in every campaign: `pause-client`, or `pause-client.any-lease` if every lock with a lease has it. */
-export const causeNameOf = ({
-  counterexample,
-  anyLease,
-}: Pick<ViolatedGuarantee, 'counterexample' | 'anyLease'>): string => {
-  const signature = signatureOf(parsePlan(counterexample.plan))
-  return [signature.join('.') || 'no-fault', ...(anyLease ? ['any-lease'] : [])].join('.')
+type Caused = Pick<ViolatedGuarantee, 'guarantee' | 'counterexample' | 'anyLease' | 'ending'>
+
+const faultsNameOf = ({ counterexample }: Caused): string =>
+  signatureOf(parsePlan(counterexample.plan)).join('.') || 'no-fault'
+
+/**
+ * The name of a cause for files: `pause-client`, or `pause-client.any-lease` if every lock with a lease has it. If an earlier one of `all`
+ * has the same name, its ending tells them apart.
+ */
+export const causeNameOf = (one: Caused, all: readonly Caused[] = []): string => {
+  const first = all.find(
+    (other) =>
+      other.guarantee === one.guarantee &&
+      other.anyLease === one.anyLease &&
+      faultsNameOf(other) === faultsNameOf(one),
+  )
+  const ending = first === undefined || first === one ? undefined : one.ending?.name
+  return [faultsNameOf(one), ending, one.anyLease ? 'any-lease' : undefined]
+    .filter(Boolean)
+    .join('.')
 }
 
 /** Numbers for sorting counterexamples, the most important criterion first. */
 const distanceOf = ({
-  anyLease,
+  ending,
+  repair,
   decides,
   counterexample,
 }: ViolatedGuarantee): readonly number[] => {
   const { faults = [], clients = 2, rounds = 1 } = counterexample.plan
-  const needsServers = needsServerTrouble(signatureOf(parsePlan(counterexample.plan)))
-  return [Number(anyLease), Number(!decides), Number(needsServers), faults.length, clients, rounds]
+  const size = [faults.length, clients, rounds]
+  if (ending === undefined && decides && signatureOf(parsePlan(counterexample.plan)).length === 0)
+    return [1, ...size]
+  if (ending === undefined || repair === undefined) return [3, Number(!decides), ...size]
+  const place = ENDING_NAMES.indexOf(ending.name)
+  return isDefect(ending.name) ? [0, faults.length, place] : [2, place]
 }
 
-/**
- * The order in which counterexamples are shown: first guarantees that decide, and the lock's own defects before those
- * that need faults among its servers. Failures that every lock with a lease has are last.
- */
+/** The order in which counterexamples are shown: the defects, the simplest first; guarantees that decide and are violated without any fault; the limits; the rest, first those that decide. */
 export const byTelling = (one: ViolatedGuarantee, other: ViolatedGuarantee): number => {
   const theirs = distanceOf(other)
   return (
@@ -79,7 +98,3 @@ export const byTelling = (one: ViolatedGuarantee, other: ViolatedGuarantee): num
       .find(Boolean) ?? 0
   )
 }
-
-/** The counterexample that is shown first. */
-export const mostTelling = (found: readonly ViolatedGuarantee[]): ViolatedGuarantee | undefined =>
-  found.toSorted(byTelling)[0]

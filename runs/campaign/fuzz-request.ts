@@ -2,14 +2,15 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import type { Ending, EndingName, Repair } from '../answer/endings.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { LockError, Strikes, VerdictCounts } from '../explore/sum.ts'
 
-/** When a campaign ends: after all runs, at its time limit, or after the first violation of a guarantee that decides. */
-export const UNTIL = ['runs', 'time', 'found'] as const
+/** When a campaign ends: after all runs, at its time limit, after the first violation of a guarantee that decides, or the first defect. */
+export const UNTIL = ['runs', 'time', 'found', 'defect'] as const
 
 /** The progress of a campaign. */
 export interface FuzzProgress {
@@ -46,13 +47,17 @@ export interface ViolatedGuarantee {
   readonly guarantee: GuaranteeName
   /** Whether it decides the exit code. */
   readonly decides: boolean
-  /** The first run that violated it, counted from 1. */
+  /** The first run that violated it, counted from 1; 0 if only a probe did. */
   readonly firstAtRun: number
   /** Number of runs that violated it. */
   readonly runs: number
-  /** Whether every lock with a lease fails in this way, even if its servers never do. Then it is not a defect of this lock. */
+  /** How the hold ended: the name of a defect of this lock, or of a limit of its kind. Left out if the violation is not about a hold. */
+  readonly ending?: Ending
+  /** What to change. Given for the one counterexample of each defect and limit. */
+  readonly repair?: Repair
+  /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   readonly anyLease: boolean
-  /** The smallest drawn plan with this cause. */
+  /** The smallest drawn plan with this cause, or the plan of a probe. */
   readonly plan: Plan
   /** The counterexample that it was shrunk to. */
   readonly counterexample: Counterexample
@@ -84,8 +89,10 @@ export interface FuzzResult {
   readonly guarantee: GuaranteeName | undefined
   readonly seed: number
   readonly runs: number
-  /** One for each cause of each violated guarantee, the most important first. */
+  /** One for each defect, then for each limit, then for each other violated guarantee. */
   readonly found: readonly ViolatedGuarantee[]
+  /** Limits that could not be looked for, because the lock's own code failed in their probes. */
+  readonly unprobed: readonly EndingName[]
   readonly coverage: Coverage
   /** The first few runs in which the lock's own code failed. Runs are counted from 1. */
   readonly mishaps: readonly LockError[]

@@ -2,10 +2,13 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { planOfRun } from '../explore/campaign.ts'
+import { probe } from '../answer/probes.ts'
+import type { Probed, ProbeOptions } from '../answer/probes.ts'
+import { LIMITS } from '../answer/endings.ts'
+import { planOfRun, runCampaign } from '../explore/campaign.ts'
 import type { PlanSource, RunRange } from '../explore/campaign.ts'
-import { runComparing } from '../explore/compare-causes.ts'
-import { explainedOf } from '../explore/smallest.ts'
+import { runNaming } from '../explore/name-failures.ts'
+import { explainedOf, violationText } from '../explore/smallest.ts'
 import type { Explained, Unrepeatable, Violation } from '../explore/smallest.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum, LockError } from '../explore/sum.ts'
@@ -47,18 +50,37 @@ export const inOrder = async <Item, Answer>(
 }
 
 /** Some runs of a campaign, as they are sent to a worker. */
-type Part = RunRange & {
+export type Part = RunRange & {
   readonly source: PlanSource
-  /** Guarantees whose violations are compared with a plain lease; none if left out. */
-  readonly compared?: readonly GuaranteeName[]
+  /** If given, failures are named by how the hold ended. `asked` is the guarantee that the user named, if any. */
+  readonly naming?: { readonly asked?: GuaranteeName | undefined }
 }
 
 /** Runs a part of a campaign. */
 export const partJob: Job<Part, CampaignSum> = {
   module: import.meta.url,
   name: 'partJob',
-  work: (algorithm, { source, compared = [], ...runs }) =>
-    runComparing(algorithm, source, runs, compared),
+  work: (algorithm, { source, naming, ...runs }) =>
+    naming === undefined
+      ? runCampaign(algorithm, source, runs)
+      : runNaming(algorithm, source, runs, naming.asked),
+}
+
+/** Looks for the limits of a lock. */
+export const probeJob: Job<ProbeOptions, Probed> = {
+  module: import.meta.url,
+  name: 'probeJob',
+  work: probe,
+}
+
+/** What the probes show. If the lock crashes or hangs its worker, none of its limits was looked for. */
+export const probedBy = async (
+  workers: Workers,
+  algorithm: AnyAlgorithm,
+  options: ProbeOptions,
+): Promise<Probed> => {
+  const ended = await workers.run(probeJob, algorithm, options)
+  return 'answer' in ended ? ended.answer : { failures: [], unprobed: LIMITS }
 }
 
 /** Turns a run into a counterexample. */
@@ -116,9 +138,7 @@ export const counterexampleOfRun = async (
     const ended = await workers.run(smallestJob, algorithm, { ...violation, asDrawn })
     if ('answer' in ended) return ended.answer
   }
-  const { source, run, guarantee } = violation
-  const { seed } = planOfRun(algorithm, source, run)
   return {
-    unrepeatable: `${algorithm.name}, seed ${seed}: violated ${guarantee} in run ${run + 1}, and its thread ended when that run was repeated`,
+    unrepeatable: `${violationText(algorithm, violation)}, and its thread ended when that run was repeated`,
   }
 }

@@ -2,22 +2,33 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { VerdictName } from '#checkers'
+import { isDefect } from '../answer/endings.ts'
 import type { Job } from '../campaign/workers.ts'
-import { runCampaign } from '../explore/campaign.ts'
+import { runNaming } from '../explore/name-failures.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
-import { smallestOf } from '../explore/smallest.ts'
+import { explainedOf } from '../explore/smallest.ts'
+import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { VERSION } from '../files/version.ts'
 import { currentHost } from '../plan/host.ts'
 import type { Plan } from '../plan/plan.ts'
 import { beginRun } from '../run/heartbeat.ts'
-import { checkersOf, decides, isDoubtful } from '../run/outcome.ts'
+import { checkersOf, decides, isClaimed, isDoubtful } from '../run/outcome.ts'
 import type { Mishap } from '../sandbox/threads/pool.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import { breaks, shrink } from '../shrink/shrink-plan.ts'
 import { differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
+import { endingCasesOf } from './ending-cases.ts'
+import { harmlessChange } from './harmless-changes.ts'
+import {
+  compareNames,
+  differenceOfAdded,
+  namesToRecord,
+  notesOfNames,
+} from './named-differences.ts'
+import type { EndingCase } from './named-differences.ts'
 import type { RecordedLock } from './folder.ts'
 import { recheck } from './recheck.ts'
 import type { LockRecord } from '../files/record-file.ts'
@@ -58,6 +69,8 @@ export interface LockCheck {
   /** The file of the lock, if it has one. */
   readonly recordPath: string | undefined
   readonly differences: readonly CheckDifference[]
+  /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
+  readonly notes: readonly string[]
   readonly update: LockUpdate | undefined
 }
 
@@ -81,10 +94,11 @@ const casesOf = (
       recorded: record?.guarantees[guarantee],
       now,
       decides: decides(algorithm, guarantee),
+      isClaimed: isClaimed(algorithm, guarantee),
       isDoubtful: isDoubtful(algorithm, { guarantee, verdict: now }),
       violated: counts.violated ?? 0,
       smallest:
-        smallest && (() => smallestOf(algorithm, { source, run: smallest.run, guarantee }, begun)),
+        smallest && (() => explainedOf(algorithm, { source, run: smallest.run, guarantee }, begun)),
     }
   })
 
@@ -131,6 +145,7 @@ export const failedCheck = (
   differences: [
     failure(`its code ${message}${at === undefined ? '' : `, ${placeOf(at, files, budget)}`}`),
   ],
+  notes: [],
   update: undefined,
 })
 
@@ -141,16 +156,37 @@ const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counter
     ...shrink(algorithm, plan, breaks(algorithm, guarantee)),
   })
 
+const counterexampleIn = (made: Explained | Unrepeatable | undefined): readonly Counterexample[] =>
+  made === undefined || 'unrepeatable' in made ? [] : [made.counterexample]
+
+/** New counterexamples: one for each defect without one, so that it stays recorded, and one for each other violated guarantee. */
+const addedOf = (
+  cases: readonly Case[],
+  endings: readonly EndingCase[],
+): readonly Counterexample[] => {
+  const named = endings.flatMap(({ name, hasFile, smallest }) =>
+    isDefect(name) && !hasFile ? counterexampleIn(smallest?.()) : [],
+  )
+  const isShown = ({ guarantee, files }: Case): boolean =>
+    files.some(isBroken) || named.some((one) => one.guarantee === guarantee)
+  return [
+    ...named,
+    ...cases.flatMap((one) => (isShown(one) ? [] : counterexampleIn(one.smallest?.()))),
+  ]
+}
+
 const updateOf = (
   algorithm: AnyAlgorithm,
   { budget }: LockTask,
   files: readonly Rechecked[],
   cases: readonly Case[],
+  endings: readonly EndingCase[],
 ): LockUpdate => ({
   record: {
     locksim: VERSION,
     ...budget,
     guarantees: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
+    endings: [...namesToRecord(endings)],
   },
   rewritten: files.flatMap(({ path, counterexample: { guarantee }, recheck: found }) =>
     found.outcome === 'still broken' && !found.identical
@@ -160,11 +196,33 @@ const updateOf = (
   removed: files.flatMap(({ path, recheck: found }) =>
     found.outcome === 'still broken' ? [] : [{ path, why: found.message }],
   ),
-  added: cases.flatMap(({ smallest, files: own }) => {
-    const added = own.some(isBroken) ? undefined : smallest?.()
-    return added === undefined || 'unrepeatable' in added ? [] : [added]
-  }),
+  added: addedOf(cases, endings),
 })
+
+/** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
+const compared = (
+  algorithm: AnyAlgorithm,
+  { record, budget }: LockTask,
+  cases: readonly Case[],
+  endings: readonly EndingCase[],
+): Pick<LockCheck, 'differences' | 'notes'> => {
+  const names = compareNames(record?.endings, endings)
+  const changes = cases.map((one) => harmlessChange(one, endings, names))
+  const added = names.added.flatMap((one) => differenceOfAdded(algorithm, one))
+  const ofGuarantees = cases
+    .filter((_one, index) => changes[index] === undefined)
+    .flatMap((one) => differencesOf(one, { record, budget }))
+    .filter(
+      ({ kind, file, guarantee }) =>
+        kind !== 'broken' ||
+        file !== undefined ||
+        added.every((one) => one.guarantee !== guarantee),
+    )
+  return {
+    differences: [...added, ...ofGuarantees],
+    notes: [...notesOfNames(names), ...changes.filter((text) => text !== undefined)],
+  }
+}
 
 const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   const { record, budget, update } = task
@@ -176,8 +234,13 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   )
   const { seed, parameters, runs } = budget
   const begun = (run: number): void => beginRun(files.length + run)
-  const sum = runCampaign(algorithm, { seed, parameters }, { from: 0, to: runs }, begun)
+  const sum = runNaming(algorithm, { seed, parameters }, { from: 0, to: runs }, undefined, begun)
   const cases = casesOf(algorithm, files, task, sum, begun)
+  const endings =
+    record === undefined && !update ? [] : endingCasesOf(algorithm, budget, { files, sum }, begun)
+  const { differences, notes } = update
+    ? { differences: [], notes: [] }
+    : compared(algorithm, task, cases, endings)
   return {
     algorithm: task.algorithm,
     budget,
@@ -186,12 +249,11 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
     edits: task.edits,
     recorded: record?.guarantees,
     recordPath: task.recordPath,
-    differences: [
-      ...ownFailure(sum, budget),
-      ...(update ? [] : cases.flatMap((one) => differencesOf(one, { record, budget }))),
-    ],
+    differences: [...ownFailure(sum, budget), ...differences],
+    notes,
     // If the code of a lock fails, its recorded results must not be overwritten.
-    update: update && sum.errors === 0 ? updateOf(algorithm, task, files, cases) : undefined,
+    update:
+      update && sum.errors === 0 ? updateOf(algorithm, task, files, cases, endings) : undefined,
   }
 }
 

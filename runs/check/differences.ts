@@ -3,7 +3,8 @@
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { VERSION } from '../files/version.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
-import type { Unrepeatable } from '../explore/smallest.ts'
+import type { Repair } from '../answer/endings.ts'
+import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { Recheck } from './recheck.ts'
 import type { LockRecord } from '../files/record-file.ts'
 
@@ -43,6 +44,8 @@ export interface CheckDifference {
   readonly message: string
   /** The smallest counterexample, if a guarantee is violated. */
   readonly counterexample: Counterexample | undefined
+  /** What to change, if it is a defect or a limit. */
+  readonly repair?: Repair
 }
 
 /** A counterexample with the result of repeating it. */
@@ -62,12 +65,14 @@ export interface Case {
   readonly now: VerdictName
   /** Whether a violation fails a check without recorded results. */
   readonly decides: boolean
+  /** Whether the lock documents it. */
+  readonly isClaimed: boolean
   /** Whether it decides, but was not tested. */
   readonly isDoubtful: boolean
   /** The number of fresh runs that violated it. */
   readonly violated: number
   /** The first fresh run that violates it, after shrinking. Undefined if none does. */
-  readonly smallest: (() => Counterexample | Unrepeatable) | undefined
+  readonly smallest: (() => Explained | Unrepeatable) | undefined
 }
 
 /** The recorded results of the lock, if any, and the fresh runs to compare with. */
@@ -86,8 +91,15 @@ const difference = (
   kind: DifferenceKind,
   guarantee: GuaranteeName,
   message: string,
-  { file, counterexample }: Partial<CheckDifference> = {},
-): CheckDifference => ({ kind, guarantee, file, message, counterexample })
+  { file, counterexample, repair }: Partial<CheckDifference> = {},
+): CheckDifference => ({
+  kind,
+  guarantee,
+  file,
+  message,
+  counterexample,
+  ...(repair && { repair }),
+})
 
 const wasRecorded = ({ recorded }: Case, { record }: CheckBasis): string => {
   if (recorded !== undefined) return `is recorded as ${recorded}`
@@ -120,12 +132,10 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
   // Without a record, only guarantees that decide count.
   if (smallest !== undefined) {
     if (record === undefined && !decides) return []
-    const counterexample = smallest()
-    if ('unrepeatable' in counterexample) {
-      return [difference('fails', guarantee, counterexample.unrepeatable)]
-    }
+    const made = smallest()
+    if ('unrepeatable' in made) return [difference('fails', guarantee, made.unrepeatable)]
     const message = `${was}, but violated in ${violated} of ${budget.runs} fresh runs`
-    return [difference('broken', guarantee, message, { counterexample })]
+    return [difference('broken', guarantee, message, made)]
   }
   if (recorded === 'violated') {
     const message = `${was}, but ${now} in ${budget.runs} fresh runs`
@@ -142,10 +152,24 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
     : []
 }
 
+const ofCase = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
+  const { guarantee, recorded = 'not offered', now } = one
+  if (guarantee === 'fencing' && now === 'not offered' && recorded !== now) {
+    return [
+      difference(
+        'broken',
+        guarantee,
+        `fencing is recorded as ${recorded}, but the lock no longer gives tokens`,
+      ),
+    ]
+  }
+  const ofFiles = one.files.flatMap((file) => ofFile(one, file, context))
+  return ofFiles.length > 0 ? ofFiles : ofVerdict(one, context)
+}
+
 /** The differences for one guarantee. */
 export const differencesOf = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
-  const ofFiles = one.files.flatMap((file) => ofFile(one, file, context))
-  const all = ofFiles.length > 0 ? ofFiles : ofVerdict(one, context)
+  const all = ofCase(one, context)
   const { record } = context
   if (record === undefined || record.locksim === VERSION) return all
   const note = ` (recorded by locksim ${record.locksim}, this is ${VERSION})`

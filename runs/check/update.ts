@@ -63,7 +63,7 @@ const isUnchanged = (path: string, checked: Counterexample | undefined): boolean
   existsSync(path) && isDeepStrictEqual(readCounterexample(path), checked)
 
 const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly string[] => {
-  const { runs, seed, locksim, guarantees } = now
+  const { runs, seed, locksim, guarantees, endings } = now
   if (was === undefined) {
     const broken = Object.values(guarantees).filter((verdict) => verdict === 'violated')
     return [
@@ -78,6 +78,9 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
         (name) =>
           `${name} was ${was.guarantees[name] ?? 'not recorded'} and is ${guarantees[name] ?? 'no longer checked'}`,
       ),
+    ...(isDeepStrictEqual(was.endings, endings)
+      ? []
+      : [`defects, and limits that count: ${endings?.join(', ') || 'none'}`]),
     ...(was.runs === runs && was.seed === seed
       ? []
       : [`${countOf(runs, 'run')} from seed ${seed}`]),

@@ -10,7 +10,7 @@ import { planFor } from '../draw/request.ts'
 import { run } from '../run/run-plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { PART_RUNS, partsOf, planOfRun, runCampaign } from './campaign.ts'
-import { runComparing } from './compare-causes.ts'
+import { runNaming } from './name-failures.ts'
 import { addSum, emptySum } from './sum.ts'
 import type { CampaignSum } from './sum.ts'
 
@@ -23,9 +23,9 @@ const sumOf = (parts: readonly CampaignSum[]): CampaignSum => {
   return whole
 }
 
-/** With its failures compared with those of a plain lease. */
-const comparing = (from: number, to: number): CampaignSum =>
-  runComparing(lock, SOURCE, { from, to }, ['exclusion/effect', 'ownership'])
+/** With its failures named. */
+const naming = (from: number, to: number): CampaignSum =>
+  runNaming(lock, SOURCE, { from, to }, undefined)
 
 const clumsy = defineAlgorithm({
   name: 'clumsy',
@@ -88,13 +88,14 @@ describe('a campaign', () => {
     expect(sumOf([read, ...parts.slice(1)])).toEqual(sumOf(parts))
   })
 
-  it('keeps the causes of failures, in whatever order its parts are added', () => {
-    const compared = [0, 1, 2].map((part) => comparing(part * PART_RUNS, part * PART_RUNS + 60))
-    const whole = sumOf(compared)
-    const { causes = [] } = whole.guarantees.ownership ?? {}
-    expect(causes.length).toBeGreaterThan(1)
+  it('keeps the endings of failures, in whatever order its parts are added', () => {
+    const named = [0, 1, 2].map((part) => naming(part * PART_RUNS, part * PART_RUNS + 60))
+    const whole = sumOf(named)
+    expect(whole.endings?.map(({ ending }) => ending)).toEqual(
+      expect.arrayContaining(['ends-other', 'late']),
+    )
     fc.assert(
-      fc.property(fc.shuffledSubarray(compared, { minLength: compared.length }), (shuffled) => {
+      fc.property(fc.shuffledSubarray(named, { minLength: named.length }), (shuffled) => {
         const [first, ...others] = shuffled
         const read = JSON.parse(JSON.stringify(first)) as CampaignSum
         expect(sumOf([sumOf(others), read])).toEqual(whole)

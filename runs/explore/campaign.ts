@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { LocksimBug, seedOfRun, SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
 import { planDrawer } from '../draw/draw.ts'
 import type { ClassOverrides, PlanOptions, Skip } from '../draw/draw.ts'
 import { currentHost } from '../plan/host.ts'
@@ -123,9 +124,14 @@ const runPart = (
       if (skip.includes(number)) continue
       begun(number)
       try {
-        const result = run(plan, { algorithm, checkers })
+        const facts: FactEvent[] = []
+        const result = run(plan, {
+          algorithm,
+          checkers,
+          ...(ended && { fact: (event: FactEvent) => facts.push(event) }),
+        })
         addRun(sum, number, plan, result)
-        ended?.(number, result)
+        ended?.(number, result, facts)
         done.push({ number, plan, hash: result.hash })
       } catch (error) {
         if (!(error instanceof SimulationError)) throw error
@@ -137,8 +143,8 @@ const runPart = (
   })
 }
 
-/** Receives the number and the result of each finished run. */
-type Ended = (run: number, result: RunResult) => void
+/** Receives the number, the result and the facts of each finished run. */
+type Ended = (run: number, result: RunResult, facts: readonly FactEvent[]) => void
 
 /**
  * Runs a part of a campaign in this thread. If the lock's own code fails in a run, the others continue. `begun`

@@ -2,10 +2,10 @@
 
 import { VERDICTS } from '#checkers'
 import type { GuaranteeName, VerdictName } from '#checkers'
+import type { EndingName } from '../answer/endings.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
-import type { Signature } from '../shrink/signature.ts'
 
 /** A run that violated a guarantee, with its plan as it was drawn. */
 export interface FailingRun {
@@ -17,12 +17,10 @@ export interface FailingRun {
   readonly size: readonly number[]
 }
 
-/** A failing run, compared with a plain lease (`runs/shrink/plain-lease.ts`). */
-export interface CauseRun extends FailingRun {
-  /** Kinds of the faults that took effect. */
-  readonly signature: Signature
-  /** Whether every lock with a lease fails in this way. */
-  readonly anyLease: boolean
+/** A failing run, with the name of the way in which its hold ended. */
+export interface NamedRun extends FailingRun {
+  readonly guarantee: GuaranteeName
+  readonly ending: EndingName
 }
 
 /** A run in which the lock's own code failed. */
@@ -42,8 +40,6 @@ interface GuaranteeSum {
   /** The first run that violated it, and the smallest. */
   first: FailingRun | undefined
   smallest: FailingRun | undefined
-  /** The smallest run of each signature, separately for failures that a plain lease shares; left out if not requested. */
-  causes?: readonly CauseRun[]
 }
 
 /** Faults of one kind: how many were planned, and how many took effect. */
@@ -76,6 +72,8 @@ export interface CampaignSum {
   landed: number
   faults: { [Kind in FaultKindName]?: Strikes }
   guarantees: { [Guarantee in GuaranteeName]?: GuaranteeSum }
+  /** The smallest run for each guarantee and ending; left out if there is none, or if the failures were not named. */
+  endings?: readonly NamedRun[]
   /** Attempts that returned with the lock, and without it. */
   grants: number
   denials: number
@@ -161,26 +159,14 @@ const addFaults = (
 const guaranteeIn = ({ guarantees }: CampaignSum, guarantee: GuaranteeName): GuaranteeSum =>
   (guarantees[guarantee] ??= { counts: {}, first: undefined, smallest: undefined })
 
-const keyOf = ({ signature, anyLease }: CauseRun): string =>
-  `${anyLease ? 'any' : 'own'} ${signature.join(' ')}`
-
-/** The smallest of each signature, in an order that does not depend on which was added first. */
-const smallestCauses = (causes: readonly CauseRun[]): readonly CauseRun[] => {
-  const byKey = new Map<string, CauseRun>()
-  for (const one of [...causes].sort(bySize)) {
-    if (!byKey.has(keyOf(one))) byKey.set(keyOf(one), one)
+/** Adds named runs. Which ones stay does not depend on the order in which they are added. */
+export const addEndings = (sum: CampaignSum, runs: readonly NamedRun[]): void => {
+  const smallest = new Map<string, NamedRun>()
+  for (const one of [...(sum.endings ?? []), ...runs].sort(bySize)) {
+    const key = `${one.guarantee} ${one.ending}`
+    if (!smallest.has(key)) smallest.set(key, one)
   }
-  return [...byKey.values()]
-}
-
-/** Adds failing runs that were compared with the reference lease. */
-export const addCauses = (
-  sum: CampaignSum,
-  guarantee: GuaranteeName,
-  causes: readonly CauseRun[],
-): void => {
-  const known = guaranteeIn(sum, guarantee)
-  if (causes.length > 0) known.causes = smallestCauses([...(known.causes ?? []), ...causes])
+  if (smallest.size > 0) sum.endings = [...smallest.values()]
 }
 
 const firstOf = (errors: readonly LockError[]): readonly LockError[] =>
@@ -191,14 +177,14 @@ export const addSum = (whole: CampaignSum, part: CampaignSum): void => {
   for (const [kind, counts] of Object.entries(part.faults)) {
     addFaults(whole, kind as FaultKindName, counts)
   }
-  for (const [name, { counts, first, smallest, causes = [] }] of Object.entries(part.guarantees)) {
+  for (const [name, { counts, first, smallest }] of Object.entries(part.guarantees)) {
     const guarantee = name as GuaranteeName
     const known = guaranteeIn(whole, guarantee)
     known.counts = addedCounts(known.counts, counts)
     known.first = least(known.first, first, byRun)
     known.smallest = least(known.smallest, smallest, bySize)
-    addCauses(whole, guarantee, causes)
   }
+  addEndings(whole, part.endings ?? [])
   whole.firstErrors = firstOf([...whole.firstErrors, ...part.firstErrors])
   whole.firstNeverReleased = least(whole.firstNeverReleased, part.firstNeverReleased, byRun)
   whole.firstProcessEnded = least(whole.firstProcessEnded, part.firstProcessEnded, byRun)

@@ -50,6 +50,8 @@ const verdicts = v.object({
     guaranteeName,
     v.picklist(VERDICTS, `one of ${VERDICTS.map((verdict) => `"${verdict}"`).join(', ')}`),
   ),
+  /** The names of its defects, and of the limits `forgets` and `failover`. Earlier versions of locksim did not record them. */
+  endings: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
 })
 
 /** The recorded verdicts of a lock, with the seeds of their runs. */
@@ -121,12 +123,13 @@ export const readRecord = (path: string): RecordFile =>
 export const readVerdicts = (path: string): readonly RecordFile[] =>
   recordsIn(readJson(path, 'recorded verdicts', BYTES_MAX)).map((value) => recordAt(path, value))
 
-/** Number of levels that have a line per field; deeper values are on the line of their field. */
+/** Number of levels that have a line per field; lists and deeper values are on the line of their field. */
 type Levels = number | Readonly<Record<string, number>>
 
 /** Formats a value as JSON, with a line per field down to the given level. */
 export const outlined = (value: unknown, levels: Levels, indent = ''): string => {
-  if (levels === 0 || typeof value !== 'object' || value === null) return JSON.stringify(value)
+  const isOneLine = levels === 0 || typeof value !== 'object' || value === null
+  if (isOneLine || Array.isArray(value)) return JSON.stringify(value)
   const inner = `${indent}  `
   const lines = Object.entries(value).flatMap(([name, field]: [string, unknown]) => {
     if (field === undefined) return []

@@ -10,7 +10,10 @@ export type Parameters = Readonly<Record<string, number | boolean | string>>
 const givesToken = (lock: AnyLock, parameters: Parameters): boolean =>
   lock.gives(parameters as never).token
 
-const wordsOf = (definition: ParameterDefinition): readonly (boolean | string)[] => {
+/** The values of a parameter that is a flag or a choice; none for a number. */
+export const wordsOfParameter = (
+  definition: ParameterDefinition,
+): readonly (boolean | string)[] => {
   if (definition.type === 'flag') return [true, false]
   return definition.type === 'choice' ? definition.words : []
 }
@@ -21,7 +24,7 @@ const tokenSetting = (
   parameters: Parameters,
 ): readonly [name: string, value: boolean | string] | undefined => {
   for (const [name, definition] of Object.entries(lock.parameters)) {
-    const word = wordsOf(definition).find((value) =>
+    const word = wordsOfParameter(definition).find((value) =>
       givesToken(lock, { ...parameters, [name]: value }),
     )
     if (word !== undefined) return [name, word]

@@ -43,7 +43,7 @@ const difference = (failing: Side, guarantee: GuaranteeName, scenario: string): 
   const algorithm = versions[failing]
   const plan = planOf(scenario, algorithm)
   const counterexample = counterexampleOf({ algorithm, guarantee, plan, minimal: true })
-  return { failing, guarantee, counterexample, similar: { runs: 300, violated: 90 } }
+  return { failing, guarantee, counterexample, byName: false, similar: { runs: 300, violated: 90 } }
 }
 
 const sumOf = (algorithm: AnyAlgorithm): CampaignSum => {
@@ -65,6 +65,8 @@ const inputOf = (
     runs: 1_000,
     sums,
     found,
+    changes: [],
+    tokens: undefined,
     undecided: [],
     stopped: 'runs',
   }
@@ -95,10 +97,10 @@ describe('the report of a comparison', () => {
     expect(unwrapped(report)).toContain(`✗ my-lock: ${slow.counterexample.sentence}`)
     expect(report.match(/true ms/g)).toHaveLength(1)
     expect(unwrapped(report)).toContain(
-      `also violated, and not before: ✗ exclusion/effect ${paused.counterexample.sentence}`,
+      `also new: ✗ exclusion/effect ${paused.counterexample.sentence}`,
     )
     expect(unwrapped(report)).toContain(
-      `no longer violated: ✓ lost-update ${repaired.counterexample.sentence}`,
+      `no longer found: ✓ lost-update ${repaired.counterexample.sentence}`,
     )
     expect(unwrapped(report)).toContain(
       '✗ my-lock is worse than main: it violates ownership and exclusion/effect',

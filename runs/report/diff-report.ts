@@ -2,6 +2,7 @@
 
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
+import { isDefect, isOfAnyLease } from '../answer/endings.ts'
 import type { FoundDifference } from '../campaign/diff-jobs.ts'
 import { diffOutcome, failuresOf, violatedByBoth } from '../campaign/diff-outcome.ts'
 import type { DiffResult } from '../campaign/diff-versions.ts'
@@ -11,6 +12,7 @@ import { commandLine } from '../plan/repeat.ts'
 import { EXIT } from '../run/outcome.ts'
 import type { ExitCode } from '../run/outcome.ts'
 import type { Story } from '../story/story.ts'
+import { answerText, isAnswered } from './text/answer-text.ts'
 import { signOf, signOfViolated } from './verdict-signs.ts'
 import type { Sign } from './verdict-signs.ts'
 
@@ -30,10 +32,15 @@ export interface DiffReportInput {
   readonly repeat: string
 }
 
-/** Faults, clients and rounds of the plan. */
-const sizeOf = ({ counterexample }: FoundDifference): readonly number[] => {
+/** Defects first; then faults, clients and rounds of the plan. */
+const sizeOf = ({ counterexample, ending }: FoundDifference): readonly number[] => {
   const { faults, clocks, clients, rounds } = parsePlan(counterexample.plan)
-  return [faults.length + Object.keys(clocks).length, clients, rounds]
+  return [
+    Number(!isDefect(ending?.name)),
+    faults.length + Object.keys(clocks).length,
+    clients,
+    rounds,
+  ]
 }
 
 const simplestFirst = (found: readonly FoundDifference[]): readonly FoundDifference[] =>
@@ -54,8 +61,71 @@ export interface DiffSummary {
   /** What only the new version violates, the simplest first, and what only the old one does. */
   readonly worse: readonly FoundDifference[]
   readonly better: readonly FoundDifference[]
+  /** What only the new version shows without being worse. */
+  readonly changes: readonly FoundDifference[]
   /** Guarantees that both versions violate. */
   readonly shared: readonly GuaranteeName[]
+}
+
+const LOST_TOKENS = {
+  lost: 'it no longer gives fencing tokens',
+  unchecked: 'its store no longer checks anything',
+} as const
+
+/** Why the new version is worse, by names. */
+export const whyWorse = ({ tokens }: DiffResult, worse: readonly FoundDifference[]): string => {
+  const named = worse.flatMap(({ byName, ending }) =>
+    byName && ending !== undefined ? [ending.name] : [],
+  )
+  const groups = [
+    ['has the mistake', named.filter(isDefect)],
+    ['has the limit', named.filter((name) => !isDefect(name))],
+  ] as const
+  const violated = worse.flatMap(({ byName, guarantee }) => (byName ? [] : [guarantee]))
+  return [
+    ...(tokens === undefined || tokens === 'new' ? [] : [LOST_TOKENS[tokens]]),
+    ...groups.flatMap(([words, names]) =>
+      names.length === 0 ? [] : [`it ${words}${names.length === 1 ? '' : 's'} ${listOf(names)}`],
+    ),
+    ...(violated.length === 0 ? [] : [`it violates ${listOf(violated)}`]),
+  ].join('; ')
+}
+
+/** What a difference is about: the name of its defect or limit, or its guarantee. */
+export const aboutDifference = ({ byName, ending, guarantee }: FoundDifference): string =>
+  byName ? (ending?.name ?? guarantee) : guarantee
+
+/** What happens in a difference: its defect or limit in words, or else its cause. */
+export const differenceText = ({ versions }: DiffResult, difference: FoundDifference): string =>
+  difference.byName && isAnswered(difference)
+    ? answerText(versions[difference.failing], difference)
+    : difference.counterexample.sentence
+
+/** The changes that make the new version neither worse nor better, a sentence each. */
+export const changeTexts = ({
+  result,
+  names,
+}: Pick<DiffReportInput, 'result' | 'names'>): readonly string[] => {
+  const { tokens, sums, changes, found } = result
+  const isDoubtful = (sums.after.guarantees.fencing?.counts.violated ?? 0) > 0
+  const isChecked = found.some(
+    ({ failing, ending }) => failing === 'before' && isOfAnyLease(ending?.name),
+  )
+  const ofTokens = [
+    'new: it gives fencing tokens',
+    ...(isDoubtful
+      ? ['in some runs they did not increase: `fuzz --guarantee fencing` shows when']
+      : []),
+    ...(isChecked ? [] : ['--fencing all shows what they protect against']),
+  ].join('; ')
+  return [
+    ...(tokens === 'new' ? [ofTokens] : []),
+    ...changes.map((one) => {
+      const kind =
+        one.wasHidden === true ? `a mistake that was hidden in ${names.before}` : 'a new limit'
+      return `${kind}, ${aboutDifference(one)}: ${differenceText(result, one)}`
+    }),
+  ]
 }
 
 /** Sums up a comparison. */
@@ -70,6 +140,7 @@ export const diffSummary = ({
   const lists = {
     worse,
     better: simplestFirst(failuresOf(result, 'before')),
+    changes: result.changes,
     shared: violatedByBoth(result),
   }
   if (isUnchanged) {
@@ -78,7 +149,7 @@ export const diffSummary = ({
   }
   switch (exitCode) {
     case EXIT.broken: {
-      const conclusion = `is worse than ${names.before}: it violates ${listOf(violated)}`
+      const conclusion = `is worse than ${names.before}: ${whyWorse(result, worse)}`
       return { ...lists, exitCode, sign: signOfViolated(violated), conclusion }
     }
     case EXIT.inconclusive: {
@@ -86,7 +157,14 @@ export const diffSummary = ({
       return { ...lists, exitCode, sign: 'unsure', conclusion }
     }
     case EXIT.held: {
-      const conclusion = `is no worse than ${names.before} in these runs (evidence, not proof)`
+      const repaired = lists.better.flatMap(({ ending }) =>
+        isDefect(ending?.name) ? [ending?.name] : [],
+      )
+      const praise =
+        repaired.length === 0
+          ? ''
+          : `, and no longer has the mistake${repaired.length === 1 ? '' : 's'} ${repaired.join(', ')}`
+      const conclusion = `is no worse than ${names.before} in these runs (evidence, not proof)${praise}`
       return { ...lists, exitCode, sign: 'good', conclusion }
     }
     default: {
@@ -109,8 +187,8 @@ export const similarText = (
   difference: FoundDifference,
   names: DiffReportInput['names'],
 ): string => {
-  const { similar, guarantee } = difference
-  return `${guarantee} was violated in ${similar.violated} of ${similar.runs} similar runs, with ${otherName(difference, names)} in none`
+  const { similar, byName } = difference
+  return `${aboutDifference(difference)} ${byName ? 'occurred' : 'was violated'} in ${similar.violated} of ${similar.runs} similar runs, with ${otherName(difference, names)} in none`
 }
 
 /** The command that shows a difference: the same plan with the version that fails. Undefined if no command can load it. */

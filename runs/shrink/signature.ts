@@ -27,11 +27,3 @@ export const signatureOf = (
   const off = Object.keys(clocks).map((node) => `clocks-${roleOfNode(node)}`)
   return [...new Set([...parts, ...off])].sort()
 }
-
-/** Whether a failure needs everything that another one needs, and possibly more. */
-export const contains = (signature: Signature, other: Signature): boolean =>
-  other.every((part) => signature.includes(part))
-
-/** Whether faults among the servers were needed. Such causes say more about the servers than about the lock. */
-export const needsServerTrouble = (signature: Signature): boolean =>
-  signature.some((part) => part.endsWith('-server') && !part.includes('-client-'))

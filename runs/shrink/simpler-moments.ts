@@ -1,7 +1,7 @@
 /** Simpler moments: says when a fault begins by what a client does, not by a number. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { CLIENT_AIMS, SimulationError } from '#sim'
+import { SimulationError } from '#sim'
 import type { AnyFaultPlan, FactEvent, FactKind, FaultPlan, Moment } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
@@ -178,27 +178,4 @@ export const momentsSpelledOut = (
     if (atMs !== undefined) spelledOut = withMoment(spelledOut ?? plan, index, atMs)
   }
   return spelledOut
-}
-
-/** The moment when a client is as far as in the run of this plan, given by its last action. */
-export const momentOfClient = (
-  plan: Plan,
-  algorithm: AnyAlgorithm,
-  fault: number,
-  client: string,
-): Moment | undefined => {
-  const { facts, beganAtMs } = landmarksOf(plan, algorithm)
-  const atMs = beganAtMs.get(fault)
-  if (atMs === undefined) return undefined
-  const own = facts.filter(
-    ({ node, event }) => node === client && (CLIENT_AIMS as readonly string[]).includes(event),
-  )
-  const index = own.findLastIndex((fact) => fact.atMs <= atMs)
-  const last = own[index]
-  const next = own[index + 1]
-  // The reply was on its way. Another lock is granted at another attempt.
-  if (last?.event === 'acquiring' && next?.event === 'granted') return momentAt(next)
-  if (last === undefined) return undefined
-  // Without a delay, the fault begins before the client sends its next message; with `afterMs: 0` it would begin after it.
-  return last.atMs === atMs ? momentAt(last) : { ...momentAt(last), afterMs: atMs - last.atMs }
 }

@@ -3,6 +3,12 @@
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { checkers } from '#checkers'
+import type { Repair } from '../answer/endings.ts'
+import type { GuaranteeName } from '#checkers'
+import { diagnose } from '../answer/diagnose.ts'
+import { isRegression, namedRepair } from '../answer/endings.ts'
+import { repairOf } from '../answer/repair.ts'
+import type { Plan } from '../plan/plan.ts'
 import { optionsForFencing } from '../plan/fencing.ts'
 import type { RunSetup } from '../run/setup.ts'
 
@@ -16,14 +22,7 @@ export interface Advised {
 }
 
 /** What to change so that a violation cannot happen. */
-export interface Advice {
-  /** What to change: `let the store check tokens`. */
-  readonly text: string
-  /** The options of `locksim run` that show the effect, if there are any. */
-  readonly options?: string
-  /** The page of the documentation that explains it, if there is one. */
-  readonly page?: string
-}
+export type Advice = Omit<Repair, 'brief'>
 
 const optionsFor = ({ setup: { lock }, algorithm }: Advised): string | undefined => {
   const known = algorithm ?? algorithms.find(({ name }) => name === lock.name)
@@ -33,7 +32,7 @@ const optionsFor = ({ setup: { lock }, algorithm }: Advised): string | undefined
 /** Guarantees without which two clients get in, whatever the clients do. */
 const ROOTS = ['exclusion/service', 'exclusion/validity'] as const
 
-/** The advice; undefined if there is none. */
+/** The usual advice on a guarantee; undefined if there is none. */
 export const adviceOn = (guarantee: string, advised: Advised): Advice | undefined => {
   const { setup, violated } = advised
   const checkerOf = (name: string) => checkers.find((one) => one.guarantee === name)
@@ -58,10 +57,55 @@ export const adviceOn = (guarantee: string, advised: Advised): Advice | undefine
     : { text: 'let the store check tokens', options }
 }
 
+/** A run that violated a guarantee. */
+interface AdvisedRun extends Advised {
+  readonly plan: Plan
+}
+
+/** Plans with more holds or faults than this are not repeated to find out how their hold ended. */
+const HOLDS_MAX = 100
+const FAULTS_MAX = 8
+
+const diagnosisOf = (guarantee: string, { algorithm, plan }: AdvisedRun) => {
+  if (
+    algorithm === undefined ||
+    plan.clients * plan.rounds > HOLDS_MAX ||
+    plan.faults.length > FAULTS_MAX
+  )
+    return undefined
+  const examined = { algorithm, guarantee: guarantee as GuaranteeName }
+  const diagnosis = diagnose(examined, plan)
+  return diagnosis && { examined, ...diagnosis }
+}
+
+/** The repair that fits how the hold ended, tried where that is possible. Without its lock, a run gets the usual advice. */
+export const triedAdvice = (guarantee: string, run: AdvisedRun): Advice | undefined => {
+  const found = diagnosisOf(guarantee, run)
+  return found === undefined
+    ? adviceOn(guarantee, run)
+    : repairOf(found.examined, found.plan, found.ending, { triesSettings: false })
+}
+
+/** The same without trying it, for a page that follows each move of a fault. Where tokens help, the usual advice names their options. */
+export const quickAdvice = (guarantee: string, run: AdvisedRun): Advice | undefined => {
+  const ending = diagnosisOf(guarantee, run)?.ending
+  return ending !== undefined && (isRegression(ending.name) || ending.name === 'stuck')
+    ? namedRepair(ending)
+    : adviceOn(guarantee, run)
+}
+
+const triedText = (runs: number, isBrief: boolean): string =>
+  isBrief ? ' (tried)' : ` (tried on this run and ${runs - 1} similar ones)`
+
 /** The advice in one line. `docs` is the folder of the documentation, e.g. `docs/`. */
-export const adviceText = ({ text, options, page }: Advice, docs: string): string =>
+export const adviceText = (
+  { text, options, page, triedIn }: Advice,
+  docs: string,
+  { isBrief = false } = {},
+): string =>
   [
     text,
     ...(options === undefined ? [] : [`: ${options}`]),
     ...(page === undefined ? [] : [`, see ${docs}${page}`]),
+    ...(triedIn === undefined ? [] : [triedText(triedIn, isBrief)]),
   ].join('')

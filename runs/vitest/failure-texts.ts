@@ -4,17 +4,22 @@ import { env } from 'node:process'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { GuaranteeName, Verdict } from '#checkers'
+import { isDefect } from '../answer/endings.ts'
 import type { FoundDifference } from '../campaign/diff-jobs.ts'
 import type { DiffResult } from '../campaign/diff-versions.ts'
 import type { FuzzRequest, FuzzResult, ViolatedGuarantee } from '../campaign/fuzz-request.ts'
 import { sourceOf } from '../campaign/campaign-options.ts'
 import { planOfRun } from '../explore/campaign.ts'
+import type { Explained } from '../explore/smallest.ts'
 import type { LockError } from '../explore/sum.ts'
 import { fileNamesOf } from '../files/counterexample-file.ts'
 import { writeHtmlReport } from '../html-report.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
+import { whyWorse } from '../report/diff-report.ts'
 import { isInWorkflow, withoutCommands } from '../report/ci/workflow-commands.ts'
+import { answerText, fixLines, isAnswered } from '../report/text/answer-text.ts'
+import type { AnsweredViolation } from '../report/text/answer-text.ts'
 import { storyText } from '../report/text/story-text.ts'
 import { plainStyle, printable, wrap } from '../report/text/style.ts'
 import { run } from '../run/run-plan.ts'
@@ -69,6 +74,9 @@ const neededText = ({ necessary, minimal }: Counterexample): string => {
   return [head, ...lines].join('\n')
 }
 
+/** Where the documentation is in the project of a user. */
+const DOCS = 'node_modules/locksim/docs/'
+
 /** The folder for pages, so that CI can keep them. */
 const FOLDER = 'LOCKSIM_HTML'
 
@@ -111,18 +119,26 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
   ].join(' ')
 }
 
+/** Whether it is a mistake or a limit, and its repair. */
+const repairText = (algorithm: AnyAlgorithm, found: AnsweredViolation): string => {
+  const kind = isDefect(found.ending.name) ? 'A mistake of this lock' : 'A limit of its kind'
+  const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
+  return [said, ...fixLines(found.repair, DOCS, plainStyle)].join('\n')
+}
+
 /** The smallest run that violates a guarantee: its cause, its events, its faults, and how to repeat it. */
 const counterexampleText = (
   algorithm: AnyAlgorithm,
-  guarantee: string,
-  counterexample: Counterexample,
+  found: Explained & { readonly guarantee: string },
 ): string => {
+  const { guarantee, counterexample } = found
   const smallest = run(parsePlan(counterexample.plan), { algorithm })
   const verdict = smallest.verdicts.find((one) => one.guarantee === guarantee)
   return page(
     paragraph(printable(counterexample.sentence)),
     verdict === undefined ? '' : explained(smallest, verdict),
     neededText(counterexample),
+    isAnswered(found) ? repairText(algorithm, found) : '',
     pageLine(smallest, guarantee),
     again(smallest),
   )
@@ -132,14 +148,19 @@ const counterexampleText = (
 export const brokenText = (
   request: FuzzRequest,
   { algorithm, runs }: FuzzResult,
-  { guarantee, runs: violated, firstAtRun, counterexample }: ViolatedGuarantee,
-): string =>
-  page(
+  found: ViolatedGuarantee,
+): string => {
+  const often =
+    found.runs === 0
+      ? `a probe ${triedText(request)}`
+      : `${numeral(found.runs)} of ${countOf(runs, 'run')} ${triedText(request)}, first in run ${numeral(found.firstAtRun)}`
+  return page(
     heading(
-      `${printable(algorithm.name)} violates ${guarantee} in ${numeral(violated)} of ${countOf(runs, 'run')} ${triedText(request)}, first in run ${numeral(firstAtRun)}. Counterexample:`,
+      `${printable(algorithm.name)} violates ${found.guarantee} in ${often}. Counterexample:`,
     ),
-    counterexampleText(algorithm, guarantee, counterexample),
+    counterexampleText(algorithm, found),
   )
+}
 
 /** A guarantee held that should be violated. */
 export const unbrokenText = (
@@ -205,16 +226,24 @@ export const errorText = (
     ].join('\n'),
   )
 
-/** The new version of a lock violates a guarantee that the old one holds. */
-export const worseText = (
-  { versions: { after } }: DiffResult,
-  { guarantee, similar, counterexample }: FoundDifference,
-): string =>
+/** The new version of a lock has a defect or a limit that the old one does not have, or violates a guarantee that it holds. */
+export const worseText = ({ versions: { after } }: DiffResult, worse: FoundDifference): string => {
+  const { guarantee, similar, byName, ending } = worse
+  const what = byName ? `violates ${guarantee} (${ending?.name})` : `violates ${guarantee}`
+  return page(
+    heading(
+      `${printable(after.name)} ${what} in ${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}, the old version in none. Counterexample:`,
+    ),
+    counterexampleText(after, worse),
+  )
+}
+
+/** The new version of a lock has lost the protection of its tokens. */
+export const lostTokensText = (result: DiffResult): string =>
   page(
     heading(
-      `${printable(after.name)} violates ${guarantee} in ${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}, the old version in none. Counterexample:`,
+      `${printable(result.versions.after.name)} is worse than the old version: ${whyWorse(result, [])}.`,
     ),
-    counterexampleText(after, guarantee, counterexample),
   )
 
 /** The new version is not worse, although that was expected, or it cannot be said. */

@@ -1,10 +1,11 @@
-/** `toBeNoWorseThan`: a new version of a lock violates no guarantee that the old one holds under the same faults. */
+/** `toBeNoWorseThan`: a new version of a lock has no defect that the old one does not have, and keeps its tokens and its guarantees. */
 
 import { worseHere } from '../campaign/diff-here.ts'
-import { diffOutcome } from '../campaign/diff-outcome.ts'
+import { diffOutcome, hasLostTokens } from '../campaign/diff-outcome.ts'
 import { comparedPlans } from '../explore/diff/compare.ts'
+import { withStoreFor } from '../explore/diff/tokens.ts'
 import { EXIT } from '../run/outcome.ts'
-import { errorText, noWorseText, worseText } from './failure-texts.ts'
+import { errorText, lostTokensText, noWorseText, worseText } from './failure-texts.ts'
 import { lockIn, requestOf } from './to-hold.ts'
 import type { Answer, HoldOptions } from './to-hold.ts'
 
@@ -26,10 +27,15 @@ export const toBeNoWorseThan = (
   const result = worseHere(versions, request)
   const [worse] = result.found
   if (worse !== undefined) return { pass: false, message: () => worseText(result, worse) }
+  if (hasLostTokens(result)) return { pass: false, message: () => lostTokensText(result) }
   const { exitCode, whyInconclusive } = diffOutcome(result)
   const [error] = result.sums.after.firstErrors
   if (exitCode === EXIT.input && error !== undefined) {
-    const plan = comparedPlans(versions, request)(error.run)
+    const plan = withStoreFor(
+      versions.after,
+      comparedPlans(versions, request)(error.run),
+      request.fencing,
+    )
     throw new Error(errorText(versions.after, plan, { ...error, run: error.run + 1 }))
   }
   const message = (): string => noWorseText(result, whyInconclusive)

@@ -45,14 +45,14 @@ const schema = v.strictObject({
 type Plan = v.InferOutput<typeof schema>
 
 /** The delay if a plan has no `byMs`. */
-const DELAY_MS = 5
+export const MESSAGE_DELAY_MS = 5
 
 const actionOf = ({ action, byMs }: Plan): MessageAction => {
   switch (action) {
     case 'lose':
       return { kind: 'lose' }
     default:
-      return { kind: action, byMs: byMs ?? DELAY_MS }
+      return { kind: action, byMs: byMs ?? MESSAGE_DELAY_MS }
   }
 }
 
@@ -69,7 +69,7 @@ const effectWords = (
     case 'duplicate':
       return byMs === undefined ? `${be} delivered twice` : `${be} delivered again after ${byMs} ms`
     case 'delay':
-      return `${be} delayed by ${byMs ?? DELAY_MS} ms`
+      return `${be} delayed by ${byMs ?? MESSAGE_DELAY_MS} ms`
     case 'reorder':
       return `${be} overtaken by later ones`
   }

@@ -3,6 +3,6 @@
 import { algorithmNamed, breaks, causeOf, drawPlan, shrink } from 'locksim'
 
 const lock = algorithmNamed('redlock')
-const plan = drawPlan(lock, 8)
+const plan = drawPlan(lock, 10)
 const smallest = shrink(lock, plan, breaks(lock, 'exclusion/effect')).plan
 console.log(causeOf(lock, smallest, 'exclusion/effect'))

@@ -17,7 +17,8 @@ const edited = (changes: Partial<AnyLock>): AnyLock => ({ ...original, ...change
 
 /** The client as `original` sees it. */
 type Own = Parameters<AnyLock['acquire']>[0]
-const redisOf = (me: Own) =>
+/** Its connection to Redis. */
+export const redisOf = (me: Own) =>
   (me as unknown as Client<{ redis: 1 }, undefined>).services.redis.primary
 
 const acquiring = (before: (me: Own) => Process<unknown>): AnyLock =>

@@ -27,10 +27,14 @@ interface Document {
   readonly files: readonly string[]
 }
 
+/** These commands print defects, limits and repairs, with the fields of this file. */
+const ANSWERING = ['fuzz', 'diff']
+const ANSWER_FILE = 'runs/report/json/answer-json.ts'
+
 const output = (command: string, file: string, schema: v.GenericSchema): Document => ({
   title: `What \`locksim ${command} --json\` prints`,
   schema: v.union([schema, errorJsonSchema]),
-  files: [`runs/report/json/${file}`],
+  files: [`runs/report/json/${file}`, ...(ANSWERING.includes(command) ? [ANSWER_FILE] : [])],
 })
 
 const DOCUMENTS: Readonly<Record<string, Document>> = {

@@ -4,17 +4,26 @@ import { isLock } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { seedOfRun, SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
+import { isRegression } from '../../answer/endings.ts'
+import type { EndingName } from '../../answer/endings.ts'
+import { answeringGuarantees, HARMFUL } from '../../answer/hold-failures.ts'
 import { planDrawer } from '../../draw/draw.ts'
 import { withoutMissing } from '../../draw/request.ts'
+import { given } from '../../plan/defaults.ts'
+import { fencingOf } from '../../plan/fencing.ts'
 import { currentHost } from '../../plan/host.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { parametersOf } from '../../plan/resolve.ts'
 import { beginRun } from '../../run/heartbeat.ts'
-import { checkersOf, decides } from '../../run/outcome.ts'
+import { checkersOf, decides, isClaimed } from '../../run/outcome.ts'
 import { run } from '../../run/run-plan.ts'
 import type { RunResult } from '../../run/run-plan.ts'
 import { signatureOf } from '../../shrink/signature.ts'
 import { preparedPlans } from './prepared.ts'
+import { fencingFor, withStoreFor } from './tokens.ts'
+import { addFailures, failuresOfRun } from '../name-failures.ts'
+import type { RunFailure } from '../name-failures.ts'
 import { PLAN_SEEDS } from '../campaign.ts'
 import type { CampaignOptions, RunRange } from '../campaign.ts'
 import { addBrokenOff, addRun, emptySum, failingRunOf } from '../sum.ts'
@@ -51,27 +60,47 @@ export const comparedGuarantees = (
     : [asked]
 
 /**
- * The plans by number. The first are prepared, because random faults rarely trigger some failures. The others are drawn for both
- * versions in turn, because a lock that renews its lease gets longer work.
+ * Those of them for which any violation by only one version counts. The others are compared by the names of defects and limits: a lock that
+ * does not document them never promised to survive a pause.
+ */
+export const guaranteesComparedWhole = (
+  versions: Versions,
+  asked?: GuaranteeName,
+): readonly GuaranteeName[] =>
+  comparedGuarantees(versions, asked).filter(
+    (name) => name === asked || !HARMFUL.includes(name) || isClaimed(versions.after, name),
+  )
+
+/**
+ * The plans by number, without a store. The first are prepared, because random faults rarely trigger some failures. The others are drawn
+ * for both versions in turn, because a lock that renews its lease gets longer work.
  *
- * @throws InputError for a parameter that one of the versions does not have
+ * @throws InputError for a parameter that one of the versions does not have, and if the store can check the tokens of neither
  */
 export const comparedPlans = (
   versions: Versions,
-  { seed, ...options }: CampaignOptions,
+  { seed, fencing, ...options }: CampaignOptions,
 ): ((number: number) => Plan) => {
   const both = SIDES.map((side) => versions[side])
+  const { faults, parameters = {} } = options
+  if (fencingFor(versions.before, { parameters, ...given({ fencing }) }) !== fencing) {
+    fencingOf(versions.after, parametersOf(versions.after, parameters), fencing)
+  }
   const draws = both.map((algorithm) => planDrawer(algorithm, options) as (seed: number) => Plan)
-  const { faults } = options
-  const prepared = both
+  const applying = both
     .flatMap((algorithm) => preparedPlans(algorithm, options))
     .filter(
       (plan) =>
         plan.faults.every(({ kind }) => faults?.includes(kind) ?? true) &&
         Object.keys(plan.parameters).every((name) =>
-          both.every(({ parameters }) => Object.hasOwn(parameters, name)),
+          both.every((algorithm) => Object.hasOwn(algorithm.parameters, name)),
         ),
     )
+  // Most are the same for both versions.
+  const distinct = new Map(
+    applying.map((plan) => [JSON.stringify({ ...plan, algorithm: '' }), plan]),
+  )
+  const prepared = [...distinct.values()]
   return (number) => {
     const draw = draws[number % draws.length] as (seed: number) => Plan
     const plan = prepared[number] ?? draw(seedOfRun(seed, number) % PLAN_SEEDS)
@@ -79,10 +108,12 @@ export const comparedPlans = (
   }
 }
 
-/** A run with which only one version violates a guarantee, perhaps by chance. */
+/** A run with which only one version violates a guarantee or has an ending, perhaps by chance. */
 export interface Suspect extends FailingRun {
   readonly failing: Side
   readonly guarantee: GuaranteeName
+  /** The name of the ending, if that is what differs. */
+  readonly ending?: EndingName
   /** Kinds of the faults that took effect, as text. */
   readonly signature: string
 }
@@ -103,25 +134,41 @@ export const runOfBeat = (beat: number): { readonly number: number; readonly sid
   side: SIDES[beat % SIDES.length] as Side,
 })
 
+/** What one version did with one plan. */
+interface VersionRun {
+  readonly result: RunResult
+  readonly failures: readonly RunFailure[]
+}
+
+/** A guarantee that one version does not offer is no difference. */
+const SHARED: readonly (string | undefined)[] = ['violated', 'not offered']
+
 const suspectsOf = (
   number: number,
-  results: Readonly<Record<Side, RunResult>>,
+  runs: Readonly<Record<Side, VersionRun>>,
+  whole: readonly GuaranteeName[],
 ): readonly Suspect[] =>
   SIDES.flatMap((failing) => {
-    const { verdicts, plan, landed } = results[failing]
-    const others = results[failing === 'after' ? 'before' : 'after'].verdicts
-    return verdicts.flatMap(({ guarantee, verdict }, index) =>
-      verdict !== 'violated' || others[index]?.verdict === 'violated'
-        ? []
-        : [
-            {
-              ...failingRunOf(number, results[failing]),
-              failing,
-              guarantee,
-              signature: signatureOf(plan, landed).join(' '),
-            },
-          ],
+    const { result, failures } = runs[failing]
+    const other = runs[failing === 'after' ? 'before' : 'after']
+    const violated = result.verdicts.filter(
+      ({ guarantee, verdict }, index) =>
+        verdict === 'violated' &&
+        whole.includes(guarantee) &&
+        !SHARED.includes(other.result.verdicts[index]?.verdict),
     )
+    const named = failures.filter(
+      ({ ending }) => isRegression(ending) && other.failures.every((one) => one.ending !== ending),
+    )
+    return [
+      ...violated.map(({ guarantee }) => ({ guarantee })),
+      ...named.map(({ guarantee, ending }) => ({ guarantee, ending })),
+    ].map((about) => ({
+      ...failingRunOf(number, result),
+      ...about,
+      failing,
+      signature: signatureOf(result.plan, result.landed).join(' '),
+    }))
   })
 
 /** Compares both versions in some runs. */
@@ -130,17 +177,35 @@ export const compareRuns = (
   options: CampaignOptions,
   { from, to, skip = [] }: RunRange,
 ): Comparison => {
+  const { guarantee: asked, fencing } = options
   const planOf = comparedPlans(versions, options)
-  const wanted = [...comparedGuarantees(versions, options.guarantee), 'contention']
-  const checkers = checkersOf(versions.after).filter(({ guarantee }) => wanted.includes(guarantee))
+  const whole = guaranteesComparedWhole(versions, asked)
+  const named = asked === undefined ? answeringGuarantees(versions.after) : []
+  const wanted = [...comparedGuarantees(versions, asked), ...named, 'contention']
+  const ofDrawn = checkersOf(versions.after).filter(({ guarantee }) => wanted.includes(guarantee))
+  // Prepared plans may leave a server down for good, or let clients wait for long: they are made for other guarantees.
+  const ofPrepared = ofDrawn.filter(
+    ({ guarantee }) => guarantee !== 'deadlock-freedom' || whole.includes(guarantee),
+  )
   const sums = { before: emptySum(), after: emptySum() }
+  const failures: Record<Side, RunFailure[]> = { before: [], after: [] }
   const suspects: Suspect[] = []
-  const runOne = (side: Side, number: number, plan: Plan): RunResult | undefined => {
+  const runOne = (side: Side, number: number, common: Plan): VersionRun | undefined => {
+    const algorithm = versions[side]
+    const plan = withStoreFor(algorithm, common, fencing)
+    const checkers = plan.drawn ? ofDrawn : ofPrepared
+    const facts: FactEvent[] = []
     beginRun(beatOf(number, side))
     try {
-      const result = run(plan, { algorithm: versions[side], checkers })
+      const result = run(plan, { algorithm, checkers, fact: (event) => facts.push(event) })
       addRun(sums[side], number, plan, result)
-      return result
+      const isNamed =
+        asked === undefined && (!plan.workload.nested || result.setup.lock.gives.reentry)
+      const own = (isNamed ? failuresOfRun(number, result, facts, undefined) : []).filter(
+        ({ guarantee }) => plan.drawn || guarantee !== 'deadlock-freedom',
+      )
+      failures[side].push(...own)
+      return { result, failures: own }
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error
       addBrokenOff(sums[side], plan, { run: number, seed: plan.seed, message: error.message })
@@ -154,9 +219,14 @@ export const compareRuns = (
       const after = runOne('after', number, plan)
       const before = runOne('before', number, plan)
       if (after !== undefined && before !== undefined) {
-        suspects.push(...suspectsOf(number, { before, after }))
+        suspects.push(...suspectsOf(number, { before, after }, whole))
       }
     }
   })
+  for (const side of SIDES) {
+    addFailures(sums[side], versions[side], failures[side], (number) =>
+      beginRun(beatOf(number, side)),
+    )
+  }
   return { sums, suspects }
 }

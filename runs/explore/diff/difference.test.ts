@@ -4,7 +4,7 @@ import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import type { Plan, PlanInput } from '../../plan/plan.ts'
 import { breaks } from '../../shrink/shrink-plan.ts'
 import { differenceOf } from './difference.ts'
-import { similarPlans } from './similar-plans.ts'
+import { similarPlans } from '../../shrink/similar-plans.ts'
 
 const planWith = (rest: Partial<PlanInput>): Plan =>
   parsePlan({ format: PLAN_FORMAT, algorithm: original.name, ...rest })
@@ -35,11 +35,6 @@ describe('differenceOf', () => {
     for (const plan of onlyOne) {
       expect(differenceOf({ failing, other, guarantee }, plan)).toBeUndefined()
     }
-  })
-
-  it('is none if the time is over', () => {
-    const contrast = { failing: original, other: repaired, guarantee } as const
-    expect(differenceOf(contrast, pausedAt(50), () => true)).toBeUndefined()
   })
 })
 

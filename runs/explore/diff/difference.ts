@@ -1,16 +1,15 @@
 /** A difference between two versions of a lock: a plan with which only one of them violates a guarantee, and not by chance. */
 
 import { runsRealCode } from '#algorithms'
-import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
-import { InputError } from '../../plan/errors.ts'
 import type { Plan } from '../../plan/plan.ts'
-import { breaks, shrink } from '../../shrink/shrink-plan.ts'
-import type { Fails, Shrunk } from '../../shrink/shrink-plan.ts'
-import { disturbed, withExtraRequest } from './disturbed.ts'
-import type { Disturbed } from './disturbed.ts'
-import { similarPlans } from './similar-plans.ts'
-import type { Similar } from './similar-plans.ts'
+import { shrink } from '../../shrink/shrink-plan.ts'
+import type { Fails, ShrinkOptions, Shrunk } from '../../shrink/shrink-plan.ts'
+import { otherVersionOf, showing } from './contrast.ts'
+import type { Contrast } from './contrast.ts'
+import { withExtraRequest } from './disturbed.ts'
+import { withStoreFor } from './tokens.ts'
+import { similarPlans } from '../../shrink/similar-plans.ts'
+import type { Similar } from '../../shrink/similar-plans.ts'
 
 /** The similar plans that are tried for each step of shrinking, and for the result. */
 interface Effort {
@@ -32,31 +31,21 @@ const SHARE_MIN = 0.1
 /** With the faults at other moments, the other version may fail too, but this many times less often. */
 const TIMES_LESS = 4
 
-/** The versions of a difference, and the guarantee that only one of them violates. */
-export interface Contrast {
-  readonly failing: AnyAlgorithm
-  readonly other: AnyAlgorithm
-  readonly guarantee: GuaranteeName
-}
-
 /** A plan with which only one version violates the guarantee. */
-export interface VersionDifference extends Shrunk {
+export interface VersionDifference extends Pick<Shrunk, 'plan' | 'minimal'> {
   /** The number of similar plans, and with how many of them the failing version violates the guarantee. The other one never does. */
   readonly similar: { readonly runs: number; readonly violated: number }
 }
 
-/** Whether the lock violates the guarantee. A plan that it cannot run does not count. */
-const violating = ({ algorithm, ...options }: Disturbed, guarantee: GuaranteeName): Fails => {
-  const fails = breaks(algorithm, guarantee, options)
-  return (plan) => {
-    try {
-      return fails(plan)
-    } catch (error) {
-      if (error instanceof InputError) return false
-      throw error
-    }
-  }
-}
+/** How many similar plans are tried for these versions. */
+export const effortOf = ({ failing, other }: Contrast): Effort =>
+  [failing, other].some(runsRealCode) ? EFFORT_OF_REAL_CODE : EFFORT
+
+/** The limits for making a plan smaller. A store that the user asked for stays. */
+export const shrinkOptionsOf = ({ fencing }: Contrast): ShrinkOptions => ({
+  triesMax: TRIES_MAX,
+  keep: fencing === undefined ? [] : ['store'],
+})
 
 /** Whether so many of the plans fail. Tries no more of them than it must. */
 const hasAtLeast = (least: number, plans: readonly Plan[], fails: Fails): boolean => {
@@ -73,44 +62,36 @@ const hasAtLeast = (least: number, plans: readonly Plan[], fails: Fails): boolea
  * version violates it as well if the faults begin a little earlier, or with another seed.
  *
  * Coincidences are the rule: if a version sends one request more, everything after it happens later, and a fault hits another step.
- *
- * @param isOver whether the time is over; then the plan is not made smaller any more
  */
-export const differenceOf = (
-  { failing, other, guarantee }: Contrast,
-  plan: Plan,
-  isOver: () => boolean = () => false,
-): VersionDifference | undefined => {
-  const effort = [failing, other].some(runsRealCode) ? EFFORT_OF_REAL_CODE : EFFORT
-  const fails = violating({ algorithm: failing }, guarantee)
-  const stillFails = withExtraRequest(failing).map((one) => violating(one, guarantee))
-  const others = disturbed(other).map((one) => violating(one, guarantee))
-  const otherFails = (similar: Plan, index: number): boolean =>
-    (others[(index + Math.floor(index / others.length)) % others.length] as Fails)(similar)
+export const differenceOf = (contrast: Contrast, drawn: Plan): VersionDifference | undefined => {
+  const { failing, fencing } = contrast
+  const plan = withStoreFor(failing, drawn, fencing)
+  const effort = effortOf(contrast)
+  const fails = showing({ algorithm: failing }, contrast)
+  const stillFails = withExtraRequest(failing).map((one) => showing(one, contrast))
+  const { shows, showsInTurn: otherFails } = otherVersionOf(contrast)
   const holds = (candidate: Plan, { near }: Similar): boolean =>
-    !others.some((violates) => violates(candidate)) && !near.some(otherFails)
+    !shows(candidate) && !near.some(otherFails)
   const countOf = (similar: readonly Plan[]): number => similar.filter(fails).length
   const isDifference = (candidate: Plan, similar: Similar): boolean =>
     holds(candidate, similar) && stillFails.every((violates) => similar.near.some(violates))
 
-  if (isOver() || !fails(plan)) return undefined
+  if (!fails(plan)) return undefined
   const first = similarPlans(plan, failing, effort.quick)
   if (!isDifference(plan, first)) return undefined
   // Otherwise the smallest plan would be one that fails only by luck.
   const strength = countOf(first.varied) * SHARE_KEPT
   const isAsStrong = (candidate: Plan): boolean => {
-    if (isOver() || !fails(candidate)) return false
+    if (!fails(candidate)) return false
     const few = similarPlans(candidate, failing, effort.quick)
     return hasAtLeast(strength, few.varied, fails) && isDifference(candidate, few)
   }
-  const shrunk = shrink(failing, plan, isAsStrong, { triesMax: TRIES_MAX })
+  const shrunk = shrink(failing, plan, isAsStrong, shrinkOptionsOf(contrast))
   const similar = similarPlans(shrunk.plan, failing, effort.thorough)
   const { near, far } = similar
   const violated = countOf(near)
   if (violated < near.length * SHARE_MIN || !holds(shrunk.plan, similar)) return undefined
   const opposite = far.filter(otherFails).length
   if (opposite > 0 && opposite * TIMES_LESS > countOf(far)) return undefined
-  // When the time was over, smaller plans were not tried.
-  const minimal = shrunk.minimal && !isOver()
-  return { ...shrunk, minimal, similar: { runs: near.length, violated } }
+  return { plan: shrunk.plan, minimal: shrunk.minimal, similar: { runs: near.length, violated } }
 }

@@ -72,7 +72,7 @@ const smallestPlan = (
     if (tries++ % STEP_TRIES === 0) tried(tries)
   })
   if ('unrepeatable' in smallest) return { error: smallest.unrepeatable }
-  const { guarantee, sentence, plan } = smallest
+  const { guarantee, sentence, plan } = smallest.counterexample
   return { counterexample: { guarantee, sentence, plan } }
 }
 

@@ -2,13 +2,13 @@
 
 import { isPathReference } from '../../plan/reference.ts'
 import { EXIT } from '../../run/outcome.ts'
-import { diffSummary, similarText } from '../diff-report.ts'
+import { aboutDifference, diffSummary, similarText } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
 import { eventLines } from './finding.ts'
 import { guiltyLine, moduleStart } from './place.ts'
 import { annotationLines } from './workflow-commands.ts'
 
-/** An error for each guarantee that only the new version violates, or for the reason why the versions could not be compared. */
+/** An error for each thing that makes the new version worse, or for the reason why the versions could not be compared. */
 export const diffGithub = (input: DiffReportInput): string => {
   const { names, references, result, storyOf } = input
   const { after: reference } = references
@@ -16,7 +16,7 @@ export const diffGithub = (input: DiffReportInput): string => {
   const { worse, exitCode, conclusion } = diffSummary(input)
   const { name } = result.versions.after
   const start = moduleStart(reference)
-  if (exitCode === EXIT.input) {
+  if (exitCode === EXIT.input || (exitCode === EXIT.broken && worse.length === 0)) {
     return annotationLines([{ place: start, title: name, message: `${name} ${conclusion}` }])
   }
   return annotationLines(
@@ -26,7 +26,7 @@ export const diffGithub = (input: DiffReportInput): string => {
       const similar = `${similarText(difference, names)}.`
       return {
         place: guiltyLine(story, guarantee, reference) ?? start,
-        title: `${guarantee}: ${name} is worse than ${names.before}`,
+        title: `${aboutDifference(difference)}: ${name} is worse than ${names.before}`,
         message: [counterexample.sentence, similar, '', ...eventLines(story, guarantee)].join('\n'),
       }
     }),

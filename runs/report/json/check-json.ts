@@ -60,6 +60,8 @@ export const checkJsonSchema = v.object({
       ),
       /** Files and packages of the lock that have changed since its counterexamples were recorded. */
       edits: v.array(v.string()),
+      /** Changes that do not fail the check: new tokens, a new limit, a defect that is gone or was hidden. */
+      notes: v.array(v.string()),
       /** How the lock differs from what is recorded. */
       differences: v.array(
         v.object({
@@ -92,7 +94,7 @@ export const checkJson = (result: CheckResult): CheckJson => ({
   folder: result.folder,
   exitCode: checkExitCode(result),
   locks: result.locks.map(
-    ({ algorithm, budget, files, verdicts, recorded, edits, differences }) => ({
+    ({ algorithm, budget, files, verdicts, recorded, edits, notes, differences }) => ({
       algorithm,
       ...budget,
       verdicts: Object.entries(verdicts).map(([guarantee, verdict]) => ({
@@ -108,6 +110,7 @@ export const checkJson = (result: CheckResult): CheckJson => ({
         message: recheck.message,
       })),
       edits,
+      notes,
       differences: differences.map(({ kind, guarantee, file, message, counterexample }) => ({
         kind,
         guarantee: guarantee ?? null,

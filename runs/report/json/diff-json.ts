@@ -4,11 +4,13 @@ import * as v from 'valibot'
 import type { FoundDifference } from '../../campaign/diff-jobs.ts'
 import { diffOutcome } from '../../campaign/diff-outcome.ts'
 import type { Side } from '../../explore/diff/compare.ts'
+import { TOKEN_CHANGES } from '../../explore/diff/tokens.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
 import { diffSummary } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
+import { ANSWER_FIELDS, answerJson } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
 
 const text = v.string()
@@ -16,8 +18,9 @@ const count = v.number()
 const { sentence, necessary, minimal, hash } = counterexampleSchema.entries
 
 const difference = v.object({
-  /** The guarantee that only one version violates. */
+  /** The guarantee that is violated. */
   guarantee: text,
+  ...ANSWER_FIELDS,
   /** The cause, in a sentence. */
   sentence,
   /** Every fault of the smallest plan, with the verdict without it. */
@@ -26,9 +29,9 @@ const difference = v.object({
   minimal,
   /** Hash of the run of the smallest plan. */
   hash,
-  /** The smallest plan with which only one version violates it, without defaults. */
+  /** The smallest plan with which only one version shows it, without defaults. */
   plan: planSchema,
-  /** Similar plans: how many were run, and how many of them violated the guarantee. With the other version, none did. */
+  /** Similar plans: how many were run, and how many of them showed it. With the other version, none did. */
   similar: v.object({
     /** How many were run. */
     runs: count,
@@ -78,10 +81,14 @@ export const diffJsonSchema = v.object({
   before: version,
   /** The new version. */
   after: version,
-  /** Violations of the new version only, one for each guarantee, the simplest first. */
+  /** What makes the new version worse: one for each defect, limit and other guarantee, the defects and the simplest first. */
   worse: v.array(difference),
-  /** Violations of the old version only. */
+  /** What only the old version has. */
   better: v.array(difference),
+  /** What only the new version shows without being worse: a new limit, or a defect that another one hid before. */
+  changes: v.array(difference),
+  /** Whether its fencing tokens are new, lost, or no longer checked; null if they are as before. It is worse unless they are new. */
+  tokens: v.nullable(v.picklist(TOKEN_CHANGES)),
   /** Guarantees that both versions violate. */
   violatedByBoth: v.array(text),
   /** Reasons why the runs prove little. */
@@ -111,6 +118,7 @@ export const diffJson = (input: DiffReportInput): DiffJson => {
     const { guarantee, similar, counterexample } = one
     return {
       guarantee,
+      ...answerJson(result.versions[one.failing], one),
       sentence: counterexample.sentence,
       necessary: counterexample.necessary,
       minimal: counterexample.minimal,
@@ -132,6 +140,8 @@ export const diffJson = (input: DiffReportInput): DiffJson => {
     after: versionJson('after', input),
     worse: summary.worse.map(differenceJson),
     better: summary.better.map(differenceJson),
+    changes: summary.changes.map(differenceJson),
+    tokens: result.tokens ?? null,
     violatedByBoth: summary.shared,
     whyInconclusive: isUnchanged ? [] : diffOutcome(result).whyInconclusive,
   }

@@ -7,6 +7,7 @@ import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
+import { ANSWER_FIELDS, answerJson } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
 
 const text = v.string()
@@ -27,9 +28,10 @@ const found = v.object({
   guarantee: text,
   /** Whether a violation decides the exit code. */
   decides: v.boolean(),
-  /** Whether every lock with a lease fails in this way, even if its servers never do. Then it is not a defect of this lock. */
+  ...ANSWER_FIELDS,
+  /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   anyLease: v.boolean(),
-  /** The first run that violated it, counted from 1. */
+  /** The first run that violated it, counted from 1; 0 if only a probe did. */
   firstAtRun: count,
   /** How many runs violated it. */
   runs: count,
@@ -74,6 +76,8 @@ const coverage = v.object({
   nondeterminism: v.array(text),
   /** Files of the lock that were edited during the campaign, so that the results may come from different code. */
   edited: v.array(text),
+  /** Limits that could not be looked for, because the lock's own code failed in their probes. */
+  unprobed: v.array(text),
   /** Why the campaign ended. */
   stopped: v.picklist(['runs', 'time', 'found', 'interrupted', 'failures']),
   exitCode,
@@ -88,7 +92,7 @@ export const fuzzJsonSchema = v.object({
   /** The random seed. */
   seed: count,
   exitCode,
-  /** One for each lock, violated guarantee and cause; the most important first. */
+  /** For each lock: one for each defect, then for each limit of its kind, then for each other violated guarantee. */
   found: v.array(found),
   /** One for each lock. */
   coverage: v.array(coverage),
@@ -115,6 +119,7 @@ const coverageJson = (result: FuzzResult): FuzzJson['coverage'][number] => {
     cutOff: result.cutOff,
     nondeterminism: result.nondeterminism,
     edited: result.edited,
+    unprobed: result.unprobed,
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
     exitCode: fuzzExitCode(result),
   }
@@ -131,10 +136,21 @@ export const fuzzJson = (
   exitCode: code,
   found: results.flatMap(({ algorithm, found: broken }) =>
     broken.map(
-      ({ guarantee, decides, anyLease, firstAtRun, runs, counterexample, file, plan }) => ({
+      ({
+        guarantee,
+        decides,
+        anyLease,
+        firstAtRun,
+        runs,
+        counterexample,
+        file,
+        plan,
+        ...answer
+      }) => ({
         algorithm: algorithm.name,
         guarantee,
         decides,
+        ...answerJson(algorithm, answer),
         anyLease,
         firstAtRun,
         runs,

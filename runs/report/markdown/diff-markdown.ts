@@ -1,9 +1,16 @@
 /** A comparison as Markdown: a comment for a pull request, in which GitHub draws the runs as diagrams. */
 
 import type { FoundDifference } from '../../campaign/diff-jobs.ts'
+import { adviceText } from '../../story/advice.ts'
 import { mermaidOf } from '../../story/mermaid.ts'
 import { printable } from '../../plan/printable.ts'
-import { diffSummary, showCommand, similarText } from '../diff-report.ts'
+import {
+  aboutDifference,
+  changeTexts,
+  diffSummary,
+  showCommand,
+  similarText,
+} from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
 import { plansText } from '../text/diff-text.ts'
 import { signed } from '../verdict-signs.ts'
@@ -45,13 +52,16 @@ const storyText = (difference: FoundDifference, input: DiffReportInput): readonl
   const show = showCommand(difference, input.references)
   return [
     block('mermaid', mermaidOf(input.storyOf(difference), difference.guarantee)),
+    ...(difference.repair === undefined
+      ? []
+      : [escaped(`Fix: ${adviceText(difference.repair, 'docs/')}.`)]),
     escaped(`${similarText(difference, input.names)}.`),
     ...(show === undefined ? [] : [details('Command that shows this run', block('sh', show))]),
   ]
 }
 
-const headline = ({ guarantee, counterexample }: FoundDifference): string =>
-  `<b>${guarantee}</b>: ${escaped(counterexample.sentence)}`
+const headline = (difference: FoundDifference): string =>
+  `<b>${aboutDifference(difference)}</b>: ${escaped(difference.counterexample.sentence)}`
 
 /**
  * The comment. Its first line is the same for each comparison of the same versions, so that a workflow can find an older
@@ -68,7 +78,8 @@ export const diffMarkdown = (input: DiffReportInput): string => {
     ...others.map((one) => details(headline(one), ...storyText(one, input))),
     ...(better.length === 0
       ? []
-      : ['No longer violated:', better.map((one) => `- ${headline(one)}`).join('\n')]),
+      : ['No longer found:', better.map((one) => `- ${headline(one)}`).join('\n')]),
+    ...changeTexts(input).map((text) => `- ${escaped(text)}`),
     ...(isUnchanged
       ? []
       : [

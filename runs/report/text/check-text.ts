@@ -13,6 +13,7 @@ import type { Story } from '../../story/story.ts'
 import { gapBehind, signed, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { highlightsOf } from '../../story/highlights.ts'
+import { fixLines } from './answer-text.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -33,16 +34,23 @@ const signOfDifferences = (differences: readonly CheckDifference[]): Sign => {
 
 /** The result for one lock in a line, and below it the changes in its code. `all` are the names of all locks. */
 export const checkLine = (check: LockCheck, all: readonly string[], style: Style): string => {
-  const { edits, update } = check
+  const { edits, update, notes } = check
   const line = resultLine(check, all, style)
   // With --update, the code is recorded as well.
-  if (update !== undefined || edits.length === 0) return line
-  const text = `changed since its counterexamples were recorded: ${edits.join(', ')}`
-  return `${line}${pageOf(indented(2, text, style, style.paint.dim))}`
+  if (update !== undefined) return line
+  const changed =
+    edits.length === 0
+      ? []
+      : [`changed since its counterexamples were recorded: ${edits.join(', ')}`]
+  return pageOf([
+    line.trimEnd(),
+    ...changed.flatMap((text) => indented(2, text, style, style.paint.dim)),
+    ...notes.flatMap((text) => indented(2, text, style)),
+  ])
 }
 
 const resultLine = (
-  { algorithm, budget: { runs }, files, verdicts, differences, recorded, update }: LockCheck,
+  { algorithm, budget: { runs }, files, verdicts, differences, notes, recorded, update }: LockCheck,
   all: readonly string[],
   style: Style,
 ): string => {
@@ -58,6 +66,7 @@ const resultLine = (
     return line(signOfDifferences(differences), `${count} in ${tested}`)
   }
   if (update !== undefined) return line('good', `checked: ${tested}`)
+  if (notes.length > 0) return line('aside', `changed, but no worse than recorded: ${tested}`)
   if (recorded !== undefined) return line('good', `as recorded: ${tested}`)
   return violated.length === 0
     ? line('good', `held: ${tested}`)
@@ -68,6 +77,8 @@ const resultLine = (
 interface Shown {
   readonly stories: Stories
   readonly pages: Pages
+  /** The folder of the documentation, e.g. `docs/`. */
+  readonly docs: string
 }
 
 /** The options of `run` for a plan that violates the guarantee now, if it is not the recorded one. */
@@ -100,16 +111,17 @@ const differenceOf = (
   folder: string,
   lock: LockCheck,
   difference: CheckDifference,
-  { stories, pages }: Shown,
+  { stories, pages, docs }: Shown,
   style: Style,
 ): readonly string[] => {
-  const { message, counterexample } = difference
+  const { message, counterexample, repair } = difference
   const story = stories.get(difference)
   const html = pages.get(difference)
   return [
     ...statement(signOfDifferences([difference]), message, style),
     ...(counterexample === undefined ? [] : indented(2, counterexample.sentence, style)),
     ...(story === undefined ? [] : ['', storyText(highlightsOf(story), style).trimEnd()]),
+    ...fixLines(repair, docs, style),
     ...(html === undefined ? [] : [`${style.paint.dim('html:')}  ${printable(html)}`]),
     `${style.paint.dim('again:')} ${printable(repeatCommand(folder, lock, difference))}`,
     '',
@@ -144,7 +156,8 @@ export const checkDifferences = (result: CheckResult, shown: Shown, style: Style
           ),
         ],
   )
-  return lines.length === 0 ? '' : pageOf(['', ...lines, ...hintOf(result, style)])
+  const hasNews = lines.length > 0 || result.locks.some(({ notes }) => notes.length > 0)
+  return hasNews ? pageOf(['', ...lines, ...hintOf(result, style)]) : ''
 }
 
 /** The changes that `--update` wrote. */

@@ -111,6 +111,7 @@ describe('the line of a check', () => {
     recordPath: undefined,
     edits: [],
     differences: [],
+    notes: [],
     update: undefined,
   }
   const lineOf = (fields: Partial<LockCheck>): string =>

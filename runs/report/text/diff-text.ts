@@ -3,14 +3,23 @@
 import { countOf } from '#checkers'
 import type { FoundDifference } from '../../campaign/diff-jobs.ts'
 import type { DiffResult } from '../../campaign/diff-versions.ts'
-import { adviceOn, adviceText } from '../../story/advice.ts'
+import { adviceOn } from '../../story/advice.ts'
 import { highlightsOf } from '../../story/highlights.ts'
-import { diffSummary, showCommand, signOfDifference, similarText } from '../diff-report.ts'
+import {
+  aboutDifference,
+  changeTexts,
+  differenceText,
+  diffSummary,
+  showCommand,
+  signOfDifference,
+  similarText,
+} from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
 import { statement } from '../verdict-signs.ts'
+import { fixLines } from './answer-text.ts'
 import { GUARANTEE_COLUMNS } from './fuzz-text.ts'
 import { storyText } from './story-text.ts'
-import { hanging, indented, listed, pageOf } from './style.ts'
+import { indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
 /** The additional input for the text. */
@@ -40,10 +49,15 @@ const storyLines = (
   { result, storyOf }: DiffTextInput,
   style: Style,
 ): readonly string[] => {
-  const { failing, guarantee, counterexample } = difference
+  const { failing, guarantee, counterexample, byName } = difference
   const { name } = result.versions[failing]
   return [
-    ...statement(signOfDifference(difference), `${name}: ${counterexample.sentence}`, style),
+    ...statement(
+      signOfDifference(difference),
+      `${name}: ${differenceText(result, difference)}`,
+      style,
+    ),
+    ...(byName ? indented(2, counterexample.sentence, style) : []),
     '',
     storyText(highlightsOf(storyOf(difference), guarantee), style),
   ]
@@ -53,6 +67,7 @@ const storyLines = (
 const listLines = (
   title: string,
   differences: readonly FoundDifference[],
+  { result }: DiffTextInput,
   style: Style,
 ): readonly string[] =>
   differences.length === 0
@@ -62,7 +77,7 @@ const listLines = (
         ...differences.flatMap((difference) =>
           statement(
             difference.failing === 'after' ? signOfDifference(difference) : 'good',
-            `${difference.guarantee.padEnd(GUARANTEE_COLUMNS)}${difference.counterexample.sentence}`,
+            `${aboutDifference(difference).padEnd(GUARANTEE_COLUMNS)}${differenceText(result, difference)}`,
             style,
           ),
         ),
@@ -88,21 +103,19 @@ const adviceLines = (
   const { setup, clashes } = storyOf(difference)
   const violated = clashes.map(({ guarantee }) => guarantee)
   const algorithm = result.versions[difference.failing]
-  const advice = adviceOn(difference.guarantee, { setup, violated, algorithm })
-  return advice === undefined
-    ? []
-    : hanging(style.paint.dim('fix:   '), adviceText(advice, docs), style)
+  const advice = difference.repair ?? adviceOn(difference.guarantee, { setup, violated, algorithm })
+  return fixLines(advice, docs, style)
 }
 
 export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { result, names, isUnchanged, repeat, full } = input
   const { dim } = style.paint
-  const { sign, conclusion, worse, better, shared } = diffSummary(input)
+  const { sign, conclusion, worse, better, changes, shared } = diffSummary(input)
   const ending = statement(sign, `${result.versions.after.name} ${conclusion}`, style)
   if (isUnchanged) return pageOf(ending)
   const [top, ...others] = worse
   const stories = full
-    ? [...worse, ...better].flatMap((difference) => [
+    ? [...worse, ...changes, ...better].flatMap((difference) => [
         ...storyLines(difference, input, style),
         ...indented(0, similarText(difference, names), style, dim),
         ...showLines(difference, input, style),
@@ -110,10 +123,8 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
       ])
     : top === undefined
       ? []
-      : [
-          ...storyLines(top, input, style),
-          ...listLines('also violated, and not before:', others, style),
-        ]
+      : [...storyLines(top, input, style), ...listLines('also new:', others, input, style)]
+  const changed = changeTexts(input)
   const counts = [
     plansText(result),
     ...(full || top === undefined ? [] : [similarText(top, names)]),
@@ -121,12 +132,14 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
   ].join('; ')
   return pageOf([
     ...stories,
-    ...(full ? [] : listLines('no longer violated:', better, style)),
+    ...(full ? [] : listLines('no longer found:', better, input, style)),
+    ...changed.flatMap((text) => statement('aside', text, style)),
+    ...(changed.length === 0 ? [] : ['']),
     ...indented(0, counts, style, dim),
     ...ending,
     ...(top === undefined ? [] : adviceLines(top, input, style)),
     ...(full || top === undefined ? [] : showLines(top, input, style)),
-    ...(full || worse.length + better.length === 0
+    ...(full || worse.length + better.length + changes.length === 0
       ? []
       : [dim('more:  --full shows each difference with its events')]),
     `${dim('again:')} ${repeat}`,

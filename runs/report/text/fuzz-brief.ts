@@ -1,77 +1,117 @@
-/** A campaign on one or two screens: the most important counterexample with its story, and the other violations in a line each. */
+/** A campaign on one screen: is the lock safe, what is the worst that happens, and what should change. Each further defect adds its story. */
 
-import { fuzzOutcome, mostTelling, untestedIn } from '../../campaign/fuzz-outcome.ts'
+import { isDefect, TOKENS } from '../../answer/endings.ts'
+import { fuzzOutcome, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
-import { adviceOn, adviceText } from '../../story/advice.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { statement } from '../verdict-signs.ts'
+import { answerText, fixLines, isAnswered, limitLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
 import {
+  adviceFor,
   againLine,
   endedText,
   GUARANTEE_COLUMNS,
   runsText,
   showLine,
   signOfFound,
+  unprobedText,
 } from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
-import { storyText } from './story-text.ts'
-import { hanging, indented, listed, pageOf } from './style.ts'
+import { eventTable, storyText } from './story-text.ts'
+import { fitsScreen, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
-/** The additional input for the brief report. */
-export interface FuzzBriefInput extends FuzzReportInput {
-  /** The folder of the documentation, e.g. `docs/`. */
-  readonly docs: string
+const isMistake = (one: ViolatedGuarantee): boolean => isAnswered(one) && isDefect(one.ending.name)
+
+/** The first line for a violation, and the cause of its story if that is another sentence. */
+const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): readonly string[] => {
+  const { algorithm, found, stopped } = input.result
+  const { name } = algorithm
+  const { sentence } = one.counterexample
+  if (!isAnswered(one)) return [`${name}: ${sentence}`]
+  const what = answerText(algorithm, one)
+  if (isMistake(one)) {
+    return [`${name} has ${one === found[0] ? 'a' : 'another'} mistake: ${what}.`, sentence]
+  }
+  // The campaign ended before it could find a defect.
+  if (stopped === 'found') return [`${name}: ${what}. This is a limit of its kind.`, sentence]
+  const needsTokens = one.repair.brief === TOKENS.brief
+  const risk = needsTokens ? 'it does not protect your data on its own' : what
+  return [`${name}: no mistake found, but ${risk}.`, sentence]
 }
 
-const ANY_LEASE = 'Every lock with a lease fails this way. Fencing tokens protect the store.'
+/** How much of a story is shown. */
+interface Room {
+  readonly rows: number
+  readonly hasLegend: boolean
+}
 
-const sentenceOf = ({ counterexample }: ViolatedGuarantee): string => counterexample.sentence
+/** From the most to the least. Fewer rows explain nothing: a narrow terminal has to scroll. */
+const ROOMS: readonly Room[] = [
+  { rows: 9, hasLegend: true },
+  { rows: 7, hasLegend: true },
+  { rows: 7, hasLegend: false },
+  { rows: 6, hasLegend: false },
+  { rows: 5, hasLegend: false },
+]
 
-/** Violations of other guarantees, each with its cause in one line. */
-const othersText = (
-  found: readonly ViolatedGuarantee[],
-  top: ViolatedGuarantee,
+/** A violation with its story and its repair. */
+const storyLines = (
+  input: FuzzReportInput,
+  one: ViolatedGuarantee,
+  { rows, hasLegend }: Room,
   style: Style,
 ): readonly string[] => {
-  const seen = new Set([top.guarantee])
-  const others = found.filter(({ guarantee, anyLease }) => {
-    if (anyLease || seen.has(guarantee)) return false
-    seen.add(guarantee)
-    return true
-  })
-  const shared = new Set(
-    found.flatMap(({ guarantee, anyLease }) => (anyLease && !seen.has(guarantee) ? guarantee : [])),
-  )
-  const lines = [
-    ...others.flatMap((one) =>
+  const [headline = '', cause] = headlineOf(input, one)
+  const story = highlightsOf(input.storyOf(one), one.guarantee, rows)
+  return [
+    ...statement(signOfFound(one), headline, style),
+    ...(cause === undefined ? [] : indented(2, cause, style)),
+    '',
+    (hasLegend ? storyText : eventTable)(story, style),
+    ...fixLines(adviceFor(input, one), input.docs, style),
+    '',
+  ]
+}
+
+/** The limits that have no story here, and the guarantees that decide and that no ending explains. */
+const otherLines = (
+  { algorithm }: FuzzResult,
+  others: readonly ViolatedGuarantee[],
+  isAfterLimit: boolean,
+  style: Style,
+): readonly string[] => {
+  const { dim } = style.paint
+  const limits = others.filter(isAnswered).map((one) => ({ ...one, sign: signOfFound(one) }))
+  const unexplained = others.filter(({ decides, ending }) => decides && ending === undefined)
+  return [
+    ...(limits.length === 0
+      ? []
+      : [
+          dim(`${isAfterLimit ? 'Other limits' : 'Limits'} of its kind:`),
+          ...limitLines(algorithm, limits, style),
+        ]),
+    ...(unexplained.length === 0 ? [] : [dim('Also violated:')]),
+    ...unexplained.flatMap((one) =>
       statement(
         signOfFound(one),
-        `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${sentenceOf(one)}`,
+        `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${one.counterexample.sentence}`,
         style,
       ),
     ),
-    ...(shared.size === 0
-      ? []
-      : indented(
-          2,
-          `and like every lock with a lease: ${listed([...shared])}`,
-          style,
-          style.paint.dim,
-        )),
   ]
-  return lines.length === 0 ? [] : [style.paint.dim('also violated:'), ...lines, '']
 }
 
-/** The coverage in one line. */
+/** The coverage in one sentence. */
 const coverageText = (result: FuzzResult): string => {
   const untested = untestedIn(result).filter((guarantee) => guarantee !== 'contention')
   const { neverLanded } = result.coverage
   return [
     runsText(result),
-    ...(neverLanded.length === 0 ? [] : [`never took effect: ${neverLanded.join(', ')}`]),
-    ...(untested.length === 0 ? [] : [`untested: ${untested.join(', ')}`]),
+    ...(neverLanded.length === 0 ? [] : [`never took effect: ${listed(neverLanded)}`]),
+    ...(untested.length === 0 ? [] : [`untested: ${listed(untested)}`]),
+    ...unprobedText(result),
   ].join('; ')
 }
 
@@ -81,43 +121,52 @@ const morePages = (found: readonly ViolatedGuarantee[]): string => {
   return count === 0 ? '' : `, and ${count} more in the same folder`
 }
 
-/** The brief report of one lock. */
-export const fuzzBrief = (input: FuzzBriefInput, style: Style): string => {
-  const { result, reference, story, docs } = input
-  const { algorithm, found, guarantee } = result
+const footerLines = (input: FuzzReportInput, style: Style): readonly string[] => {
+  const { result, reference } = input
+  const { algorithm, found, guarantee, stopped } = result
   const { dim } = style.paint
+  const [top] = found
   const ended = endedText(result)
-  const top = mostTelling(found)
-  const advice =
-    top === undefined || story === undefined
-      ? undefined
-      : adviceOn(top.guarantee, {
-          violated: story.clashes.map(({ guarantee: name }) => name),
-          setup: story.setup,
-          algorithm,
-        })
-  const main =
-    top === undefined || story === undefined
-      ? []
-      : [
-          ...statement(signOfFound(top), `${algorithm.name}: ${sentenceOf(top)}`, style),
-          ...(top.anyLease ? indented(2, ANY_LEASE, style, dim) : []),
-          '',
-          storyText(highlightsOf(story, top.guarantee), style),
-          ...othersText(found, top, style),
-        ]
-  return pageOf([
-    ...main,
+  const outcome = fuzzOutcome(result)
+  const isAnswer = top !== undefined && isAnswered(top)
+  const isCutShort = isAnswer && stopped === 'found' && !isMistake(top)
+  return [
     ...indented(0, coverageText(result), style, dim),
     ...(ended === undefined ? [] : statement('failed', ended, style)),
-    conclusion(
-      { name: algorithm.name, outcome: fuzzOutcome(result), many: true, guarantee },
-      style,
-    ).trimEnd(),
-    ...(advice === undefined ? [] : hanging(dim('fix:   '), adviceText(advice, docs), style)),
-    ...(top === undefined ? [] : [`${dim('show:')}  ${showLine(top, reference)}`]),
+    // The first line has said it, unless the violation does not decide the exit code.
+    ...(isAnswer && top.decides
+      ? []
+      : [conclusion({ name: algorithm.name, outcome, many: true, guarantee }, style).trimEnd()]),
+    // The command with a whole plan takes several lines.
+    ...(top === undefined || (isAnswer && top.file === undefined)
+      ? []
+      : [`${dim('show:')}  ${showLine(top, reference)}`]),
     ...(top?.html === undefined ? [] : [`${dim('html:')}  ${top.html}${morePages(found)}`]),
-    dim('more:  --full shows each counterexample with its command, and the coverage'),
+    ...indented(
+      0,
+      isCutShort
+        ? 'more:  --until defect goes on until it finds a mistake of this lock'
+        : 'more:  --full shows each counterexample with its command, and the coverage',
+      style,
+      dim,
+    ),
     `${dim('again:')} ${againLine(input)}`,
-  ])
+  ]
+}
+
+/** The brief report of one lock. */
+export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
+  const { found } = input.result
+  const [top, ...rest] = found
+  const footer = footerLines(input, style)
+  if (top === undefined) return pageOf(footer)
+  const others = rest.filter((one) => !isMistake(one))
+  const below = [
+    ...otherLines(input.result, others, isAnswered(top) && !isMistake(top), style),
+    ...footer,
+  ]
+  const page = (told: readonly ViolatedGuarantee[], room: Room): string =>
+    pageOf([...told.flatMap((one) => storyLines(input, one, room, style)), ...below])
+  const room = ROOMS.find((one) => fitsScreen(page([top], one), style)) ?? (ROOMS.at(-1) as Room)
+  return page([top, ...rest.filter(isMistake)], room)
 }

@@ -2,11 +2,14 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
-import { fuzzOutcome, mostTelling, untestedIn } from '../../campaign/fuzz-outcome.ts'
+import { isDefect } from '../../answer/endings.ts'
+import { fuzzOutcome, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee, FuzzResult } from '../../campaign/fuzz-request.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
+import { adviceOn } from '../../story/advice.ts'
+import type { Advice } from '../../story/advice.ts'
 import type { Story } from '../../story/story.ts'
 import {
   aboutOf,
@@ -18,6 +21,7 @@ import {
   statement,
 } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
+import { answerText, fixLines, isAnswered } from './answer-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
 import type { Concluded } from './conclusion.ts'
 import { highlightsOf } from '../../story/highlights.ts'
@@ -31,8 +35,10 @@ export interface FuzzReportInput {
   readonly reference: string
   /** Options of the command that affect the runs, e.g. `['--faults', 'pause']`. */
   readonly options: readonly string[]
-  /** The story of the most important counterexample. */
-  readonly story: Story | undefined
+  /** The story of a counterexample. */
+  readonly storyOf: (found: ViolatedGuarantee) => Story
+  /** The folder of the documentation, e.g. `docs/`. */
+  readonly docs: string
   /** The plans of the first run in which the code of the lock failed, and of the first whose release never returned. */
   readonly failedPlan: Plan | undefined
   readonly stuckPlan: Plan | undefined
@@ -65,45 +71,55 @@ const showLines = (one: ViolatedGuarantee, reference: string): readonly string[]
   ...(one.html === undefined ? [] : [`    ${one.html}`]),
 ]
 
-/** One violated guarantee: how often, the cause, and the command that shows it. */
-const foundText = (
+/** The repair of a violation: that of its ending, or else the usual one for its guarantee. */
+export const adviceFor = (
+  { result: { algorithm }, storyOf }: FuzzReportInput,
   one: ViolatedGuarantee,
-  reference: string,
-  runs: number,
-  style: Style,
-): string[] => {
+): Advice | undefined => {
+  if (one.ending !== undefined) return one.repair
+  const { clashes, setup } = storyOf(one)
+  const violated = clashes.map(({ guarantee }) => guarantee)
+  return adviceOn(one.guarantee, { violated, setup, algorithm })
+}
+
+const kindText = ({ ending }: ViolatedGuarantee): string =>
+  isDefect(ending?.name) ? 'a mistake' : 'a limit of its kind'
+
+const oftenText = (one: ViolatedGuarantee, runs: number): string =>
+  one.runs === 0
+    ? 'in a probe'
+    : `in ${numeral(one.runs)} of ${countOf(runs, 'run')}, first in run ${numeral(one.firstAtRun)}`
+
+/** One counterexample: its defect or limit, how often its guarantee was violated, its cause, its repair, and its command. */
+const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style): string[] => {
+  const { algorithm, runs } = input.result
   const { guarantee, counterexample } = one
   const head = `${signed(signOfFound(one), style)} ${guarantee.padEnd(GUARANTEE_COLUMNS)}`
-  const often = `in ${numeral(one.runs)} of ${countOf(runs, 'run')}, first in run ${numeral(one.firstAtRun)}`
+  const inner = { ...style, columns: style.columns - 4 }
   return [
-    ...hanging(head, often, style, style.paint.dim),
+    ...hanging(head, oftenText(one, runs), style, style.paint.dim),
+    ...(isAnswered(one)
+      ? indented(4, `${one.ending.name}: ${answerText(algorithm, one)}`, style, style.paint.strong)
+      : []),
     ...indented(4, counterexample.sentence, style),
-    ...showLines(one, reference),
+    ...fixLines(one.repair, input.docs, inner).map((line) => `    ${line}`),
+    ...showLines(one, input.reference),
   ]
 }
 
-/** A violation that every lock with a lease has: the cause, and the command that shows it. */
-const anyLeaseText = (one: ViolatedGuarantee, reference: string, style: Style): string[] => {
-  const { guarantee, counterexample } = one
-  const { necessary, sentence } = counterexample
-  const wrong = necessary.length === 0 ? sentence : necessary.map(({ fault }) => fault).join('; ')
-  const head = `${signed(signOfFound(one), style)} ${guarantee.padEnd(GUARANTEE_COLUMNS)}`
-  return [...hanging(head, wrong, style), ...showLines(one, reference)]
+const groupOf = (one: ViolatedGuarantee): string => {
+  if (!isAnswered(one)) return 'violated guarantees'
+  return isDefect(one.ending.name) ? 'mistakes of this lock' : 'limits of its kind'
 }
 
-const ANY_LEASE = 'every lock with a lease has these violations; fencing tokens protect the store:'
-
-/** Everything that was violated: causes of this lock in full, the others briefly. */
-const allFoundText = ({ result, reference }: FuzzReportInput, style: Style): string[] => {
-  const { found, runs } = result
-  const own = found.filter(({ anyLease }) => !anyLease)
-  const shared = found.filter(({ anyLease }) => anyLease)
-  return [
-    ...own.flatMap((one) => foundText(one, reference, runs, style)),
-    ...(own.length > 0 && shared.length > 0 ? [''] : []),
-    ...(shared.length === 0 ? [] : indented(0, ANY_LEASE, style, style.paint.dim)),
-    ...shared.flatMap((one) => anyLeaseText(one, reference, style)),
-  ]
+/** Everything that was violated: the defects, the limits, and other guarantees. */
+const allFoundText = (input: FuzzReportInput, style: Style): string[] => {
+  const { found } = input.result
+  return [...new Set(found.map(groupOf))].flatMap((group) => [
+    '',
+    style.paint.strong(group),
+    ...found.filter((one) => groupOf(one) === group).flatMap((one) => foundText(one, input, style)),
+  ])
 }
 
 const strikesText = ({ coverage }: FuzzResult): string => {
@@ -144,6 +160,10 @@ export const endedText = ({ processEnded, runs }: FuzzResult): string | undefine
     ? undefined
     : `its own code ended a process in ${numeral(processEnded.runs)} of ${countOf(runs, 'run')}: ${processEnded.first.message}`
 
+/** That the limits of the lock may be incomplete; nothing if they are not. */
+export const unprobedText = ({ unprobed }: FuzzResult): readonly string[] =>
+  unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]
+
 /** The coverage of the campaign. */
 const coverageTexts = (result: FuzzResult): readonly string[] => {
   const { coverage, cutOff } = result
@@ -157,6 +177,7 @@ const coverageTexts = (result: FuzzResult): readonly string[] => {
     ...(neverLanded.length === 0 ? [] : [`never took effect: ${neverLanded.join(', ')}`]),
     ...heldText(result),
     ...(untested.length === 0 ? [] : [`untested: ${untested.join(', ')}`]),
+    ...unprobedText(result),
     ...(ended === undefined ? [] : [ended]),
   ]
 }
@@ -214,9 +235,10 @@ export const againLine = ({ result, reference, options }: FuzzReportInput): stri
 
 /** The full report on one lock. */
 export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
-  const { result, story } = input
+  const { result, storyOf } = input
   const { algorithm, found, runs, seed, nondeterminism } = result
   const { paint } = style
+  const [top] = found
   const legend = signLegend(found.map(signOfFound), style, { about: aboutOf(found) })
   return pageOf([
     paint.strong(`${algorithm.name}, ${countOf(runs, 'run')} from seed ${seed}`),
@@ -227,16 +249,16 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
           'the same plan gives different runs, so these results are not reliable; the reason is below',
           style,
         )),
-    ...(found.length === 0 ? [] : ['', ...allFoundText(input, style)]),
+    ...allFoundText(input, style),
     ...(legend.length === 0 ? [] : ['', ...indented(0, listed(legend), style, paint.dim)]),
     ...failureTexts(input, style),
     '',
-    ...(story === undefined
+    ...(top === undefined
       ? []
       : [
-          paint.strong(`how ${mostTelling(found)?.guarantee} is violated`),
+          paint.strong(`how ${top.guarantee} is violated`),
           '',
-          storyText(highlightsOf(story, mostTelling(found)?.guarantee), style),
+          storyText(highlightsOf(storyOf(top), top.guarantee), style),
         ]),
     paint.strong('coverage'),
     ...coverageTexts(result).flatMap((text) => indented(2, text, style, paint.dim)),
@@ -276,10 +298,13 @@ export const fuzzFound = (
   style: Style,
 ): string => {
   const lines = results.flatMap(({ algorithm, found }) => {
-    const main = mostTelling(found)
-    if (main?.decides !== true) return []
+    const main = found.find(({ decides }) => decides)
+    if (main === undefined) return []
     return [
       `${signed(signOfFound(main), style)} ${style.paint.strong(algorithm.name)} ${main.guarantee}`,
+      ...(isAnswered(main)
+        ? indented(4, `${kindText(main)}: ${answerText(algorithm, main)}`, style)
+        : []),
       ...indented(4, main.counterexample.sentence, style),
       ...showLines(main, referenceOf(algorithm)),
     ]

@@ -7,6 +7,7 @@ import type { TraceEvent } from '#sim'
 import { planFor } from '../../draw/request.ts'
 import { repeatLine } from '../../plan/repeat.ts'
 import type { RunRequest } from '../../plan/repeat.ts'
+import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 import { outcomeOf } from '../../run/outcome.ts'
 import { run } from '../../run/run-plan.ts'
@@ -80,16 +81,17 @@ describe('the brief report of a run that violated something', () => {
   })
 
   it('gives options that prevent the violation, where it names any', () => {
-    const advised = violations.flatMap(({ what, scenario, result, text }) => {
-      const options = /^fix: .*?((?:--set \S+ )?--fencing all)$/m.exec(text)?.[1]
-      return options === undefined ? [] : [{ what, scenario, result, options }]
+    const advised = violations.flatMap(({ what, result, text }) => {
+      const fix = /^fix: ([^]*?)^more:/m.exec(text)?.[1]?.replaceAll(/\s+/g, ' ') ?? ''
+      const settings = [...fix.matchAll(/--set (\S+)/g)].map(([, setting = '']) => setting)
+      const store = fix.includes('--fencing all') ? ({ fencing: 'all' } as const) : undefined
+      return settings.length > 0 || store ? [{ what, result, request: { settings, ...store } }] : []
     })
     expect(new Set(advised.map(({ result }) => result.algorithm)).size).toBeGreaterThan(
       areOthers ? 7 : 1,
     )
-    const useless = advised.filter(({ scenario, result, options }) => {
-      const settings = [...options.matchAll(/--set (\S+)/g)].map(([, setting = '']) => setting)
-      const repaired = runOf(result.algorithm, { scenario, settings, fencing: 'all' })
+    const useless = advised.filter(({ result, request }) => {
+      const repaired = runOf(result.algorithm, { plan: result.plan, ...request })
       const effect = repaired?.verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
       return effect?.verdict !== 'held' && effect?.verdict !== 'untested'
     })
@@ -98,19 +100,28 @@ describe('the brief report of a run that violated something', () => {
 })
 
 describe('the advice on a store that checks the tokens of writes', () => {
-  const adviceOf = (lock: string, scenario: string, settings: readonly string[]) => {
-    const result = runOf(algorithmNamed(lock), { scenario, settings, fencing: 'writes' })
-    if (result === undefined) throw new Error(`${lock} does not take part in ${scenario}`)
+  const adviceOf = (lock: string, request: RunRequest) => {
+    const result = runOf(algorithmNamed(lock), { ...request, fencing: 'writes' })
+    if (result === undefined) throw new Error(`${lock} does not take part`)
     const text = runBrief({ ...result, repeat: '', docs: 'docs/' }, plainStyle)
     return /^fix: +(.*)$/m.exec(text)?.[1]
   }
 
   once('is to check those of reads, too, if the store was harmed', () => {
-    expect(adviceOf('redlock', 'slow-holder', ['tokenCounter=true'])).toContain('--fencing all')
+    // The old holder writes between the read and the write of the new one.
+    const plan = parsePlan({
+      format: PLAN_FORMAT,
+      algorithm: 'redlock',
+      workload: { startMs: [0, 100], workMs: 2_000 },
+      faults: [{ kind: 'pause', node: 'client-1', at: 100, forMs: 11_000 }],
+    })
+    expect(adviceOf('redlock', { plan, settings: ['tokenCounter=true'] })).toContain(
+      'of reads, too: --fencing all',
+    )
   })
 
   once('is missing if the tokens prevented the harm', () => {
-    expect(adviceOf('etcd-mutex', 'gc-pause', [])).toBeUndefined()
+    expect(adviceOf('etcd-mutex', { scenario: 'gc-pause' })).toBeUndefined()
   })
 })
 

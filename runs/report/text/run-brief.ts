@@ -1,8 +1,7 @@
 /** One run on one screen: a sentence on what happened, the events that explain it, the verdicts, advice, and how to repeat it. */
 
-import { stripVTControlCharacters } from 'node:util'
 import { headlineOf } from '../../shrink/cause.ts'
-import { adviceOn, adviceText } from '../../story/advice.ts'
+import { triedAdvice } from '../../story/advice.ts'
 import type { Advised } from '../../story/advice.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { nearMissText } from '../../story/near-miss.ts'
@@ -11,10 +10,11 @@ import { mainViolation, outcomeOf } from '../../run/outcome.ts'
 import type { Outcome } from '../../run/outcome.ts'
 import { signOfOutcome, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
+import { fixLines } from './answer-text.ts'
 import { conclusionText } from './conclusion.ts'
 import type { RunReportInput } from './run-report.ts'
 import { storyText } from './story-text.ts'
-import { hanging, listed, pageOf } from './style.ts'
+import { fitsScreen, hanging, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
 /** What the brief report needs beside the run. */
@@ -23,8 +23,6 @@ export interface RunBriefInput extends RunReportInput, Omit<Advised, 'violated'>
   readonly docs: string
 }
 
-/** A terminal of 24 lines, with one for the prompt. The first sentence of a longer report would scroll out of sight. */
-const LINES_MAX = 23
 const ROWS_MAX = 9
 /** Fewer rows explain nothing: a narrow terminal has to scroll. */
 const ROWS_MIN = 5
@@ -49,19 +47,6 @@ const verdictLines = (
   return lines.flatMap(([sign, label, entries]) =>
     entries.length === 0 ? [] : statement(sign, `${label}: ${listed(entries)}`, style),
   )
-}
-
-/** A long plan in the command below a report must not cost the story its events. */
-const COMMAND_LINES_MAX = 2
-
-/** How many lines of the terminal a page fills. Its last line is a command. */
-const heightOf = (page: string, { columns }: Style): number => {
-  const heights = page
-    .trimEnd()
-    .split('\n')
-    .map((line) => Math.max(1, Math.ceil(stripVTControlCharacters(line).length / columns)))
-  const command = Math.min(COMMAND_LINES_MAX, heights.pop() ?? 0)
-  return heights.reduce((sum, lines) => sum + lines, command)
 }
 
 /** What one screen about a run shows between its headline and its verdicts. */
@@ -97,7 +82,7 @@ export const briefPage = (
   const cutOff = outcome.cutOff === undefined ? '' : `, ${outcome.cutOff}`
   const violated = [...outcome.broken, ...outcome.undocumented].map(({ guarantee }) => guarantee)
   const isHarmful = main !== undefined && outcome.broken.length > 0
-  const advice = isHarmful ? adviceOn(main.guarantee, { ...input, violated }) : undefined
+  const advice = isHarmful ? triedAdvice(main.guarantee, { ...input, violated }) : undefined
   const { dim } = style.paint
   const page = (rowsMax: number, leftOut: number): string =>
     pageOf([
@@ -111,15 +96,13 @@ export const briefPage = (
       ...remarks.flatMap(({ kind, message }) =>
         kind === 'process-ended' ? statement('failed', message, style) : [],
       ),
-      ...(advice === undefined
-        ? []
-        : hanging(dim('fix:   '), adviceText(advice, input.docs), style)),
+      ...fixLines(advice, input.docs, style, { isBrief: true }),
       ...(more === undefined ? [] : hanging(dim('more:  '), more, style)),
       `${dim('again:')} ${repeat}`,
     ])
   let rowsMax = ROWS_MAX
   let leftOut = 0
-  while (heightOf(page(rowsMax, leftOut), style) > LINES_MAX) {
+  while (!fitsScreen(page(rowsMax, leftOut), style)) {
     if (rowsMax > ROWS_MIN) rowsMax--
     else if (leftOut < optional) leftOut++
     else break

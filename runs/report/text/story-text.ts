@@ -233,9 +233,9 @@ export const clashSign = (
   return sign === 'both' ? 'unsafe' : sign
 }
 
-/** Formats a story. The clashes of `guarantees` are marked; those of all violated guarantees if left out. */
-export const storyText = (story: Story, style: Style, guarantees?: readonly string[]): string => {
-  if (story.rows.length === 0) return 'no events to show\n'
+/** The table of events, and its legend. */
+const partsOf = (story: Story, style: Style, guarantees?: readonly string[]) => {
+  if (story.rows.length === 0) return { table: ['no events to show'], below: [] }
   const clashes = story.clashes.filter(
     ({ guarantee }) => guarantees === undefined || guarantees.includes(guarantee),
   )
@@ -246,5 +246,16 @@ export const storyText = (story: Story, style: Style, guarantees?: readonly stri
       ? indented(layout.leadColumns, `… ${numeral(row)} lines left out …`, style, style.paint.dim)
       : rowLines(row, clashing(row), layout, style),
   )
-  return pageOf([style.paint.dim(layout.head), ...lines, '', ...legend(story, layout.nodes, style)])
+  const table = [style.paint.dim(layout.head), ...lines]
+  return { table, below: ['', ...legend(story, layout.nodes, style)] }
 }
+
+/** Formats a story. The clashes of `guarantees` are marked; those of all violated guarantees if left out. */
+export const storyText = (story: Story, style: Style, guarantees?: readonly string[]): string => {
+  const { table, below } = partsOf(story, style, guarantees)
+  return pageOf([...table, ...below])
+}
+
+/** The same without the legend, for a screen that has no room for it. */
+export const eventTable = (story: Story, style: Style): string =>
+  pageOf(partsOf(story, style).table)

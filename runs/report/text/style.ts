@@ -178,3 +178,18 @@ export const indented = (
 /** Lines as one text. */
 export const pageOf = (lines: readonly string[]): string =>
   lines.map((line) => `${line}\n`).join('')
+
+/** A terminal of 24 lines, with one for the prompt. The first sentence of a longer report would scroll out of sight. */
+const LINES_MAX = 23
+/** A long plan in the command below a report must not cost the story its events. */
+const COMMAND_LINES_MAX = 2
+
+/** Whether a page fits on one screen. Its last line is a command. */
+export const fitsScreen = (page: string, { columns }: Style): boolean => {
+  const heights = page
+    .trimEnd()
+    .split('\n')
+    .map((line) => Math.max(1, Math.ceil(stripVTControlCharacters(line).length / columns)))
+  const command = Math.min(COMMAND_LINES_MAX, heights.pop() ?? 0)
+  return heights.reduce((sum, lines) => sum + lines, command) <= LINES_MAX
+}

@@ -123,7 +123,7 @@ describe('the timeline of a run', () => {
       ✓ held: exclusion/service, exclusion/validity, deadlock-freedom, ownership
       ~ violated, but not guaranteed by redlock: exclusion/belief, lost-update
       ✗ violated: exclusion/effect
-      fix:   let the store check tokens: --set tokenCounter=true --fencing all
+      fix:   let the store check tokens: --set tokenCounter=true --fencing all (tried)
       again: npx locksim run redlock --scenario gc-pause --seed 42
       "
     `)

@@ -7,6 +7,9 @@ import { closestHeld } from '../../shrink/closest.ts'
 import type { Closest } from '../../shrink/closest.ts'
 import { breaks, failsWhere, shrink } from '../../shrink/shrink-plan.ts'
 import type { ShrinkOptions, Shrunk } from '../../shrink/shrink-plan.ts'
+import { resolvePlan } from '../../plan/resolve.ts'
+import { setupOf } from '../../run/setup.ts'
+import { triedAdvice } from '../../story/advice.ts'
 import { loadPredicate } from '../question.ts'
 
 /** Why similar plans are run. */
@@ -14,7 +17,7 @@ export interface SimilarPlans {
   readonly plan: Plan
   /** The guarantee that it violated. */
   readonly guarantee: string
-  /** To find the faults that the violation takes, the closest run that did not fail, or the smallest plan that does. */
+  /** To find the faults that the violation takes and its repair, the closest run that did not fail, or the smallest plan that does. */
   readonly wanted: 'faults' | 'closest' | 'smallest'
   /** Limits for the smallest plan. */
   readonly options?: ShrinkOptions
@@ -53,8 +56,11 @@ export const runSimilar = async (
       causeOf(algorithm, smallest.plan, guarantee)
       return { smallest }
     }
-    case 'faults':
+    case 'faults': {
       faultsToName(algorithm, plan, guarantee)
+      const setup = setupOf(resolvePlan(plan, algorithm))
+      triedAdvice(guarantee, { setup, plan, algorithm, violated: [guarantee] })
       return {}
+    }
   }
 }

@@ -6,11 +6,10 @@ import type { Checker, RunEnd, Verdict, VerdictName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import type { Plan, PlanInput } from '../../plan/plan.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
-import { decides, isClaimed, outcomeOf } from '../../run/outcome.ts'
+import { decides, isClaimed, mainViolation, outcomeOf } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import type { Remark } from '../../run/warnings.ts'
-import { mainViolation } from '../../run/outcome.ts'
-import { adviceOn } from '../advice.ts'
+import { quickAdvice } from '../advice.ts'
 import type { Advice } from '../advice.ts'
 import { highlightsOf } from '../highlights.ts'
 import { printableData } from '../../plan/printable.ts'
@@ -125,7 +124,7 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
   const violated = [...outcome.broken, ...outcome.undocumented].map(({ guarantee }) => guarantee)
   const advice =
     main !== undefined && outcome.broken.length > 0
-      ? adviceOn(main.guarantee, { setup, violated, algorithm })
+      ? quickAdvice(main.guarantee, { setup, violated, algorithm, plan })
       : undefined
   return printableData({
     about: story.about,

@@ -1,16 +1,16 @@
-/** Plans that are similar to a failing one, to tell a difference between two versions of a lock from a coincidence. */
+/** Plans that are similar to a failing one, to tell a repair, or a difference between two versions of a lock, from a coincidence. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { CLIENT_AIMS, faults as faultKinds, numberedNames, pickOne, randomChoice } from '#sim'
 import type { AnyFaultPlan, FactKind, Moment, Stream, TraceEvent } from '#sim'
-import { DEFAULTS } from '../../plan/defaults.ts'
-import type { Plan } from '../../plan/plan.ts'
-import { isClient } from '../../plan/lock-setup.ts'
-import { leaseOf } from '../../plan/resolve.ts'
-import { run } from '../../run/run-plan.ts'
-import { startsOf, withStarts } from '../../shrink/starts.ts'
-import { withLengths } from '../../shrink/simpler-faults.ts'
-import { numberOfNode, renamed } from '../../shrink/node-names.ts'
+import { DEFAULTS } from '../plan/defaults.ts'
+import type { Plan } from '../plan/plan.ts'
+import { isClient } from '../plan/lock-setup.ts'
+import { leaseOf } from '../plan/resolve.ts'
+import { run } from '../run/run-plan.ts'
+import { startsOf, withStarts } from './starts.ts'
+import { withLengths } from './simpler-faults.ts'
+import { numberOfNode, renamed } from './node-names.ts'
 
 /** Time before the first client starts, so that a fault can begin before it. */
 const LEAD_MS = 10

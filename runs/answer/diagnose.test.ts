@@ -1,0 +1,125 @@
+/** How a hold ended, in plans that were written by hand. */
+
+import { describe, expect, it } from 'vitest'
+import type { AnyAlgorithm, AnyLock } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { original, repaired } from '../../test/helpers/edited-locks.ts'
+import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
+import type { PlanInput } from '../plan/plan.ts'
+import { algorithmNamed } from '../plan/resolve.ts'
+import { planScenario, scenarioNamed } from '../scenarios/index.ts'
+import { diagnose } from './diagnose.ts'
+import { repairOf } from './repair.ts'
+
+type Written = string | Partial<PlanInput>
+
+const planOf = (algorithm: AnyAlgorithm, written: Written) =>
+  parsePlan(
+    typeof written === 'string'
+      ? planScenario(scenarioNamed(written), algorithm, 0)
+      : { format: PLAN_FORMAT, algorithm: algorithm.name, ...written },
+  )
+
+const answerOf = (
+  lock: AnyAlgorithm | string,
+  written: Written,
+  guarantee: GuaranteeName = 'exclusion/effect',
+) => {
+  const algorithm = typeof lock === 'string' ? algorithmNamed(lock) : lock
+  const examined = { algorithm, guarantee }
+  const found = diagnose(examined, planOf(algorithm, written))
+  return found && { ...found.ending, repair: () => repairOf(examined, found.plan, found.ending) }
+}
+
+const GRANTED = { node: 'client-1', event: 'granted' } as const
+const crash = (silent: boolean): Written => ({
+  workload: { startMs: [0, 50], retryMs: 5_000 },
+  faults: [{ kind: 'crash', node: 'client-1', at: GRANTED, silent }],
+})
+
+/** Says that it renews its lease, and does not. */
+const unrenewed: AnyLock = { ...original, holdMaxMs: () => Infinity }
+
+describe('the ending of a hold', () => {
+  it.each([
+    ['gc-pause', 'late'],
+    ['late-write', 'late'],
+    ['crash-restart', 'forgets'],
+    ['failover', 'failover'],
+    ['clock-jump', 'clock'],
+  ])('of a plain lease under %s is the limit %s', (scenario, name) => {
+    expect(answerOf(original, scenario)?.name).toBe(name)
+  })
+
+  it('is none if the guarantee holds', () => {
+    expect(answerOf(original, 'calm')).toBeUndefined()
+  })
+
+  it('is a defect if the lease expires without any fault', () => {
+    expect(answerOf(unrenewed, 'slow-holder')?.name).toBe('not-renewed')
+  })
+
+  it('is still that defect if a pause happens to end with the lease', () => {
+    const faults = [{ kind: 'pause', node: 'client-1', at: 9_990, forMs: 20 }] as const
+    const plan = { workload: { startMs: [0, 100], workMs: 15_000 }, faults: [...faults] }
+    expect(answerOf(unrenewed, plan)?.name).toBe('not-renewed')
+  })
+
+  it('names both clients if one removes the lock of the other', () => {
+    expect(answerOf('redis-blind-delete', 'slow-holder', 'ownership')).toMatchObject({
+      name: 'ends-other',
+      by: 'client-1',
+      client: 'client-2',
+    })
+  })
+
+  it('is a defect for a row that nothing removes, and a limit for a connection that seems alive', () => {
+    expect(answerOf('db-insert', crash(false), 'deadlock-freedom')?.name).toBe('never-expires')
+    expect(answerOf('postgres-advisory', crash(true), 'deadlock-freedom')?.name).toBe('stuck')
+  })
+
+  it('is a defect if the store checks tokens and accepts both holds', () => {
+    const constant: AnyLock = {
+      ...repaired,
+      *acquire(me, parameters) {
+        const held = yield* original.acquire(me, parameters)
+        return held && { ...held, token: 1 }
+      },
+    }
+    expect(answerOf(constant, 'gc-pause')?.name).toBe('same-token')
+  })
+
+  it('blames a late message also if it belongs to another client of the same process', () => {
+    const plan: Written = {
+      workload: { startMs: [0, 10], clientsPerProcess: 2, workMs: 1_000 },
+      clients: 3,
+      faults: [{ kind: 'pause', node: 'client-2', at: 500, forMs: 15_000 }],
+    }
+    expect(answerOf(original, plan)?.name).toBe('late')
+  })
+})
+
+describe('the repair', () => {
+  it('for a pause is tried with tokens, also if the lock gives none', () => {
+    expect(answerOf(original, 'gc-pause')?.repair()).toMatchObject({
+      brief: 'fencing tokens',
+      page: 'fencing.md',
+    })
+    expect(answerOf(original, 'gc-pause')?.repair().triedIn).toBeGreaterThan(2)
+  })
+
+  it('for lost data is the disk, but is only named if the disk is lost as well', () => {
+    const plan = planOf(original, 'crash-restart')
+    expect(answerOf(original, plan)?.repair()).toMatchObject({ brief: 'appendfsync always' })
+    const faults = plan.faults.map((fault) => ({ ...fault, losesDisk: true }))
+    expect(answerOf(original, { ...plan, faults })?.repair()).toEqual({
+      text: expect.stringContaining('replicate'),
+      brief: expect.any(String),
+    })
+  })
+
+  it('is a longer lease only if no fault is needed', () => {
+    expect(answerOf(unrenewed, 'slow-holder')?.repair().options).toBe('--set ttlMs=100000')
+    expect(answerOf(unrenewed, 'gc-pause')?.repair().options).toBeUndefined()
+  })
+})

@@ -1,0 +1,142 @@
+/** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
+
+import { isLock } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { faults as faultKinds } from '#sim'
+import type { AnyFaultPlan } from '#sim'
+import { isForGood } from '../draw/kinds.ts'
+import { isClient, lockSetupOf } from '../plan/lock-setup.ts'
+import type { Plan } from '../plan/plan.ts'
+import { parametersOf } from '../plan/resolve.ts'
+import { ensembleOf } from '../scenarios/scenario.ts'
+import { omitted, without } from '../shrink/reduction.ts'
+import type { Fails } from '../shrink/shrink-plan.ts'
+import { withLengths } from '../shrink/simpler-faults.ts'
+import { endingBy, isDefect } from './endings.ts'
+import type { Ending, WayName } from './endings.ts'
+import { natureOf } from './lock-nature.ts'
+import { endsLike, observe } from './observe-run.ts'
+import type { Examined } from './observe-run.ts'
+import { durableOptions, withDurableServers, withKeepalive } from './sturdier-plans.ts'
+
+/** How a violation is to be named. */
+export interface Diagnosis {
+  readonly ending: Ending
+  /** A plan that shows it: the given one, or one with fewer faults. */
+  readonly plan: Plan
+  /** What a run of that plan looks like. It is a defect even if the ending is a limit, when only this limit brings it about. */
+  readonly looksLike: Ending
+}
+
+const isServerCrash = (fault: AnyFaultPlan): boolean =>
+  fault.kind === 'crash' && !isClient(fault.node)
+
+/** The plan without the clocks, faults and settings that it does not need to fail. */
+const reduced = (plan: Plan, landed: readonly number[], fails: Fails): Plan => {
+  let left = plan
+  const attempt = (weaker: Plan): void => {
+    if (fails(weaker)) left = weaker
+  }
+  if (landed.length < plan.faults.length) {
+    attempt({ ...plan, faults: plan.faults.filter((_fault, index) => landed.includes(index)) })
+  }
+  if (Object.keys(left.clocks).length > 0) attempt({ ...left, clocks: {} })
+  for (let index = left.faults.length - 1; index >= 0; index--) {
+    // Without its promotion, a leader that is down for good leaves no server.
+    if (left.faults[index]?.kind === 'failover' && left.faults.some(isForGood)) continue
+    attempt({ ...left, faults: without(left.faults, index) })
+  }
+  if (Object.keys(left.services).length > 0) attempt({ ...left, services: {} })
+  return left
+}
+
+/** Short enough that a dead connection ends long before a wait counts as a deadlock. */
+const KEEPALIVE_MS = 5_000
+/** Enough for a drawn plan to run for one more wait. */
+const LONGER_EVENTS = 20_000
+
+/** A client may give up after a long outage. It is a mistake to do so after one of this share of a lease. */
+const SHORT_OUTAGE = 0.1
+
+/** Whether a plan fails only if its faults last long. A fault among servers that elect a leader lasts until they have one again. */
+const needsLongOutage = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boolean => {
+  if (plan.faults.length === 0) return false
+  const setup = lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters), plan.servers)
+  const isAmongServers = (fault: AnyFaultPlan): boolean =>
+    !faultKinds[fault.kind].nodes(fault).some(isClient)
+  if (ensembleOf(setup) !== undefined && plan.faults.some(isAmongServers)) return true
+  const shorter = (ms: number): number => Math.min(ms, SHORT_OUTAGE * setup.leaseMs)
+  return !fails({ ...plan, faults: plan.faults.map((fault) => withLengths(fault, shorter)) })
+}
+
+const hitsClient = (fault: AnyFaultPlan): boolean => 'node' in fault && isClient(fault.node)
+
+/** The limit that a reduced plan still needs, by its parts alone. */
+const limitIn = (algorithm: AnyAlgorithm, plan: Plan): WayName | undefined => {
+  const kinds = plan.faults.map(({ kind }) => kind)
+  if (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')) return 'clock'
+  if (kinds.includes('failover')) return 'failover'
+  const usual = durableOptions(algorithm, plan)
+  return Object.keys(plan.services).every((name) => name in usual) ? undefined : 'setting'
+}
+
+/** The limit that a wait needs: a dead connection that seems alive, or a run that ends just before the takeover. */
+const limitOfWait = (examined: Examined, plan: Plan, fails: Fails): WayName | undefined => {
+  const { algorithm, guarantee } = examined
+  if (guarantee !== 'deadlock-freedom' || plan.faults.length === 0) return undefined
+  if (!fails(withKeepalive(plan, KEEPALIVE_MS))) {
+    const hasLease = isLock(algorithm) && natureOf(algorithm, plan.parameters).carrier === 'lease'
+    return hasLease ? 'slow-takeover' : 'half-open'
+  }
+  const { ending } = observe(examined, {
+    ...plan,
+    horizonMs: plan.horizonMs + plan.progressWithinMs,
+    eventsMax: Math.max(plan.eventsMax, LONGER_EVENTS),
+  })
+  return ending?.way === 'slow-takeover' ? ending.way : undefined
+}
+
+/** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
+const confirmed = (
+  examined: Examined,
+  drawn: Plan,
+  landed: readonly number[],
+  looksLike: Ending,
+): Diagnosis => {
+  const { algorithm } = examined
+  const fails = endsLike(examined, looksLike)
+  let plan = reduced(drawn, landed, fails)
+  const limit = (way: WayName): Diagnosis => ({ ending: endingBy(way), plan, looksLike })
+  const needed = limitIn(algorithm, plan)
+  if (needed !== undefined) return limit(needed)
+  if (plan.faults.some(isServerCrash)) {
+    // The crash stays: an error at the wrong moment is still a defect.
+    const faults = plan.faults.map((one) =>
+      one.kind === 'crash' ? omitted(one, 'losesDisk') : one,
+    )
+    const kept = withDurableServers(algorithm, { ...plan, faults })
+    if (!fails(kept)) return limit('forgets')
+    plan = kept
+  }
+  if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {
+    return limit(plan.faults.every(hitsClient) ? 'paused' : 'cut-off')
+  }
+  const ofWait = limitOfWait(examined, plan, fails)
+  if (ofWait !== undefined) return limit(ofWait)
+  return { ending: observe(examined, plan).ending ?? looksLike, plan, looksLike }
+}
+
+/** Names the violation of a plan; undefined if there is none, or if it is not about a hold. It takes a few runs per fault. */
+export const diagnose = (examined: Examined, plan: Plan): Diagnosis | undefined => {
+  const { ending, landed } = observe(examined, plan)
+  if (ending === undefined) return undefined
+  if (isDefect(ending.name)) return confirmed(examined, plan, landed, ending)
+  // The holder crashed before it could release anything.
+  if (ending.way === 'dead-connection') return { ending, plan, looksLike: ending }
+  // What happens without any fault is never a limit.
+  const calm = { ...plan, faults: [], clocks: {}, services: {} }
+  const inCalm = observe(examined, calm).ending
+  return inCalm !== undefined && isDefect(inCalm.name)
+    ? { ending: inCalm, plan: calm, looksLike: inCalm }
+    : { ending, plan, looksLike: ending }
+}

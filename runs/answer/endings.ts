@@ -1,0 +1,273 @@
+/** The ways in which a hold can end badly: each is a defect of this lock, or a limit of its kind. One entry per way, with its words. */
+
+/** What the owner of a lock can repair in its code. */
+const DEFECTS = [
+  'without-lock',
+  'ends-other',
+  'renews-other',
+  'not-renewed',
+  'not-released',
+  'never-expires',
+  'granted-twice',
+  'same-token',
+  'nobody-gets-it',
+] as const
+
+/** What a correct lock of the same kind suffers too, in the order of reports. */
+export const LIMITS = [
+  'late',
+  'connection',
+  'cut-off',
+  'forgets',
+  'failover',
+  'clock',
+  'stuck',
+  'setting',
+] as const
+
+/** The name of a defect or a limit. Versions of a lock are compared by these names. */
+export type EndingName = (typeof DEFECTS)[number] | (typeof LIMITS)[number]
+
+/** All names, the defects first. */
+export const ENDING_NAMES: readonly EndingName[] = [...DEFECTS, ...LIMITS]
+
+/** Who took part. */
+interface Parties {
+  /** The client whose hold ended badly. */
+  readonly client: string
+  /** The client or job whose request ended or renewed that hold. */
+  readonly by: string
+  /** The name of the lock's servers, such as `redis` or `the database`. */
+  readonly servers: string
+}
+
+/** What to change so that a hold cannot end in a certain way. */
+export interface Repair {
+  /** What to change. */
+  readonly text: string
+  /** The same in a few words, for the table of limits. */
+  readonly brief: string
+  /** The options of `locksim run` that show the effect, if there are any. */
+  readonly options?: string
+  /** The page of the documentation that explains it, if there is one. */
+  readonly page?: string
+  /** The number of failing runs in which it was tried. The guarantee held in each. Left out if it was only named. */
+  readonly triedIn?: number
+}
+
+interface Way {
+  readonly name: EndingName
+  /** What happens, in the present tense. */
+  readonly what: (parties: Parties) => string
+  /** The repair that can be named without trying it. */
+  readonly fix: string | Repair
+}
+
+/** The repair for a client that works after its hold has ended. */
+export const TOKENS: Repair = {
+  text: 'give fencing tokens, and let the store refuse old ones',
+  brief: 'fencing tokens',
+  page: 'fencing.md',
+}
+
+/** Tokens from the same servers are lost with the lock, so they are no repair for lost data. */
+const REPLICATION: Repair = {
+  text: 'keep the lock on servers that replicate it before they answer, such as etcd or ZooKeeper',
+  brief: 'replicate before answering',
+}
+
+const IDLE_TIMEOUT: Repair = {
+  text: 'let the server close connections that have been silent for long',
+  brief: 'close idle connections',
+}
+
+const WAYS = {
+  'never-had-it': {
+    name: 'without-lock',
+    what: ({ client }) => `${client} works without the lock`,
+    fix: 'do not work without the lock: count an error, a timeout or a late answer as a refusal',
+  },
+  'gave-it-back': {
+    name: 'without-lock',
+    what: ({ client }) => `${client} gives the lock back and goes on working`,
+    fix: 'do not work without the lock: keep it until the last write is answered',
+  },
+  'ends-of-other-client': {
+    name: 'ends-other',
+    what: ({ client, by }) => `${by} removes the lock of ${client}`,
+    fix: 'compare the owner and delete in one step, with a new owner value for each acquire',
+  },
+  'ends-own-next': {
+    name: 'ends-other',
+    what: ({ client }) => `a late request of ${client} removes the lock of its next hold`,
+    fix: 'use a new owner value for each acquire, not one per thread or host; compare it and delete in one step',
+  },
+  'taken-early': {
+    name: 'ends-other',
+    what: ({ client, by }) => `${by} removes the lock of ${client} before its lease is over`,
+    fix: 'spare young locks: remove one only if it is older than its lease, and compare and delete in one step',
+  },
+  'renews-other': {
+    name: 'renews-other',
+    what: ({ client, by }) => `${by} renews the lock of ${client}`,
+    fix: 'compare the owner and renew in one step',
+  },
+  'no-renewal': {
+    name: 'not-renewed',
+    what: ({ client }) => `the lease of ${client} expires while it works`,
+    fix: 'renew the lease in every hold, until the work is done',
+  },
+  'renewal-stopped': {
+    name: 'not-renewed',
+    what: ({ client }) =>
+      `${client} does not renew its lease after a fault, although there is time`,
+    fix: 'renew the lease until the work is done, also after a renewal that failed or got no answer',
+  },
+  'idle-connection': {
+    name: 'not-renewed',
+    what: ({ client }) => `the connection that has the lock of ${client} ends while it works`,
+    fix: 'keep the connection that has the lock open, and in use, until the work is done',
+  },
+  'release-missed': {
+    name: 'not-released',
+    what: ({ client }) => `the release of ${client} does not reach its lock`,
+    fix: 'unlock on the connection, or with the owner value, that has the lock, and check the answer: it says that nothing was released',
+  },
+  'still-counted': {
+    name: 'not-released',
+    what: ({ client }) => `${client} releases the lock, and still has it`,
+    fix: 'release all that was taken: unlock as often as the lock was taken, and on every server',
+  },
+  'release-failed': {
+    name: 'not-released',
+    what: ({ client }) => `the release of ${client} fails, and its lock stays`,
+    fix: 'repeat the release until it is answered',
+  },
+  'attempt-left-it': {
+    name: 'not-released',
+    what: ({ client }) => `a failed attempt of ${client} leaves a lock behind`,
+    fix: 'after a failed attempt, release what it may have got, and repeat the release until it is answered',
+  },
+  'no-lease': {
+    name: 'never-expires',
+    what: ({ client }) => `nothing ends the lock that ${client} leaves behind`,
+    fix: 'let the lock expire: give it a TTL, or tie it to a session',
+  },
+  'outlives-lease': {
+    name: 'never-expires',
+    what: ({ client }) => `the lock of ${client} outlives its lease after a crash`,
+    fix: 'let the lock expire: set its TTL in the step that takes it, and do not count the lease anew at each attempt',
+  },
+  'granted-twice': {
+    name: 'granted-twice',
+    what: () => 'two clients get the lock at once, although no server has failed',
+    fix: 'check and take the lock in one step, with an owner that no other client shares',
+  },
+  'same-token': {
+    name: 'same-token',
+    what: () => 'two holds get the same fencing token, so the store accepts both',
+    fix: 'give each grant a higher token, in the step that takes the lock',
+  },
+  'nobody-gets-it': {
+    name: 'nobody-gets-it',
+    what: () => 'the lock is free, and the clients that wait never get it',
+    fix: 'let clients that wait ask again after a random delay, and remove what failed attempts have left',
+  },
+  paused: { name: 'late', what: () => 'a client is paused until its lease ends', fix: TOKENS },
+  delayed: { name: 'late', what: () => 'a write arrives after its hold has ended', fix: TOKENS },
+  'slow-takeover': {
+    name: 'late',
+    what: () => 'the lock is taken over too slowly',
+    fix: {
+      text: 'use a shorter lease, and let clients ask again sooner',
+      brief: 'a shorter lease',
+    },
+  },
+  connection: {
+    name: 'connection',
+    what: () => 'the connection of the holder breaks',
+    fix: TOKENS,
+  },
+  'cut-off': {
+    name: 'cut-off',
+    what: ({ servers }) => `the holder cannot reach ${servers}`,
+    fix: TOKENS,
+  },
+  forgets: {
+    name: 'forgets',
+    what: ({ servers }) => `${servers} restarts without its data`,
+    fix: REPLICATION,
+  },
+  failover: {
+    name: 'failover',
+    what: () => 'a replica is promoted in a failover',
+    fix: REPLICATION,
+  },
+  clock: {
+    name: 'clock',
+    what: () => 'a clock jumps or is wrong',
+    fix: {
+      text: 'measure leases with monotonic clocks, and do not let NTP step the clocks of servers',
+      brief: 'clocks that never jump',
+    },
+  },
+  'dead-connection': {
+    name: 'stuck',
+    what: () => 'the machine of the holder loses power',
+    fix: IDLE_TIMEOUT,
+  },
+  'half-open': {
+    name: 'stuck',
+    what: () => 'a broken connection seems to be alive',
+    fix: IDLE_TIMEOUT,
+  },
+  setting: {
+    name: 'setting',
+    what: ({ servers }) => `${servers} runs with a special setting`,
+    fix: { text: 'keep the default settings of the servers', brief: 'its default settings' },
+  },
+} as const satisfies Readonly<Record<string, Way>>
+
+/** One of the ways to end that have the same name. It decides the words and the repair. */
+export type WayName = keyof typeof WAYS
+
+/** How a hold ended, as plain data. */
+export interface Ending {
+  readonly name: EndingName
+  readonly way: WayName
+  /** The client whose hold it was, if there is one. */
+  readonly client?: string
+  /** The client or job whose request ended or renewed it. */
+  readonly by?: string
+}
+
+/** An ending of this way. */
+export const endingBy = (way: WayName, parties: Pick<Ending, 'client' | 'by'> = {}): Ending => ({
+  name: WAYS[way].name,
+  way,
+  ...parties,
+})
+
+/** Whether it is a defect of this lock, and not a limit of its kind. */
+export const isDefect = (name: EndingName | undefined): boolean =>
+  DEFECTS.some((defect) => defect === name)
+
+/** Whether every lock with a lease has this limit, even if its servers never fail. */
+export const isOfAnyLease = (name: EndingName | undefined): boolean =>
+  name === 'late' || name === 'cut-off'
+
+/** Whether a version of a lock is worse if only it has this ending. Other limits are the price of repairs, such as a TTL. */
+export const isRegression = (name: EndingName): boolean =>
+  isDefect(name) || name === 'forgets' || name === 'failover'
+
+/** What happens, in words. `servers` is the name of the lock's servers. */
+export const whatHappens = (
+  { way, client = 'a client', by = 'another client' }: Ending,
+  servers: string,
+): string => WAYS[way].what({ client, by, servers })
+
+/** The repair that can be named without trying it. */
+export const namedRepair = ({ way }: Ending): Repair => {
+  const { fix } = WAYS[way]
+  return typeof fix === 'string' ? { text: fix, brief: fix } : fix
+}

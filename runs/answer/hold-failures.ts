@@ -1,0 +1,111 @@
+/** The failures that make the answer on a lock: which guarantees show them, and which of many failing runs get a certain name. */
+
+import { isLock } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import type { FactEvent } from '#sim'
+import type { Plan } from '../plan/plan.ts'
+import { checkersOf } from '../run/outcome.ts'
+import { run } from '../run/run-plan.ts'
+import type { RunResult } from '../run/run-plan.ts'
+import { waitsInVain } from '../shrink/unrecoverable.ts'
+import { diagnose } from './diagnose.ts'
+import { isDefect } from './endings.ts'
+import type { EndingName } from './endings.ts'
+import { endingOf, explainedBy } from './how-it-ended.ts'
+
+/** The guarantees whose violations harm the user of a lock. For a defect, the first one tells the clearest story. */
+export const HARMFUL: readonly GuaranteeName[] = [
+  'ownership',
+  'exclusion/effect',
+  'deadlock-freedom',
+]
+
+/** The guarantees to read endings from: the one that was asked for, or else those that can show harm or a defect. */
+export const answeringGuarantees = (
+  algorithm: AnyAlgorithm,
+  asked?: GuaranteeName,
+): readonly GuaranteeName[] => {
+  if (!isLock(algorithm)) return []
+  return asked === undefined ? [...HARMFUL, 'exclusion/belief'] : [asked]
+}
+
+/** A violation in a run, with what its ending looks like. */
+export interface HoldFailure {
+  readonly guarantee: GuaranteeName
+  readonly ending: EndingName
+  readonly plan: Plan
+  /** Whether it did no harm, so that it counts only if it is a defect. */
+  readonly isDefectOnly?: boolean
+}
+
+/** A store that checks tokens hides defects. They then show only in what the clients believe. */
+const isHiddenDefect = ({ setup: { fencing } }: RunResult, ending: EndingName): boolean =>
+  isDefect(ending) && (fencing === 'all' || fencing === 'writes')
+
+/** The failures of a run. `asked` is the guarantee that the user named, if any. */
+export const failuresIn = (
+  result: RunResult,
+  facts: readonly FactEvent[],
+  asked?: GuaranteeName,
+): readonly HoldFailure[] => {
+  const { algorithm, plan, landed } = result
+  if (waitsInVain(plan, landed)) return []
+  return answeringGuarantees(algorithm, asked).flatMap((guarantee) => {
+    const isHarmful = guarantee === asked || HARMFUL.includes(guarantee)
+    if (!isHarmful && result.setup.fencing === 'off') return []
+    const ending = endingOf(result, facts, guarantee)?.name
+    if (ending === undefined || !(isHarmful || isHiddenDefect(result, ending))) return []
+    return [{ guarantee, ending, plan, isDefectOnly: !isHarmful }]
+  })
+}
+
+/**
+ * Runs a plan with the checkers that can show failures.
+ *
+ * @throws SimulationError if the lock's own code fails
+ */
+export const runForFailures = (algorithm: AnyAlgorithm, plan: Plan, asked?: GuaranteeName) => {
+  const wanted = answeringGuarantees(algorithm, asked).flatMap((one) => [one, explainedBy(one)])
+  const checkers = checkersOf(algorithm).filter(({ guarantee }) => wanted.includes(guarantee))
+  const facts: FactEvent[] = []
+  const result = run(plan, { algorithm, checkers, fact: (event) => facts.push(event) })
+  return { failures: failuresIn(result, facts, asked), events: result.events }
+}
+
+/** A failure with the name that it has after its plan was reduced; undefined if it does not count then. */
+export const confirmedFailure = <One extends HoldFailure>(
+  algorithm: AnyAlgorithm,
+  failure: One,
+): One | undefined => {
+  const { guarantee, plan, isDefectOnly = false } = failure
+  const ending = diagnose({ algorithm, guarantee }, plan)?.ending.name
+  return ending === undefined || (isDefectOnly && !isDefect(ending))
+    ? undefined
+    : { ...failure, ending }
+}
+
+/** Failures that look like the same defect and are examined. Most of those that need a limit as well are like their neighbours. */
+const EXAMINED_MAX = 6
+
+/** The first of these failures for each guarantee and ending, with the name that it has after reducing its plan. */
+export const firstOfEachEnding = <One extends HoldFailure>(
+  algorithm: AnyAlgorithm,
+  failures: Iterable<One>,
+  begun: (failure: One) => void = () => undefined,
+): readonly One[] => {
+  const first = new Map<string, One>()
+  const examined = new Map<string, number>()
+  const keyOf = ({ guarantee, ending }: HoldFailure): string => `${guarantee} ${ending}`
+  for (const failure of failures) {
+    const key = keyOf(failure)
+    const tries = examined.get(key) ?? 0
+    if (first.has(key) || tries === EXAMINED_MAX) continue
+    examined.set(key, tries + 1)
+    // A limit is confirmed when its plan is shrunk.
+    if (isDefect(failure.ending)) begun(failure)
+    const named = isDefect(failure.ending) ? confirmedFailure(algorithm, failure) : failure
+    if (named !== undefined && !first.has(keyOf(named))) first.set(keyOf(named), named)
+  }
+  return [...first.values()]
+}

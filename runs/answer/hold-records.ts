@@ -1,0 +1,87 @@
+/** What the facts of a run say about each hold up to some time: its grant on the servers, and what its client did. */
+
+import type { FactEvent, FactOf } from '#sim'
+
+/** One attempt to get the lock, and the hold that it led to. */
+export interface HoldRecord {
+  readonly name: string
+  readonly client: string
+  askedMs: number
+  /** When the servers first granted it, and when they last granted or renewed it. */
+  grantedMs?: number
+  renewedMs?: number
+  /** The end of its grant, unless it got the grant back. */
+  revoked?: FactOf<'service-revoked'> | undefined
+  /** The client whose request last prolonged its grant, if that was another one. */
+  prolongedBy?: string
+  releasingMs?: number
+  /** The end of its release, or its refusal. */
+  left?: FactOf<'released'> | FactOf<'denied'>
+  isCrashed?: boolean
+}
+
+/** The holds of a run by name, as they were at this time. */
+export const holdRecordsAt = (
+  facts: readonly FactEvent[],
+  untilMs: number,
+): ReadonlyMap<string, HoldRecord> => {
+  const holds = new Map<string, HoldRecord>()
+  for (const event of facts) {
+    const { atMs, node } = event
+    if (atMs > untilMs) break
+    if (event.kind === 'crashed') {
+      for (const hold of holds.values()) if (hold.client === node) hold.isCrashed = true
+    }
+    if (!('hold' in event)) continue
+    const client = 'client' in event ? event.client : node
+    const hold = holds.get(event.hold) ?? { name: event.hold, client, askedMs: atMs }
+    holds.set(hold.name, hold)
+    switch (event.kind) {
+      case 'service-granted':
+        // A server that restarts has the old grant again. That does not make it younger.
+        if (hold.revoked?.cause !== 'lost') hold.renewedMs = atMs
+        hold.grantedMs ??= atMs
+        hold.revoked = undefined
+        break
+      case 'service-renewed':
+        hold.renewedMs = atMs
+        break
+      case 'service-prolonged':
+        hold.prolongedBy = event.by.client
+        break
+      case 'service-revoked':
+        hold.revoked = event
+        break
+      case 'releasing':
+        hold.releasingMs = atMs
+        break
+      case 'released':
+      case 'denied':
+        hold.left = event
+        break
+      default:
+    }
+  }
+  return holds
+}
+
+/** Whether the servers have its grant. */
+export const isGranted = ({ grantedMs, revoked }: HoldRecord): boolean =>
+  grantedMs !== undefined && revoked === undefined
+
+/** A hold as the servers know it. In etcd and ZooKeeper a client may have the lock through what an earlier attempt of its own left there. */
+export const withOwnGrant = (
+  holds: ReadonlyMap<string, HoldRecord>,
+  hold: HoldRecord,
+): HoldRecord => {
+  if (hold.grantedMs !== undefined) return hold
+  const earlier = [...holds.values()].findLast(
+    ({ client, grantedMs, revoked }) =>
+      client === hold.client &&
+      grantedMs !== undefined &&
+      (revoked === undefined || revoked.atMs > hold.askedMs),
+  )
+  if (earlier === undefined) return hold
+  const { releasingMs: _releasingMs, ...grant } = earlier
+  return { ...grant, ...hold, name: earlier.name }
+}

@@ -1,0 +1,136 @@
+/** Why a client worked without the lock: what had ended its grant on the servers. */
+
+import type { FactEvent, FactOf } from '#sim'
+import { isClient } from '../plan/lock-setup.ts'
+import type { Plan } from '../plan/plan.ts'
+import { endingBy } from './endings.ts'
+import type { Ending, WayName } from './endings.ts'
+import { HINDRANCES, hindrancesOf } from './hindrances.ts'
+import type { FaultSpan, Hindered } from './hindrances.ts'
+import type { HoldRecord } from './hold-records.ts'
+import type { LockNature } from './lock-nature.ts'
+
+/** A run that violated a guarantee. */
+export interface FailedRun {
+  readonly nature: LockNature
+  readonly plan: Plan
+  readonly facts: readonly FactEvent[]
+  readonly spans: readonly FaultSpan[]
+  /** Whether a server that crashes keeps what it has acknowledged. */
+  readonly isDurable: boolean
+}
+
+/** A holder that had more than this share of a lease left after the last fault could have renewed it. */
+const TIME_TO_RENEW = 0.5
+/** Others measure the age of a lock from another moment than the servers, so a lease this far gone counts as over. */
+const ALMOST_OVER = 0.95
+/** Faults that ended more than so many leases before a lease did cannot be the reason. */
+const LEASES_BACK = 2
+
+/** The failure of the servers that explains a grant which they lost or gave twice; undefined if there was none. */
+export const serverFailure = (
+  { nature, spans, isDurable }: FailedRun,
+  untilMs: number,
+): WayName | undefined => {
+  const faults = spans.filter(({ fromMs }) => fromMs <= untilMs).map(({ fault }) => fault)
+  if (faults.some(({ kind }) => kind === 'failover')) return 'failover'
+  const crashes = faults.flatMap((one) =>
+    one.kind === 'crash' && !isClient(one.node) ? [one] : [],
+  )
+  if (crashes.length === 0) return undefined
+  if (nature.carrier === 'connection') return 'connection'
+  if (!isDurable || crashes.some(({ losesDisk }) => losesDisk === true)) return 'forgets'
+  // The lease ran out while the server was away.
+  return nature.renews ? 'cut-off' : 'delayed'
+}
+
+const hasWrongClock = ({ plan, spans }: FailedRun, untilMs: number): boolean =>
+  Object.keys(plan.clocks).length > 0 ||
+  spans.some(({ fault, fromMs }) => fault.kind === 'clock' && fromMs <= untilMs)
+
+/** A client that does not renew is late, whatever held it up. */
+const lateBy = (hindered: readonly Hindered[]): WayName =>
+  hindered.some(({ how }) => how === 'paused') ? 'paused' : 'delayed'
+
+type Revoked = FactOf<'service-revoked'>
+
+/** Why a lease ran out before `usedMs`, when its holder still worked. */
+const whyExpired = (
+  run: FailedRun,
+  hold: HoldRecord,
+  { atMs }: Revoked,
+  usedMs: number,
+): WayName => {
+  const { leaseMs, renews } = run.nature
+  const fromMs = renews ? Math.max(hold.renewedMs ?? 0, atMs - LEASES_BACK * leaseMs) : hold.askedMs
+  const hindered = hindrancesOf(run, hold.client, fromMs, renews ? atMs : usedMs).filter(
+    ({ how }) => how !== 'clock',
+  )
+  if (!renews && hindered.length > 0) return lateBy(hindered)
+  const lasting = hindered.filter(({ toMs }) => atMs - toMs < TIME_TO_RENEW * leaseMs)
+  const how = HINDRANCES.find((name) => lasting.some((one) => one.how === name))
+  if (how !== undefined) return how
+  if (hasWrongClock(run, usedMs)) return 'clock'
+  return hindered.length > 0 ? 'renewal-stopped' : 'no-renewal'
+}
+
+/** Whether the request that ended a grant was made to take over a lock whose lease seemed to be over. */
+const isTakeover = ({ facts }: FailedRun, { by, atMs }: Revoked): boolean =>
+  (by?.activity === 'opening' && !isClient(by.client)) ||
+  facts.some((one) => one.kind === 'service-granted' && one.hold === by?.hold && one.atMs === atMs)
+
+/** The defect of a lock in which a request that was made for another hold ended this grant. */
+export const endedByOther = (run: FailedRun, revoked: Revoked): Ending => {
+  const { client, by: { client: by } = { client } } = revoked
+  const isOfAttempt = revoked.by?.activity === 'acquiring' && by !== client
+  if (isOfAttempt || isTakeover(run, revoked)) return endingBy('taken-early', { client, by })
+  return endingBy(by === client ? 'ends-own-next' : 'ends-of-other-client', { client, by })
+}
+
+/** Whether the client had begun to release the lock by this time, while a fault held up its write. */
+const isWriteLate = (run: FailedRun, hold: HoldRecord, atMs: number): boolean =>
+  (hold.releasingMs ?? Infinity) <= atMs &&
+  hindrancesOf(run, hold.client, hold.askedMs, atMs).length > 0
+
+const whyRevoked = (
+  run: FailedRun,
+  hold: HoldRecord,
+  revoked: Revoked,
+  usedMs: number,
+): WayName => {
+  const { client } = hold
+  if (revoked.cause === 'lost') return serverFailure(run, usedMs) ?? 'granted-twice'
+  if (revoked.cause === 'request' && (revoked.by?.hold ?? hold.name) === hold.name) {
+    if (isWriteLate(run, hold, revoked.atMs)) return 'delayed'
+    // An attempt that removes its own grant has failed.
+    return revoked.by?.activity === 'acquiring' ? 'never-had-it' : 'gave-it-back'
+  }
+  if (revoked.cause === 'session-ended' && run.nature.leaseMs === Infinity) {
+    const hindered = hindrancesOf(run, client, hold.grantedMs ?? 0, revoked.atMs)
+    const isExcused = hindered.length > 0 || Object.keys(run.plan.services).length > 0
+    return isExcused ? 'connection' : 'idle-connection'
+  }
+  return whyExpired(run, hold, revoked, usedMs)
+}
+
+/** Why the servers did not have the grant of this hold alone at `usedMs`. */
+export const whyWithoutGrant = (run: FailedRun, hold: HoldRecord, usedMs: number): Ending => {
+  const { client, revoked, renewedMs = 0 } = hold
+  if (hold.grantedMs === undefined) {
+    // A leader that was replaced may have granted it.
+    const isReplaced = serverFailure(run, usedMs) === 'failover'
+    return endingBy(isReplaced ? 'failover' : 'never-had-it', { client })
+  }
+  // Only a write that was under way outlives its client.
+  if (hold.isCrashed === true) return endingBy('delayed', { client })
+  if (revoked === undefined) {
+    const way = isWriteLate(run, hold, usedMs) ? 'delayed' : serverFailure(run, usedMs)
+    return endingBy(way ?? 'granted-twice', { client })
+  }
+  if (revoked.cause === 'request' && revoked.by !== undefined && revoked.by.hold !== hold.name) {
+    const isYoung = revoked.atMs - renewedMs < ALMOST_OVER * run.nature.leaseMs
+    const isWrong = !isTakeover(run, revoked) || (isYoung && !hasWrongClock(run, usedMs))
+    if (isWrong) return endedByOther(run, revoked)
+  }
+  return endingBy(whyRevoked(run, hold, revoked, usedMs), { client })
+}

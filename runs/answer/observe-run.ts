@@ -1,0 +1,59 @@
+/** Runs a plan to see how its hold ends. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName, VerdictName } from '#checkers'
+import { SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
+import { InputError } from '../plan/errors.ts'
+import type { Plan } from '../plan/plan.ts'
+import { checkersOf } from '../run/outcome.ts'
+import { run } from '../run/run-plan.ts'
+import type { RunOptions } from '../run/run-plan.ts'
+import type { Fails } from '../shrink/shrink-plan.ts'
+import { waitsInVain } from '../shrink/unrecoverable.ts'
+import { isDefect } from './endings.ts'
+import type { Ending } from './endings.ts'
+import { endingOf, explainedBy } from './how-it-ended.ts'
+
+/** A lock, and the guarantee to look at. */
+export interface Examined extends Pick<RunOptions, 'extraRequest'> {
+  readonly algorithm: AnyAlgorithm
+  readonly guarantee: GuaranteeName
+}
+
+/** What one run shows. */
+interface Observed {
+  /** Undefined if the lock cannot run the plan, or if the plan leaves it no server. */
+  readonly verdict?: VerdictName | undefined
+  readonly ending?: Ending | undefined
+  readonly landed: readonly number[]
+  readonly facts: readonly FactEvent[]
+}
+
+/** Runs a plan with the checkers that are needed for its ending. */
+export const observe = ({ guarantee, ...options }: Examined, plan: Plan): Observed => {
+  const facts: FactEvent[] = []
+  const checkers = checkersOf(options.algorithm).filter((checker) =>
+    [guarantee, explainedBy(guarantee)].includes(checker.guarantee),
+  )
+  try {
+    const result = run(plan, { ...options, checkers, fact: (event) => facts.push(event) })
+    const { landed, verdicts } = result
+    if (waitsInVain(plan, landed)) return { landed, facts }
+    const verdict = verdicts.find((one) => one.guarantee === guarantee)?.verdict
+    const ending = verdict === 'violated' ? endingOf(result, facts, guarantee) : undefined
+    return { verdict, ending, landed, facts }
+  } catch (error) {
+    if (error instanceof SimulationError || error instanceof InputError)
+      return { landed: [], facts }
+    throw error
+  }
+}
+
+/** Whether a plan violates the guarantee with the same defect, or with the same way to a limit, so that a pause stays a pause. */
+export const endsLike =
+  (examined: Examined, { name, way }: Ending): Fails =>
+  (plan) => {
+    const { ending } = observe(examined, plan)
+    return isDefect(name) ? ending?.name === name : ending?.way === way
+  }

@@ -1,0 +1,101 @@
+/** The probes: for each kind of fault, a plan that aims it at the grant, and the ending that it looks for. */
+
+import { scenarioNamed } from '../scenarios/index.ts'
+import type { Scenario } from '../scenarios/index.ts'
+import type { EndingName } from './endings.ts'
+import type { LockNature } from './lock-nature.ts'
+
+/** The search for one ending under one class of faults. */
+export interface Probe {
+  readonly finds: EndingName
+  readonly under: string
+  /** A plan that aims the fault at the grant. For a limit, drawn plans of the class follow. */
+  readonly aimed?: Pick<Scenario, 'name' | 'plan'>
+  /** The number of seeds for that plan; 1 by default. */
+  readonly seeds?: number
+  /** Whether a lock of this kind can have the ending; any can if left out. */
+  readonly affects?: (nature: LockNature) => boolean
+}
+
+const GRANTED = { node: 'client-1', event: 'granted' } as const
+
+/** Work that needs several renewals, and a second client that waits. */
+const longWork = (leaseMs: number) => ({
+  startMs: [0, leaseMs / 10],
+  workMs: leaseMs * 3,
+  retryMs: leaseMs / 4,
+})
+
+const renewals: Probe['aimed'] = {
+  name: 'renewals',
+  plan: ({ leaseMs }) => ({ rounds: 2, workload: longWork(leaseMs) }),
+}
+
+const lostRenewal: Probe['aimed'] = {
+  name: 'lost-renewal',
+  plan: ({ leaseMs, servers }) => ({
+    workload: longWork(leaseMs),
+    faults: servers.map((from) => ({
+      kind: 'message',
+      action: 'lose',
+      from,
+      to: 'client-1',
+      at: GRANTED,
+    })),
+  }),
+}
+
+const cutOff: Probe['aimed'] = {
+  name: 'cut-off',
+  plan: ({ leaseMs, servers }) => ({
+    workload: longWork(leaseMs),
+    faults: [
+      { kind: 'partition', groups: [['client-1'], [...servers]], at: GRANTED, forMs: leaseMs * 3 },
+    ],
+  }),
+}
+
+/** The holder resumes, renews and releases while the next client still has the lock. */
+const overtaken: Probe['aimed'] = {
+  name: 'overtaken',
+  plan: ({ leaseMs }) => ({
+    workload: { startMs: [0, leaseMs / 10], workMs: leaseMs * 0.6, retryMs: leaseMs / 20 },
+    faults: [
+      { kind: 'pause', node: 'client-1', at: { ...GRANTED, afterMs: leaseMs / 4 }, forMs: leaseMs },
+    ],
+  }),
+}
+
+const powerLoss: Probe['aimed'] = {
+  name: 'power-loss',
+  plan: ({ leaseMs }) => ({
+    workload: { startMs: [0, leaseMs / 10], retryMs: leaseMs / 2 },
+    faults: [{ kind: 'crash', node: 'client-1', at: GRANTED, silent: true }],
+  }),
+}
+
+const renews = (nature: LockNature): boolean => nature.renews
+const hasNoLease = ({ carrier }: LockNature): boolean => carrier !== 'lease'
+
+/** The first probe that shows a limit tells its story, so the pause is first. */
+export const PROBES: readonly Probe[] = [
+  { finds: 'late', under: 'client-pause', aimed: scenarioNamed('gc-pause') },
+  { finds: 'late', under: 'client-suspend' },
+  { finds: 'late', under: 'late-message', aimed: scenarioNamed('late-write') },
+  { finds: 'cut-off', under: 'partition', aimed: cutOff, affects: renews },
+  { finds: 'cut-off', under: 'server-disk', affects: renews },
+  {
+    finds: 'connection',
+    under: 'server-crash',
+    aimed: scenarioNamed('crash-restart'),
+    affects: hasNoLease,
+  },
+  { finds: 'connection', under: 'partition', affects: hasNoLease },
+  { finds: 'forgets', under: 'server-loss', aimed: scenarioNamed('crash-restart') },
+  { finds: 'failover', under: 'failover', aimed: scenarioNamed('failover') },
+  { finds: 'clock', under: 'clock-jump', aimed: scenarioNamed('clock-jump') },
+  { finds: 'stuck', under: 'client-crash', aimed: powerLoss, affects: hasNoLease },
+  { finds: 'not-renewed', under: 'none', aimed: renewals, seeds: 8, affects: renews },
+  { finds: 'not-renewed', under: 'lost-reply', aimed: lostRenewal, affects: renews },
+  { finds: 'ends-other', under: 'client-pause', aimed: overtaken },
+]

@@ -1,0 +1,102 @@
+/** Probes: a few runs for each kind of fault, so that the limits of a lock do not depend on what a campaign happens to meet. */
+
+import { isLock } from '#algorithms'
+import type { AnyLock, AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { SimulationError } from '#sim'
+import { faultClassNamed } from '../draw/classes/index.ts'
+import { drawPlan, planDrawer } from '../draw/draw.ts'
+import type { PlanOptions } from '../draw/draw.ts'
+import { DRAWN_KINDS } from '../draw/kinds.ts'
+import { given } from '../plan/defaults.ts'
+import { currentHost } from '../plan/host.ts'
+import type { Plan } from '../plan/plan.ts'
+import { planScenario } from '../scenarios/index.ts'
+import { isDefect } from './endings.ts'
+import type { EndingName } from './endings.ts'
+import { confirmedFailure, runForFailures } from './hold-failures.ts'
+import type { HoldFailure } from './hold-failures.ts'
+import { natureOf } from './lock-nature.ts'
+import { PROBES } from './probe-plans.ts'
+import type { Probe } from './probe-plans.ts'
+
+/** The request for probes. */
+export interface ProbeOptions extends PlanOptions {
+  /** The only guarantee to check. */
+  readonly guarantee?: GuaranteeName | undefined
+  /** The runs of the campaign that they belong to. A short campaign gets short probes. */
+  readonly runs: number
+  /** Limits that need no drawn plans, because the campaign has met them. */
+  readonly known?: readonly EndingName[]
+  /** Probe only for these limits. */
+  readonly only?: readonly EndingName[]
+}
+
+/** What the probes have shown. */
+export interface Probed {
+  /** At most one for each guarantee and ending. */
+  readonly failures: readonly HoldFailure[]
+  /** Limits that could not be looked for, because the lock's own code failed. */
+  readonly unprobed: readonly EndingName[]
+}
+
+/** Drawn plans of a probe, at most, and as a share of the campaign. */
+const DRAWN_MAX = 60
+const DRAWN_SHARE = 1 / 8
+/** An aimed plan lasts for so many of the longest allowed waits. */
+const HORIZON_WAITS = 3
+/** Clients that poll without a pause reach this first. */
+const EVENTS_MAX = 40_000
+
+function* plansOf(lock: AnyLock, probe: Probe, options: ProbeOptions): Generator<Plan, void, void> {
+  const { parameters, fencing, runs, known = [] } = options
+  const overrides = given({ parameters, fencing })
+  const { aimed, seeds = 1, under, finds } = probe
+  const plan = aimed && planScenario({ summary: '', source: '', ...aimed }, lock, 0, overrides)
+  if (plan !== undefined && !('skip' in plan)) {
+    // Clients may wait for as long as in the campaign.
+    const { progressWithinMs } = drawPlan(lock, 0, overrides)
+    const horizonMs = HORIZON_WAITS * progressWithinMs
+    for (let seed = 0; seed < seeds; seed++)
+      yield { ...plan, seed, progressWithinMs, horizonMs, eventsMax: EVENTS_MAX }
+  }
+  // The campaign is the search for defects. It may have met `late` without a pause.
+  if (isDefect(finds) || (known.includes(finds) && under !== 'client-pause')) return
+  const draw = planDrawer(lock, { ...overrides, under })
+  if ('skip' in draw) return
+  for (let seed = 0; seed < Math.min(DRAWN_MAX, runs * DRAWN_SHARE); seed++) yield draw(seed)
+}
+
+const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
+  const { faults: kinds = DRAWN_KINDS, parameters = {}, guarantee, only } = options
+  const nature = natureOf(lock, parameters)
+  const failures: HoldFailure[] = []
+  const failed = new Set<EndingName>()
+  const isShown = (limit: EndingName): boolean => failures.some(({ ending }) => ending === limit)
+  const isNew = (one: HoldFailure): boolean =>
+    !failures.some(({ ending, guarantee: name }) => ending === one.ending && name === one.guarantee)
+  for (const probe of PROBES) {
+    const { finds, under, affects } = probe
+    const needed = faultClassNamed(under).kinds
+    const isAllowed = needed.length === 0 || needed.some((kind) => kinds.includes(kind))
+    if (!isAllowed || affects?.(nature) === false || only?.includes(finds) === false) continue
+    for (const plan of plansOf(lock, probe, options)) {
+      if (isShown(finds)) break
+      if (!plan.faults.every(({ kind }) => kinds.includes(kind))) continue
+      try {
+        const seen = runForFailures(lock, plan, guarantee).failures
+        failures.push(...seen.flatMap((one) => confirmedFailure(lock, one) ?? []).filter(isNew))
+      } catch (error) {
+        if (!(error instanceof SimulationError)) throw error
+        failed.add(finds)
+      }
+    }
+  }
+  return { failures, unprobed: [...failed].filter((limit) => !isShown(limit)) }
+}
+
+/** Runs the probes that the kinds of faults allow. They do not depend on the seed of the campaign. */
+export const probe = (algorithm: AnyAlgorithm, options: ProbeOptions): Probed =>
+  isLock(algorithm)
+    ? currentHost().guarded(() => probeLock(algorithm, options))
+    : { failures: [], unprobed: [] }

@@ -1,0 +1,229 @@
+/** The repair for an ending. What the simulator can apply is tried first, on the failing run and on similar ones. */
+
+import { isLock } from '#algorithms'
+import type { AnyAlgorithm, AnyGrant, AnyLock, Client, Needs } from '#algorithms'
+import type { Process } from '#sim'
+import { LEASE_PARAMETERS } from '../draw/request.ts'
+import { inSeconds } from '../plan/fault-words.ts'
+import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
+import type { Plan } from '../plan/plan.ts'
+import { parametersOf } from '../plan/resolve.ts'
+import { similarPlans } from '../shrink/similar-plans.ts'
+import { endsLike, observe } from './observe-run.ts'
+import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
+import type { Examined } from './observe-run.ts'
+import { drawnDefects } from './drawn-defects.ts'
+import { isDefect, namedRepair, TOKENS } from './endings.ts'
+import type { Ending, EndingName, Repair } from './endings.ts'
+
+/** A change that the simulator can apply. */
+interface Candidate extends Repair {
+  readonly plan: (plan: Plan) => Plan
+  /** The changed lock for one run. */
+  readonly lock?: () => AnyAlgorithm
+}
+
+/** A run that ends badly. */
+interface Patient {
+  readonly lock: AnyLock
+  readonly plan: Plan
+  readonly ending: Ending
+}
+
+type Candidates = (patient: Patient) => readonly Candidate[]
+
+/** A grant with a token of its own. */
+interface Numbered {
+  readonly token: number
+  readonly inner: AnyGrant
+}
+
+/** Gives a lock the tokens of a counter that never fails. */
+class Counter {
+  private last = 0
+  private readonly lock: AnyLock
+
+  constructor(lock: AnyLock) {
+    this.lock = lock
+  }
+
+  *acquire(me: Client<Needs, unknown>, parameters: never): Process<Numbered | undefined> {
+    const inner = yield* this.lock.acquire(me, parameters)
+    return inner && { ...inner, token: ++this.last, inner }
+  }
+}
+
+const numbered = (lock: AnyLock): AnyLock => {
+  const counter = new Counter(lock)
+  return {
+    ...lock,
+    gives: (parameters) => ({ ...lock.gives(parameters), token: true }),
+    acquire: (me, parameters) => counter.acquire(me, parameters as never),
+    release: (me, held, parameters) => lock.release(me, (held as Numbered).inner, parameters),
+  }
+}
+
+const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined): Plan => ({
+  ...plan,
+  parameters: { ...plan.parameters, ...parameters },
+})
+
+const tokens: Candidates = ({ lock, plan }) => {
+  // Work of the lock's own sends no token.
+  if (lock.work !== undefined) return []
+  const parameters = parametersOf(lock, plan.parameters)
+  const options = optionsForFencing(lock, parameters)
+  const checked = (one: Plan): Plan => ({
+    ...withParameters(one, settingsForFencing(lock, parameters)),
+    store: { fencing: 'all' },
+  })
+  const { brief } = TOKENS
+  if (options === undefined) return [{ ...TOKENS, plan: checked, lock: () => numbered(lock) }]
+  const what = plan.store.fencing === 'writes' ? 'the tokens of reads, too' : 'tokens'
+  return [{ brief, plan: checked, text: `let the store check ${what}`, options }]
+}
+
+const disk: Candidates = ({ lock }) => [
+  {
+    text: 'let the server write to disk before it answers (in Redis: appendfsync always)',
+    brief: 'appendfsync always',
+    plan: (plan) => withDurableServers(lock, plan),
+  },
+]
+
+const KEEPALIVE_MS = 10_000
+
+const keepalive: Candidates = () => [
+  {
+    text: 'let the server find dead connections within 10 s, with TCP keepalive',
+    brief: 'TCP keepalive, 10 s',
+    plan: (plan) => withKeepalive(plan, KEEPALIVE_MS),
+  },
+]
+
+/** Each other value of a parameter that is a flag or a choice. */
+const settings: Candidates = ({ lock, plan, ending }) => {
+  const parameters = parametersOf(lock, plan.parameters)
+  return Object.entries(lock.parameters).flatMap(([name, definition]) =>
+    wordsOfParameter(definition)
+      .filter((value) => value !== parameters[name])
+      .map((value) => ({
+        text: isDefect(ending.name)
+          ? `${namedRepair(ending).text}; or change ${name}`
+          : `change ${name}`,
+        brief: `${name}=${value}`,
+        options: `--set ${name}=${value}`,
+        plan: (one: Plan) => withParameters(one, { [name]: value }),
+      })),
+  )
+}
+
+const LONGER_TIMES = 10
+
+/** Only without faults: a pause can always be longer than the lease. */
+const longerLease: Candidates = ({ lock, plan, ending }) => {
+  const name = LEASE_PARAMETERS.find((one) => Object.hasOwn(lock.parameters, one))
+  if (name === undefined || plan.faults.length > 0) return []
+  const ms = LONGER_TIMES * Number(parametersOf(lock, plan.parameters)[name])
+  const brief = inSeconds(`a TTL of ${ms} ms`)
+  const text = `${namedRepair(ending).text}; or use a TTL that is longer than the longest work`
+  const options = `--set ${name}=${ms}`
+  return [{ text, brief, options, plan: (one) => withParameters(one, { [name]: ms }) }]
+}
+
+/** What to try, in this order. Other defects try the settings of the lock; for `not-renewed` a setting may only delay the next client. */
+const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
+  late: [tokens],
+  'cut-off': [tokens],
+  connection: [tokens],
+  forgets: [disk],
+  failover: [],
+  clock: [tokens, settings],
+  stuck: [keepalive],
+  setting: [],
+  'not-renewed': [longerLease],
+}
+
+/** Similar plans for a change of the surroundings, and for one of the lock, which may hold by luck if it only moves its requests. */
+const SIMILAR = { near: 7, far: 0 }
+const SIMILAR_FOR_SETTINGS = { near: 30, far: 30 }
+/** One run that holds is no repair. */
+const TRIED_MIN = 3
+/** If few similar plans fail, so many other seeds are tried as well. */
+const SEEDS = 12
+/** With more rounds or another setting, clients may poll for ever. */
+const EVENTS_MAX = 30_000
+
+const bounded = (plan: Plan): Plan => ({ ...plan, eventsMax: Math.min(plan.eventsMax, EVENTS_MAX) })
+
+/** The plan, and similar ones that end in the same way. */
+const failingLike = (examined: Examined, plan: Plan, counts: typeof SIMILAR): readonly Plan[] => {
+  const { ending } = observe(examined, plan)
+  if (ending === undefined) return []
+  const fails = endsLike(examined, ending)
+  const { near, far } = similarPlans(plan, examined.algorithm, counts)
+  const failing = [plan, ...[...near, ...far].map(bounded).filter(fails)]
+  if (failing.length >= TRIED_MIN) return failing
+  const seeded = Array.from({ length: SEEDS }, (_, index) => ({
+    ...plan,
+    seed: plan.seed + index + 1,
+  }))
+  return [...failing, ...seeded.filter(fails)]
+}
+
+/**
+ * The number of these plans in which the guarantee holds with a change; 0 if one still violates it. It must hold in the first one: a
+ * change that lets nobody in is no repair.
+ */
+const heldIn = (examined: Examined, candidate: Candidate, plans: readonly Plan[]): number => {
+  let held = 0
+  for (const plan of plans) {
+    const algorithm = candidate.lock?.() ?? examined.algorithm
+    const { verdict = 'violated' } = observe(
+      { ...examined, algorithm },
+      bounded(candidate.plan(plan)),
+    )
+    if (verdict === 'held') held++
+    if (verdict === 'violated' || held === 0) return 0
+  }
+  return held
+}
+
+/** Whether a setting only takes away this way to the defect, or brings a defect that the lock did not have. */
+const isNoRepair = ({ lock, plan, ending }: Patient, candidate: Candidate): boolean => {
+  let known: readonly unknown[] | undefined
+  for (const name of drawnDefects(lock, candidate.plan(plan).parameters)) {
+    if (name === ending.name) return true
+    known ??= [...drawnDefects(lock, plan.parameters)]
+    if (!known.includes(name)) return true
+  }
+  return false
+}
+
+/** The repair for the ending of a plan that violates the guarantee. Trying the settings of a lock takes some hundred runs. */
+export const repairOf = (
+  examined: Examined,
+  plan: Plan,
+  ending: Ending,
+  { triesSettings = true } = {},
+): Repair => {
+  const { algorithm: lock } = examined
+  if (!isLock(lock)) return namedRepair(ending)
+  for (const source of CANDIDATES[ending.name] ?? [settings]) {
+    const candidates = source({ lock, plan, ending })
+    if (candidates.length === 0 || (source === settings && !triesSettings)) continue
+    const failing = failingLike(
+      examined,
+      plan,
+      source === settings ? SIMILAR_FOR_SETTINGS : SIMILAR,
+    )
+    for (const candidate of candidates) {
+      const triedIn = heldIn(examined, candidate, failing)
+      if (triedIn < TRIED_MIN) continue
+      if (source === settings && isNoRepair({ lock, plan, ending }, candidate)) continue
+      const { plan: _plan, lock: _lock, ...repair } = candidate
+      return { ...repair, triedIn }
+    }
+  }
+  return namedRepair(ending)
+}

@@ -1,0 +1,26 @@
+/** The same plan in better surroundings: to see whether a failure needs the worse ones, and as a repair. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { lockSetupOf } from '../plan/lock-setup.ts'
+import type { Plan } from '../plan/plan.ts'
+import { parametersOf } from '../plan/resolve.ts'
+import { durable } from '../scenarios/scenario.ts'
+
+/** The options that make the servers of a lock write to disk before they answer. */
+export const durableOptions = (algorithm: AnyAlgorithm, plan: Plan) =>
+  durable(lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters)))
+
+/** The plan with servers that write to disk before they answer, where that can be chosen. */
+export const withDurableServers = (algorithm: AnyAlgorithm, plan: Plan): Plan => {
+  const services = { ...plan.services }
+  for (const [service, options] of Object.entries(durableOptions(algorithm, plan))) {
+    services[service] = { ...services[service], ...options }
+  }
+  return { ...plan, services }
+}
+
+/** The plan with connections that are found dead after this time. */
+export const withKeepalive = (plan: Plan, keepaliveMs: number): Plan => ({
+  ...plan,
+  network: { ...plan.network, keepaliveMs },
+})

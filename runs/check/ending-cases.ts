@@ -1,0 +1,55 @@
+/** The defects and limits that a lock has now, from its recorded counterexamples, its fresh runs and its probes. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { ENDING_NAMES, isRegression, LIMITS } from '../answer/endings.ts'
+import { firstOfEachEnding, HARMFUL } from '../answer/hold-failures.ts'
+import type { HoldFailure } from '../answer/hold-failures.ts'
+import { observe } from '../answer/observe-run.ts'
+import { probe } from '../answer/probes.ts'
+import { bestRunOf } from '../campaign/choose-causes.ts'
+import { explainedOf } from '../explore/smallest.ts'
+import type { CampaignSum } from '../explore/sum.ts'
+import { currentHost } from '../plan/host.ts'
+import type { Budget, Rechecked } from './differences.ts'
+import type { EndingCase } from './named-differences.ts'
+
+const endingsOfFiles = (
+  algorithm: AnyAlgorithm,
+  files: readonly Rechecked[],
+): readonly HoldFailure[] =>
+  currentHost().guarded(() => {
+    const failures = files.flatMap(({ counterexample, recheck }) => {
+      const guarantee = counterexample.guarantee as GuaranteeName
+      if (recheck.outcome !== 'still broken' || !HARMFUL.includes(guarantee)) return []
+      const { plan } = recheck
+      const ending = observe({ algorithm, guarantee }, plan).ending?.name
+      return ending === undefined ? [] : [{ guarantee, ending, plan }]
+    })
+    return firstOfEachEnding(algorithm, failures)
+  })
+
+/** One case for each name. */
+export const endingCasesOf = (
+  algorithm: AnyAlgorithm,
+  { seed, parameters, runs }: Budget,
+  { files, sum }: { readonly files: readonly Rechecked[]; readonly sum: CampaignSum },
+  begun: (run: number) => void,
+): readonly EndingCase[] => {
+  const inFiles = endingsOfFiles(algorithm, files)
+  const met = [...inFiles, ...(sum.endings ?? [])]
+  const only = LIMITS.filter(
+    (name) => isRegression(name) && met.every(({ ending }) => ending !== name),
+  )
+  const { failures } = probe(algorithm, { parameters, runs, only })
+  return ENDING_NAMES.flatMap((name) => {
+    const guarantees = [...met, ...failures].flatMap((one) =>
+      one.ending === name ? [one.guarantee] : [],
+    )
+    if (guarantees.length === 0) return []
+    const best = bestRunOf(name, sum, failures)
+    const smallest =
+      best && (() => explainedOf(algorithm, { ...best, source: { seed, parameters } }, begun))
+    return [{ name, guarantees, smallest, hasFile: inFiles.some(({ ending }) => ending === name) }]
+  })
+}

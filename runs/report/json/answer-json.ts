@@ -1,0 +1,48 @@
+/** The defect or limit of a violation and its repair, as fields in the JSON of `fuzz` and `diff`. */
+
+import * as v from 'valibot'
+import type { AnyAlgorithm } from '#algorithms'
+import { endingText } from '../../answer/ending-text.ts'
+import { ENDING_NAMES, isDefect } from '../../answer/endings.ts'
+import type { Explained } from '../../explore/smallest.ts'
+
+/** The schemas of the fields. */
+export const ANSWER_FIELDS = {
+  /** How the hold ended; null if the violation is not about a hold. */
+  ending: v.nullable(
+    v.object({
+      /** The name of the defect or the limit. */
+      name: v.picklist(ENDING_NAMES),
+      /** Whether it is a defect of this lock, and not a limit of its kind. */
+      isDefect: v.boolean(),
+      /** What happens, in words. */
+      text: v.string(),
+    }),
+  ),
+  /** The repair, given once for each defect and limit; otherwise null. */
+  fix: v.nullable(
+    v.object({
+      /** What to change. */
+      text: v.string(),
+      /** The options of `run` that apply it, or null. */
+      options: v.nullable(v.string()),
+      /** The number of failing runs in which it was tried and held; 0 if it was only named. */
+      triedIn: v.number(),
+    }),
+  ),
+}
+
+/** The fields for one violation. */
+export const answerJson = (
+  algorithm: AnyAlgorithm,
+  { ending, repair }: Omit<Explained, 'counterexample'>,
+) => ({
+  ending:
+    ending === undefined
+      ? null
+      : { name: ending.name, isDefect: isDefect(ending.name), text: endingText(algorithm, ending) },
+  fix:
+    repair === undefined
+      ? null
+      : { text: repair.text, options: repair.options ?? null, triedIn: repair.triedIn ?? 0 },
+})

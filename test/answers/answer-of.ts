@@ -1,0 +1,55 @@
+/** For tests: the answer of `fuzz` on a lock of the table. */
+
+import { join } from 'node:path'
+import type { AnyAlgorithm } from '#algorithms'
+import { isDefect } from '../../runs/answer/endings.ts'
+import { fuzzHere } from '../../runs/campaign/fuzz-campaign.ts'
+import type { FuzzRequest } from '../../runs/campaign/fuzz-request.ts'
+import { parsePlan } from '../../runs/plan/plan.ts'
+import { isAnswered } from '../../runs/report/text/answer-text.ts'
+import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
+import { plainStyle } from '../../runs/report/text/style.ts'
+import { loadAlgorithms } from '../../runs/sandbox/load/load-locks.ts'
+import { storyOfPlan } from '../../runs/story/rerun.ts'
+
+/** The name of a built-in lock, or the path of a module in `locks/`. */
+export const referenceIn = (lock: string): string =>
+  lock.includes('.mjs') ? join(import.meta.dirname, 'locks', lock) : lock
+
+/** Loads a lock of the table. */
+export const lockNamed = async (lock: string): Promise<AnyAlgorithm> =>
+  (await loadAlgorithms([referenceIn(lock)]))[0] as AnyAlgorithm
+
+/** The defects and limits that a campaign finds, and its screen. */
+export const answerOf = (
+  algorithm: AnyAlgorithm,
+  request: Omit<FuzzRequest, 'seed'> & { seed?: number },
+) => {
+  const result = fuzzHere(algorithm, { seed: 0, ...request })
+  const answered = result.found.filter(isAnswered)
+  const screen = fuzzBrief(
+    {
+      result,
+      reference: algorithm.name,
+      options: [],
+      storyOf: ({ counterexample }) => storyOfPlan(parsePlan(counterexample.plan), algorithm),
+      docs: 'docs/',
+      failedPlan: undefined,
+      stuckPlan: undefined,
+    },
+    plainStyle,
+  )
+  return {
+    result,
+    screen,
+    defects: answered.filter(({ ending }) => isDefect(ending.name)),
+    limits: answered.filter(({ ending }) => !isDefect(ending.name)),
+  }
+}
+
+/** The names of these defects or limits. */
+export const namesOf = (some: ReturnType<typeof answerOf>['limits']): readonly string[] =>
+  some.map(({ ending }) => ending.name)
+
+/** A text in one line. */
+export const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ')

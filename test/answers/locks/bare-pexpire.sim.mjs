@@ -1,0 +1,11 @@
+/** The ordinary lock, renewed without comparing the owner. */
+
+import { Redis } from 'ioredis'
+import { RedisLock } from './lock.mjs'
+const redis = new Redis('redis://redis')
+export const acquire = async () => {
+  const lock = new RedisLock(redis, 'my-lock', { bareRenewal: true })
+  await lock.acquire()
+  return lock
+}
+export const release = (lock) => lock.release()

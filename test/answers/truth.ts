@@ -1,0 +1,310 @@
+/** Locks whose right answer is known. */
+
+// The labels are model-labelled: they come from reading each lock and the report that it follows.
+
+/** The right answer on a lock. Lists of names are separated by spaces. */
+export interface Truth {
+  /** A built-in lock, or a module in `locks/`. */
+  readonly lock: string
+  /** Its defects. At least one must be found; without any, none may be reported. */
+  readonly defects?: string
+  /** Defects that follow from those, or are rare. */
+  readonly also?: string
+  /** The limits that must be reported, and those that may be. */
+  readonly limits?: string
+  readonly may: string
+  /** The repair of one of its defects, or else of its first limit. */
+  readonly fix: RegExp
+}
+
+const ANY = 'late connection cut-off forgets failover clock stuck setting'
+
+/** All of them. */
+export const TRUTH: readonly Truth[] = [
+  {
+    lock: 'dbscheduler-stop.mjs#published',
+    defects: 'not-renewed',
+    limits: 'late cut-off',
+    may: 'forgets failover clock',
+    fix: /until the work is done/,
+  },
+  {
+    lock: 'dbscheduler-stop.mjs#repaired',
+    limits: 'late cut-off',
+    may: 'forgets failover clock',
+    fix: /tokens/,
+  },
+  {
+    lock: 'dynamo-nowait.mjs#published',
+    defects: 'never-expires',
+    also: 'not-released',
+    may: 'late cut-off stuck clock',
+    fix: /do not count the lease anew/,
+  },
+  {
+    lock: 'dynamo-nowait.mjs#repaired',
+    defects: 'not-renewed',
+    limits: 'late cut-off',
+    may: 'clock',
+    fix: /renewal that failed or got no answer/,
+  },
+  {
+    lock: 'etcd-resign.mjs#published',
+    defects: 'not-released',
+    limits: 'late cut-off',
+    may: 'clock',
+    fix: /repeat the release until it is answered/,
+  },
+  { lock: 'etcd-resign.mjs#repaired', limits: 'late cut-off', may: 'clock forgets', fix: /tokens/ },
+  {
+    lock: 'goodjob-twice.mjs#published',
+    defects: 'not-released',
+    also: 'granted-twice',
+    limits: 'connection stuck',
+    may: 'late failover clock cut-off',
+    fix: /unlock as often as/,
+  },
+  {
+    lock: 'goodjob-twice.mjs#repaired',
+    limits: 'connection stuck',
+    may: 'late failover clock cut-off',
+    fix: /tokens/,
+  },
+  {
+    lock: 'que-pool.mjs#published',
+    defects: 'not-released',
+    also: 'granted-twice',
+    limits: 'connection stuck',
+    may: 'late failover clock cut-off',
+    fix: /unlock on the connection/,
+  },
+  {
+    lock: 'que-pool.mjs#repaired',
+    limits: 'connection stuck',
+    may: 'late failover clock cut-off',
+    fix: /tokens/,
+  },
+  {
+    lock: 'no-renewal.mjs#published',
+    defects: 'not-renewed',
+    limits: 'late forgets',
+    may: 'cut-off clock failover',
+    fix: /until the work is done; or use a TTL/,
+  },
+  {
+    lock: 'redbeat-error.mjs#published',
+    defects: 'without-lock',
+    also: 'not-renewed',
+    limits: 'late cut-off forgets',
+    may: 'clock failover',
+    fix: /do not work without the lock/,
+  },
+  {
+    lock: 'redbeat-error.mjs#repaired',
+    limits: 'late cut-off forgets',
+    may: 'clock failover',
+    fix: /tokens/,
+  },
+  {
+    lock: 'redbeat-extend.mjs#published',
+    defects: 'renews-other',
+    limits: 'late cut-off forgets',
+    may: 'clock failover',
+    fix: /compare the owner and renew/,
+  },
+  {
+    lock: 'redbeat-extend.mjs#repaired',
+    limits: 'late cut-off forgets',
+    may: 'clock failover',
+    fix: /tokens/,
+  },
+  {
+    lock: 'renewed-once.mjs#published',
+    defects: 'not-renewed',
+    limits: 'late cut-off forgets',
+    may: 'clock failover',
+    fix: /renew the lease in every hold/,
+  },
+  {
+    lock: 'renewed-once.mjs#repaired',
+    limits: 'late cut-off forgets',
+    may: 'clock failover',
+    fix: /tokens/,
+  },
+  {
+    lock: 'sidekiq-reaper.mjs#published',
+    defects: 'ends-other',
+    limits: 'late forgets',
+    may: 'cut-off clock stuck failover',
+    fix: /spare young locks/,
+  },
+  {
+    lock: 'sidekiq-reaper.mjs#repaired',
+    limits: 'late forgets',
+    may: 'cut-off clock stuck failover',
+    fix: /tokens/,
+  },
+  {
+    lock: 'sim-fallopen.sim.mjs#published',
+    defects: 'without-lock',
+    limits: 'late forgets failover',
+    may: 'clock',
+    fix: /do not work without the lock/,
+  },
+  {
+    lock: 'sim-fallopen.sim.mjs#repaired',
+    limits: 'late forgets failover',
+    may: 'clock',
+    fix: /tokens/,
+  },
+  {
+    lock: 'renewing.sim.mjs',
+    limits: 'late cut-off forgets failover',
+    may: 'clock',
+    fix: /tokens/,
+  },
+  { lock: 'tokens.sim.mjs', limits: 'late cut-off forgets failover', may: 'clock', fix: /tokens/ },
+  {
+    lock: 'bare-pexpire.sim.mjs',
+    defects: 'renews-other',
+    limits: 'late cut-off forgets failover',
+    may: 'clock',
+    fix: /compare the owner and renew/,
+  },
+  {
+    lock: 'plain-del.sim.mjs',
+    defects: 'ends-other',
+    limits: 'late cut-off forgets failover',
+    may: 'clock',
+    fix: /delete in one step/,
+  },
+  { lock: 'redis-set-px', limits: 'late forgets failover', may: 'clock', fix: /tokens/ },
+  { lock: 'redlock', limits: 'late forgets', may: 'clock cut-off', fix: /tokens/ },
+  {
+    lock: 'redisson-lock',
+    defects: 'ends-other',
+    also: 'without-lock',
+    limits: 'late cut-off forgets failover',
+    may: 'clock',
+    fix: /new owner value for each acquire/,
+  },
+  {
+    lock: 'postgres-advisory',
+    limits: 'connection stuck',
+    may: 'late failover clock cut-off',
+    fix: /tokens/,
+  },
+  { lock: 'zk-sequential', limits: 'late cut-off', may: 'clock setting', fix: /tokens/ },
+  { lock: 'etcd-mutex', limits: 'late cut-off', may: 'clock', fix: /tokens/ },
+  {
+    lock: 'shedlock',
+    defects: 'ends-other',
+    limits: 'late clock',
+    may: 'forgets failover cut-off stuck',
+    fix: /new owner value for each acquire/,
+  },
+  {
+    lock: 'db-insert',
+    defects: 'never-expires',
+    may: 'late forgets failover stuck',
+    fix: /let the lock expire/,
+  },
+  {
+    lock: 'dynamodb-lease',
+    defects: 'not-renewed',
+    limits: 'late cut-off',
+    may: 'clock',
+    fix: /renewal that failed or got no answer/,
+  },
+  {
+    lock: 'kubernetes-lease',
+    defects: 'ends-other',
+    limits: 'late',
+    may: 'cut-off clock',
+    fix: /compare the owner|compare it and delete/,
+  },
+  { lock: 'consul-session', limits: 'late cut-off', may: 'failover clock', fix: /tokens/ },
+  { lock: 'curator-mutex', limits: 'late', may: ANY, fix: /tokens/ },
+  {
+    lock: 'node-redlock',
+    defects: 'without-lock nobody-gets-it',
+    limits: 'late',
+    may: ANY,
+    fix: /do not work without the lock|ask again/,
+  },
+  { lock: 'redis-semaphore', limits: 'late', may: ANY, fix: /tokens/ },
+  { lock: 'mysql-get-lock', limits: 'connection', may: ANY, fix: /tokens/ },
+  { lock: 'db-for-update', limits: 'connection', may: ANY, fix: /tokens/ },
+  {
+    lock: 'redis-blind-delete',
+    defects: 'ends-other',
+    limits: 'late',
+    may: ANY,
+    fix: /delete in one step/,
+  },
+  {
+    lock: 'spring-redis-lock',
+    defects: 'ends-other',
+    limits: 'late',
+    may: ANY,
+    fix: /delete in one step/,
+  },
+  {
+    lock: 'redis-setnx-expire',
+    defects: 'never-expires',
+    also: 'ends-other not-released',
+    may: ANY,
+    fix: /let the lock expire/,
+  },
+  {
+    lock: 'redis-setnx-published',
+    defects: 'never-expires ends-other',
+    also: 'not-released not-renewed',
+    may: ANY,
+    fix: /let the lock expire|delete in one step/,
+  },
+  {
+    lock: 'memcached-add',
+    defects: 'ends-other without-lock not-renewed',
+    also: 'granted-twice',
+    may: ANY,
+    fix: /delete in one step|do not work without the lock|renew the lease/,
+  },
+  { lock: 'redis-token-list', defects: 'never-expires', may: ANY, fix: /let the lock expire/ },
+  { lock: 'db-insert-blocking', defects: 'never-expires', may: ANY, fix: /let the lock expire/ },
+  {
+    lock: 'consul-session-published',
+    defects: 'never-expires not-released',
+    also: 'nobody-gets-it',
+    may: ANY,
+    fix: /let the lock expire|release/,
+  },
+  {
+    lock: 'redlock-published',
+    defects: 'ends-other not-renewed',
+    also: 'nobody-gets-it not-released',
+    may: ANY,
+    fix: /delete in one step|renew the lease/,
+  },
+  {
+    lock: 'zk-sequential-published',
+    defects: 'without-lock ends-other not-released',
+    may: ANY,
+    fix: /do not work without the lock|delete in one step|release/,
+  },
+  {
+    lock: 'zk-ephemeral',
+    defects: 'nobody-gets-it not-released',
+    also: 'ends-other',
+    may: ANY,
+    fix: /ask again|release/,
+  },
+  {
+    lock: 'db-queue',
+    defects: 'never-expires',
+    also: 'nobody-gets-it',
+    may: ANY,
+    fix: /let the lock expire/,
+  },
+  { lock: 'no-lock', defects: 'without-lock', may: ANY, fix: /do not work without the lock/ },
+]
