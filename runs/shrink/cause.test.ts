@@ -220,3 +220,18 @@ describe('the faults of a counterexample', () => {
     expect(faultWords(fault)).toBe(words)
   })
 })
+
+describe('the cause after a fault of two clients', () => {
+  it('names the one that did the harm, because "it" could be either', () => {
+    const algorithm = algorithmNamed('redis-blind-delete')
+    const plan = parsePlan({
+      format: 'locksim-plan/1',
+      algorithm: algorithm.name,
+      workload: { startMs: [0, 20], workMs: 11_000 },
+      faults: [
+        { kind: 'partition', groups: [['client-1', 'client-2'], ['redis']], at: 50, forMs: 10 },
+      ],
+    })
+    expect(causeOf(algorithm, plan, 'ownership', true)).toMatch(/; then client-1 released the lock/)
+  })
+})

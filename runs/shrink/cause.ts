@@ -134,7 +134,10 @@ const sentenceOf = ({ wrong, harm }: CauseAndHarm): string => {
   if (last === undefined) return `without any fault, ${harm}`
   const [subject = ''] = last.split(' ')
   const isSame =
-    isClient(subject) && harm.startsWith(`${subject} `) && !harm.includes(`${subject} and`)
+    isClient(subject) &&
+    harm.startsWith(`${subject} `) &&
+    !harm.includes(`${subject} and`) &&
+    !last.startsWith(`${subject} and `)
   return `${listed(wrong)}; then ${isSame ? harm.replace(subject, 'it') : harm}`
 }
 
