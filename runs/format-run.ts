@@ -14,6 +14,9 @@ import { sparsePlan } from './plan/sparse.ts'
 import { eventsOf } from './story/rerun.ts'
 import { storyOf } from './story/story.ts'
 
+/** Where the documentation is in the project of a user. */
+export const INSTALLED_DOCS = 'node_modules/locksim/docs/'
+
 /** How to print a run. */
 export interface FormatOptions {
   /** The events that `record` received, in order. If left out, the plan is run again. */
@@ -62,7 +65,7 @@ export const formatRun = (
     story: storyOf(run),
     repeat: repeatPlan(result),
     sequence: sequenceText(result.plan),
-    docs: 'node_modules/locksim/docs/',
+    docs: INSTALLED_DOCS,
   }
   const format = timeline ? runTimeline : full ? runReport : runBrief
   return format(input, {

@@ -2,6 +2,8 @@
 
 import { isLock } from '#algorithms'
 import type { AnyAlgorithm, AnyGrant, AnyLock, Client, Needs } from '#algorithms'
+import { checkers } from '#checkers'
+import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
 import { LEASE_PARAMETERS } from '../draw/request.ts'
 import { inSeconds } from '../plan/fault-words.ts'
@@ -23,14 +25,15 @@ interface Candidate extends Repair {
   readonly lock?: () => AnyAlgorithm
 }
 
-/** A run that ends badly. */
-interface Patient {
+/** A plan that violates a guarantee, and how its hold ends. */
+interface FailingPlan {
+  readonly guarantee: GuaranteeName
   readonly lock: AnyLock
   readonly plan: Plan
   readonly ending: Ending
 }
 
-type Candidates = (patient: Patient) => readonly Candidate[]
+type Candidates = (failing: FailingPlan) => readonly Candidate[]
 
 /** A grant with a token of its own. */
 interface Numbered {
@@ -68,9 +71,11 @@ const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined):
   parameters: { ...plan.parameters, ...parameters },
 })
 
-const tokens: Candidates = ({ lock, plan }) => {
+const tokens: Candidates = ({ lock, plan, guarantee }) => {
+  // A token counter moves the requests of a lock, so a guarantee that tokens cannot protect may hold by luck.
+  const canHelp = checkers.some((one) => one.guarantee === guarantee && one.fencingHelps === true)
   // Work of the lock's own sends no token.
-  if (lock.work !== undefined) return []
+  if (!canHelp || lock.work !== undefined) return []
   const parameters = parametersOf(lock, plan.parameters)
   const options = optionsForFencing(lock, parameters)
   const checked = (one: Plan): Plan => ({
@@ -190,7 +195,7 @@ const heldIn = (examined: Examined, candidate: Candidate, plans: readonly Plan[]
 }
 
 /** Whether a setting only takes away this way to the defect, or brings a defect that the lock did not have. */
-const isNoRepair = ({ lock, plan, ending }: Patient, candidate: Candidate): boolean => {
+const isNoRepair = ({ lock, plan, ending }: FailingPlan, candidate: Candidate): boolean => {
   let known: readonly unknown[] | undefined
   for (const name of drawnDefects(lock, candidate.plan(plan).parameters)) {
     if (name === ending.name) return true
@@ -209,8 +214,9 @@ export const repairOf = (
 ): Repair => {
   const { algorithm: lock } = examined
   if (!isLock(lock)) return namedRepair(ending)
+  const failed = { lock, plan, ending, guarantee: examined.guarantee }
   for (const source of CANDIDATES[ending.name] ?? [settings]) {
-    const candidates = source({ lock, plan, ending })
+    const candidates = source(failed)
     if (candidates.length === 0 || (source === settings && !triesSettings)) continue
     const failing = failingLike(
       examined,
@@ -220,7 +226,7 @@ export const repairOf = (
     for (const candidate of candidates) {
       const triedIn = heldIn(examined, candidate, failing)
       if (triedIn < TRIED_MIN) continue
-      if (source === settings && isNoRepair({ lock, plan, ending }, candidate)) continue
+      if (source === settings && isNoRepair(failed, candidate)) continue
       const { plan: _plan, lock: _lock, ...repair } = candidate
       return { ...repair, triedIn }
     }

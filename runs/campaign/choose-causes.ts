@@ -11,7 +11,7 @@ import type { CampaignSum, NamedRun } from '../explore/sum.ts'
 /** A run of the campaign or of a probe. */
 export type Chosen = Omit<Violation, 'source'>
 
-/** A limit is told by the harm to the data. */
+/** For a limit, the run that harms the data comes first. */
 const rankOf = ({ guarantee, ending }: HoldFailure | NamedRun): number => {
   if (!isDefect(ending) && guarantee === 'exclusion/effect') return -1
   return HARMFUL.includes(guarantee) ? HARMFUL.indexOf(guarantee) : HARMFUL.length

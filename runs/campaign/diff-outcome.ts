@@ -20,7 +20,7 @@ export const isWorse = ({ byName, ending, wasHidden = false }: FoundDifference):
 
 const nameOf = ({ ending, guarantee }: FoundDifference): string => ending?.name ?? guarantee
 
-/** Separates what counts from what only changed, and leaves out what is told twice. */
+/** Separates regressions and repairs from other changes, and removes duplicates. */
 export const sortedDifferences = (
   all: readonly FoundDifference[],
 ): Pick<DiffResult, 'found' | 'changes'> => {

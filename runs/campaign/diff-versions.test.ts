@@ -27,7 +27,7 @@ describe('diff', () => {
     expect(diffOutcome(result).exitCode).toBe(0)
   })
 
-  once('does not say that a lock is no worse if its own code fails', async () => {
+  slow('does not say that a lock is no worse if its own code fails', async () => {
     const result = await diff({ before: original, after: throwing }, { seed: 0, runs: 20 })
     expect(diffOutcome(result).exitCode).toBe(2)
   })
@@ -53,7 +53,7 @@ describe('diff', () => {
     expect(diffOutcome(result)).toMatchObject({ exitCode: 4 })
   })
 
-  once('ends at its time limit, but not before the first runs', async () => {
+  slow('ends at its time limit, but not before the first runs', async () => {
     const result = await diff(
       { before: original, after: repaired },
       { seed: 0, runs: 1e9, timeMs: 1 },

@@ -28,7 +28,7 @@ import { eventsOf } from '../story/rerun.ts'
 import { highlightsOf } from '../story/highlights.ts'
 import { printableLines } from '../plan/printable.ts'
 import { storyOf } from '../story/story.ts'
-import { repeatPlan } from '../format-run.ts'
+import { INSTALLED_DOCS, repeatPlan } from '../format-run.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 
 /** The test runner puts "Error: " before the first line. */
@@ -73,9 +73,6 @@ const neededText = ({ necessary, minimal }: Counterexample): string => {
   const lines = necessary.map(({ fault, without }) => bullet(`${fault}; without it: ${without}`))
   return [head, ...lines].join('\n')
 }
-
-/** Where the documentation is in the project of a user. */
-const DOCS = 'node_modules/locksim/docs/'
 
 /** The folder for pages, so that CI can keep them. */
 const FOLDER = 'LOCKSIM_HTML'
@@ -123,7 +120,7 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
 const repairText = (algorithm: AnyAlgorithm, found: AnsweredViolation): string => {
   const kind = isDefect(found.ending.name) ? 'A mistake of this lock' : 'A limit of its kind'
   const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
-  return [said, ...fixLines(found.repair, DOCS, plainStyle)].join('\n')
+  return [said, ...fixLines(found.repair, INSTALLED_DOCS, plainStyle)].join('\n')
 }
 
 /** The smallest run that violates a guarantee: its cause, its events, its faults, and how to repeat it. */

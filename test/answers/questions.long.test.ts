@@ -7,7 +7,7 @@ import { locksim } from '../helpers/on-a-page.ts'
 import { answerOf, lockNamed, namesOf, referenceIn, unwrapped } from './answer-of.ts'
 
 describe('is my ordinary Redis lock safe?', () => {
-  it('is told on one screen: the pause first, then a line and a repair for each other limit', async () => {
+  it('is answered on one screen: the pause first, then a line and a repair for each other limit', async () => {
     const { screen } = answerOf(await lockNamed('renewing.sim.mjs'), { runs: 100 })
     const lines = screen.trimEnd().split('\n')
     expect(lines[0]).toBe(

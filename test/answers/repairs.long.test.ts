@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { locksim } from '../helpers/on-a-page.ts'
 import { shared } from '../helpers/share.ts'
@@ -108,7 +108,7 @@ describe('check', () => {
         module,
         `export ${exported === undefined ? '*' : `{ ${exported} as lock }`} from '../locks/${file}'\n`,
       )
-      return inProcess(['check', folder, '--only', module, ...options])
+      return inProcess(['check', folder, '--only', `./${relative('.', module)}`, ...options])
     }
     mkdirSync(folder)
     expect(check(before, '--update')).toMatchObject({ code: 0 })

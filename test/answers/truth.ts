@@ -282,7 +282,7 @@ export const TRUTH: readonly Truth[] = [
   {
     lock: 'redlock-published',
     defects: 'ends-other not-renewed',
-    also: 'nobody-gets-it not-released',
+    also: 'nobody-gets-it',
     may: ANY,
     fix: /delete in one step|renew the lease/,
   },

@@ -23,7 +23,7 @@ const scheduler = (name, isRepaired) =>
     needs: { sql: 1 },
     parameters: {
       beatMs: duration(5_000, 'heartbeat interval; dead after four'),
-      stopsOneIn: count(10, 'one task in so many is running when its instance is told to stop'),
+      stopsOneIn: count(10, 'the stop signal arrives during one of this many tasks'),
     },
     gives: () => ({ token: false, validity: false }),
     leaseMs: ({ beatMs }) => 4 * beatMs,

@@ -5,7 +5,7 @@ import { defineAlgorithm, duration, redisOwners, sleep, spawn, stop } from 'lock
 const scheduler = (name, isRepaired) =>
   defineAlgorithm({
     name,
-    summary: `scheduler lock, extended by ${isRepaired ? 'its owner only' : 'whoever believes to own it'}`,
+    summary: `scheduler lock, extended by ${isRepaired ? 'its owner only' : 'any client that once had it'}`,
     sources: ['sibson/redbeat#127'],
     claims: [],
     needs: { redis: 1 },
