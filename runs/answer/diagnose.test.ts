@@ -118,6 +118,18 @@ describe('the repair', () => {
     })
   })
 
+  it('for lost data in etcd is not the replication that it already has', () => {
+    const faults = ['etcd-1', 'etcd-2', 'etcd-3'].map(
+      (node) => ({ kind: 'crash', node, at: 500, forMs: 10, losesDisk: true }) as const,
+    )
+    const answer = answerOf('etcd-mutex', {
+      workload: { startMs: [0, 600], workMs: 8_000 },
+      faults,
+    })
+    expect(answer?.name).toBe('forgets')
+    expect(answer?.repair().text).toContain('remove it from the cluster')
+  })
+
   it('is a longer lease only if no fault is needed', () => {
     expect(answerOf(unrenewed, 'slow-holder')?.repair().options).toBe('--set ttlMs=100000')
     expect(answerOf(unrenewed, 'gc-pause')?.repair().options).toBeUndefined()

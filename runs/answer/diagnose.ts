@@ -17,7 +17,12 @@ import type { Ending, WayName } from './endings.ts'
 import { natureOf } from './lock-nature.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { Examined } from './observe-run.ts'
-import { durableOptions, withDurableServers, withKeepalive } from './sturdier-plans.ts'
+import {
+  durableOptions,
+  forgettingOf,
+  withDurableServers,
+  withKeepalive,
+} from './sturdier-plans.ts'
 
 /** How a violation is to be named. */
 export interface Diagnosis {
@@ -115,7 +120,7 @@ const confirmed = (
       one.kind === 'crash' ? omitted(one, 'losesDisk') : one,
     )
     const kept = withDurableServers(algorithm, { ...plan, faults })
-    if (!fails(kept)) return limit('forgets')
+    if (!fails(kept)) return limit(forgettingOf(algorithm, plan))
     plan = kept
   }
   if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {

@@ -198,6 +198,14 @@ const WAYS = {
     what: ({ servers }) => `${servers} restarts without its data`,
     fix: REPLICATION,
   },
+  'member-forgets': {
+    name: 'forgets',
+    what: ({ servers }) => `one ${servers} server loses its disk`,
+    fix: {
+      text: 'do not restart a server that has lost its disk: remove it from the cluster, and add a new one',
+      brief: 'add it as a new member',
+    },
+  },
   failover: {
     name: 'failover',
     what: () => 'a replica is promoted in a failover',

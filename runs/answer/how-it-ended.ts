@@ -14,6 +14,7 @@ import { whyBlocked } from './kept-grant.ts'
 import { natureOf } from './lock-nature.ts'
 import { endedByOther, serverFailure, whyWithoutGrant } from './lost-grant.ts'
 import type { FailedRun } from './lost-grant.ts'
+import { forgettingOf } from './sturdier-plans.ts'
 
 type Reader = (run: FailedRun, witness: Witness) => Ending | undefined
 
@@ -61,7 +62,7 @@ const foreignRequest: Reader = (run, { events }) => {
 /** Tokens that are out of order are explained only if their counter was lost. */
 const lostCounter: Reader = (run) => {
   const way = serverFailure(run, Infinity)
-  return way === 'forgets' || way === 'failover' ? endingBy(way) : undefined
+  return way === run.forgetting || way === 'failover' ? endingBy(way) : undefined
 }
 
 /** The guarantees whose violations are about a hold. */
@@ -115,6 +116,7 @@ export const endingOf = (
     facts,
     spans: faultSpansOf(plan, facts),
     isDurable: isDurableIn(result),
+    forgetting: forgettingOf(algorithm, plan),
   }
   const ending = read(run, witness)
   const isChecked = guarantee === 'exclusion/effect' && setup.fencing === 'all'

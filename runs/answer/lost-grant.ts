@@ -18,6 +18,8 @@ export interface FailedRun {
   readonly spans: readonly FaultSpan[]
   /** Whether a server that crashes keeps what it has acknowledged. */
   readonly isDurable: boolean
+  /** The way in which these servers lose data. */
+  readonly forgetting: WayName
 }
 
 /** A holder that had more than this share of a lease left after the last fault could have renewed it. */
@@ -29,7 +31,7 @@ const LEASES_BACK = 2
 
 /** The failure of the servers that explains a grant which they lost or gave twice; undefined if there was none. */
 export const serverFailure = (
-  { nature, spans, isDurable }: FailedRun,
+  { nature, spans, isDurable, forgetting }: FailedRun,
   untilMs: number,
 ): WayName | undefined => {
   const faults = spans.filter(({ fromMs }) => fromMs <= untilMs).map(({ fault }) => fault)
@@ -39,7 +41,7 @@ export const serverFailure = (
   )
   if (crashes.length === 0) return undefined
   if (nature.carrier === 'connection') return 'connection'
-  if (!isDurable || crashes.some(({ losesDisk }) => losesDisk === true)) return 'forgets'
+  if (!isDurable || crashes.some(({ losesDisk }) => losesDisk === true)) return forgetting
   // The lease ran out while the server was away.
   return nature.renews ? 'cut-off' : 'delayed'
 }

@@ -4,11 +4,19 @@ import type { AnyAlgorithm } from '#algorithms'
 import { lockSetupOf } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
-import { durable } from '../scenarios/scenario.ts'
+import { durable, ensembleOf } from '../scenarios/scenario.ts'
+import type { WayName } from './endings.ts'
 
 /** The options that make the servers of a lock write to disk before they answer. */
 export const durableOptions = (algorithm: AnyAlgorithm, plan: Plan) =>
   durable(lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters)))
+
+/** The way in which the servers of a lock lose data. Those that elect a leader replicate before they answer, so they need another repair. */
+export const forgettingOf = (algorithm: AnyAlgorithm, plan: Plan): WayName =>
+  ensembleOf(lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters), plan.servers)) ===
+  undefined
+    ? 'forgets'
+    : 'member-forgets'
 
 /** The plan with servers that write to disk before they answer, where that can be chosen. */
 export const withDurableServers = (algorithm: AnyAlgorithm, plan: Plan): Plan => {

@@ -1,7 +1,7 @@
 /** `diff` and `check` understand repairs: from the published lock to its repair and back, and with new or lost tokens. */
 
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -103,11 +103,13 @@ describe('check', () => {
     const name = `${before}-${after}`.replaceAll(/\W/g, '-')
     const [module, folder] = [join(root, `${name}.mjs`), join(records, name)]
     const check = (version: string, ...options: readonly string[]) => {
-      const [file, exported] = version.split('#')
-      writeFileSync(
-        module,
-        `export ${exported === undefined ? '*' : `{ ${exported} as lock }`} from '../locks/${file}'\n`,
-      )
+      const [file = '', exported] = version.split('#')
+      // A module of real code has to define its functions itself.
+      const source =
+        exported === undefined
+          ? readFileSync(referenceIn(file), 'utf8').replace('./lock.mjs', '../locks/lock.mjs')
+          : `export { ${exported} as lock } from '../locks/${file}'\n`
+      writeFileSync(module, source)
       return inProcess(['check', folder, '--only', `./${relative('.', module)}`, ...options])
     }
     mkdirSync(folder)
