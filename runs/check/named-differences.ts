@@ -63,7 +63,7 @@ export const differenceOfAdded = (
   if ('unrepeatable' in made) return [{ ...common, kind: 'fails', message: made.unrepeatable }]
   const { counterexample, ending, repair } = made
   if (ending?.name !== name) return []
-  const message = `a new ${isDefect(name) ? 'mistake' : 'limit'}, ${name}: ${endingText(algorithm, ending)}`
+  const message = `${counterexample.guarantee} is violated by a new ${isDefect(name) ? 'mistake' : 'limit'}, ${name}: ${endingText(algorithm, ending)}`
   const guarantee = counterexample.guarantee as CheckDifference['guarantee']
   return [
     { ...common, kind: 'broken', guarantee, message, counterexample, ...(repair && { repair }) },
