@@ -28,7 +28,9 @@ const answerOf = (
   const algorithm = typeof lock === 'string' ? algorithmNamed(lock) : lock
   const examined = { algorithm, guarantee }
   const found = diagnose(examined, planOf(algorithm, written))
-  return found && { ...found.ending, repair: () => repairOf(examined, found.plan, found.ending) }
+  if (found === undefined) return undefined
+  const repair = () => repairOf(examined, found.plan, found.ending, { triesSettings: false })
+  return { ...found.ending, repair }
 }
 
 const GRANTED = { node: 'client-1', event: 'granted' } as const
@@ -76,6 +78,34 @@ describe('the ending of a hold', () => {
   it('is a defect for a row that nothing removes, and a limit for a connection that seems alive', () => {
     expect(answerOf('db-insert', crash(false), 'deadlock-freedom')?.name).toBe('never-expires')
     expect(answerOf('postgres-advisory', crash(true), 'deadlock-freedom')?.name).toBe('stuck')
+  })
+
+  describe('if a driver repeats the unlock of an advisory lock', () => {
+    const repeated = (nth: number) =>
+      ({
+        kind: 'message',
+        action: 'duplicate',
+        from: 'client-1',
+        to: 'database',
+        at: GRANTED,
+        nth,
+      }) as const
+
+    it('blames that unlock, also if it waited behind the next request of its session', () => {
+      const plan = { rounds: 2, workload: { thinkMs: 0 }, faults: [repeated(1)] }
+      const answer = answerOf('postgres-advisory', plan)
+      expect(answer).toMatchObject({ name: 'ends-other', client: 'client-1', by: 'client-1' })
+      expect(answer?.repair().text).toContain('send each unlock only once')
+    })
+
+    it('has the same repair if it ends the outer one of nested holds', () => {
+      const answer = answerOf('postgres-advisory', {
+        workload: { nested: true },
+        faults: [repeated(2)],
+      })
+      expect(answer?.name).toBe('without-lock')
+      expect(answer?.repair().text).toContain('send each unlock only once')
+    })
   })
 
   it('is a defect if the store checks tokens and accepts both holds', () => {

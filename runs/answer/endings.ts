@@ -81,6 +81,9 @@ const IDLE_TIMEOUT: Repair = {
   brief: 'close idle connections',
 }
 
+const NO_REPEATED_UNLOCK =
+  'send each unlock only once, because it releases whatever the connection has by then; after an error, close the connection'
+
 const WAYS = {
   'never-had-it': {
     name: 'without-lock',
@@ -92,6 +95,11 @@ const WAYS = {
     what: ({ client }) => `${client} gives the lock back and goes on working`,
     fix: 'do not work without the lock: keep it until the last write is answered',
   },
+  'unlocked-twice': {
+    name: 'without-lock',
+    what: ({ client }) => `a repeated unlock of ${client} ends the hold in which it still works`,
+    fix: NO_REPEATED_UNLOCK,
+  },
   'ends-of-other-client': {
     name: 'ends-other',
     what: ({ client, by }) => `${by} removes the lock of ${client}`,
@@ -101,6 +109,11 @@ const WAYS = {
     name: 'ends-other',
     what: ({ client }) => `a late request of ${client} removes the lock of its next hold`,
     fix: 'use a new owner value for each acquire, not one per thread or host; compare it and delete in one step',
+  },
+  'unlocks-own-next': {
+    name: 'ends-other',
+    what: ({ client }) => `a repeated unlock of ${client} ends its next hold`,
+    fix: NO_REPEATED_UNLOCK,
   },
   'taken-early': {
     name: 'ends-other',
@@ -200,7 +213,7 @@ const WAYS = {
   },
   'member-forgets': {
     name: 'forgets',
-    what: ({ servers }) => `one ${servers} server loses its disk`,
+    what: ({ servers }) => `a server of ${servers} loses its disk`,
     fix: {
       text: 'do not restart a server that has lost its disk: remove it from the cluster, and add a new one',
       brief: 'add it as a new member',

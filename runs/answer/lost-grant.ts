@@ -81,12 +81,21 @@ const isTakeover = ({ facts }: FailedRun, { by, atMs }: Revoked): boolean =>
   (by?.activity === 'opening' && !isClient(by.client)) ||
   facts.some((one) => one.kind === 'service-granted' && one.hold === by?.hold && one.atMs === atMs)
 
+/** Whether a driver sent a request of this client twice. A lock that belongs to a connection has no owner value to compare. */
+const isUnlockRepeated = (run: FailedRun, { client, atMs }: Revoked): boolean =>
+  run.nature.carrier === 'connection' &&
+  hindrancesOf(run, client, 0, atMs).some(
+    ({ fault }) => fault.kind === 'message' && fault.action === 'duplicate',
+  )
+
 /** The defect of a lock in which a request that was made for another hold ended this grant. */
 export const endedByOther = (run: FailedRun, revoked: Revoked): Ending => {
   const { client, by: { client: by } = { client } } = revoked
   const isOfAttempt = revoked.by?.activity === 'acquiring' && by !== client
   if (isOfAttempt || isTakeover(run, revoked)) return endingBy('taken-early', { client, by })
-  return endingBy(by === client ? 'ends-own-next' : 'ends-of-other-client', { client, by })
+  if (by !== client) return endingBy('ends-of-other-client', { client, by })
+  const way = isUnlockRepeated(run, revoked) ? 'unlocks-own-next' : 'ends-own-next'
+  return endingBy(way, { client, by })
 }
 
 /** Whether the client had begun to release the lock by this time, while a fault held up its write. */
@@ -104,6 +113,7 @@ const whyRevoked = (
   if (revoked.cause === 'lost') return serverFailure(run, usedMs) ?? 'granted-twice'
   if (revoked.cause === 'request' && (revoked.by?.hold ?? hold.name) === hold.name) {
     if (isWriteLate(run, hold, revoked.atMs)) return 'delayed'
+    if (isUnlockRepeated(run, revoked)) return 'unlocked-twice'
     // An attempt that removes its own grant has failed.
     return revoked.by?.activity === 'acquiring' ? 'never-had-it' : 'gave-it-back'
   }

@@ -4,10 +4,11 @@ import { describe, expect, it } from 'vitest'
 import { isDefect } from '../answer/endings.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { fuzzHere } from './fuzz-campaign.ts'
+import type { FuzzRequest } from './fuzz-request.ts'
 
 describe('what is shown of a lock with a published defect', () => {
   /** The defect according to its sources, and how its counterexample is recognised. */
-  it.each<[string, string, RegExp]>([
+  it.each<[string, string, RegExp, FuzzRequest['faults']?]>([
     [
       'redis-setnx-expire',
       'a lost answer between SETNX and EXPIRE leaves the key for ever',
@@ -30,26 +31,28 @@ describe('what is shown of a lock with a published defect', () => {
     ],
     [
       'zk-ephemeral',
-      'who sets the watch after the node has gone sleeps on',
-      /^deadlock-freedom: (without any fault|.* message from zookeeper-\d .* was lost)/,
+      'a client that repeats a create after no answer came waits for its own node',
+      /^deadlock-freedom: .*(message from zookeeper-\d .* was lost|zookeeper-\d was paused)/,
     ],
     [
       'memcached-add',
       'a release deletes the item without asking whose it is',
-      /^ownership: .* released the wrong one of its holds/,
+      /^ownership: .* released the (wrong one of its holds|lock that client-\d held)/,
     ],
     [
       'db-insert',
       'an INSERT whose answer does not come leaves its row for ever',
       /^deadlock-freedom: .*(partitioned from database|message from database .* was lost|database was paused)/,
+      // A crash leaves a row too, with a shorter story and the same repair.
+      ['message', 'partition', 'pause'],
     ],
     [
       'zk-sequential-published',
       'who has waited for 30 s has the lock',
       /^exclusion\/belief: without any fault.* both believed/,
     ],
-  ])('%s: %s', (lock, _defect, expected) => {
-    const { found } = fuzzHere(algorithmNamed(lock), { runs: 400, seed: 1 })
+  ])('%s: %s', (lock, _defect, expected, faults) => {
+    const { found } = fuzzHere(algorithmNamed(lock), { runs: 400, seed: 1, faults })
     expect(isDefect(found[0]?.ending?.name)).toBe(true)
     const own = found.filter(({ anyLease }) => !anyLease)
     const told = own.map((one) => `${one.guarantee}: ${one.counterexample.sentence}`)

@@ -159,7 +159,9 @@ const answer = (
   }
   state.pool?.touched.push(session)
   const next = session.backlog.shift()
-  if (next !== undefined) start(state, session, next)
+  if (next === undefined) return
+  state.out.nextCommand?.()
+  start(state, session, next)
 }
 
 /** How often GET_LOCK checks whether its client is still connected (MDL_context::acquire_lock). */
