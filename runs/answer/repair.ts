@@ -6,7 +6,7 @@ import { checkers } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
 import { LEASE_PARAMETERS } from '../draw/request.ts'
-import { inSeconds } from '../plan/fault-words.ts'
+import { spokenDuration } from '../plan/fault-words.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
@@ -130,7 +130,7 @@ const longerLease: Candidates = ({ lock, plan, ending }) => {
   const name = LEASE_PARAMETERS.find((one) => Object.hasOwn(lock.parameters, one))
   if (name === undefined || plan.faults.length > 0) return []
   const ms = LONGER_TIMES * Number(parametersOf(lock, plan.parameters)[name])
-  const brief = inSeconds(`a TTL of ${ms} ms`)
+  const brief = `a TTL of ${spokenDuration(ms)}`
   const text = `${namedRepair(ending).text}; or use a TTL that is longer than the longest work`
   const options = `--set ${name}=${ms}`
   return [{ text, brief, options, plan: (one) => withParameters(one, { [name]: ms }) }]

@@ -52,7 +52,11 @@ describe('what is shown of a lock with a published defect', () => {
       /^exclusion\/belief: without any fault.* both believed/,
     ],
   ])('%s: %s', (lock, _defect, expected, faults) => {
-    const { found } = fuzzHere(algorithmNamed(lock), { runs: 400, seed: 1, faults })
+    const { found } = fuzzHere(algorithmNamed(lock), {
+      runs: 400,
+      seed: 1,
+      ...(faults && { faults }),
+    })
     expect(isDefect(found[0]?.ending?.name)).toBe(true)
     const own = found.filter(({ anyLease }) => !anyLease)
     const told = own.map((one) => `${one.guarantee}: ${one.counterexample.sentence}`)

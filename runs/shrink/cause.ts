@@ -10,7 +10,7 @@ import type { Plan } from '../plan/plan.ts'
 import { longestWorkMs } from '../plan/work.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { parametersOf } from '../plan/resolve.ts'
-import { briefFaultWords, faultWords, inSeconds } from '../plan/fault-words.ts'
+import { briefFaultWords, faultWords, spokenDuration } from '../plan/fault-words.ts'
 import { verdictOn, weighedFaults } from './necessary.ts'
 
 const listed = (parts: readonly string[]): string => parts.join('; ')
@@ -39,9 +39,7 @@ const workWords = ({ workload }: Plan, { leaseMs, holdMaxMs }: Limits): readonly
   longestWorkMs(workload) < holdMaxMs
     ? []
     : [
-        inSeconds(
-          `the work took ${longestWorkMs(workload)} ms, longer than the lease of ${Math.min(leaseMs, holdMaxMs)} ms`,
-        ),
+        `the work took ${spokenDuration(longestWorkMs(workload))}, longer than the lease of ${spokenDuration(Math.min(leaseMs, holdMaxMs))}`,
       ]
 
 const serviceWords = ({ services }: Plan): readonly string[] =>

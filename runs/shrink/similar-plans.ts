@@ -7,6 +7,7 @@ import { DEFAULTS } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { leaseOf } from '../plan/resolve.ts'
+import { withEachWork } from '../plan/work.ts'
 import { run } from '../run/run-plan.ts'
 import { startsOf, withStarts } from './starts.ts'
 import { withLengths } from './simpler-faults.ts'
@@ -143,12 +144,14 @@ const varied = (stream: Stream, plan: Plan, leaseMs: number): Plan => {
   )
   const isLong = stream.pick(2) === 0
   const rounds = isLong ? stream.pick(ROUNDS_LATER) : 0
-  const longerMs = workload.workMs * pickOne(stream, WORK_TIMES)
-  const workMs = longerMs > WORK_SHARE_MAX * leaseMs ? workload.workMs : longerMs
+  const times = pickOne(stream, WORK_TIMES)
+  const longer = withEachWork(workload, (ms) =>
+    ms * times > WORK_SHARE_MAX * leaseMs ? ms : ms * times,
+  )
   const thinkMs = workload.thinkMs * pickOne(stream, THINK_TIMES)
   const starts = startsOf(plan).map((ms) => ms + pickOne(stream, STARTS_MS))
   return {
-    ...withStarts({ ...plan, workload: { ...workload, workMs, thinkMs } }, starts),
+    ...withStarts({ ...plan, workload: { ...longer, thinkMs } }, starts),
     seed: stream.pick(2 ** 31),
     ...(isLong
       ? {

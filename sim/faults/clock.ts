@@ -11,7 +11,7 @@ import {
   nodeName,
   pickMs,
 } from './fault.ts'
-import { lastingWords, whenWords } from './words.ts'
+import { durationWords, lastingWords, whenWords } from './words.ts'
 
 const signedMs = v.pipe(v.number('a number of ms'), v.finite('a finite number of ms'))
 const ppm = v.pipe(
@@ -62,7 +62,7 @@ export const clock = defineFault<Plan>({
   past(plan) {
     const { node, at, forMs, jumpMs, driftPpm, slewPpm } = plan
     if (jumpMs !== undefined) {
-      return `the wall clock of ${node} was set ${jumpMs < 0 ? 'back' : 'forward'} by ${Math.abs(jumpMs)} ms${forMs === undefined ? ` ${whenWords(at, node)}` : lastingWords(plan, node)}`
+      return `the wall clock of ${node} was set ${jumpMs < 0 ? 'back' : 'forward'} by ${durationWords(Math.abs(jumpMs))}${forMs === undefined ? ` ${whenWords(at, node)}` : lastingWords(plan, node)}`
     }
     const how =
       driftPpm === undefined

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import { anyNode, common, defineFault, drawMoment, lasting, nodeName, pickMs } from './fault.ts'
-import { whenWords } from './words.ts'
+import { durationWords, whenWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('crash'),
@@ -25,7 +25,7 @@ export const crash = defineFault<v.InferOutput<typeof schema>>({
   past({ node, at, forMs, silent, losesDisk }) {
     const crashed = silent === true ? 'lost power' : 'crashed'
     const disk = losesDisk === true ? ' and lost its disk' : ''
-    const later = forMs === 0 ? 'at once' : `${forMs} ms later`
+    const later = forMs === 0 ? 'at once' : `${durationWords(forMs ?? 0)} later`
     return `${node} ${crashed}${disk} ${whenWords(at, node)}${forMs === undefined ? '' : `, and restarted ${later}`}`
   },
   endIsStated: true,

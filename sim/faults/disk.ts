@@ -10,7 +10,7 @@ import {
   nodeName,
   pickOne,
 } from './fault.ts'
-import { lastingWords } from './words.ts'
+import { durationWords, lastingWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('disk'),
@@ -37,7 +37,7 @@ export const disk = defineFault<v.InferOutput<typeof schema>>({
   past: (plan) =>
     plan.writeMs === undefined
       ? `the disk of ${plan.node} stalled${lastingWords(plan, plan.node)}`
-      : `the disk of ${plan.node} took ${plan.writeMs} ms for each write${lastingWords(plan, plan.node)}`,
+      : `the disk of ${plan.node} took ${durationWords(plan.writeMs)} for each write${lastingWords(plan, plan.node)}`,
   noun: ({ writeMs }) => (writeMs === undefined ? 'disk stall' : 'slow disk'),
   byNameOnly: true,
   // Some servers write to their disks only if an option says so.

@@ -89,8 +89,11 @@ export interface FaultDefinition<Plan extends FaultPlan> {
   text(plan: Plan): string
   /** What the story says when it ends: `client-1 can reach redis again`. If left out: `ends: ` and its text. */
   over?(plan: Plan): string
-  /** Its text in the past tense, with its moment: `client-1 was paused for 15000 ms right after it sent its write`. */
-  past(plan: Plan): string
+  /**
+   * Its text in the past tense, with its moment: `client-1 was paused for 15 s right after it sent its write`. Only a fault with
+   * `delay` gets a `remark`, which follows its duration.
+   */
+  past(plan: Plan, remark?: string): string
   /** What to call it after "the", if that is not its kind: `delayed message`. */
   noun?(plan: Plan): string
   /** For a fault that only delays its node: the beginning of `past`, up to the duration. */

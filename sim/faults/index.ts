@@ -24,7 +24,7 @@ export type { Form } from './fields.ts'
 export { armFaults } from './inject.ts'
 export type { Injection } from './inject.ts'
 export { MESSAGE_DELAY_MS } from './message.ts'
-export { listOf, ordinalWord, whenWords } from './words.ts'
+export { durationWords, listOf, ordinalWord, whenWords } from './words.ts'
 
 const registry = { pause, suspend, crash, partition, message, clock, failover, disk }
 

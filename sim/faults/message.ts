@@ -13,7 +13,7 @@ import {
   pickMs,
   pickOne,
 } from './fault.ts'
-import { lastingWords, ordinalWord, sinceWords } from './words.ts'
+import { durationWords, lastingWords, msWords, ordinalWord, sinceWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('message'),
@@ -63,13 +63,16 @@ const effectWords = (
   { action, byMs }: Plan,
   be: 'is' | 'is no longer' | 'was' | 'were',
 ): string => {
+  const timeWords = be === 'was' || be === 'were' ? durationWords : msWords
   switch (action) {
     case 'lose':
       return `${be} lost with ${be === 'were' ? 'their connections' : 'its connection'}`
     case 'duplicate':
-      return byMs === undefined ? `${be} delivered twice` : `${be} delivered again after ${byMs} ms`
+      return byMs === undefined
+        ? `${be} delivered twice`
+        : `${be} delivered again after ${timeWords(byMs)}`
     case 'delay':
-      return `${be} delayed by ${byMs ?? MESSAGE_DELAY_MS} ms`
+      return `${be} delayed by ${timeWords(byMs ?? MESSAGE_DELAY_MS)}`
     case 'reorder':
       return `${be} overtaken by later ones`
   }
@@ -90,7 +93,7 @@ const past = (plan: Plan): string => {
     return `every ${what} ${link}${lastingWords(plan)} ${effectWords(plan, 'was')}`
   }
   const since = at === 0 ? '' : ` ${sinceWords(at)}`
-  const within = forMs === undefined ? '' : ` within ${forMs} ms`
+  const within = forMs === undefined ? '' : ` within ${durationWords(forMs)}`
   const first = ordinalWord(nth ?? 1)
   return (count ?? 1) === 1
     ? `the ${first} ${what} ${link}${since}${within} ${effectWords(plan, 'was')}`

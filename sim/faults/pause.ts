@@ -11,7 +11,7 @@ import {
   nodeName,
   pickOne,
 } from './fault.ts'
-import { lastingWords, lengthWords } from './words.ts'
+import { durationWords, lastingWords, lengthWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('pause'),
@@ -26,8 +26,8 @@ export const pause = defineFault<v.InferOutput<typeof schema>>({
   summary: 'the process is paused; its clocks run on (GC, SIGSTOP, CPU steal)',
   schema,
   text: ({ node, forMs }) => `${node} is paused for ${forMs} ms`,
-  past: (plan) => `${plan.node} was paused${lastingWords(plan, plan.node)}`,
-  delay: ({ node, forMs }) => `${node} was paused${lengthWords(forMs)}`,
+  past: (plan, remark) => `${plan.node} was paused${lastingWords(plan, plan.node, remark)}`,
+  delay: ({ node, forMs }) => `${node} was paused${lengthWords(forMs, durationWords)}`,
   endIsStated: true,
   begin(world, { node }, tookEffect) {
     tookEffect()

@@ -10,7 +10,7 @@ import {
   nodeName,
   pickOne,
 } from './fault.ts'
-import { lastingWords, lengthWords } from './words.ts'
+import { durationWords, lastingWords, lengthWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('suspend'),
@@ -29,9 +29,11 @@ export const suspend = defineFault<v.InferOutput<typeof schema>>({
     'the machine is suspended: like a pause, but its monotonic clock stops too (VM suspend, laptop lid)',
   schema,
   text: ({ node, forMs }) => `the machine of ${node} is suspended for ${forMs} ms`,
-  past: (plan) => `the machine of ${plan.node} was suspended${lastingWords(plan, plan.node)}`,
+  past: (plan, remark) =>
+    `the machine of ${plan.node} was suspended${lastingWords(plan, plan.node, remark)}`,
   noun: () => 'suspension',
-  delay: ({ node, forMs }) => `the machine of ${node} was suspended${lengthWords(forMs)}`,
+  delay: ({ node, forMs }) =>
+    `the machine of ${node} was suspended${lengthWords(forMs, durationWords)}`,
   endIsStated: true,
   calmer: (plan) => ({ ...plan, kind: 'pause' }),
   begin(world, { node }, tookEffect) {

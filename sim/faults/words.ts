@@ -37,14 +37,21 @@ const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth'] as const
 /** `first`, `second` … `6th`. */
 export const ordinalWord = (nth: number): string => ORDINALS[nth - 1] ?? `${nth}th`
 
+/** A duration as a story writes it, beside times that are all in ms. */
+export const msWords = (ms: number): string => `${ms} ms`
+
+/** `15 s`, `2.5 s`; in ms if it is short, or needs all its digits. */
+export const durationWords = (ms: number): string =>
+  ms >= 1_000 && ms % 100 === 0 ? `${ms / 1_000} s` : msWords(ms)
+
 const timesWords = (nth: number): string => (nth === 1 ? '' : ` for the ${ordinalWord(nth)} time`)
 
 const momentWords = (at: Moment, subject: string | undefined, atOnce: string): string => {
   if (at === 0) return 'at the start'
-  if (typeof at === 'number') return `at ${at} ms`
+  if (typeof at === 'number') return `at ${durationWords(at)}`
   const actor = at.node === subject ? 'it' : at.node
   const { afterMs = 0 } = at
-  const later = afterMs === 0 ? atOnce : `${afterMs} ms after`
+  const later = afterMs === 0 ? atOnce : `${durationWords(afterMs)} after`
   const what =
     'step' in at
       ? `took step ${at.step}`
@@ -59,20 +66,22 @@ export const sinceWords = (at: Moment): string => momentWords(at, undefined, 'af
 export const whenWords = (at: Moment, subject?: string): string =>
   momentWords(at, subject, 'right after')
 
-/** The same for a fault that lasts: ` for 50 ms from the start`, ` for 50 ms, 3 ms after it sent its write`. */
+/** The same for a fault that lasts: ` for 5 s from the start`, ` for 5 s, 3 ms after it sent its write`. A remark follows the duration. */
 export const lastingWords = (
   { at, forMs }: { readonly at: Moment; readonly forMs?: number | undefined },
   subject?: string,
+  remark?: string,
 ): string => {
-  if (at === 0) return `${lengthWords(forMs)} from the start`
-  if (typeof at === 'number') return `${lengthWords(forMs)} from ${at} ms on`
-  const comma = forMs !== undefined && (at.afterMs ?? 0) > 0 ? ',' : ''
-  return `${lengthWords(forMs)}${comma} ${whenWords(at, subject)}`
+  const length = lengthWords(forMs, durationWords) + (remark === undefined ? '' : `, ${remark},`)
+  if (at === 0) return `${length} from the start`
+  if (typeof at === 'number') return `${length} from ${durationWords(at)} on`
+  const comma = forMs !== undefined && remark === undefined && (at.afterMs ?? 0) > 0 ? ',' : ''
+  return `${length}${comma} ${whenWords(at, subject)}`
 }
 
 /** ` for 50 ms`; empty if it never ends. */
-export const lengthWords = (forMs: number | undefined): string =>
-  forMs === undefined ? '' : ` for ${forMs} ms`
+export const lengthWords = (forMs: number | undefined, timeWords = msWords): string =>
+  forMs === undefined ? '' : ` for ${timeWords(forMs)}`
 
 /** `client-1, client-2 and store`. */
 export const listOf = (names: readonly string[]): string =>
