@@ -160,6 +160,21 @@ describe('the repair', () => {
     expect(answer?.repair().text).toContain('remove it from the cluster')
   })
 
+  it('for a client that waits for a dead leader is a timeout, not replication', () => {
+    const plan: Written = {
+      servers: 2,
+      services: { redis: { replication: 'asynchronous' } },
+      workload: { startMs: [100, 200] },
+      faults: [
+        { kind: 'crash', node: 'redis-1', at: 50, silent: true },
+        { kind: 'failover', to: 'redis-2', at: 1_000 },
+      ],
+    }
+    const answer = answerOf('redis-semaphore', plan, 'deadlock-freedom')
+    expect(answer?.name).toBe('failover')
+    expect(answer?.repair().text).toContain('timeout')
+  })
+
   it('is a longer lease only if no fault is needed', () => {
     expect(answerOf(unrenewed, 'slow-holder')?.repair().options).toBe('--set ttlMs=100000')
     expect(answerOf(unrenewed, 'gc-pause')?.repair().options).toBeUndefined()

@@ -113,6 +113,9 @@ const confirmed = (
   let plan = reduced(drawn, landed, fails)
   const limit = (way: WayName): Diagnosis => ({ ending: endingBy(way), plan, looksLike })
   const needed = limitIn(algorithm, plan)
+  // No data were lost: the new leader would grant the lock, if anybody asked it.
+  if (needed === 'failover' && looksLike.way === 'nobody-gets-it')
+    return limit('waits-for-old-leader')
   if (needed !== undefined) return limit(needed)
   if (plan.faults.some(isServerCrash)) {
     // The crash stays: an error at the wrong moment is still a defect.

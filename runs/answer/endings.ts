@@ -224,6 +224,14 @@ const WAYS = {
     what: () => 'a replica is promoted in a failover',
     fix: REPLICATION,
   },
+  'waits-for-old-leader': {
+    name: 'failover',
+    what: () => 'a client waits for a replaced leader',
+    fix: {
+      text: 'give each request and each wait a timeout, and connect to the new leader after it',
+      brief: 'a timeout for each request',
+    },
+  },
   clock: {
     name: 'clock',
     what: () => 'a clock jumps or is wrong',
