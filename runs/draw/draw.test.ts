@@ -6,8 +6,8 @@ import { randomChoice } from '#sim'
 import { once, sampled } from '../../test/helpers/sample.ts'
 import { faultClassNamed } from './classes/index.ts'
 import { drawPlan } from './draw.ts'
-import { DRAWN_KINDS } from './kinds.ts'
-import { lockSetupOf } from '../plan/lock-setup.ts'
+import { DRAWN_KINDS, isForGood } from './kinds.ts'
+import { isClient, lockSetupOf } from '../plan/lock-setup.ts'
 import { algorithmNamed, parametersOf, resolvePlan } from '../plan/resolve.ts'
 
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed)
@@ -34,12 +34,30 @@ describe('a drawn plan', () => {
     expect({ ...one, algorithm: '' }).not.toEqual({ ...other, algorithm: '' })
   })
 
-  once('gives a client that must see a record twice the time for both attempts', () => {
-    for (const seed of SEEDS) {
-      const { progressWithinMs, workload } = drawPlan(algorithmNamed('dynamodb-lease'), seed)
-      expect(progressWithinMs).toBeGreaterThan(4 * workload.retryMs)
-    }
-  })
+  once(
+    'gives a client that must watch a record the time for three attempts of a lease each',
+    () => {
+      for (const seed of SEEDS) {
+        const { progressWithinMs, workload } = drawPlan(algorithmNamed('dynamodb-lease'), seed)
+        expect(progressWithinMs).toBeGreaterThanOrEqual(3 * (20_000 + 2 * workload.retryMs))
+      }
+    },
+  )
+
+  once(
+    'leaves a leader down for good only if nothing can undo the promotion of its replica',
+    () => {
+      const lock = algorithmNamed('redis-set-px')
+      const plans = Array.from({ length: 2_000 }, (_, seed) => drawPlan(lock, seed))
+      const lasting = plans.filter(({ faults }) => faults.some(isForGood))
+      expect(lasting.length).toBeGreaterThan(0)
+      for (const { faults } of lasting) {
+        const nodes = faults.flatMap((one) => (one.kind === 'crash' ? [one.node] : []))
+        expect(nodes.filter((node) => !isClient(node))).toEqual(['redis-1'])
+        expect(faults.filter(({ kind }) => kind === 'failover')).toHaveLength(1)
+      }
+    },
+  )
 
   once('gives a lock with a long timeout the time to try again', () => {
     const lock = algorithmNamed('mysql-get-lock')

@@ -48,7 +48,7 @@ export interface Skip {
 const PROGRESS_LEASES = 3
 /** The same in reply timeouts: one request times out, and the next one succeeds. */
 const PROGRESS_ANSWERS = 2
-/** The same in retry delays, if the client must see the same record in two attempts: it waits for up to twice the delay before each. */
+/** Added in retry delays, if the client must watch a record for a whole lease: up to twice the delay before each of three attempts. */
 const PROGRESS_RETRIES = 6
 const PROGRESS_MIN_MS = 60_000
 
@@ -60,9 +60,8 @@ const endsLeases = ({ definition }: ServerGroup): boolean =>
 const progressOf = ({ leaseMs, answerTimeoutMs, groups }: LockSetup, retryMs: number): number =>
   Math.max(
     PROGRESS_MIN_MS,
-    PROGRESS_LEASES * leaseMs,
+    PROGRESS_LEASES * leaseMs + (groups.some(endsLeases) ? 0 : PROGRESS_RETRIES * retryMs),
     PROGRESS_ANSWERS * answerTimeoutMs,
-    groups.some(endsLeases) ? 0 : PROGRESS_RETRIES * retryMs,
   )
 
 /** Faults begin within two leases and last for up to two and a half; recovery takes some time, too. */

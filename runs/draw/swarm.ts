@@ -6,7 +6,7 @@ import type { AnyFaultPlan, FaultTargets, Stream } from '#sim'
 import { ALL_SHAPES, CALM_SHAPES, drawShape } from './shape.ts'
 import type { Shape } from './shape.ts'
 import type { ClassDraw, FaultClass } from './classes/index.ts'
-import { lockSetupOf, withClients } from '../plan/lock-setup.ts'
+import { isClient, lockSetupOf, withClients } from '../plan/lock-setup.ts'
 import { ensembleOf } from '../scenarios/scenario.ts'
 import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
 import { aimedMoment, requestMoment } from './aims.ts'
@@ -44,14 +44,19 @@ const onlyOf = (kinds: readonly FaultKindName[], draw: ClassDraw): ClassDraw => 
   }
 }
 
-/** With several faults, one can undo the promotion that should replace a crashed server, so every server restarts. */
+/** Whether a leader that is down for good is replaced for certain. Another promotion, or a crash of its replica, could undo that. */
+const isReplaced = ({ faults: drawn }: ClassDraw): boolean =>
+  drawn.filter(({ kind }) => kind === 'failover').length === 1 &&
+  drawn.filter((fault) => fault.kind === 'crash' && !isClient(fault.node)).length === 1
+
 const BACK_LEASES = 2
-const healed = (draw: ClassDraw, { leaseMs }: LockWithClients): ClassDraw => ({
-  ...draw,
-  faults: draw.faults.map((fault) =>
-    isForGood(fault) ? { ...fault, forMs: BACK_LEASES * leaseMs } : fault,
-  ),
-})
+
+/** Restarts every server, except half of those that are replaced: only they show a client that waits for its old leader for ever. */
+const healed = (stream: Stream, draw: ClassDraw, { leaseMs }: LockWithClients): ClassDraw => {
+  if (!draw.faults.some(isForGood) || (isReplaced(draw) && stream.pick(2) === 0)) return draw
+  const forMs = BACK_LEASES * leaseMs
+  return { ...draw, faults: draw.faults.map((one) => (isForGood(one) ? { ...one, forMs } : one)) }
+}
 
 /** Merges two draws into one plan. */
 const both = (one: ClassDraw, other: ClassDraw): ClassDraw => ({
@@ -142,7 +147,7 @@ const drawClasses = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
     }
     drawn = both(drawn, retimed(stream, one, targets, latencyOf(shape)))
   }
-  return { shape, drawn: healed(drawn, targets) }
+  return { shape, drawn: healed(stream, drawn, targets) }
 }
 
 const FAULTS_MAX = 4
