@@ -138,6 +138,11 @@ describe('the repair', () => {
     expect(answerOf(original, 'gc-pause')?.repair().triedIn).toBeGreaterThan(2)
   })
 
+  it('is tried with tokens also for a lock that inherits its parts', () => {
+    const derived = Object.create(original) as AnyLock
+    expect(answerOf(derived, 'gc-pause')?.repair().triedIn).toBeGreaterThan(2)
+  })
+
   it('for lost data is the disk, but is only named if the disk is lost as well', () => {
     const plan = planOf(original, 'crash-restart')
     expect(answerOf(original, plan)?.repair()).toMatchObject({ brief: 'appendfsync always' })

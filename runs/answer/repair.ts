@@ -6,6 +6,7 @@ import { checkers } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
 import { LEASE_PARAMETERS } from '../draw/request.ts'
+import { changedLock } from '../plan/changed-lock.ts'
 import { spokenDuration } from '../plan/fault-words.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -58,12 +59,11 @@ class Counter {
 
 const numbered = (lock: AnyLock): AnyLock => {
   const counter = new Counter(lock)
-  return {
-    ...lock,
+  return changedLock(lock, {
     gives: (parameters) => ({ ...lock.gives(parameters), token: true }),
     acquire: (me, parameters) => counter.acquire(me, parameters as never),
     release: (me, held, parameters) => lock.release(me, (held as Numbered).inner, parameters),
-  }
+  })
 }
 
 const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined): Plan => ({

@@ -4,44 +4,45 @@ import { isProtocol, runsRealCode } from '#algorithms'
 import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { sleep } from '#sim'
 import type { ExtraRequest } from '#sim'
+import { changedLock } from '../../plan/changed-lock.ts'
 import type { RunOptions } from '../../run/run-plan.ts'
 
 /** About one round trip. */
 const MOMENT_MS = 2
 
-const before = (lock: AnyLock): AnyLock => ({
-  ...lock,
-  *acquire(me, parameters) {
-    yield* sleep(MOMENT_MS)
-    return yield* lock.acquire(me, parameters)
-  },
-})
+const before = (lock: AnyLock): AnyLock =>
+  changedLock(lock, {
+    *acquire(me, parameters) {
+      yield* sleep(MOMENT_MS)
+      return yield* lock.acquire(me, parameters)
+    },
+  })
 
-const afterGrant = (lock: AnyLock): AnyLock => ({
-  ...lock,
-  *acquire(me, parameters) {
-    const held = yield* lock.acquire(me, parameters)
-    yield* sleep(MOMENT_MS)
-    return held
-  },
-})
+const afterGrant = (lock: AnyLock): AnyLock =>
+  changedLock(lock, {
+    *acquire(me, parameters) {
+      const held = yield* lock.acquire(me, parameters)
+      yield* sleep(MOMENT_MS)
+      return held
+    },
+  })
 
-const afterRelease = (lock: AnyLock): AnyLock => ({
-  ...lock,
-  *release(me, held, parameters) {
-    const outcome = yield* lock.release(me, held, parameters)
-    yield* sleep(MOMENT_MS)
-    return outcome
-  },
-})
+const afterRelease = (lock: AnyLock): AnyLock =>
+  changedLock(lock, {
+    *release(me, held, parameters) {
+      const outcome = yield* lock.release(me, held, parameters)
+      yield* sleep(MOMENT_MS)
+      return outcome
+    },
+  })
 
 /** Tries a second time at once. One more request can also meet the error that otherwise ends the attempt. */
-const again = (lock: AnyLock): AnyLock => ({
-  ...lock,
-  *acquire(me, parameters) {
-    return (yield* lock.acquire(me, parameters)) ?? (yield* lock.acquire(me, parameters))
-  },
-})
+const again = (lock: AnyLock): AnyLock =>
+  changedLock(lock, {
+    *acquire(me, parameters) {
+      return (yield* lock.acquire(me, parameters)) ?? (yield* lock.acquire(me, parameters))
+    },
+  })
 
 /** A lock, and the extra request that is sent for it. */
 export interface Disturbed extends Pick<RunOptions, 'extraRequest'> {

@@ -3,6 +3,7 @@
 import { SimulationError } from '#sim'
 import { isLock } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
+import { changedLock } from '../../plan/changed-lock.ts'
 
 const CHANGES: readonly (string | symbol)[] = [
   ...['set', 'add', 'delete', 'clear'],
@@ -88,21 +89,13 @@ const readOnly = <Value>(value: Value): Value => {
 export const withReadOnlyViews = (algorithm: AnyAlgorithm): AnyAlgorithm => {
   if (!isLock(algorithm)) return algorithm
   const { doorway } = algorithm
-  return Object.create(algorithm, {
-    holders: {
-      value: (...[views, lock, parameters]: Parameters<typeof algorithm.holders>) =>
-        algorithm.holders(readOnly(views), lock, parameters),
-    },
-    ...(doorway === undefined
-      ? {}
-      : {
-          doorway: {
-            value: {
-              name: doorway.name,
-              waiting: (...[views, lock, parameters]: Parameters<typeof doorway.waiting>) =>
-                doorway.waiting(readOnly(views), lock, parameters),
-            },
-          },
-        }),
-  }) as AnyAlgorithm
+  return changedLock(algorithm, {
+    holders: (views, lock, parameters) => algorithm.holders(readOnly(views), lock, parameters),
+    ...(doorway && {
+      doorway: {
+        name: doorway.name,
+        waiting: (views, lock, parameters) => doorway.waiting(readOnly(views), lock, parameters),
+      },
+    }),
+  })
 }
