@@ -3,7 +3,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect } from 'vitest'
 import { COLUMNS_MIN } from './io.ts'
 import { duration } from './option-values.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
@@ -11,6 +11,7 @@ import { clockOf, progressLine } from './progress.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
+import { once, slow } from '../test/helpers/sample.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-fuzz-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -36,23 +37,26 @@ interface FuzzJson {
 const small = '--runs 150 --seed 3 --workers 1'
 
 describe('locksim fuzz', () => {
-  it('shows what was violated and how, what was covered, and the command that repeats it', async () => {
-    for (const columns of [80, COLUMNS_MIN]) {
-      const { code, out, err } = await locksim(`fuzz redis-set-px ${small} --full`, { columns })
-      expect([code, err]).toEqual([1, ''])
-      expect(widest(out)).toBeLessThanOrEqual(columns)
-      expect(out).toMatch(/^✗ exclusion\/effect +in \d+ of 150 runs,\s+first\s+in\s+run\s+\d+$/m)
-      expect(out).toMatch(/^✗ lost-update/m)
-      expect(out).toContain('how exclusion/effect is violated')
-      expect(out.replace(/\s+/g, ' ')).toMatch(/clients competed in \d+ % of them/)
-      expect(out).toMatch(
-        /^✗ redis-set-px violated exclusion\/effect\nagain: npx locksim fuzz redis-set-px --runs 150 --seed 3\n$/m,
-      )
-      expect(out).toContain(`npx locksim run redis-set-px --plan '{`)
-    }
-  })
+  slow(
+    'shows what was violated and how, what was covered, and the command that repeats it',
+    async () => {
+      for (const columns of [80, COLUMNS_MIN]) {
+        const { code, out, err } = await locksim(`fuzz redis-set-px ${small} --full`, { columns })
+        expect([code, err]).toEqual([1, ''])
+        expect(widest(out)).toBeLessThanOrEqual(columns)
+        expect(out).toMatch(/^✗ exclusion\/effect +in \d+ of 150 runs,\s+first\s+in\s+run\s+\d+$/m)
+        expect(out).toMatch(/^✗ lost-update/m)
+        expect(out).toContain('how exclusion/effect is violated')
+        expect(out.replace(/\s+/g, ' ')).toMatch(/clients competed in \d+ % of them/)
+        expect(out).toMatch(
+          /^✗ redis-set-px violated exclusion\/effect\nagain: npx locksim fuzz redis-set-px --runs 150 --seed 3\n$/m,
+        )
+        expect(out).toContain(`npx locksim run redis-set-px --plan '{`)
+      }
+    },
+  )
 
-  it('fits on one screen unless everything is asked for', async () => {
+  once('fits on one screen unless everything is asked for', async () => {
     const { out } = await locksim(`fuzz redis-set-px ${small}`)
     expect(out).toMatch(/^✗ redis-set-px: \S/)
     expect(out.split('\n').length).toBeLessThanOrEqual(24)
@@ -60,20 +64,23 @@ describe('locksim fuzz', () => {
     expect(out.trimEnd().split('\n').at(-1)).toMatch(/^again: npx locksim fuzz /)
   })
 
-  it('repeats with the options that change its runs, and with the number of runs that fitted into its time', async () => {
-    const { out } = await locksim(
-      'fuzz redis-set-px --time 1ms --faults pause,clock --set ttlMs=3000 --fencing compare --workers 1 --full',
-    )
-    const line =
-      /again: npx locksim (fuzz redis-set-px --runs \d+ --seed 0 --faults pause,clock --fencing compare --set ttlMs=3000)\n$/.exec(
-        out,
+  slow(
+    'repeats with the options that change its runs, and with the number of runs that fitted into its time',
+    async () => {
+      const { out } = await locksim(
+        'fuzz redis-set-px --time 1ms --faults pause,clock --set ttlMs=3000 --fencing compare --workers 1 --full',
       )
-    expect(out).toContain('until the time was up')
-    const again = await locksim(`${line?.[1]} --full`)
-    expect(again.out).toBe(out.replace(' until the time was up', ''))
-  })
+      const line =
+        /again: npx locksim (fuzz redis-set-px --runs \d+ --seed 0 --faults pause,clock --fencing compare --set ttlMs=3000)\n$/.exec(
+          out,
+        )
+      expect(out).toContain('until the time was up')
+      const again = await locksim(`${line?.[1]} --full`)
+      expect(again.out).toBe(out.replace(' until the time was up', ''))
+    },
+  )
 
-  it('says of a lock that held how much that is worth', async () => {
+  slow('says of a lock that held how much that is worth', async () => {
     const { code, out } = await locksim(`fuzz zk-sequential --faults message ${small} --full`)
     expect([0, 1]).toContain(code)
     const calm = await locksim(
@@ -85,7 +92,7 @@ describe('locksim fuzz', () => {
     expect(out).toMatch(/^coverage$/m)
   })
 
-  it('has a line for each of several locks, and then what they violated', async () => {
+  slow('has a line for each of several locks, and then what they violated', async () => {
     const { code, out } = await locksim('fuzz redis-set-px no-lock --runs 60 --workers 1')
     expect(code).toBe(1)
     expect(out).toMatch(/^✗ {2}redis-set-px +60 runs; it violated exclusion\/effect/m)
@@ -94,7 +101,7 @@ describe('locksim fuzz', () => {
     expect(widest(out)).toBeLessThanOrEqual(80)
   })
 
-  it('prints one JSON value, with plans that violate what they are listed for', async () => {
+  slow('prints one JSON value, with plans that violate what they are listed for', async () => {
     const { code, out } = await locksim(`fuzz redis-set-px ${small} --json`)
     const value = JSON.parse(out) as FuzzJson
     expect(value).toMatchObject({ runs: 150, exitCode: 1 })
@@ -108,23 +115,26 @@ describe('locksim fuzz', () => {
     }
   })
 
-  it('saves its counterexamples in a folder, from which the same campaign can be shown again', async () => {
-    const out = join(folder, 'kept')
-    const line = `fuzz redis-set-px ${small} --full --out ${out}`
-    const first = await locksim(line)
-    const kept = readdirSync(out).filter((name) => name.endsWith('.json'))
-    expect(kept).toContain('redis-set-px.exclusion-effect.pause-client.any-lease.json')
-    for (const name of kept) expect(first.out).toContain(`npx locksim replay ${join(out, name)}`)
-    const alone = await locksim(`fuzz --full --out ${out}`)
-    expect(alone).toEqual(first)
-    const other = await locksim(`fuzz redis-set-px --runs 150 --seed 4 --out ${out}`)
-    expect(other.code).toBe(2)
-    expect(other.err).toContain(
-      'contains another campaign: it was run with --seed 3, not with --seed 4',
-    )
-  })
+  slow(
+    'saves its counterexamples in a folder, from which the same campaign can be shown again',
+    async () => {
+      const out = join(folder, 'kept')
+      const line = `fuzz redis-set-px ${small} --full --out ${out}`
+      const first = await locksim(line)
+      const kept = readdirSync(out).filter((name) => name.endsWith('.json'))
+      expect(kept).toContain('redis-set-px.exclusion-effect.pause-client.any-lease.json')
+      for (const name of kept) expect(first.out).toContain(`npx locksim replay ${join(out, name)}`)
+      const alone = await locksim(`fuzz --full --out ${out}`)
+      expect(alone).toEqual(first)
+      const other = await locksim(`fuzz redis-set-px --runs 150 --seed 4 --out ${out}`)
+      expect(other.code).toBe(2)
+      expect(other.err).toContain(
+        'contains another campaign: it was run with --seed 3, not with --seed 4',
+      )
+    },
+  )
 
-  it('prints no character of a damaged campaign that affects a terminal', async () => {
+  slow('prints no character of a damaged campaign that affects a terminal', async () => {
     const out = join(folder, 'damaged')
     const line = `fuzz redis-set-px --runs 10 --workers 1 --out ${out}`
     await locksim(line)
@@ -134,7 +144,7 @@ describe('locksim fuzz', () => {
     expect(err).not.toMatch(/[^\P{Cc}\n]/u)
   })
 
-  it('refuses words that make no sense', async () => {
+  once('refuses words that make no sense', async () => {
     writeFileSync(join(folder, 'file'), '')
     for (const [line, said] of [
       ['fuzz redlok', 'did you mean redlock?'],
@@ -157,20 +167,20 @@ describe('locksim fuzz', () => {
 describe('the line of progress', () => {
   const progress = { runs: 500, share: 0.5, found: 2 }
 
-  it('says how far, how fast, what was found and how long it will take', () => {
+  once('says how far, how fast, what was found and how long it will take', () => {
     expect(progressLine('redlock', progress, 10, true)).toBe(
       'redlock  ██████████░░░░░░░░░░  50 %  50 runs/s  2 found  0:10 left',
     )
     expect(progressLine('redlock', progress, 10, false)).toContain('##########..........')
   })
 
-  it('shows hours, minutes and seconds', () => {
+  once('shows hours, minutes and seconds', () => {
     expect([0, 65, 3_661].map(clockOf)).toEqual(['0:00', '1:05', '1:01:01'])
   })
 })
 
 describe('a duration on the command line', () => {
-  it('has a unit', () => {
+  once('has a unit', () => {
     expect(['500ms', '30s', '1.5m', '2h'].map(duration)).toEqual([500, 30_000, 90_000, 7_200_000])
     for (const text of ['5', '0s', '-1s', 's', '5 s', '1d']) {
       expect(() => duration(text)).toThrow(/such as 500ms/)

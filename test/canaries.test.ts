@@ -5,7 +5,7 @@ import { algorithms, isProtocol } from '#algorithms'
 import { drawPlan } from '../runs/draw/draw.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
 import { run } from '../runs/run/run-plan.ts'
-import { once, sampledSeeds } from './helpers/sample.ts'
+import { once, sampledSeeds, slow } from './helpers/sample.ts'
 
 const BUDGET = 100
 
@@ -33,7 +33,7 @@ describe('canaries', () => {
     expect(firstBreak(name, guarantee)).toBeDefined()
   })
 
-  once('redis-blind-delete deletes the lock of another client, redis-set-px never does', () => {
+  slow('redis-blind-delete deletes the lock of another client, redis-set-px never does', () => {
     expect(firstBreak('redis-blind-delete', 'ownership')).toBeDefined()
     expect(firstBreak('redis-set-px', 'ownership')).toBeUndefined()
   })

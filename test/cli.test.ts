@@ -32,7 +32,7 @@ describe.skipIf(!built)('the executable', () => {
     expect(stdout).not.toContain('\u001B')
   })
 
-  once('writes colours into a pipe only if told to', () => {
+  slow('writes colours into a pipe only if told to', () => {
     const words = [EXECUTABLE, 'list', 'faults']
     const forced = { ...process.env, FORCE_COLOR: '1' }
     expect(execFileSync('node', words, { encoding: 'utf8', env: forced })).toContain('\u001B[')

@@ -18,7 +18,7 @@ import { asProject } from './helpers/as-project.ts'
 import { onAPage } from './helpers/on-a-page.ts'
 import { program } from '../bin/program.ts'
 import { redisCounted } from './examples/redis-counted.ts'
-import { areOthers, once } from './helpers/sample.ts'
+import { areOthers, once, sampled } from './helpers/sample.ts'
 import { anchorsOf, blocksOf, inlineCommandsOf, linksOf, pages } from './helpers/markdown.ts'
 import type { Block } from './helpers/markdown.ts'
 import { referencePages } from './reference.ts'
@@ -277,11 +277,17 @@ const isBroken = (path: string, target: string): boolean => {
   return anchor !== undefined && !anchorsOf(textOf(found)).includes(anchor)
 }
 
+const LOCK_PAGES = pages(ROOT).filter((path) => path.startsWith('docs/reference/locks/'))
 /** Pages whose commands take long. */
-const SLOW_PAGES = [
+const LONG_PAGES = [
   ...['adding-a-lock', 'comparing-locks', 'diff', 'fencing', 'findings', 'fuzzing', 'own-lock'],
-  ...['own-service'],
+  ...['own-service', 'skill'],
 ].map((name) => `docs/${name}.md`)
+/** Those that `npm test` leaves to `npm run test:long`. */
+const SLOW_PAGES = [
+  ...LONG_PAGES,
+  ...LOCK_PAGES.filter((path) => sampled(LOCK_PAGES).includes(path) === areOthers),
+]
 
 describe.each(areOthers ? SLOW_PAGES : pages(ROOT))('%s', (path) => {
   it.runIf(areOthers === SLOW_PAGES.includes(path))(

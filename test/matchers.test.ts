@@ -87,11 +87,11 @@ describe('toHold', () => {
     )
   })
 
-  once('gives the same message every time', () => {
+  slow('gives the same message every time', () => {
     expect(fail()).toBe(broken())
   })
 
-  once('names a built-in lock, with a command that works', async () => {
+  slow('names a built-in lock, with a command that works', async () => {
     const message = said(() => expect(algorithmNamed('redis-set-px')).toHold('exclusion/effect'))
     const [, plan = ''] =
       /^again: npx locksim run redis-set-px --plan '(.*)'$/.exec(repeatOf(message)) ?? []
@@ -102,13 +102,13 @@ describe('toHold', () => {
     expect(code).toBe(1)
   })
 
-  once('gives a line of code for a lock that no command can load', () => {
+  slow('gives a line of code for a lock that no command can load', () => {
     const here = defineAlgorithm({ ...myLock, name: 'defined-in-a-test' })
     const message = said(() => expect(here).toHold('exclusion/effect', { under: ['pause'] }))
     expect(repeatOf(message)).toMatch(/^again: run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)
   })
 
-  once('takes the names of faults, fault classes and scenarios alike', () => {
+  slow('takes the names of faults, fault classes and scenarios alike', () => {
     const messages = (['pause', 'client-pause', 'gc-pause'] as const).map((name) =>
       said(() => expect(myLock).toHold('exclusion/effect', { under: [name], runs: RUNS })),
     )
@@ -125,7 +125,7 @@ describe('toHold', () => {
     expect(unwrapped(other)).toContain('from seed 9000')
   })
 
-  once('passes behind not only for a guarantee that was violated', () => {
+  slow('passes behind not only for a guarantee that was violated', () => {
     expect(myLock).not.toHold('exclusion/effect', { under: ['pause'] })
     const message = said(() =>
       expect(myLock).not.toHold('ownership', { under: ['pause'], runs: RUNS }),
@@ -143,7 +143,7 @@ describe('toHold', () => {
     said(() => expect(lock).not.toHold(guarantee, options)),
   ]
 
-  once('fails either way where the guarantee is untested', () => {
+  slow('fails either way where the guarantee is untested', () => {
     for (const message of eitherWay(myLock, 'availability', { under: [], runs: 5 })) {
       const text = unwrapped(message)
       expect(text).toMatch(/^availability of my-lock is untested in 5 runs under no faults/)
@@ -237,7 +237,7 @@ describe('toBeNoWorseThan', () => {
   })
   const options = { runs: RUNS }
 
-  once('passes if no guarantee got worse, and fails behind not', () => {
+  slow('passes if no guarantee got worse, and fails behind not', () => {
     expect(myLock).toBeNoWorseThan(careless, options)
     const message = said(() => expect(myLock).not.toBeNoWorseThan(myLock, options))
     expect(unwrapped(message)).toMatch(
@@ -249,7 +249,7 @@ describe('toBeNoWorseThan', () => {
     expect(careless).not.toBeNoWorseThan(myLock, options)
     const message = said(() => expect(careless).toBeNoWorseThan(myLock, options))
     expect(unwrapped(message)).toMatch(
-      /^my-lock violates \S+ in \d+ of \d+ similar runs, the old version in none\. Counterexample: /,
+      /^my-lock violates ownership \(ends-other\) in \d+ of \d+ similar runs, the old version in none\. Counterexample: /,
     )
     expect(message).toMatch(/ ✗ /)
     expect(repeatOf(message)).toMatch(/^again: run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)
@@ -270,13 +270,14 @@ describe('toBeNoWorseThan', () => {
         return undefined
       },
     })
-    for (const [lock, words] of [
-      [broken, /^broken failed in run 1, with seed \d+:\n.* threw TypeError: no such key/],
-      [unavailable, /^60 runs of unavailable and its old version are inconclusive:\n/],
+    for (const [lock, old, words] of [
+      [broken, myLock, /^broken failed in run 1, with seed \d+:\n.* threw TypeError: no such key/],
+      [unavailable, unavailable, /^60 runs of unavailable and its old version are inconclusive:\n/],
     ] as const) {
-      expect(said(() => expect(lock).toBeNoWorseThan(myLock, options))).toMatch(words)
-      expect(said(() => expect(lock).not.toBeNoWorseThan(myLock, options))).toMatch(words)
+      expect(said(() => expect(lock).toBeNoWorseThan(old, options))).toMatch(words)
+      expect(said(() => expect(lock).not.toBeNoWorseThan(old, options))).toMatch(words)
     }
+    expect(unavailable).not.toBeNoWorseThan(myLock, options)
   })
 
   once('says what it expected if it is used wrongly', () => {
@@ -363,7 +364,7 @@ describe('LOCKSIM_HTML', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  once('names a folder for the pages of failed expectations', () => {
+  slow('names a folder for the pages of failed expectations', () => {
     vi.stubEnv('LOCKSIM_HTML', folder)
     const messages = [
       said(() => expect(myLock).toHold('exclusion/effect', { under: ['pause'] })),

@@ -93,7 +93,7 @@ describe('the schemas in docs/schemas', () => {
 })
 
 describe('the schema of plans', () => {
-  once('accepts every drawn plan, with defaults and without', () => {
+  slow('accepts every drawn plan, with defaults and without', () => {
     fc.assert(
       fc.property(fc.constantFrom(...algorithms), fc.nat(), (algorithm, seed) => {
         const plan = drawPlan(algorithm, seed)

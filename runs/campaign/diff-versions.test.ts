@@ -18,7 +18,7 @@ describe('diff', () => {
     expect(diffOutcome(result).exitCode).toBe(1)
   })
 
-  once('finds nothing between a lock and itself', async () => {
+  slow('finds nothing between a lock and itself', async () => {
     const result = await diff(
       { before: original, after: { ...original } as AnyLock },
       { seed: 0, runs: 100 },
@@ -62,7 +62,7 @@ describe('diff', () => {
     expect(result.runs).toBe(200)
   })
 
-  once('ends when it is interrupted, and keeps what was run', async () => {
+  slow('ends when it is interrupted, and keeps what was run', async () => {
     const controller = new AbortController()
     const result = await diff(
       { before: original, after: repaired },

@@ -107,12 +107,12 @@ describe('checking a folder in which nothing is recorded', () => {
     expect(result.locks[0]?.verdicts).toMatchObject({ 'exclusion/effect': 'held' })
   })
 
-  once('is green once the verdict has been accepted', async () => {
+  slow('is green once the verdict has been accepted', async () => {
     const folder = await recordedFolder()
     expect(differencesOf(await checked(folder))).toEqual([])
   })
 
-  once('is red where nothing puts the guarantee to the test any more', async () => {
+  slow('is red where nothing puts the guarantee to the test any more', async () => {
     const folder = freshFolder()
     const result = await whileEdited(refusing, () => checked(folder))
     expect(differencesOf(result)).toContainEqual({
@@ -124,7 +124,7 @@ describe('checking a folder in which nothing is recorded', () => {
 })
 
 describe('checking a folder against what is recorded', () => {
-  once('fails when a counterexample no longer violates its guarantee', async () => {
+  slow('fails when a counterexample no longer violates its guarantee', async () => {
     const folder = await recordedFolder()
     const result = await whileEdited(repaired, () => checked(folder))
     expect(differencesOf(result)).toContainEqual({
@@ -203,7 +203,7 @@ describe('checking a folder against what is recorded', () => {
     )
   })
 
-  once(
+  slow(
     'writes and removes nothing of a lock whose own code fails, even with --update',
     async () => {
       const folder = await recordedFolder()
@@ -224,7 +224,7 @@ describe('checking a folder against what is recorded', () => {
     },
   )
 
-  once('names the locksim that recorded it, if that was another', async () => {
+  slow('names the locksim that recorded it, if that was another', async () => {
     const folder = await recordedFolder()
     const path = join(folder, RECORD)
     writeFileSync(
@@ -268,7 +268,7 @@ describe('--update', () => {
     },
   )
 
-  once('removes what holds now, records it, and says so line by line', async () => {
+  slow('removes what holds now, records it, and says so line by line', async () => {
     const folder = await recordedFolder()
     const { changes } = await whileEdited(repaired, () => checked(folder, { update: true }))
     expect(changes).toContainEqual({
@@ -284,7 +284,7 @@ describe('--update', () => {
     expect(existsSync(join(folder, FILE))).toBe(false)
   })
 
-  once(
+  slow(
     'rewrites a counterexample that only another run violates, so that it is the same run again',
     async () => {
       const folder = await recordedFolder()
@@ -300,7 +300,7 @@ describe('--update', () => {
     },
   )
 
-  once(
+  slow(
     'writes counterexamples from fresh runs into the file of the lock, and replaces no file',
     async () => {
       const folder = freshFolder()
@@ -453,7 +453,7 @@ describe('a folder that cannot be checked', () => {
 })
 
 describe('--update on a full disk', () => {
-  once('removes no counterexample if the record that replaces it cannot be written', async () => {
+  slow('removes no counterexample if the record that replaces it cannot be written', async () => {
     const folder = await recordedFolder()
     const before = textsOf(folder)
     // Prevents that the new text of the record is written.
@@ -513,7 +513,7 @@ describe('a folder that cannot be written into', () => {
 })
 
 describe('an interrupted check', () => {
-  once('reports the locks that are done, in order, and writes nothing', async () => {
+  slow('reports the locks that are done, in order, and writes nothing', async () => {
     const other = { ...counterexample }
     const folder = freshFolder(other)
     await checked(folder, { update: true, only: ['no-lock', 'redis-set-px', 'redlock'] })

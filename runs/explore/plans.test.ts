@@ -11,7 +11,7 @@ import { algorithmNamed, resolvePlan } from '../plan/resolve.ts'
 import { drawPlan } from '../draw/draw.ts'
 import { DRAWN_KINDS, FAULT_KINDS, faultKindsNamed } from '../draw/kinds.ts'
 import { plansFor } from './plans.ts'
-import { once, sampledRuns } from '../../test/helpers/sample.ts'
+import { once, sampledRuns, slow } from '../../test/helpers/sample.ts'
 
 const redlock = algorithmNamed('redlock')
 const sample = (name: string, count: number): readonly Plan[] =>
@@ -112,7 +112,7 @@ describe('kinds of faults', () => {
     expect(() => faultKindsNamed(['puase'])).toThrow(/no fault "puase" \(did you mean pause\?\)/)
   })
 
-  once('of a class are those that it says it draws', () => {
+  slow('of a class are those that it says it draws', () => {
     for (const faultClass of faultClasses) {
       const drawn = algorithms.flatMap((algorithm) =>
         Array.from({ length: 40 }, (_, seed) =>

@@ -17,7 +17,7 @@ import { rankOf } from './order.ts'
 import { breaks, failsWhere, shrink } from './shrink-plan.ts'
 import { sparsePlan } from '../plan/sparse.ts'
 import { weakenings } from './weaken.ts'
-import { areOthers, once, sampledRuns } from '../../test/helpers/sample.ts'
+import { areOthers, once, sampledRuns, slow } from '../../test/helpers/sample.ts'
 
 const locks = algorithms.map(({ name }) => name)
 
@@ -70,7 +70,7 @@ describe('weakening a plan', () => {
     )
   })
 
-  once('never weakens what is asked', () => {
+  slow('never weakens what is asked', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const { format, algorithm, progressWithinMs, eventsMax } = plan
@@ -100,7 +100,7 @@ describe('weakening a plan', () => {
     },
   )
 
-  once('gives the same plans for the same plan', () => {
+  slow('gives the same plans for the same plan', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const algorithm = algorithmNamed(plan.algorithm)
@@ -280,7 +280,7 @@ describe('a sparse plan', () => {
 })
 
 describe('the question whether a plan violates a guarantee', () => {
-  once('has the answer that a whole run gives', () => {
+  slow('has the answer that a whole run gives', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const algorithm = algorithmNamed(plan.algorithm)

@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { h } from 'preact'
 import { render } from 'preact-render-to-string'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect } from 'vitest'
 import { hostileTrace } from '../../test/helpers/hostile-traces.ts'
-import { once, sampledSearch } from '../../test/helpers/sample.ts'
+import { once, sampledSearch, slow } from '../../test/helpers/sample.ts'
 import { runPageOf } from '../explore/run-page.ts'
 import type { RunPage } from '../explore/run-page.ts'
 import { judgeTrace } from '../files/judge-trace.ts'
@@ -70,7 +70,7 @@ const wrongIn = (html: string): readonly string[] =>
   )
 
 describe('the page of a hostile trace', () => {
-  it('shows it as text, and runs nothing', () => {
+  slow('shows it as text, and runs nothing', () => {
     let refused = 0
     fc.assert(
       fc.property(hostileTrace(), (lines) => {

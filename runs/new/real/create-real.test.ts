@@ -547,7 +547,7 @@ describe('createRealLock, where it cannot be of use', () => {
     expect(readFileSync(join(folder, 'my-lock.sim.ts'), 'utf8')).toBe('precious')
   })
 
-  once('notices where nobody can tell whether the lock was got', async () => {
+  slow('notices where nobody can tell whether the lock was got', async () => {
     const { problem } = await created(`export class MyLock {
   constructor(private readonly redis, private readonly key) {}
   async acquire() { await this.redis.set(this.key, '1', 'PX', 10_000, 'NX') }

@@ -10,7 +10,14 @@ import type { Plan } from '../../plan/plan.ts'
 import { repeatLine } from '../../plan/repeat.ts'
 import type { RunRequest } from '../../plan/repeat.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
-import { once, sampled, sampledLeast, sampledRuns } from '../../../test/helpers/sample.ts'
+import {
+  areOthers,
+  once,
+  sampled,
+  sampledLeast,
+  sampledRuns,
+  slow,
+} from '../../../test/helpers/sample.ts'
 import { run } from '../../run/run-plan.ts'
 import { scenarios } from '../../scenarios/index.ts'
 import { pictureOf } from '../../story/picture/picture.ts'
@@ -50,22 +57,25 @@ const timelines = (style: Style) =>
   runs.map(({ what, input }) => ({ what, lines: runTimeline(input, style).trimEnd().split('\n') }))
 
 describe('the timeline of a run', () => {
-  it.each([50, 80])('has no line that is longer than a page of %i columns', (columns) => {
-    const all = timelines({ ...plainStyle, columns })
-    expect(all.length).toBeGreaterThan(sampledLeast(350))
-    // The command at the end is not wrapped, so that it can be copied.
-    const longer = all.flatMap(({ what, lines }) =>
-      lines.slice(0, -1).flatMap((line) => (line.length > columns ? [`${what}: ${line}`] : [])),
-    )
-    expect(longer).toEqual([])
-  })
+  it.each(areOthers ? [50, 80] : [80])(
+    'has no line that is longer than a page of %i columns',
+    (columns) => {
+      const all = timelines({ ...plainStyle, columns })
+      expect(all.length).toBeGreaterThan(sampledLeast(350))
+      // The command at the end is not wrapped, so that it can be copied.
+      const longer = all.flatMap(({ what, lines }) =>
+        lines.slice(0, -1).flatMap((line) => (line.length > columns ? [`${what}: ${line}`] : [])),
+      )
+      expect(longer).toEqual([])
+    },
+  )
 
-  it('fits a terminal of 80 columns and 24 lines', () => {
+  slow('fits a terminal of 80 columns and 24 lines', () => {
     const longer = timelines(plainStyle).filter(({ lines }) => lines.length > LINES_MAX)
     expect(longer.map(({ what }) => what).filter((what) => !LONGER.includes(what))).toEqual([])
   })
 
-  it('is drawn in ASCII where a terminal supports only that', () => {
+  slow('is drawn in ASCII where a terminal supports only that', () => {
     const drawn = new Set(Object.values(unicodeGlyphs).filter((glyph) => /\P{ASCII}/u.test(glyph)))
     const others = timelines({ ...plainStyle, glyphs: asciiGlyphs }).filter(({ lines }) =>
       Array.from(lines.join('')).some((character) => drawn.has(character)),

@@ -1,11 +1,12 @@
 /** Real code as a lock: separate processes, crashes, and what is observed. */
 
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import type { FactEvent, TraceEvent } from '#sim'
 import { simulate } from '../../../test/helpers/program.ts'
 import { keyLock, realModule } from '../../../test/helpers/real-module.ts'
+import { once, slow } from '../../../test/helpers/sample.ts'
 import { drawPlan } from '../../draw/draw.ts'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { faultClasses } from '../../draw/classes/index.ts'
@@ -33,7 +34,7 @@ const notesOf = (facts: readonly FactEvent[]): readonly string[] =>
   facts.flatMap((fact) => (fact.kind === 'note' ? [`${fact.node}: ${fact.text}`] : []))
 
 describe('real code', () => {
-  it('is a lock like any other: its servers, its key and its lease were observed', () => {
+  once('is a lock like any other: its servers, its key and its lease were observed', () => {
     const lock = lockOf({ 'mine.sim.ts': keyLock() })
     expect(lock).toMatchObject({ name: 'mine', needs: { redis: 1 }, scales: 'redis' })
     expect(lock.leaseMs({} as never)).toBe(10_000)
@@ -44,7 +45,7 @@ describe('real code', () => {
     }
   })
 
-  it('is on the servers that have its key, whatever other servers the service uses', () => {
+  once('is on the servers that have its key, whatever other servers the service uses', () => {
     const cache = "await cache.set('seen', '1')"
     const source = keyLock()
       .replace('const redis', "const cache = new Redis('redis://cache')\nconst redis")
@@ -57,7 +58,7 @@ describe('real code', () => {
     }
   })
 
-  it('is on all servers that get its key, also after a majority has granted it', () => {
+  once('is on all servers that get its key, also after a majority has granted it', () => {
     const lock = lockOf({
       'quorum.sim.ts': `import { Redis } from 'ioredis'
 const [first, second, third] = ['a', 'b', 'c'].map((host) => new Redis({ host }))
@@ -71,7 +72,7 @@ export const release = (name) => Promise.all([first, second, third].map((redis) 
     expect(lock.steps?.join(' ')).toContain('The lock is the key lock, which expires')
   })
 
-  it.each([
+  slow.each([
     [
       'a queue of its own',
       keyLock(`const waiting = []
@@ -121,7 +122,7 @@ const inTurn = (job) => new Promise((done) => {
     }
   })
 
-  it('keeps a shared process in which two clients get the lock at once', () => {
+  once('keeps a shared process in which two clients get the lock at once', () => {
     const lock = lockOf({
       'mine.sim.ts': `import { Redis } from 'ioredis'
 const redis = new Redis('redis://redis')
@@ -138,7 +139,7 @@ export const release = async () => {
     expect(verdictOf('exclusion/effect')).toBe('violated')
   })
 
-  it.each([
+  once.each([
     [
       'in a hash that counts attempts first',
       "redis.call('hincrby', KEYS[1], 'tries', 1) return redis.call('hsetnx', KEYS[1], 'owner', ARGV[1])",
@@ -165,7 +166,7 @@ ${more}`
     expect(verdictOf('ownership')).toBe('held')
   })
 
-  it('is granted by a majority, whatever its key holds and is called', () => {
+  slow('is granted by a majority, whatever its key holds and is called', () => {
     const source = `import { Redis } from 'ioredis'
 import { randomUUID } from 'node:crypto'
 const servers = ['a', 'b', 'c'].map((host) => new Redis({ host }))
@@ -187,13 +188,13 @@ export const release = ({ key, id }) => Promise.all(servers.map((redis) => redis
     }
   })
 
-  it('lets clients share a process by default, or if its module says so', () => {
+  once('lets clients share a process by default, or if its module says so', () => {
     expect(lockOf({ 'mine.sim.ts': keyLock() }).sharesProcess).toBe(true)
     const source = keyLock('export const locksim = { sharesProcess: false }')
     expect(lockOf({ 'mine.sim.ts': source }).sharesProcess).toBe(false)
   })
 
-  it.each([
+  once.each([
     [
       'SETNX and EXPIRE',
       '(await redis.setnx(name, token)) === 1 && (await redis.pexpire(name, 10_000)) === 1',
@@ -210,7 +211,7 @@ export const release = ({ key, id }) => Promise.all(servers.map((redis) => redis
     expect(lockOf({ 'mine.sim.ts': source }).leaseMs({} as never)).toBe(10_000)
   })
 
-  it('is taken from its holder by a client that writes the same value over it', () => {
+  once('is taken from its holder by a client that writes the same value over it', () => {
     const source = `import { Redis } from 'ioredis'
 const redis = new Redis('redis://redis')
 export const acquire = async (name) => {
@@ -223,7 +224,7 @@ export const release = (name) => redis.del(name)`
     )
   })
 
-  it('is found under changing keys that contain the time', () => {
+  once('is found under changing keys that contain the time', () => {
     const source = `import { Redis } from 'ioredis'
 const redis = new Redis('redis://redis')
 const keyOf = (name) => \`cron:\${name}:\${Math.floor(Date.now() / 10_000)}\`
@@ -234,7 +235,7 @@ export const release = (name) => redis.del(keyOf(name))`
     expect(verdictOf('ownership')).toBe('violated')
   })
 
-  it('gets a function to report a lost lock only if it declares one', () => {
+  once('gets a function to report a lost lock only if it declares one', () => {
     const source = keyLock().replace('async (name: string)', 'async (name: string, shared = false)')
     const lock = lockOf({
       'mine.sim.ts': source.replace(
@@ -245,7 +246,7 @@ export const release = (name) => redis.del(keyOf(name))`
     expect(play(lock).verdictOf('exclusion/effect')).toBe('held')
   })
 
-  it('belongs to its holder while failed attempts write to the same key', () => {
+  once('belongs to its holder while failed attempts write to the same key', () => {
     const source = `import { Redis } from 'ioredis'
 import { randomUUID } from 'node:crypto'
 const redis = new Redis('redis://redis')
@@ -263,7 +264,7 @@ export const release = ({ name, id }) => redis.eval(FREE, 1, name, id)`
     }
   })
 
-  it('can be one of several exports of a module', () => {
+  once('can be one of several exports of a module', () => {
     const file = realModule({
       'mine.sim.ts': `${keyLock()
         .replace('export const acquire', 'const acquire')
@@ -286,7 +287,7 @@ export const half = { acquire }`,
     expect(() => loadRealLock('./mine.sim.ts', file, 'half')).toThrow('no function "release"')
   })
 
-  it('is not affected by patches of another module', () => {
+  once('is not affected by patches of another module', () => {
     lockOf({ 'mine.sim.ts': keyLock('Reflect.set(Array.prototype, "count", 1)') })
     const lock = lockOf({
       'other.sim.ts': keyLock(
@@ -296,7 +297,7 @@ export const half = { acquire }`,
     expect(lock.name).toBe('other')
   })
 
-  it('keeps its own patches while a module of Node is created', () => {
+  once('keeps its own patches while a module of Node is created', () => {
     lockOf({ 'mine.sim.ts': keyLock("import 'reflect-metadata'") })
     const file = realModule({
       'program.cjs': `require('reflect-metadata')
@@ -308,7 +309,7 @@ exports.release = () => undefined`,
     expect(simulate(file).lines).toEqual(['function'])
   })
 
-  it('prints without colours', () => {
+  once('prints without colours', () => {
     const file = realModule({
       'program.cjs': `exports.acquire = () => console.log('\\u001b[32m[Nest]\\u001b[39m taken')
 exports.release = () => undefined`,
@@ -316,7 +317,7 @@ exports.release = () => undefined`,
     expect(simulate(file).lines).toEqual(['[Nest] taken'])
   })
 
-  it('is observed to renew its lease', () => {
+  once('is observed to renew its lease', () => {
     const renewal = `setInterval(async () => { if (held) await redis.pexpire('lock', 10_000) }, 3_000)
 let held = false
 `
@@ -327,7 +328,7 @@ let held = false
     expect(lock.holdMaxMs?.({} as never)).toBe(Infinity)
   })
 
-  it('has the same run each time, whether or not it is traced, under all faults', () => {
+  slow('has the same run each time, whether or not it is traced, under all faults', () => {
     const lock = lockOf({ 'mine.sim.ts': keyLock() })
     for (const { name } of faultClasses) {
       const plan = drawPlan(lock, 7, { under: name })
@@ -340,21 +341,24 @@ let held = false
     }
   })
 
-  it('shows the line of its own that sent each request, also of those that waited for the connection', () => {
-    const lock = lockOf({ 'mine.sim.ts': keyLock() })
-    const lines: TraceEvent[] = []
-    const plan = parsePlan({ format: 'locksim-plan/1', algorithm: 'mine', clients: 1 })
-    run(plan, { algorithm: lock, record: (event) => lines.push(event) })
-    const sources = lines.flatMap((event) =>
-      event.kind === 'request-sent' && event.source !== undefined ? [event.source] : [],
-    )
-    expect(sources.filter((line) => line !== 'mine.sim.ts:4')).toEqual([
-      'mine.sim.ts:9',
-      'mine.sim.ts:12',
-    ])
-  })
+  once(
+    'shows the line of its own that sent each request, also of those that waited for the connection',
+    () => {
+      const lock = lockOf({ 'mine.sim.ts': keyLock() })
+      const lines: TraceEvent[] = []
+      const plan = parsePlan({ format: 'locksim-plan/1', algorithm: 'mine', clients: 1 })
+      run(plan, { algorithm: lock, record: (event) => lines.push(event) })
+      const sources = lines.flatMap((event) =>
+        event.kind === 'request-sent' && event.source !== undefined ? [event.source] : [],
+      )
+      expect(sources.filter((line) => line !== 'mine.sim.ts:4')).toEqual([
+        'mine.sim.ts:9',
+        'mine.sim.ts:12',
+      ])
+    },
+  )
 
-  it('shows until when the server grants it', () => {
+  once('shows until when the server grants it', () => {
     const lock = lockOf({ 'mine.sim.ts': keyLock() })
     const lines: TraceEvent[] = []
     const plan = parsePlan({ format: 'locksim-plan/1', algorithm: 'mine', clients: 1, rounds: 1 })
@@ -373,7 +377,7 @@ let calls = 0
 export const work = async () => console.log('call', ++calls)
 `
 
-  it('has its own modules, and new ones after a crash', () => {
+  once('has its own modules, and new ones after a crash', () => {
     const lock = lockOf({ 'counting.sim.ts': keyLock(counting) })
     const crash = { kind: 'crash' as const, node: 'client-1', at: 3_500, forMs: 1_000 }
     const { facts } = play(lock, { rounds: 3, workload: { thinkMs: 2_400 }, faults: [crash] })
@@ -383,14 +387,14 @@ export const work = async () => console.log('call', ++calls)
     expect(of('client-2')).toEqual(['client-2: call 1', 'client-2: call 2', 'client-2: call 3'])
   })
 
-  it('is shared by the clients in it', () => {
+  once('is shared by the clients in it', () => {
     const lock = lockOf({ 'counting.sim.ts': keyLock(counting) })
     const { facts } = play(lock, { workload: { clientsPerProcess: 2 } })
     const calls = notesOf(facts).map((note) => note.replace(/^.*: /, ''))
     expect(calls.toSorted()).toEqual(['call 1', 'call 2'])
   })
 
-  it.each([
+  slow.each([
     ['a promise that nobody looks after', `Promise.reject(new Error('lost in space'))`],
     ['an exception in a timer', `setTimeout(() => { throw new Error('lost in space') }, 1)`],
     [
@@ -413,7 +417,7 @@ export const work = async () => { if (failed) return; failed = true; ${failing};
     expect(kinds.slice(0, 2)).toEqual(['crashed: Error: lost in space', 'restarted'])
   })
 
-  it.each([
+  once.each([
     ['caught at once', `Promise.reject(new Error('x')).catch(() => undefined)`],
     ['caught by await', `try { await (async () => { await 0; throw new Error('x') })() } catch {}`],
     ['collected', `await Promise.allSettled([Promise.reject(new Error('x'))])`],
@@ -426,7 +430,7 @@ export const work = async () => { if (failed) return; failed = true; ${failing};
 })
 
 describe('a module can report', () => {
-  it('that a lock is lost, so that its client stops', () => {
+  once('that a lock is lost, so that its client stops', () => {
     const source = keyLock(`export const lose = 1`).replace(
       'async (name: string) => {',
       `async (name: string, lost: (why: string) => void) => { setTimeout(() => lost('a friend said so'), 40)`,
@@ -438,7 +442,7 @@ describe('a module can report', () => {
     })
   })
 
-  it('a fencing token and an end of validity', () => {
+  once('a fencing token and an end of validity', () => {
     const source = keyLock(`let count = 0
 export const token = () => ++count
 export const validUntil = () => Date.now() + 9_000`)
@@ -450,7 +454,7 @@ export const validUntil = () => Date.now() + 9_000`)
     }
   })
 
-  it('how several clients in one process disturb each other', () => {
+  slow('how several clients in one process disturb each other', () => {
     const source = keyLock()
       .replace('const redis', 'let token = ""\nconst redis')
       .replace('const token = randomUUID()', 'token = randomUUID()')
@@ -465,7 +469,7 @@ export const validUntil = () => Date.now() + 9_000`)
 })
 
 describe('a request of one of several clients in a process', () => {
-  it.each(['redlock-4', 'redis-lock', 'redis-semaphore-mutex'])(
+  slow.each(['redlock-4', 'redis-lock', 'redis-semaphore-mutex'])(
     'is known to be theirs, whatever queues the package %s has',
     (name) => {
       const path = `test/packages/${name}.sim.ts`

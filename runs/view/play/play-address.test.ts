@@ -3,7 +3,7 @@ import { deflateSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { SimulationError } from '#sim'
-import { once, sampledSearch } from '../../../test/helpers/sample.ts'
+import { once, sampledSearch, slow } from '../../../test/helpers/sample.ts'
 import { drawPlan } from '../../draw/draw.ts'
 import { playRun } from '../../explore/play/play-run.ts'
 import { InputError } from '../../plan/errors.ts'
@@ -23,7 +23,7 @@ const planIn = async (bytes: Buffer): Promise<unknown> =>
   (await readAddress(`#plan=${bytes.toString('base64url')}`)).played
 
 describe('an address', () => {
-  once('contains the whole plan', async () => {
+  slow('contains the whole plan', async () => {
     await fc.assert(
       fc.asyncProperty(plans, async (plan) => {
         const address = await addressOf({ played: { plan } })
