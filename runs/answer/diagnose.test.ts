@@ -29,7 +29,7 @@ const answerOf = (
   const examined = { algorithm, guarantee }
   const found = diagnose(examined, planOf(algorithm, written))
   if (found === undefined) return undefined
-  const repair = () => repairOf(examined, found.plan, found.ending, { triesSettings: false })
+  const repair = () => repairOf(examined, found.plan, found.ending, { isQuick: true })
   return { ...found.ending, repair }
 }
 

@@ -149,8 +149,11 @@ const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
   'not-renewed': [longerLease],
 }
 
-/** Similar plans for a change of the surroundings, and for one of the lock, which may hold by luck if it only moves its requests. */
+/** Similar plans for a change of the surroundings. */
 const SIMILAR = { near: 7, far: 0 }
+/** For the answer on a single run, which people wait for. These differ only in the moments of their faults. */
+const FEW_SIMILAR = { near: 3, far: 0 }
+/** For a change of the lock, which may hold by luck if it only moves its requests. */
 const SIMILAR_FOR_SETTINGS = { near: 30, far: 30 }
 /** One run that holds is no repair. */
 const TRIED_MIN = 3
@@ -205,23 +208,24 @@ const isNoRepair = ({ lock, plan, ending }: FailingPlan, candidate: Candidate): 
   return false
 }
 
-/** The repair for the ending of a plan that violates the guarantee. Trying the settings of a lock takes some hundred runs. */
+/** The repair for the ending of a plan that violates the guarantee. Trying the settings of a lock takes some hundred runs, so `isQuick` leaves them out. */
 export const repairOf = (
   examined: Examined,
   plan: Plan,
   ending: Ending,
-  { triesSettings = true } = {},
+  { isQuick = false } = {},
 ): Repair => {
   const { algorithm: lock } = examined
   if (!isLock(lock)) return namedRepair(ending)
   const failed = { lock, plan, ending, guarantee: examined.guarantee }
+  const similar = isQuick ? FEW_SIMILAR : SIMILAR
   for (const source of CANDIDATES[ending.name] ?? [settings]) {
     const candidates = source(failed)
-    if (candidates.length === 0 || (source === settings && !triesSettings)) continue
+    if (candidates.length === 0 || (source === settings && isQuick)) continue
     const failing = failingLike(
       examined,
       plan,
-      source === settings ? SIMILAR_FOR_SETTINGS : SIMILAR,
+      source === settings ? SIMILAR_FOR_SETTINGS : similar,
     )
     for (const candidate of candidates) {
       const triedIn = heldIn(examined, candidate, failing)

@@ -83,7 +83,7 @@ export const triedAdvice = (guarantee: string, run: AdvisedRun): Advice | undefi
   const found = diagnosisOf(guarantee, run)
   return found === undefined
     ? adviceOn(guarantee, run)
-    : repairOf(found.examined, found.plan, found.ending, { triesSettings: false })
+    : repairOf(found.examined, found.plan, found.ending, { isQuick: true })
 }
 
 /** The same without trying it, for a page that follows each move of a fault. Where tokens help, the usual advice names their options. */
