@@ -9,6 +9,7 @@ import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { diagnose } from './diagnose.ts'
+import { endingBy } from './endings.ts'
 import { repairOf } from './repair.ts'
 
 type Written = string | Partial<PlanInput>
@@ -78,6 +79,12 @@ describe('the ending of a hold', () => {
   it('is a defect for a row that nothing removes, and a limit for a connection that seems alive', () => {
     expect(answerOf('db-insert', crash(false), 'deadlock-freedom')?.name).toBe('never-expires')
     expect(answerOf('postgres-advisory', crash(true), 'deadlock-freedom')?.name).toBe('stuck')
+  })
+
+  it('is no late request if a restarted client removes the lock of its earlier hold', () => {
+    const faults = [{ kind: 'crash', node: 'client-1', at: 50, forMs: 0 } as const]
+    const answer = answerOf('db-insert-reentrant', { clients: 1, faults }, 'ownership')
+    expect(answer?.way).toBe('ends-own-earlier')
   })
 
   describe('if a driver repeats the unlock of an advisory lock', () => {
@@ -178,6 +185,13 @@ describe('the repair', () => {
     const answer = answerOf('redis-semaphore', plan, 'deadlock-freedom')
     expect(answer?.name).toBe('failover')
     expect(answer?.repair().text).toContain('timeout')
+  })
+
+  it('is no setting that ends a deadlock by letting everybody in', () => {
+    const algorithm = algorithmNamed('db-insert-reentrant')
+    const examined = { algorithm, guarantee: 'deadlock-freedom' } as const
+    const plan = planOf(algorithm, { faults: [{ kind: 'crash', node: 'client-1', at: GRANTED }] })
+    expect(repairOf(examined, plan, endingBy('no-lease')).options).toBeUndefined()
   })
 
   it('is a longer lease only if no fault is needed', () => {

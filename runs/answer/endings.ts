@@ -81,6 +81,9 @@ const IDLE_TIMEOUT: Repair = {
   brief: 'close idle connections',
 }
 
+const NEW_OWNER_VALUE =
+  'use a new owner value for each acquire, not one per thread or host; compare it and delete in one step'
+
 const NO_REPEATED_UNLOCK =
   'send each unlock only once, because it releases whatever the connection has by then; after an error, close the connection'
 
@@ -108,7 +111,13 @@ const WAYS = {
   'ends-own-next': {
     name: 'ends-other',
     what: ({ client }) => `a late request of ${client} removes the lock of its next hold`,
-    fix: 'use a new owner value for each acquire, not one per thread or host; compare it and delete in one step',
+    fix: NEW_OWNER_VALUE,
+  },
+  'ends-own-earlier': {
+    name: 'ends-other',
+    what: ({ client }) =>
+      `${client} uses and removes the lock that an earlier hold of its own left`,
+    fix: NEW_OWNER_VALUE,
   },
   'unlocks-own-next': {
     name: 'ends-other',

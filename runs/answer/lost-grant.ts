@@ -88,12 +88,20 @@ const isUnlockRepeated = (run: FailedRun, { client, atMs }: Revoked): boolean =>
     ({ fault }) => fault.kind === 'message' && fault.action === 'duplicate',
   )
 
+/** Whether the request that ended a grant was made for a hold that began later. */
+const isByLaterHold = ({ facts }: FailedRun, { hold, by }: Revoked): boolean => {
+  const begin = (name: string | undefined): number =>
+    facts.findIndex((one) => one.kind === 'acquiring' && one.hold === name)
+  return begin(by?.hold) > begin(hold)
+}
+
 /** The defect of a lock in which a request that was made for another hold ended this grant. */
 export const endedByOther = (run: FailedRun, revoked: Revoked): Ending => {
   const { client, by: { client: by } = { client } } = revoked
   const isOfAttempt = revoked.by?.activity === 'acquiring' && by !== client
   if (isOfAttempt || isTakeover(run, revoked)) return endingBy('taken-early', { client, by })
   if (by !== client) return endingBy('ends-of-other-client', { client, by })
+  if (isByLaterHold(run, revoked)) return endingBy('ends-own-earlier', { client, by })
   const way = isUnlockRepeated(run, revoked) ? 'unlocks-own-next' : 'ends-own-next'
   return endingBy(way, { client, by })
 }

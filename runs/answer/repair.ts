@@ -197,8 +197,18 @@ const heldIn = (examined: Examined, candidate: Candidate, plans: readonly Plan[]
   return held
 }
 
+/** Whether two clients interfere with a setting, and not without it, if the plan has no faults. The lock may have that defect already. */
+const breaksCalmRun = ({ lock, plan }: FailingPlan, candidate: Candidate): boolean => {
+  const calm = bounded({ ...plan, clients: Math.max(2, plan.clients), faults: [] })
+  const isBroken = (one: Plan): boolean =>
+    observe({ algorithm: lock, guarantee: 'exclusion/effect' }, one).verdict === 'violated'
+  return isBroken(candidate.plan(calm)) && !isBroken(calm)
+}
+
 /** Whether a setting only takes away this way to the defect, or brings a defect that the lock did not have. */
-const isNoRepair = ({ lock, plan, ending }: FailingPlan, candidate: Candidate): boolean => {
+const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
+  if (breaksCalmRun(failed, candidate)) return true
+  const { lock, plan, ending } = failed
   let known: readonly unknown[] | undefined
   for (const name of drawnDefects(lock, candidate.plan(plan).parameters)) {
     if (name === ending.name) return true
