@@ -87,6 +87,7 @@ const briefText = (body: unknown): string => {
 /** ZooKeeper wraps every reply, together with its zxid. */
 const answerText = (value: unknown): string => {
   if (value === undefined) return 'ok'
+  if (Array.isArray(value) && value.length === 0) return 'empty'
   if (Array.isArray(value) && value.length > 1) return `${value.length} items`
   if (!isObject(value) || Array.isArray(value)) return valueText(value)
   if (!('zxid' in value)) return typeof value['path'] === 'string' ? valueText(value['path']) : 'ok'
