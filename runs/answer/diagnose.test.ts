@@ -9,7 +9,7 @@ import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { diagnose } from './diagnose.ts'
-import { endingBy } from './endings.ts'
+import type { Ending } from './endings.ts'
 import { repairOf } from './repair.ts'
 
 type Written = string | Partial<PlanInput>
@@ -190,8 +190,11 @@ describe('the repair', () => {
   it('is no setting that ends a deadlock by letting everybody in', () => {
     const algorithm = algorithmNamed('db-insert-reentrant')
     const examined = { algorithm, guarantee: 'deadlock-freedom' } as const
-    const plan = planOf(algorithm, { faults: [{ kind: 'crash', node: 'client-1', at: GRANTED }] })
-    expect(repairOf(examined, plan, endingBy('no-lease')).options).toBeUndefined()
+    const at = { node: 'client-1', event: 'releasing' } as const
+    const plan = planOf(algorithm, { seed: 1, faults: [{ kind: 'crash', node: 'client-1', at }] })
+    const ending = diagnose(examined, plan)?.ending
+    expect(ending?.way).toBe('no-lease')
+    expect(repairOf(examined, plan, ending as Ending).options).toBeUndefined()
   })
 
   it('is a longer lease only if no fault is needed', () => {

@@ -197,9 +197,12 @@ const heldIn = (examined: Examined, candidate: Candidate, plans: readonly Plan[]
   return held
 }
 
+const SECOND_ASKS_DURING_WORK = { startMs: [0, 100], workMs: 500 }
+
 /** Whether two clients interfere with a setting, and not without it, if the plan has no faults. The lock may have that defect already. */
 const breaksCalmRun = ({ lock, plan }: FailingPlan, candidate: Candidate): boolean => {
-  const calm = bounded({ ...plan, clients: Math.max(2, plan.clients), faults: [] })
+  const workload = { ...plan.workload, ...SECOND_ASKS_DURING_WORK }
+  const calm = bounded({ ...plan, clients: 2, workload, faults: [], clocks: {} })
   const isBroken = (one: Plan): boolean =>
     observe({ algorithm: lock, guarantee: 'exclusion/effect' }, one).verdict === 'violated'
   return isBroken(candidate.plan(calm)) && !isBroken(calm)
