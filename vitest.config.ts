@@ -25,9 +25,10 @@ const SAMPLED = FOLDERS.flatMap((folder) =>
 
 /** Short files that take long. Vitest would begin them last, when there is nothing left to run beside them. */
 const SLOW = [
+  'test/answers/truth.long.test.ts',
   'test/diff.long.test.ts',
   'runs/view/hostile.test.ts',
-  'runs/view/play/play-address.test.ts',
+  'runs/view/play/play-address.long.test.ts',
   'test/determinism.long.test.ts',
   'test/differential/drawn.long.test.ts',
   'test/harmless-request.long.test.ts',
