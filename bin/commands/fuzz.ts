@@ -54,8 +54,14 @@ const pageOf = (result: FuzzResult, request: FuzzRequest): FuzzReportInput => {
   }
 }
 
-const hasOwnTrouble = ({ mishapCount, nondeterminism, neverReleased }: FuzzResult): boolean =>
-  mishapCount + nondeterminism.length + neverReleased.runs > 0
+/** Any client without a timeout hangs at a server that is down for good, so that must not hide the answer. */
+const hasOwnTrouble = ({
+  mishapCount,
+  nondeterminism,
+  neverReleased,
+  found,
+}: FuzzResult): boolean =>
+  mishapCount + nondeterminism.length > 0 || (neverReleased.runs > 0 && found.length === 0)
 
 export const command = defineCommand<FuzzOptions>({
   example:

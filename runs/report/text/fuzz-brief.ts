@@ -1,5 +1,6 @@
 /** A campaign on one screen: is the lock safe, what is the worst that happens, and what should change. Each further defect adds its story. */
 
+import { countOf } from '#checkers'
 import { isDefect, TOKENS } from '../../answer/endings.ts'
 import { fuzzOutcome, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
@@ -107,8 +108,10 @@ const otherLines = (
 const coverageText = (result: FuzzResult): string => {
   const untested = untestedIn(result).filter((guarantee) => guarantee !== 'contention')
   const { neverLanded } = result.coverage
+  const stuck = result.neverReleased.runs
   return [
     runsText(result),
+    ...(stuck === 0 ? [] : [`a release never returned in ${countOf(stuck, 'run')}`]),
     ...(neverLanded.length === 0 ? [] : [`never took effect: ${listed(neverLanded)}`]),
     ...(untested.length === 0 ? [] : [`untested: ${listed(untested)}`]),
     ...unprobedText(result),
