@@ -1,25 +1,64 @@
-/** Real code gives the same hash for the same plan: in any order, in new and used threads, and in any folder. */
+/** Real code gives the same hash for the same plan: in any order, in new and used threads, in any folder, and with libraries of its own. */
 
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { inspectModule } from '../runs/sandbox/process/module.ts'
+import { simulate } from './helpers/program.ts'
+import { realModule } from './helpers/real-module.ts'
 
 const SCRIPT = 'dist/bench/real-code/hashes.js'
-const PLANS = 40
 
-it.skipIf(!existsSync(SCRIPT))(
-  'gives each lock of test/packages the same hashes everywhere',
-  () => {
-    const { stdout, stderr, status } = spawnSync(
-      process.execPath,
-      [SCRIPT, '--plans', String(PLANS), '--modules', '0'],
-      { encoding: 'utf8' },
-    )
+/** The number of locks for which the script has found the same hashes. */
+const sameIn = (names: readonly string[], plans: number, fresh: number): number => {
+  const { stdout, stderr, status } = spawnSync(
+    process.execPath,
+    [SCRIPT, ...names, '--plans', String(plans), '--modules', String(fresh)],
+    { encoding: 'utf8' },
+  )
+  expect({ status, stderr }, stdout).toEqual({ status: 0, stderr: '' })
+  return stdout.split('\n').filter((line) => line.includes(`: ${plans} plans, digest `)).length
+}
+
+describe.skipIf(!existsSync(SCRIPT))('the hashes of drawn plans', () => {
+  it('are the same everywhere for each lock of test/packages', () => {
     const packages = readdirSync('test/packages').filter((file) => file.endsWith('.sim.ts'))
-    const [, ...lines] = stdout.trim().split('\n')
-    expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
-    expect(lines.filter((line) => line.includes(`: ${PLANS} plans, digest `))).toHaveLength(
-      packages.length,
-    )
-  },
-)
+    expect(sameIn([], 40, 0)).toBe(packages.length)
+  })
+
+  it('are the same if each process has its own copies of the shared libraries', () => {
+    const users = ['ioredis-class', 'redis-lock', 'redis-semaphore-mutex', 'bull-connection']
+    expect(sameIn(users, 16, 16)).toBe(users.length)
+  })
+})
+
+describe('a program does not see what an earlier one has done to a shared library', () => {
+  const linesOf = (expression: string, before: string): readonly string[] => {
+    const text = `${before}
+exports.acquire = () => console.log(${expression})
+exports.release = () => undefined`
+    const file = realModule({ 'leak.cjs': text })
+    // As each command does before its first run.
+    inspectModule(file, file)
+    return simulate(file, 1_000).lines
+  }
+
+  it.each([
+    ['the counter of lodash', 'require("lodash").uniqueId()', 'require("bull")', '1'],
+    [
+      'the settings of luxon',
+      '++require("luxon").Settings.twoDigitCutoffYear',
+      'require("bull"); require("luxon").Settings.twoDigitCutoffYear %= 10',
+      '1',
+    ],
+    [
+      'a class of redis-semaphore',
+      '(prototype.count = (prototype.count ?? 0) + 1)',
+      'const { prototype } = require("redis-semaphore").Mutex',
+      '1',
+    ],
+  ])('such as %s', (_, expression, before, expected) => {
+    const lines = [1, 2].map(() => linesOf(expression, before)[0])
+    expect(lines).toEqual([expected, expected])
+  })
+})

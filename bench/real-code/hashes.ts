@@ -71,13 +71,11 @@ const inCopy = (folder: string, task: Task): Promise<Hashes> =>
     worker.once('error', reject)
   })
 
-const NOTHING = /^\b$/
-
 /** The same, but each process evaluates its client library again. */
 const withFreshModules = (name: string, plans: number): readonly Hash[] => {
   const { modules } = theRealm()
   const loader = modules.loader.bind(modules)
-  modules.loader = () => loader(NOTHING)
+  modules.loader = () => loader(() => undefined)
   try {
     return hashesOf(name, plans)
   } finally {

@@ -1,9 +1,10 @@
 /** The heartbeat of a guarded thread: the main thread can read which run it is in from shared memory, even while the thread is busy. */
 
-/** Cells of the shared memory: the number of heartbeats, and the current run. */
+/** Cells of the shared memory: the number of heartbeats, the current run, and whether locksim's own work is in progress. */
 const BEATS = 0
 const RUN = 1
-const CELLS = 2
+const OWN_WORK = 2
+const CELLS = 3
 
 /** The value of the cell before the first run. */
 const NO_RUN = -1n
@@ -33,11 +34,30 @@ export const beginRun = (run: number): void => {
   heartbeat()
 }
 
+/** In a thread: runs a step that ends and contains no code of the user, such as compiling a module. Its time does not count. */
+export const ownWork = <Result>(step: () => Result): Result => {
+  if (cells !== undefined) Atomics.store(cells, OWN_WORK, 1n)
+  try {
+    return step()
+  } finally {
+    heartbeat()
+    if (cells !== undefined) Atomics.store(cells, OWN_WORK, 0n)
+  }
+}
+
+/** The state of a task in a thread. */
+interface Heartbeat {
+  readonly beats: bigint
+  readonly run: number | undefined
+  readonly isOwnWork: boolean
+}
+
 /** In the main thread: reads the last heartbeat of a task. */
-export const readHeartbeat = (
-  memory: SharedArrayBuffer,
-): { readonly beats: bigint; readonly run: number | undefined } => {
+export const readHeartbeat = (memory: SharedArrayBuffer): Heartbeat => {
   const watched = new BigInt64Array(memory)
+  // In this order, so that the end of own work is never seen without its heartbeat.
+  const isOwnWork = Atomics.load(watched, OWN_WORK) === 1n
+  const beats = Atomics.load(watched, BEATS)
   const run = Atomics.load(watched, RUN)
-  return { beats: Atomics.load(watched, BEATS), run: run === NO_RUN ? undefined : Number(run) }
+  return { beats, run: run === NO_RUN ? undefined : Number(run), isOwnWork }
 }

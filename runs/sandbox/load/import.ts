@@ -11,6 +11,7 @@ import { isNativeError } from 'node:util/types'
 import { InputError } from '../../plan/errors.ts'
 import { readManifest } from '../../files/manifest.ts'
 import { readCode } from '../../files/read-text.ts'
+import { transformCacheOf } from '../../files/transform-cache.ts'
 import { VERSION } from '../../files/version.ts'
 import { copiesOfLocksim } from './copies.ts'
 import { moduleError } from './module-error.ts'
@@ -70,7 +71,7 @@ const importByJiti = async (file: string): Promise<unknown> => {
     virtualModules: { locksim },
     // A run uses these exports thousands of times, so a proxy would be slow.
     interopDefault: false,
-    fsCache: false,
+    fsCache: transformCacheOf('models'),
   })
   // Otherwise jiti would first let Node import an ES module, with the copy of locksim that is installed there.
   const source = readCode(file)

@@ -23,10 +23,19 @@ const framesNow = (limit = Infinity): Frames => {
   return stack as Frames
 }
 
+/** Paths by URL, because a traced run looks at the stack for each promise. */
+const paths = new Map<string, string>()
+
+const pathOfUrl = (url: string): string => {
+  const path = paths.get(url) ?? fileURLToPath(url)
+  paths.set(url, path)
+  return path
+}
+
 const fileOf = (frame: NodeJS.CallSite): string | undefined => {
   const name = frame.getFileName()
   if (name === null || name === undefined) return undefined
-  return name.startsWith('file:') ? fileURLToPath(name) : isAbsolute(name) ? name : undefined
+  return name.startsWith('file:') ? pathOfUrl(name) : isAbsolute(name) ? name : undefined
 }
 
 const isOwn = (file: string): boolean => OWN.some((folder) => file.startsWith(folder))

@@ -1,26 +1,15 @@
 /** Compiles ES modules, TypeScript and decorators to CommonJS. */
 
 import type { SourceMap } from 'node:module'
-import { basename, dirname, join } from 'node:path'
+import { dirname } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { createJiti } from 'jiti'
-import { PACKAGE_FOLDER, VERSION } from '../../files/version.ts'
+import { transformCacheOf } from '../../files/transform-cache.ts'
 import { setFields } from './class-fields.ts'
 import { definesFields, isLegacy, runTypeScript, settingsFor } from './typescript.ts'
 import type { MappedCode } from './typescript.ts'
 
-/** Increased when the same source gives different code, because the transformer caches its output. */
-const FORM = 2
-
-/** The cache folder of locksim, because other users of the transformer get different code. A shared temporary folder would not be safe. */
-const CACHE = join(
-  basename(dirname(PACKAGE_FOLDER)) === 'node_modules'
-    ? dirname(PACKAGE_FOLDER)
-    : join(PACKAGE_FOLDER, 'node_modules'),
-  `.cache/locksim-${VERSION}-${FORM}`,
-)
-
-const jiti = createJiti(import.meta.url, { fsCache: CACHE })
+const jiti = createJiti(import.meta.url, { fsCache: transformCacheOf('real-code') })
 
 /** Files in TypeScript. */
 export const TYPESCRIPT = /\.[cm]?tsx?$/
@@ -220,7 +209,6 @@ const fromTypeScript = ({ code, map }: MappedCode, job: Job): string => {
 /** Compiles legacy decorators without TypeScript. */
 const runLegacy = (job: Job): string => {
   const plugins = [refuse('ClassAccessorProperty'), foldDecorators]
-  // The transformer caches its output by the text of the source, so this variant needs a different text.
   const source = `${job.source}\n// legacy`
   let made = tryBabel({ ...job, source, plugins })
   if (typeof made !== 'string' && made.message.includes('Definitely assigned fields')) {
@@ -241,7 +229,9 @@ export const transform = (source: string, file: string, name: string): string =>
   const isTypeScript = TYPESCRIPT.test(file)
   const setsFields = isTypeScript && !definesFields(settingsFor(file))
   const plugins = [refuse(...Object.keys(FOREIGN)), ...(setsFields ? [setFields] : [])]
-  const job = { source, file, name, isTypeScript, plugins }
+  // The transformer caches its output by the text of the source, so each variant needs a different text.
+  const text = setsFields ? `${source}\n// sets fields` : source
+  const job = { source: text, file, name, isTypeScript, plugins }
   const made = tryBabel(job)
   if (typeof made === 'string' || foreignIn(made) === undefined) return codeOf(made, file)
   const settings = settingsFor(file)
