@@ -1,12 +1,16 @@
 /** `locksim fuzz` as a process: any number of threads, interrupted. */
 
 import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
 import { afterAll, describe, expect, it } from 'vitest'
+import { RUNS_MIN } from '../runs/explore/campaign.ts'
 import { makeFolder, moduleOf } from './helpers/planted.ts'
+import type { Plant } from './helpers/planted.ts'
 
 const EXECUTABLE = 'bin/locksim.js'
 const built = existsSync('dist/bin/main.js')
@@ -73,6 +77,80 @@ describe.skipIf(!built)('a campaign', () => {
     }
     expect(runs).toBeGreaterThan(0)
     expect(coverage[0]?.stopped).toBe('interrupted')
+  })
+})
+
+describe.skipIf(!built)('a campaign of a user’s lock', () => {
+  const modules = makeFolder()
+  afterAll(() => modules.clear())
+
+  const wordsFor = (name: string, plant: Plant, options: string): readonly string[] => [
+    EXECUTABLE,
+    'fuzz',
+    modules.write(name, moduleOf(name, plant)),
+    ...`${options} --json`.split(' '),
+  ]
+
+  const fuzzed = (name: string, plant: Plant, options: string) => {
+    const { stdout, stderr, status } = spawnSync('node', wordsFor(name, plant, options), {
+      encoding: 'utf8',
+      env,
+    })
+    const { found, coverage } = JSON.parse(stdout)
+    return { status, stderr, found, ...coverage[0] }
+  }
+
+  /** Campaigns in the thread that has loaded the lock, and one that has threads of its own. */
+  const KINDS = ['--until found --workers 2', '--runs 20', '--runs 210 --workers 2']
+
+  it.each(KINDS.slice(0, 2))('loads its module only twice: %s', (options) => {
+    const { stderr, found } = fuzzed('loud', { top: "console.error('loaded')" }, options)
+    expect(stderr).toBe('loaded\nloaded\n')
+    expect(found).not.toEqual([])
+  })
+
+  it.each(KINDS)('notices state that only the first run changes: %s', (options) => {
+    const plant = { top: 'let calls = 0', nap: 'Math.min(1, calls++)' }
+    const { status, nondeterminism } = fuzzed('stateful', plant, options)
+    expect(status).toBe(2)
+    expect(nondeterminism[0]).toContain('a different run the second time in the same thread')
+  })
+
+  it.each(KINDS)('notices randomness while the module is loaded: %s', (options) => {
+    const plant = { top: 'const drawn = Math.random() * 1e3', nap: 'drawn' }
+    const { status, nondeterminism } = fuzzed('random', plant, options)
+    expect(status).toBe(2)
+    expect(nondeterminism[0]).toMatch(/in a new thread[^]*loaded: Math.random\(\) at .*random.mjs/)
+  })
+
+  it.each([1, 3])('ends within a part when its time is up, with %i threads', (workers) => {
+    const timed = fuzzed('timed', {}, `--runs 5000 --time 1ms --workers ${workers}`)
+    expect(timed).toMatchObject({ stopped: 'time', runs: RUNS_MIN })
+    expect(timed.verdicts).toEqual(fuzzed('timed', {}, `--runs ${RUNS_MIN}`).verdicts)
+  })
+
+  it('goes on in a new thread if the one that loaded the lock is lost', () => {
+    const plant = { top: 'const bye = process.reallyExit', acquire: 'bye.call(process, 3)' }
+    const { stopped, failures } = fuzzed('exits', plant, '--until found')
+    expect(stopped).toBe('failures')
+    expect(failures.map(({ run }: { run: number }) => run)).toEqual([1, 2, 3])
+    expect(failures[2].message).toContain('called process.exit(3)')
+  })
+
+  it('does not wait for a run that hangs when it is interrupted, and does not blame it', async () => {
+    const plant = {
+      top: "import { writeSync } from 'node:fs'",
+      acquire: "writeSync(2, 'hangs'); for (;;);",
+    }
+    const child = spawn('node', wordsFor('hangs', plant, '--until found'), { env })
+    const closed = once(child, 'close')
+    const stdout = text(child.stdout)
+    await once(child.stderr, 'data')
+    child.kill('SIGINT')
+    expect((await closed)[0]).toBe(130)
+    expect(JSON.parse(await stdout).coverage).toMatchObject([
+      { stopped: 'interrupted', runs: 0, failedRuns: 0 },
+    ])
   })
 })
 

@@ -77,7 +77,7 @@ export const command = defineCommand<FuzzOptions>({
         `runs for each lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
         wholeNumber(1, RUNS_MAX),
       )
-      .option('--time <time>', 'time limit for each lock, e.g. 30s or 5m', duration)
+      .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
       .option(
         '--workers <n>',

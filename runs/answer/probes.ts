@@ -11,6 +11,7 @@ import { DRAWN_KINDS } from '../draw/kinds.ts'
 import { given } from '../plan/defaults.ts'
 import { currentHost } from '../plan/host.ts'
 import type { Plan } from '../plan/plan.ts'
+import { isTimeUp } from '../run/time-up.ts'
 import { planScenario } from '../scenarios/index.ts'
 import { isDefect } from './endings.ts'
 import type { EndingName } from './endings.ts'
@@ -38,7 +39,12 @@ export interface Probed {
   readonly failures: readonly HoldFailure[]
   /** Limits that could not be looked for, because the lock's own code failed. */
   readonly unprobed: readonly EndingName[]
+  /** Limits that were not looked for to the end, because the time was up. */
+  readonly unfinished: readonly EndingName[]
 }
+
+/** The result without any probe. */
+export const NOT_PROBED: Probed = { failures: [], unprobed: [], unfinished: [] }
 
 /** Drawn plans of a probe, at most, and as a share of the campaign. */
 const DRAWN_MAX = 60
@@ -72,6 +78,7 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
   const nature = natureOf(lock, parameters)
   const failures: HoldFailure[] = []
   const failed = new Set<EndingName>()
+  const late = new Set<EndingName>()
   const isShown = (limit: EndingName): boolean => failures.some(({ ending }) => ending === limit)
   const isNew = (one: HoldFailure): boolean =>
     !failures.some(({ ending, guarantee: name }) => ending === one.ending && name === one.guarantee)
@@ -83,6 +90,10 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
     for (const plan of plansOf(lock, probe, options)) {
       if (isShown(finds)) break
       if (!plan.faults.every(({ kind }) => kinds.includes(kind))) continue
+      if (isTimeUp()) {
+        late.add(finds)
+        break
+      }
       try {
         const seen = runForFailures(lock, plan, guarantee).failures
         failures.push(...seen.flatMap((one) => confirmedFailure(lock, one) ?? []).filter(isNew))
@@ -92,11 +103,11 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
       }
     }
   }
-  return { failures, unprobed: [...failed].filter((limit) => !isShown(limit)) }
+  const notShown = (limits: ReadonlySet<EndingName>) =>
+    [...limits].filter((limit) => !isShown(limit))
+  return { failures, unprobed: notShown(failed), unfinished: notShown(late) }
 }
 
 /** Runs the probes that the kinds of faults allow. They do not depend on the seed of the campaign. */
 export const probe = (algorithm: AnyAlgorithm, options: ProbeOptions): Probed =>
-  isLock(algorithm)
-    ? currentHost().guarded(() => probeLock(algorithm, options))
-    : { failures: [], unprobed: [] }
+  isLock(algorithm) ? currentHost().guarded(() => probeLock(algorithm, options)) : NOT_PROBED

@@ -11,6 +11,7 @@ import { spokenDuration } from '../plan/fault-words.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { endsLike, observe } from './observe-run.ts'
 import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
@@ -221,12 +222,15 @@ const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
   return false
 }
 
-/** The repair for the ending of a plan that violates the guarantee. Trying the settings of a lock takes some hundred runs, so `isQuick` leaves them out. */
+/**
+ * The repair for the ending of a plan that violates the guarantee. Trying the settings of a lock takes some hundred runs, so
+ * `isQuick` leaves them out. Other repairs are always tried: the named one is only right if they do not help.
+ */
 export const repairOf = (
   examined: Examined,
   plan: Plan,
   ending: Ending,
-  { isQuick = false } = {},
+  { isQuick = isTimeUp() } = {},
 ): Repair => {
   const { algorithm: lock } = examined
   if (!isLock(lock)) return namedRepair(ending)
@@ -241,6 +245,7 @@ export const repairOf = (
       source === settings ? SIMILAR_FOR_SETTINGS : similar,
     )
     for (const candidate of candidates) {
+      if (source === settings && isTimeUp()) break
       const triedIn = heldIn(examined, candidate, failing)
       if (triedIn < TRIED_MIN) continue
       if (source === settings && isNoRepair(failed, candidate)) continue

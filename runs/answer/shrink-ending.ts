@@ -25,6 +25,8 @@ export const shrinkEnding = (
   const shrunkWhile = (fails: Fails): Shrunk =>
     shrink(examined.algorithm, plan, (one) => isAllowed(one) && fails(one), options)
   const shrunk = shrunkWhile(looksSame)
+  // No time was left, and the plan has its name already.
+  if (shrunk.tries === 0 && !shrunk.minimal) return { ending, plan, minimal: false }
   const after = diagnose(examined, shrunk.plan)
   if (after === undefined) return { ending, plan, minimal: false }
   if (after.ending.name === ending.name) return { ...shrunk, ending: after.ending }

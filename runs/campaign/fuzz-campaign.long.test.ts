@@ -11,7 +11,7 @@ import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
 import { causeNameOf, fuzzExitCode, untestedIn } from './fuzz-outcome.ts'
 import { toHold } from '../vitest/to-hold.ts'
 import type { FuzzRequest } from './fuzz-request.ts'
-import { PART_RUNS } from '../explore/campaign.ts'
+import { PART_RUNS, RUNS_MIN } from '../explore/campaign.ts'
 
 const lock = algorithmNamed('redis-set-px') as AnyLock
 const asked: FuzzRequest = { runs: 250, seed: 3 }
@@ -62,9 +62,9 @@ describe('a campaign', () => {
     expect(new Set(guarantees).size).toBe(guarantees.length)
   })
 
-  it('runs its first part however short the time is, so that it can be repeated', () => {
+  it('makes its first runs however short the time is, and no more', () => {
     const brief = fuzzHere(lock, { ...asked, runs: 5_000, timeMs: 1e-9, until: 'time' })
-    expect(brief).toMatchObject({ stopped: 'time', runs: PART_RUNS })
+    expect(brief).toMatchObject({ stopped: 'time', runs: RUNS_MIN })
   })
 
   it('looks for one guarantee if asked to, also for one that the lock does not document', () => {
@@ -74,7 +74,7 @@ describe('a campaign', () => {
     expect(only.stopped).toBe('found')
   })
 
-  it('ends when time is up, with the parts that were done', () => {
+  it('ends when time is up, with the result of the runs that were done', () => {
     const timed = fuzzHere(lock, { ...asked, runs: 1e9, timeMs: 1, until: 'time' })
     expect(timed.stopped).toBe('time')
     expect(timed).toEqual({ ...fuzzHere(lock, { ...asked, runs: timed.runs }), stopped: 'time' })

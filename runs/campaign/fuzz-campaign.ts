@@ -5,6 +5,7 @@ import { planDrawer } from '../draw/draw.ts'
 import { PART_RUNS, partsOf, planOfRun } from '../explore/campaign.ts'
 import type { RunRange } from '../explore/campaign.ts'
 import { explainedOf } from '../explore/smallest.ts'
+import type { Violation } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { InputError } from '../plan/errors.ts'
 import { fencingOf } from '../plan/fencing.ts'
@@ -12,17 +13,31 @@ import { isReachable, isTrusted, referenceOf } from '../plan/loaded.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { auditDeterminism } from '../sandbox/threads/audit.ts'
+import type { PlansPool } from '../sandbox/threads/plans-pool.ts'
 import { canGuard } from '../sandbox/threads/pool.ts'
+import { takeLoadedThread } from '../sandbox/threads/rehearse.ts'
 import { watchCode } from './code.ts'
 import type { WatchedCode } from './code.ts'
+import { until } from './deadline.ts'
 import { openFolder } from './fuzz-folder.ts'
 import type { Notice } from './fuzz-folder.ts'
 import type { FuzzProgress, FuzzRequest, FuzzResult } from './fuzz-request.ts'
 import { sourceOf } from './campaign-options.ts'
 import { FuzzState } from './fuzz-state.ts'
 import type { Journal } from './journal.ts'
-import { counterexampleOfRun, inOrder, partJob, probedBy, probeJob, sumOfPart } from './schedule.ts'
-import { openWorkers, thisThread } from './workers.ts'
+import {
+  counterexampleOfRun,
+  inOrder,
+  isWhole,
+  LOST_MAX,
+  partJob,
+  probedBy,
+  probeJob,
+  sumOfPart,
+} from './schedule.ts'
+import { startTimeLimits } from './time-limits.ts'
+import type { TimeLimits } from './time-limits.ts'
+import { openWorkers, thisThread, workerOf } from './workers.ts'
 import type { Workers } from './workers.ts'
 
 /** Checks the request before the first run. */
@@ -41,36 +56,45 @@ const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
   planDrawer(algorithm, sourceOf(request))
 }
 
+/** Where and how long a campaign runs. */
+interface Resources {
+  readonly workers: Workers
+  /** For a campaign that ends with the first violation: starting threads takes longer than its first runs. */
+  readonly nearby: Workers
+  readonly limits: TimeLimits
+  readonly code: WatchedCode
+  readonly journal: Journal | undefined
+}
+
 const campaign = async (
+  state: FuzzState,
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  workers: Workers,
-  code: WatchedCode,
-  journal: Journal | undefined,
+  { workers, nearby, limits, code, journal }: Resources,
 ): Promise<FuzzResult> => {
-  const state = new FuzzState(algorithm, request)
+  const { runs, signal: interrupt } = request
   const report = (): void => request.progress?.(state.progress)
   const sumOf = async (part: RunRange, by: Workers): Promise<CampaignSum> => {
     const known = journal?.known(part)
     if (known !== undefined) return known
     const { source, wanted } = state
-    const sum = await sumOfPart(by, algorithm, { ...part, ...wanted, source })
-    if (journal !== undefined && (await code.edited()).length === 0) journal.add(part, sum)
+    const limited = by.within({ deadline: limits.runs, interrupt })
+    const sum = await sumOfPart(limited, algorithm, { ...part, ...wanted, source })
+    const isFinal = isWhole(sum, part) || sum.lost >= LOST_MAX
+    if (isFinal && journal !== undefined && (await code.edited()).length === 0)
+      journal.add(part, sum)
     return sum
   }
   const runAll = (parts: Iterable<RunRange>, by: Workers): Promise<void> =>
     inOrder(parts, (part) => sumOf(part, by), {
       lanes: by.lanes,
       isOver: () => state.isOver(),
-      taken(sum) {
-        state.take(sum)
+      taken(sum, part) {
+        state.take(sum, part)
         report()
       },
     })
   const { isShort } = state
-  const { runs } = request
-  // Starting threads takes longer than a short campaign. Locks that may hang need them anyway.
-  const nearby = isShort && isTrusted(algorithm) ? thisThread : workers
   const begun = isShort ? Math.min(runs, PART_RUNS) : 0
   try {
     report()
@@ -79,11 +103,16 @@ const campaign = async (
   } finally {
     journal?.close()
   }
+  const { probes, shrinking } = limits.afterRuns()
   const { probing } = state
-  if (probing !== undefined) state.probed = await probedBy(workers, algorithm, probing)
+  if (probing !== undefined) {
+    const limited = workers.within({ deadline: probes, interrupt })
+    state.probed = await probedBy(limited, algorithm, probing)
+  }
+  const shrinkers = (isShort ? nearby : workers).within({ deadline: shrinking })
   const explained = state.violations().map(async (violation) => ({
     violation,
-    ...(await counterexampleOfRun(nearby, algorithm, violation)),
+    ...(await counterexampleOfRun(shrinkers, algorithm, violation)),
   }))
   return state.result(await Promise.all(explained))
 }
@@ -95,28 +124,51 @@ const AUDITED = 5
 const nondeterminismOf = async (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
+  loaded: PlansPool | undefined,
 ): Promise<readonly string[]> => {
   const isSuspect = canGuard && isReachable(algorithm) && !isTrusted(algorithm)
   if (!isSuspect) return []
   const plans = Array.from({ length: Math.min(AUDITED, request.runs) }, (_, number) =>
     planOfRun(algorithm, sourceOf(request), number),
   )
-  const found = await auditDeterminism({ reference: referenceOf(algorithm), plans })
+  const found = await auditDeterminism(
+    { reference: referenceOf(algorithm), plans },
+    { loaded, interrupt: request.signal },
+  )
   // Errors that ended a run are found by the campaign itself.
   return found
     .filter(({ kind }) => kind === 'stateful' || kind === 'fresh')
     .map(({ message }) => message)
 }
 
-/** Adds the findings of the audit to the result. They name the first event that differs, so they replace those of the campaign. */
-const audited = async (
+/** The threads for a campaign: more than it has parts would be useless. */
+const threadCountOf = ({ workers = 1, runs }: FuzzRequest): number =>
+  Math.min(workers, Math.ceil(runs / PART_RUNS))
+
+/** Runs a campaign and the audit. Its findings name the first event that differs, so they replace those of the campaign. */
+const auditedCampaign = async (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  run: Promise<FuzzResult>,
+  { workers, ...files }: Pick<Resources, 'workers' | 'code' | 'journal'>,
 ): Promise<FuzzResult> => {
-  const [result, nondeterminism] = await Promise.all([run, nondeterminismOf(algorithm, request)])
-  const isKnown = nondeterminism.length > 0 && result.stopped !== 'mishaps'
-  return isKnown ? { ...result, nondeterminism } : result
+  const state = new FuzzState(algorithm, request)
+  const limits = startTimeLimits(request)
+  try {
+    const isOwn = isReachable(algorithm) && !isTrusted(algorithm)
+    const loaded = isOwn ? takeLoadedThread(referenceOf(algorithm)) : undefined
+    const audit = nondeterminismOf(algorithm, request, loaded)
+    const nearby = isTrusted(algorithm) ? thisThread : ((loaded && workerOf(loaded)) ?? workers)
+    const isOneThread = loaded !== undefined && threadCountOf(request) === 1
+    // The audit needs a module that has made no other runs.
+    if (isOneThread || (loaded !== undefined && state.isShort)) await audit
+    const resources = { ...files, limits, nearby, workers: isOneThread ? nearby : workers }
+    const run = campaign(state, algorithm, request, resources)
+    const [result, nondeterminism] = await Promise.all([run, audit])
+    const isKnown = nondeterminism.length > 0 && result.stopped !== 'mishaps'
+    return isKnown ? { ...result, nondeterminism } : result
+  } finally {
+    limits.close()
+  }
 }
 
 /** Callbacks for campaigns of several locks. */
@@ -146,9 +198,7 @@ export const fuzzEach = async (
     request.folder === undefined
       ? undefined
       : openFolder(request.folder, codes, request, watcher.notice)
-  // More threads than parts would be useless.
-  const parts = Math.ceil(request.runs / PART_RUNS)
-  const workers = openWorkers(algorithms, Math.min(request.workers ?? 1, parts))
+  const workers = openWorkers(algorithms, threadCountOf(request))
   const results: FuzzResult[] = []
   try {
     for (const [algorithm, code] of codes) {
@@ -161,8 +211,8 @@ export const fuzzEach = async (
         },
       }
       const journal = folder?.journalOf(algorithm)
-      const run = campaign(algorithm, watched, workers, code, journal)
-      const result = { ...(await audited(algorithm, request, run)), edited: await code.edited() }
+      const audited = await auditedCampaign(algorithm, watched, { workers, code, journal })
+      const result = { ...audited, edited: await code.edited() }
       if (result.edited.length > 0) {
         folder?.forget(algorithm)
         watcher.notice?.(
@@ -192,13 +242,23 @@ export const fuzz = async (algorithm: AnyAlgorithm, request: FuzzRequest): Promi
 export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzResult => {
   check(algorithm, request)
   const state = new FuzzState(algorithm, request)
-  for (const part of partsOf({ from: 0, to: request.runs }, state)) {
-    if (state.isOver()) break
-    state.take(partJob.work(algorithm, { ...part, ...state.wanted, source: state.source }, []))
+  const limits = startTimeLimits(request)
+  try {
+    for (const part of partsOf({ from: 0, to: request.runs }, state)) {
+      if (state.isOver()) break
+      const input = { ...part, ...state.wanted, source: state.source }
+      state.take(
+        until(limits.runs, () => partJob.work(algorithm, input, [])),
+        part,
+      )
+    }
+    const { probes, shrinking } = limits.afterRuns()
+    const { probing } = state
+    if (probing !== undefined)
+      state.probed = until(probes, () => probeJob.work(algorithm, probing, []))
+    const explain = (violation: Violation) => ({ violation, ...explainedOf(algorithm, violation) })
+    return state.result(until(shrinking, () => state.violations().map(explain)))
+  } finally {
+    limits.close()
   }
-  const { probing } = state
-  if (probing !== undefined) state.probed = probeJob.work(algorithm, probing, [])
-  return state.result(
-    state.violations().map((violation) => ({ violation, ...explainedOf(algorithm, violation) })),
-  )
 }

@@ -24,6 +24,7 @@ const campaign = (verdicts: Coverage['verdicts'], others: Partial<FuzzResult> = 
     runs: 5,
     found: [],
     unprobed: [],
+    unfinished: [],
     coverage: {
       runs: 5,
       contended: 5,
@@ -58,6 +59,12 @@ describe('the exit code of a campaign', () => {
     const nondeterminism = ['redlock, seed 7: another run']
     expect(fuzzExitCode(campaign({}, { nondeterminism }))).toBe(2)
     expect(fuzzExitCode(campaign(violated, { nondeterminism }))).toBe(2)
+  })
+
+  it('is 4 if no time was left for the probes, unless something was found', () => {
+    const unfinished = ['late'] as const
+    expect(fuzzExitCode(campaign({}, { unfinished }))).toBe(4)
+    expect(fuzzExitCode(campaign(violated, { unfinished }))).toBe(1)
   })
 
   it('is 1 if only a probe violated a guarantee', () => {

@@ -39,11 +39,16 @@ export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   })
   // The violations may not be reproducible.
   if (nondeterminism.length > 0) return { ...outcome, exitCode: EXIT.input }
-  if (edited.length === 0) return outcome
+  const doubts = [
+    ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
+    // A probe may be the only run that violates a guarantee.
+    ...(result.unfinished.length === 0 ? [] : ['the time was up before all probes had run']),
+  ]
+  if (doubts.length === 0) return outcome
   const { exitCode } = outcome
   return {
     ...outcome,
-    whyInconclusive: [...outcome.whyInconclusive, `edited meanwhile: ${edited.join(', ')}`],
+    whyInconclusive: [...outcome.whyInconclusive, ...doubts],
     exitCode: exitCode === EXIT.held ? EXIT.inconclusive : exitCode,
   }
 }

@@ -28,7 +28,10 @@ export interface FuzzProgress {
 export interface FuzzRequest extends CampaignOptions {
   /** Maximum number of runs. */
   readonly runs: number
-  /** Time limit in ms of real time. Parts that have begun are finished. */
+  /**
+   * Time limit for the runs, in ms of real time; the first 10 are always made. Probes and shrinking get half as much CPU
+   * time in addition, and at least 10 s.
+   */
   readonly timeMs?: number
   /** Number of threads; 1 by default. Does not affect the result. */
   readonly workers?: number
@@ -93,6 +96,8 @@ export interface FuzzResult {
   readonly found: readonly ViolatedGuarantee[]
   /** Limits that could not be looked for, because the lock's own code failed in their probes. */
   readonly unprobed: readonly EndingName[]
+  /** Limits that were not looked for to the end, because the time was up or the campaign was interrupted. */
+  readonly unfinished: readonly EndingName[]
   readonly coverage: Coverage
   /** The first few runs in which the lock's own code failed. Runs are counted from 1. */
   readonly mishaps: readonly LockError[]

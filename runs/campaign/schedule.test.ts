@@ -14,6 +14,7 @@ import {
   smallestJob,
   sumOfPart,
 } from './schedule.ts'
+import { thisThread } from './workers.ts'
 import type { Job, Workers } from './workers.ts'
 
 /** The answers to these numbers, in the order in which they are taken. */
@@ -58,7 +59,7 @@ describe('a part of a campaign', () => {
 
   /** Workers that are lost in each of these runs, unless it is left out; undefined stands for the loading of the module. */
   const lostIn = (runs: readonly (number | undefined)[]): Workers => ({
-    lanes: 1,
+    ...thisThread,
     async run<Input, Answer>(
       { work }: Job<Input, Answer>,
       algorithm: typeof lock,
@@ -69,7 +70,6 @@ describe('a part of a campaign', () => {
       if (left.length === 0) return { answer: work(algorithm, input, []) }
       return { mishap: { kind: 'stalled', beat: left[0], message: 'did not end' } }
     },
-    close: () => Promise.resolve(),
   })
 
   it('is run without the runs that take their worker with them, which are errors of the lock', async () => {

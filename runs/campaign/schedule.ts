@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { probe } from '../answer/probes.ts'
+import { NOT_PROBED, probe } from '../answer/probes.ts'
 import type { Probed, ProbeOptions } from '../answer/probes.ts'
 import { LIMITS } from '../answer/endings.ts'
 import { planOfRun, runCampaign } from '../explore/campaign.ts'
@@ -80,7 +80,8 @@ export const probedBy = async (
   options: ProbeOptions,
 ): Promise<Probed> => {
   const ended = await workers.run(probeJob, algorithm, options)
-  return 'answer' in ended ? ended.answer : { failures: [], unprobed: LIMITS }
+  if ('answer' in ended) return ended.answer
+  return { ...NOT_PROBED, [ended.mishap.kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS }
 }
 
 /** Turns a run into a counterexample. */
@@ -101,7 +102,7 @@ export const sumOfLost = (lost: readonly LockError[]): CampaignSum => {
 
 /**
  * Runs a part of a campaign. A run that crashes its worker would do so again: it counts as an error of the lock, and
- * the other runs continue without it. After too many such runs, the rest is skipped.
+ * the other runs continue without it. After too many such runs, the rest is skipped. A part that is given up has no runs.
  *
  * @throws InputError if a worker is lost while it loads the module
  */
@@ -119,13 +120,18 @@ export const sumOfPart = async (
       addSum(sum, ended.answer)
       return sum
     }
-    const { beat: run, message } = ended.mishap
+    const { kind, beat: run, message } = ended.mishap
+    if (kind === 'closed') return emptySum()
     if (run === undefined) throw new InputError(`${algorithm.name}: its module ${message}`)
     const { seed } = planOfRun(algorithm, part.source, run)
     lost.push({ run, seed, message: `its code ${message}` })
   }
   return sumOfLost(lost)
 }
+
+/** Whether a sum has all runs of its part. */
+export const isWhole = ({ runs, brokenOff }: CampaignSum, { from, to }: RunRange): boolean =>
+  runs + brokenOff === to - from
 
 /** Turns a run that violated a guarantee into a counterexample. */
 export const counterexampleOfRun = async (

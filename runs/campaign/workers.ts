@@ -5,7 +5,10 @@ import type { AnyAlgorithm } from '#algorithms'
 import { isReachable, isTrusted, referenceOf } from '../plan/loaded.ts'
 import { lockOf } from '../sandbox/threads/load-in-thread.ts'
 import { canGuard, openPool } from '../sandbox/threads/pool.ts'
-import type { TaskEnd, GuardedPool } from '../sandbox/threads/pool.ts'
+import type { TaskEnd, GuardedPool, TaskEntry } from '../sandbox/threads/pool.ts'
+import type { PlansPool } from '../sandbox/threads/plans-pool.ts'
+import { until } from './deadline.ts'
+import type { Deadline } from './deadline.ts'
 
 /** Work on one lock, or on several versions of it. Input and result are plain data. */
 export interface Job<Input, Answer> {
@@ -13,6 +16,14 @@ export interface Job<Input, Answer> {
   readonly module: string
   readonly name: string
   readonly work: (algorithm: AnyAlgorithm, input: Input, others: readonly AnyAlgorithm[]) => Answer
+}
+
+/** What ends jobs early. */
+export interface JobLimits {
+  /** From then on, their searches end with what they have found. */
+  readonly deadline?: Deadline
+  /** Once it is aborted, a job that hangs soon ends with a mishap of the kind `closed`. */
+  readonly interrupt?: AbortSignal | undefined
 }
 
 /** Runs jobs, one after the other or several at once. */
@@ -25,21 +36,26 @@ export interface Workers {
     input: Input,
     others?: readonly AnyAlgorithm[],
   ): Promise<TaskEnd<Answer>>
+  /** The same workers, with these limits for their jobs. */
+  within(limits: JobLimits): Workers
   /** Ends running jobs with an error of the kind `closed`. */
   close(): Promise<void>
 }
 
-/** Runs each job in this thread. */
-export const thisThread: Workers = {
+const here = ({ deadline }: JobLimits): Workers => ({
   lanes: 1,
+  within: here,
   async run({ work }, algorithm, input, others = []) {
-    const answer = work(algorithm, input, others)
+    const answer = until(deadline, () => work(algorithm, input, others))
     // Lets the event loop run, so that signals can arrive.
     await setImmediate()
     return { answer }
   },
   close: () => Promise.resolve(),
-}
+})
+
+/** Runs each job in this thread. */
+export const thisThread: Workers = here({})
 
 /** A job as it is sent to a thread. */
 interface SentJob {
@@ -48,6 +64,7 @@ interface SentJob {
   /** The lock, and the others. */
   readonly references: readonly string[]
   readonly input: unknown
+  readonly deadline?: Deadline | undefined
 }
 
 /** Runs a job in a thread, which loads the locks again. */
@@ -56,46 +73,63 @@ export const runSentJob = async ({
   name,
   references,
   input,
+  deadline,
 }: SentJob): Promise<unknown> => {
-  // Loaded before the lock, because loading a lock sets traps that later modules would store in variables.
   const jobs = (await import(module)) as Readonly<Record<string, Job<unknown, unknown>>>
   const locks: AnyAlgorithm[] = []
   for (const reference of references) locks.push((await lockOf(reference)).lock)
   const [lock, ...others] = locks
-  return lock && jobs[name]?.work(lock, input, others)
+  return lock && until(deadline, () => jobs[name]?.work(lock, input, others))
 }
 
-const threads = (count: number): Workers => {
+const ENTRY: TaskEntry = { filename: new URL(import.meta.url), name: 'runSentJob' }
+
+/** The threads behind workers. */
+interface JobThreads {
+  readonly lanes: number
+  pool(): GuardedPool<SentJob, unknown>
+  close(): Promise<void>
+}
+
+const inThreads = (threads: JobThreads, limits: JobLimits = {}): Workers => ({
+  lanes: threads.lanes,
+  within: (other) => inThreads(threads, other),
+  run<Input, Answer>(
+    job: Job<Input, Answer>,
+    algorithm: AnyAlgorithm,
+    input: Input,
+    others: readonly AnyAlgorithm[] = [],
+  ) {
+    const locks = [algorithm, ...others]
+    // Other threads cannot load a lock that is in no file.
+    if (!locks.every(isReachable)) return here(limits).run(job, algorithm, input, others)
+    const { module, name } = job
+    const { deadline, interrupt } = limits
+    const sent = { module, name, references: locks.map(referenceOf), input, deadline }
+    return threads.pool().run(sent, interrupt) as Promise<TaskEnd<Answer>>
+  },
+  close: () => threads.close(),
+})
+
+const newThreads = (count: number): Workers => {
   // Opened with the first job, because a short campaign may have none for it.
   let pool: GuardedPool<SentJob, unknown> | undefined
-  return {
+  return inThreads({
     // One more than there are threads, so that no thread waits for its next job.
     lanes: count + 1,
-    run<Input, Answer>(
-      job: Job<Input, Answer>,
-      algorithm: AnyAlgorithm,
-      input: Input,
-      others: readonly AnyAlgorithm[] = [],
-    ) {
-      const locks = [algorithm, ...others]
-      // Other threads cannot load a lock that is in no file.
-      if (!locks.every(isReachable)) return thisThread.run(job, algorithm, input, others)
-      const { module, name } = job
-      const sent = { module, name, references: locks.map(referenceOf), input }
-      pool ??= openPool({
-        filename: new URL(import.meta.url),
-        name: 'runSentJob',
-        workers: count,
-      })
-      return pool.run(sent) as Promise<TaskEnd<Answer>>
-    },
+    pool: () => (pool ??= openPool({ ...ENTRY, workers: count })),
     close: async () => pool?.close(),
-  }
+  })
 }
+
+/** Runs jobs in a thread that has loaded their lock already, and leaves it open. */
+export const workerOf = (loaded: PlansPool): Workers =>
+  // A second lane would begin a part that a short campaign does not need.
+  inThreads({ lanes: 1, pool: () => loaded.withEntry(ENTRY), close: () => Promise.resolve() })
 
 /** Workers for these locks. They use threads for speed, or because a lock may hang or take all memory. */
 export const openWorkers = (algorithms: readonly AnyAlgorithm[], count: number): Workers => {
   const reachable = algorithms.filter(isReachable)
   const wantsThreads = count > 1 ? reachable.length > 0 : !reachable.every(isTrusted)
-  return canGuard && wantsThreads ? threads(count) : thisThread
+  return canGuard && wantsThreads ? newThreads(count) : thisThread
 }

@@ -13,6 +13,7 @@ import { beginRun } from '../run/heartbeat.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
+import { isTimeUp } from '../run/time-up.ts'
 import { rerunRemark, rerunsOf } from './rerun-check.ts'
 import { addBrokenOff, addError, addRun, addSum, emptySum } from './sum.ts'
 import type { CampaignSum } from './sum.ts'
@@ -44,8 +45,11 @@ export interface RunRange {
 /** Runs per part: enough to be worth sending to a thread, few enough to wait for. */
 export const PART_RUNS = 200
 
+/** The first runs of a campaign are made however short its time is, because a result needs runs. */
+export const RUNS_MIN = 10
+
 /** Ends of the first parts if a campaign stops at the first violation: most then need only a few runs. */
-const FIRST_ENDS = [10, 50]
+const FIRST_ENDS = [RUNS_MIN, 50]
 
 /** Splits runs into parts. The first parts are short if only the first violation is wanted. */
 export function* partsOf(
@@ -114,6 +118,8 @@ const runPart = (
   const plans = plansOf(algorithm, source, part)
   if ('skip' in plans) return { ...sum, skip: plans.skip }
   const { from, skip = [], checked } = part
+  // Skipped runs count as errors, so a result has to include the runs before them.
+  const neededUntil = Math.max(RUNS_MIN, ...skip)
   const checkers = checkersOf(algorithm).filter(
     ({ guarantee }) => checked?.includes(guarantee) ?? true,
   )
@@ -122,6 +128,7 @@ const runPart = (
     for (const [index, plan] of plans.entries()) {
       const number = from + index
       if (skip.includes(number)) continue
+      if (number >= neededUntil && isTimeUp()) break
       begun(number)
       try {
         const facts: FactEvent[] = []
@@ -148,7 +155,7 @@ type Ended = (run: number, result: RunResult, facts: readonly FactEvent[]) => vo
 
 /**
  * Runs a part of a campaign in this thread. If the lock's own code fails in a run, the others continue. `begun`
- * receives the number of each run before it begins.
+ * receives the number of each run before it begins. When the time is up, the remaining runs are left out.
  */
 export const runCampaign = (
   algorithm: AnyAlgorithm,

@@ -6,6 +6,7 @@ import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunOptions, RunResult } from '../run/run-plan.ts'
+import { isTimeUp } from '../run/time-up.ts'
 import { isSame } from '../plan/defaults.ts'
 import { waitsInVain } from './unrecoverable.ts'
 import { weakenings, weakeningsByPart } from './weaken.ts'
@@ -18,7 +19,7 @@ export interface Shrunk {
   readonly plan: Plan
   /** The number of plans that were tried. */
   readonly tries: number
-  /** Whether the result is 1-minimal: every plan that is one step weaker was tried and does not fail. False if the tries ran out. */
+  /** Whether the result is 1-minimal: every plan that is one step weaker was tried and does not fail. False if the tries or the time ran out. */
   readonly minimal: boolean
   /** The number of plans that are one step weaker than the result. If it is minimal, each of them was tried. */
   readonly weaker: number
@@ -116,7 +117,7 @@ export const shrink = (
       let index = 0
       for (const candidate of weaken(smallest, algorithm)) {
         if (index++ < from) continue
-        if (tries === triesMax)
+        if (tries === triesMax || isTimeUp())
           return {
             plan: smallest,
             tries,

@@ -78,6 +78,8 @@ const coverage = v.object({
   edited: v.array(text),
   /** Limits that could not be looked for, because the lock's own code failed in their probes. */
   unprobed: v.array(text),
+  /** Limits that were not looked for to the end, because the time was up or the campaign was interrupted. */
+  unfinished: v.array(text),
   /** Why the campaign ended. */
   stopped: v.picklist(['runs', 'time', 'found', 'interrupted', 'failures']),
   exitCode,
@@ -120,6 +122,7 @@ const coverageJson = (result: FuzzResult): FuzzJson['coverage'][number] => {
     nondeterminism: result.nondeterminism,
     edited: result.edited,
     unprobed: result.unprobed,
+    unfinished: result.unfinished,
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
     exitCode: fuzzExitCode(result),
   }

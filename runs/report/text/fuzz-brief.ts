@@ -16,7 +16,7 @@ import {
   runsText,
   showLine,
   signOfFound,
-  unprobedText,
+  incompleteTexts,
 } from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
 import { eventTable, storyText } from './story-text.ts'
@@ -114,7 +114,7 @@ const coverageText = (result: FuzzResult): string => {
     ...(stuck === 0 ? [] : [`a release never returned in ${countOf(stuck, 'run')}`]),
     ...(neverLanded.length === 0 ? [] : [`never took effect: ${listed(neverLanded)}`]),
     ...(untested.length === 0 ? [] : [`untested: ${listed(untested)}`]),
-    ...unprobedText(result),
+    ...incompleteTexts(result),
   ].join('; ')
 }
 

@@ -160,9 +160,15 @@ export const endedText = ({ processEnded, runs }: FuzzResult): string | undefine
     ? undefined
     : `its own code ended a process in ${numeral(processEnded.runs)} of ${countOf(runs, 'run')}: ${processEnded.first.message}`
 
-/** That the limits of the lock may be incomplete; nothing if they are not. */
-export const unprobedText = ({ unprobed }: FuzzResult): readonly string[] =>
-  unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]
+/** What is missing from the answer: limits of the lock, or smallest counterexamples. Nothing if it is complete. */
+export const incompleteTexts = ({ unprobed, unfinished, found }: FuzzResult): readonly string[] => {
+  const unshrunk = found.filter(({ counterexample }) => !counterexample.minimal).length
+  return [
+    ...(unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]),
+    ...(unfinished.length === 0 ? [] : [`no time was left to probe for ${listed(unfinished)}`]),
+    ...(unshrunk === 0 ? [] : [`not fully shrunk: ${countOf(unshrunk, 'counterexample')}`]),
+  ]
+}
 
 /** The coverage of the campaign. */
 const coverageTexts = (result: FuzzResult): readonly string[] => {
@@ -177,7 +183,7 @@ const coverageTexts = (result: FuzzResult): readonly string[] => {
     ...(neverLanded.length === 0 ? [] : [`never took effect: ${neverLanded.join(', ')}`]),
     ...heldText(result),
     ...(untested.length === 0 ? [] : [`untested: ${untested.join(', ')}`]),
-    ...unprobedText(result),
+    ...incompleteTexts(result),
     ...(ended === undefined ? [] : [ended]),
   ]
 }

@@ -5,8 +5,10 @@ import { LocksimBug } from '#sim'
 import { firstDifference, tellDifference } from '../../files/trace-difference.ts'
 import type { EventDifference } from '../../files/trace-difference.ts'
 import type { Plan } from '../../plan/plan.ts'
+import { runPlans } from './plans-task.ts'
 import type { PlansResult, PlanRun, PlansTask } from './plans-task.ts'
 import { openPlansPool } from './plans-pool.ts'
+import type { PlansPool } from './plans-pool.ts'
 import type { Mishap } from './pool.ts'
 import type { Limits } from './watch.ts'
 import { STATEFUL_CAUSE } from '../../explore/rerun-check.ts'
@@ -38,6 +40,17 @@ export interface AuditRequest {
   readonly tracedMax?: number
 }
 
+/** What a command adds to the request. */
+export interface AuditOptions {
+  /**
+   * A thread that has only loaded the lock, as this one has. The audit then uses these two, because loading the lock in new
+   * threads takes longer than the audit itself.
+   */
+  readonly loaded?: PlansPool | undefined
+  /** Once it is aborted, a run that hangs is not waited for. */
+  readonly interrupt?: AbortSignal | undefined
+}
+
 /** The outcome of a run as a text that can be compared. */
 const outcomeOf = ({ hash, error }: PlanRun): string => hash ?? `error: ${error}`
 
@@ -60,31 +73,45 @@ class Lost extends Error {
   }
 }
 
-/** Opens a thread that keeps its module from one task to the next. */
-const openThread = (limits: Limits) => {
-  const pool = openPlansPool(limits)
-  return {
-    async run(task: PlansTask): Promise<PlansResult> {
-      const ended = await pool.run(task)
-      if ('mishap' in ended) throw new Lost(ended.mishap)
-      return ended.answer
-    },
-    close: () => pool.close(),
+/** Runs plans, and keeps its module from one task to the next. */
+type Thread = (task: PlansTask) => Promise<PlansResult>
+
+/** Uses a thread for as long as `body` runs. */
+type WithThread = <Result>(body: (thread: Thread) => Promise<Result>) => Promise<Result>
+
+const threadOf =
+  (pool: PlansPool, interrupt: AbortSignal | undefined): Thread =>
+  async (task) => {
+    const ended = await pool.run(task, interrupt)
+    if ('mishap' in ended) throw new Lost(ended.mishap)
+    return ended.answer
   }
+
+/** The threads of an audit. */
+interface AuditThreads {
+  readonly first: WithThread
+  /** It gets only plans that have finished twice in the first. */
+  readonly fresh: WithThread
+  readonly another: WithThread
 }
 
-type Thread = ReturnType<typeof openThread>
-
-const withThread = async <Result>(
-  limits: Limits,
-  body: (thread: Thread) => Promise<Result>,
-): Promise<Result> => {
-  const thread = openThread(limits)
-  try {
-    return await body(thread)
-  } finally {
-    await thread.close()
+const threadsFor = (limits: Limits, { loaded, interrupt }: AuditOptions): AuditThreads => {
+  const another: WithThread = async (body) => {
+    await setTimeout(APART_MS)
+    const pool = openPlansPool(limits)
+    try {
+      return await body(threadOf(pool, interrupt))
+    } finally {
+      await pool.close()
+    }
   }
+  return loaded === undefined
+    ? { first: another, fresh: another, another }
+    : {
+        first: (body) => body(threadOf(loaded, interrupt)),
+        fresh: (body) => body(runPlans),
+        another,
+      }
 }
 
 const STATEFUL = ['the first time it has', 'the second time it has'] as const
@@ -140,13 +167,13 @@ const refusedIn = (result: PlansResult, plans: readonly Plan[]): readonly Nondet
 const tracedStateful = (
   { reference, plans }: AuditRequest,
   traced: readonly number[],
-  limits: Limits,
+  withThread: WithThread,
 ): Promise<readonly Nondeterminism[]> =>
   // Repeats all runs in the same order in a new thread, so that the module gets into the same state again.
-  withThread(limits, async (thread) => {
+  withThread(async (thread) => {
     const task = { reference, plans, traced }
-    const one = await thread.run(task)
-    const other = await thread.run(task)
+    const one = await thread(task)
+    const other = await thread(task)
     return traced.map((index) =>
       differing('stateful', one, plans[index] as Plan, one.runs[index], other.runs[index]),
     )
@@ -159,32 +186,35 @@ const tracedFresh = async (
 ): Promise<readonly Nondeterminism[]> => {
   // Uses the same threads, which still have the modules that differ.
   const task = { reference, plans, traced }
-  const one = await threads[0].run(task)
-  const other = await threads[1].run(task)
+  const one = await threads[0](task)
+  const other = await threads[1](task)
   return traced.map((index) =>
     differing('fresh', one, plans[index] as Plan, one.runs[index], other.runs[index]),
   )
 }
 
-const audit = async (request: AuditRequest): Promise<readonly Nondeterminism[]> => {
+const audit = async (
+  request: AuditRequest,
+  options: AuditOptions,
+): Promise<readonly Nondeterminism[]> => {
   const { reference, plans, limits = {}, tracedMax = 3 } = request
   const task = { reference, plans, traced: [] }
-  return withThread(limits, async (thread) => {
-    const first = await thread.run(task)
+  const threads = threadsFor(limits, options)
+  return threads.first(async (thread) => {
+    const first = await thread(task)
     const refused = refusedIn(first, plans)
     // If no run finished, there is nothing to compare.
     if (first.runs.every(({ error }) => error !== undefined)) return refused
-    const again = await thread.run(task)
-    await setTimeout(APART_MS)
-    return withThread(limits, async (freshThread) => {
-      const fresh = await freshThread.run(task)
+    const again = await thread(task)
+    return threads.fresh(async (freshThread) => {
+      const fresh = await freshThread(task)
       const stateful = partings(first, again).slice(0, tracedMax)
       const other = partings(first, fresh).slice(0, tracedMax)
       // Gives both threads the same number of runs, so that only the loaded modules can differ.
-      if (other.length > 0) await freshThread.run(task)
+      if (other.length > 0) await freshThread(task)
       return [
         ...refused,
-        ...(stateful.length === 0 ? [] : await tracedStateful(request, stateful, limits)),
+        ...(stateful.length === 0 ? [] : await tracedStateful(request, stateful, threads.another)),
         ...(other.length === 0 ? [] : await tracedFresh(request, other, [thread, freshThread])),
       ]
     })
@@ -199,9 +229,10 @@ const audit = async (request: AuditRequest): Promise<readonly Nondeterminism[]> 
  */
 export const auditDeterminism = async (
   request: AuditRequest,
+  options: AuditOptions = {},
 ): Promise<readonly Nondeterminism[]> => {
   try {
-    return await audit(request)
+    return await audit(request, options)
   } catch (error) {
     if (!(error instanceof Lost)) throw error
     const { beat, message } = error.mishap

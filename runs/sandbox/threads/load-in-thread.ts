@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { LocksimBug, wordsOf } from '#sim'
+import { absoluteReference } from '../../files/module-path.ts'
 import { InputError } from '../../plan/errors.ts'
 import { loadAlgorithms } from '../load/load-locks.ts'
 import { isPathReference } from '../../plan/reference.ts'
@@ -36,12 +37,13 @@ const loadGuarded = async (reference: string): Promise<LoadedLock> => {
  */
 export const lockOf = async (reference: string): Promise<LoadedLock> => {
   if (!isPathReference(reference)) return { lock: await load(reference), calls: new Map() }
-  const before = loaded.get(reference)
+  const key = absoluteReference(reference)
+  const before = loaded.get(key)
   if (before !== undefined) return before
   const now = loadGuarded(reference).catch((error: unknown) => {
     if (error instanceof InputError) throw error
     throw new InputError(`${reference}: threw ${wordsOf(error)} while it was loaded`)
   })
-  loaded.set(reference, now)
+  loaded.set(key, now)
   return now
 }

@@ -21,11 +21,14 @@ export interface Mishap {
 /** How a task ended. */
 export type TaskEnd<Answer> = { readonly answer: Answer } | { readonly mishap: Mishap }
 
-/** The code to run, the number of threads, and their limits. */
-export interface PoolOptions extends Limits {
-  /** A compiled module of locksim, and the exported function that runs one task. */
+/** A compiled module of locksim, and the exported function that runs one task. */
+export interface TaskEntry {
   readonly filename: URL
   readonly name: string
+}
+
+/** The code to run, the number of threads, and their limits. */
+export interface PoolOptions extends TaskEntry, Limits {
   readonly workers: number
 }
 
@@ -33,8 +36,12 @@ export interface PoolOptions extends Limits {
 export interface GuardedPool<Task, Answer> {
   /**
    * Runs a task in one of the threads. Errors of the task are thrown here; the loss of its thread is a result.
+   *
+   * @param interrupt once it is aborted, a task that makes no progress soon ends with a mishap of the kind `closed`
    */
-  run(task: Task): Promise<TaskEnd<Answer>>
+  run(task: Task, interrupt?: AbortSignal): Promise<TaskEnd<Answer>>
+  /** The same threads for another kind of task. They keep the modules that they have loaded. */
+  withEntry<OtherTask, OtherAnswer>(entry: TaskEntry): GuardedPool<OtherTask, OtherAnswer>
   /** Ends all threads. Tasks that are still running end with a mishap of the kind `closed`. */
   close(): Promise<void>
 }
@@ -95,11 +102,10 @@ const openThreads = async (workers: number, heapMb: number) => {
 
 /** Opens a pool and starts its threads. */
 export const openPool = <Task, Answer>({
-  filename,
-  name,
   workers,
   stallMs = 10_000,
   heapMb = 512,
+  ...firstEntry
 }: PoolOptions): GuardedPool<Task, Answer> => {
   if (!canGuard) throw new LocksimBug('threads cannot load sources that were not compiled')
   let threads: readonly Worker[] = []
@@ -115,9 +121,13 @@ export const openPool = <Task, Answer>({
   let isClosed = false
 
   /** Undefined if another task may have caused the failure. */
-  const attempt = async (task: Task): Promise<TaskEnd<Answer> | undefined> => {
+  const attempt = async (
+    { filename, name }: TaskEntry,
+    task: unknown,
+    interrupt: AbortSignal | undefined,
+  ): Promise<TaskEnd<unknown> | undefined> => {
     const pool = await opening
-    const watched = watch.begin()
+    const watched = watch.begin(interrupt)
     const { memory, stop } = watched
     let answered: Answered
     try {
@@ -125,28 +135,30 @@ export const openPool = <Task, Answer>({
       answered = await pool.run(sent, { signal: stop.signal })
     } catch (error) {
       const { run } = readHeartbeat(memory)
-      if (isClosed) return { mishap: { kind: 'closed', beat: run, message: 'was stopped' } }
+      if (isClosed || watched.blame === 'abandoned')
+        return { mishap: { kind: 'closed', beat: run, message: 'was stopped' } }
       if (watched.blame === 'out-of-memory' && watched.isSuspect) return undefined
       return { mishap: mishapOf(error, { blame: watched.blame, run }, limits) }
     } finally {
       watch.end(watched)
     }
     if ('thrown' in answered) throw rebuilt(answered.thrown)
-    return { answer: answered.answer as Answer }
+    return { answer: answered.answer }
   }
 
-  return {
-    async run(task) {
+  const withEntry = <Given, Result>(entry: TaskEntry): GuardedPool<Given, Result> => ({
+    withEntry,
+    async run(task, interrupt) {
       if (isClosed) throw new LocksimBug('a task was given to a pool that is closed')
-      let ended = await turns.shared(() => attempt(task))
+      let ended = await turns.shared(() => attempt(entry, task, interrupt))
       // Tasks are repeatable, so running it alone shows whether it was the one that used the memory.
       while (ended === undefined) {
         ended = await turns.exclusive(async () => {
           await watch.settled()
-          return attempt(task)
+          return attempt(entry, task, interrupt)
         })
       }
-      return ended
+      return ended as TaskEnd<Result>
     },
     async close() {
       isClosed = true
@@ -154,5 +166,6 @@ export const openPool = <Task, Answer>({
       const pool = await opening
       await pool.destroy()
     },
-  }
+  })
+  return withEntry(firstEntry)
 }

@@ -1,17 +1,29 @@
 /** Loads and runs a user's module in a thread that may be lost, before it runs where it could do harm. */
 
 import { SimulationError } from '#sim'
+import { absoluteReference } from '../../files/module-path.ts'
 import { InputError } from '../../plan/errors.ts'
 import type { Plan } from '../../plan/plan.ts'
-import type { PlansResult, PlansTask } from './plans-task.ts'
 import { openPlansPool } from './plans-pool.ts'
+import type { PlansPool } from './plans-pool.ts'
 import { canGuard } from './pool.ts'
-import type { GuardedPool } from './pool.ts'
 import type { PlanToShrink, SimilarFound, SimilarPlans } from './similar-runs.ts'
 import type { Limits } from './watch.ts'
 
 /** The thread in which modules were loaded last. It stays open for their runs, and ends with the process. */
-let stage: GuardedPool<PlansTask, PlansResult> | undefined
+let stage: PlansPool | undefined
+/** The absolute reference of the lock in it, if it has only one and has run no plan. */
+let unused: string | undefined
+
+/**
+ * That thread, if it has done nothing but load this lock. It is then as good as a new one, and is handed out only once.
+ * The caller must not close it.
+ */
+export const takeLoadedThread = (reference: string): PlansPool | undefined => {
+  if (unused !== absoluteReference(reference)) return undefined
+  unused = undefined
+  return stage
+}
 
 /**
  * Loads modules in a new thread, and keeps it for later runs, because loading real code takes longer than running it.
@@ -22,6 +34,7 @@ export const rehearseLoading = async (
   references: readonly string[],
   limits: Limits = {},
 ): Promise<void> => {
+  unused = undefined
   await stage?.close()
   stage = openPlansPool(limits)
   for (const reference of references) {
@@ -31,6 +44,14 @@ export const rehearseLoading = async (
     const hint = kind === 'stalled' ? '; does it contain an endless loop?' : ''
     throw new InputError(`${reference}: its module ${message}${hint}`)
   }
+  const [only, ...others] = references
+  if (only !== undefined && others.length === 0) unused = absoluteReference(only)
+}
+
+/** The thread with the modules, or a new one. */
+const poolForRuns = (limits: Limits): PlansPool => {
+  unused = undefined
+  return stage ?? openPlansPool(limits)
 }
 
 /**
@@ -44,7 +65,7 @@ export const rehearse = async (
 ): Promise<InputError | SimulationError | undefined> => {
   // Uncompiled sources have no threads.
   if (!canGuard) return undefined
-  const pool = stage ?? openPlansPool(limits)
+  const pool = poolForRuns(limits)
   const named = `${plan.algorithm}, seed ${plan.seed}`
   try {
     const ended = await pool.run({ reference, plans: [plan], traced: [] })
@@ -80,7 +101,7 @@ export const rehearseSimilar = async (
   limits: Limits = {},
 ): Promise<SimilarEnded | undefined> => {
   if (!canGuard) return undefined
-  const pool = stage ?? openPlansPool(limits)
+  const pool = poolForRuns(limits)
   try {
     const ended = await pool.run({ reference, plans: [], traced: [], similar })
     return 'mishap' in ended ? { mishap: ended.mishap.message } : (ended.answer.similar ?? {})

@@ -1,7 +1,7 @@
 /** Watching threads: one that waits or works for too long is ended, one that gets little processor time is not. */
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { beginRun, heartbeat, useHeartbeat } from '../../run/heartbeat.ts'
+import { beginRun, heartbeat, ownWork, useHeartbeat } from '../../run/heartbeat.ts'
 import { openWatch } from './watch.ts'
 
 const STALL_MS = 1_000
@@ -41,9 +41,9 @@ const wait = (ms: number): void => {
 }
 
 /** A watch over one task that has begun its first run. */
-const watchedTask = () => {
+const watchedTask = (interrupt?: AbortSignal) => {
   const watch = openWatch({ stallMs: STALL_MS, heapMb: 1_000_000 }, () => activeMs)
-  const watched = watch.begin()
+  const watched = watch.begin(interrupt)
   useHeartbeat(watched.memory)
   beginRun(0)
   return watched
@@ -57,6 +57,23 @@ describe('the watch over threads', () => {
     wait(2 * LOOK_MS)
     expect(watched.blame).toBe('stalled')
     expect(watched.stop.signal.aborted).toBe(true)
+  })
+
+  it('does not count the time in which locksim compiles a module, only what follows', () => {
+    const watched = watchedTask()
+    ownWork(() => pass(5 * STALL_MS, 1))
+    pass(STALL_MS, 1)
+    expect(watched.blame).toBeUndefined()
+    pass(2 * LOOK_MS, 1)
+    expect(watched.blame).toBe('stalled')
+  })
+
+  it('after an interruption waits for a task only while it makes progress', () => {
+    const watched = watchedTask(AbortSignal.abort())
+    pass(5 * STALL_MS, 0.1, heartbeat)
+    expect(watched.blame).toBeUndefined()
+    pass(STALL_MS, 0.1)
+    expect(watched.blame).toBe('abandoned')
   })
 
   it('counts processor time, not time: on a busy machine a task may take longer', () => {

@@ -17,7 +17,9 @@ export interface Watched {
   /** Ends its thread. */
   readonly stop: AbortController
   /** Why it was ended, if it was. */
-  blame: 'stalled' | 'out-of-memory' | undefined
+  blame: 'stalled' | 'out-of-memory' | 'abandoned' | undefined
+  /** Aborted when the user no longer wants to wait for a task that makes no progress. */
+  readonly interrupt: AbortSignal | undefined
   /** Whether other tasks ran since its last heartbeat, so that the memory may have been theirs. */
   isSuspect: boolean
   /** The last heartbeat, the number of checks since then, and the memory at that time. */
@@ -36,6 +38,8 @@ const LOOK_MS = 50
 const MEBIBYTE = 2 ** 20
 /** Memory that does not settle within so many checks is not waited for any longer. */
 const SETTLING_LOOKS = 40
+/** After an interruption, a task without a heartbeat for so many checks is abandoned. */
+const ABANDONED_LOOKS = 20
 /** Share of a period below which threads count as waiting. */
 const IDLE = 0.02
 /** Number of periods without processor time after which a thread that is not idle counts as blocked, e.g. by `Atomics.wait`. */
@@ -45,7 +49,7 @@ const BLOCKED_PERIODS = 6
 const FAIR_SHARE = 0.8
 
 /** CPU time of all threads of this process. */
-const cpuTimeMs = (): number => {
+export const cpuTimeMs = (): number => {
   const { user, system } = process.cpuUsage()
   return (user + system) / 1_000
 }
@@ -74,9 +78,10 @@ export const openWatch = ({ stallMs, heapMb }: Required<Limits>, activeMs: () =>
   /** Tasks that have begun, but had no heartbeat since the last check. */
   const silent = (residentBytes: number, cpuMs: number, active: number): readonly Watched[] =>
     [...tasks].filter((watched) => {
-      const { beats } = readHeartbeat(watched.memory)
+      const { beats, isOwnWork } = readHeartbeat(watched.memory)
       // Without any heartbeat the task is still queued.
-      const isSilent = beats !== 0n && beats === watched.beats && watched.blame === undefined
+      const isSilent =
+        beats !== 0n && beats === watched.beats && !isOwnWork && watched.blame === undefined
       watched.silentLooks = isSilent ? watched.silentLooks + 1 : 0
       if (!isSilent) {
         Object.assign(watched, { residentBytes, cpuMs, periodActiveMs: active, changes })
@@ -93,6 +98,8 @@ export const openWatch = ({ stallMs, heapMb }: Required<Limits>, activeMs: () =>
     // V8's own limit does not count buffers, and does not stop a single array that grows by half at a time.
     for (const watched of quiet) {
       if (residentBytes - watched.residentBytes > heapMb * MEBIBYTE) end(watched, 'out-of-memory')
+      else if (watched.interrupt?.aborted === true && watched.silentLooks >= ABANDONED_LOOKS)
+        end(watched, 'abandoned')
     }
     // Checks are counted instead of time: none happen while this thread is blocked.
     for (const watched of quiet) {
@@ -114,11 +121,12 @@ export const openWatch = ({ stallMs, heapMb }: Required<Limits>, activeMs: () =>
 
   return {
     /** Watches a task that is about to be queued. */
-    begin(): Watched {
+    begin(interrupt?: AbortSignal): Watched {
       const watched: Watched = {
         memory: makeHeartbeat(),
         stop: new AbortController(),
         blame: undefined,
+        interrupt,
         isSuspect: false,
         beats: 0n,
         silentLooks: 0,

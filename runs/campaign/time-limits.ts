@@ -1,0 +1,49 @@
+/** When the runs of a campaign end, and how long the work after them may take. */
+
+import { deadlineIn, expire } from './deadline.ts'
+import type { Deadline } from './deadline.ts'
+import type { FuzzRequest } from './fuzz-request.ts'
+
+/**
+ * Probes and shrinking get this share of the time limit in addition, and at least so many ms: the answer needs them. It is
+ * processor time, so that a busy machine does not take anything from the answer.
+ */
+const AFTER_SHARE = 0.5
+const AFTER_MIN_MS = 10_000
+
+/** The deadlines of the work that follows the runs. */
+interface LaterDeadlines {
+  readonly probes: Deadline
+  readonly shrinking: Deadline
+}
+
+/** The deadlines of a campaign that begins now. */
+export interface TimeLimits {
+  readonly runs: Deadline
+  /** Called once, when the runs have ended. */
+  afterRuns(): LaterDeadlines
+  /** Stops listening to the signal. */
+  close(): void
+}
+
+/** Starts the time of a campaign. An interruption ends the phase that is in progress: the runs, or everything after them. */
+export const startTimeLimits = ({ timeMs = Infinity, signal }: FuzzRequest): TimeLimits => {
+  const beganMs = performance.now()
+  const runs = deadlineIn(timeMs)
+  let current = [runs]
+  const interrupt = (): void => current.forEach(expire)
+  signal?.addEventListener('abort', interrupt)
+  return {
+    runs,
+    afterRuns() {
+      const limitMs = signal?.aborted === true ? 0 : timeMs
+      const leftMs = Math.max(0, limitMs - (performance.now() - beganMs))
+      const extraMs = Math.max(AFTER_MIN_MS, AFTER_SHARE * limitMs)
+      const probes = deadlineIn(leftMs + extraMs / 2, extraMs / 2)
+      const shrinking = deadlineIn(leftMs + extraMs, extraMs)
+      current = [probes, shrinking]
+      return { probes, shrinking }
+    },
+    close: () => signal?.removeEventListener('abort', interrupt),
+  }
+}
