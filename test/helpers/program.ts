@@ -16,7 +16,11 @@ export interface Simulated {
 }
 
 /** Calls the function `acquire` of a module once in a simulated process. */
-export const simulate = (file: string, horizonMs = 20_000): Simulated => {
+export const simulate = (
+  file: string,
+  horizonMs = 20_000,
+  faults: readonly object[] = [],
+): Simulated => {
   const lines: string[] = []
   const deaths: string[] = []
   const lock: AnyLock = realLock({
@@ -40,6 +44,7 @@ export const simulate = (file: string, horizonMs = 20_000): Simulated => {
     clients: 1,
     workload: { retryMs: horizonMs },
     horizonMs,
+    faults,
   })
   const result = run(plan, {
     algorithm: lock,
