@@ -1,6 +1,11 @@
 /** Small programs print the same in a simulated process as in Node, whose output is recorded beside them. */
 
-import { readdirSync, readFileSync } from 'node:fs'
+// `UPDATE=1 npx vitest run test/node-behaviour.test.ts` records the output of those that need no server. It needs Node 20.
+// For a new program, create an empty `.log` first. The others are recorded by hand: those that start with `net-` or `fault-`
+// need Redis, and those that start with `http-` need `node real-server.mjs`.
+
+import { execFileSync } from 'node:child_process'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { simulate } from './helpers/program.ts'
@@ -12,33 +17,80 @@ const PROGRAMS = readdirSync(FOLDER)
   .filter((file) => file.endsWith('.log'))
   .map((file) => basename(file, '.log'))
 
+const NEEDS_NETWORK = /^(?:dns|fault|http|net|tls)-/
+
 /** Programs that start with `fault-` print `kill` at this time, and their server is back a second later. */
 const KILL = { kind: 'crash', node: 'redis', at: 501, forMs: 1000 }
 
+interface Difference {
+  /** Why it stays, and why no lock can notice it. */
+  readonly because: string
+  readonly prints: readonly string[]
+}
+
+/** Programs that print something else in a simulated process. */
+const DIFFERENCES: Readonly<Record<string, Difference>> = {
+  'error-stack': {
+    because:
+      'printed stacks are part of the hash of a run, and their frames depend on the machine; packages that look up their caller get frames (error-caller)',
+    prints: ['false 0', 'false'],
+  },
+}
+
+const overflow = (ms: number): string =>
+  `TimeoutOverflowWarning: ${ms} does not fit into a 32-bit signed integer. Timeout duration was set to 1.`
+
+/** The notes for the warnings of a program. Node prints them on standard error, which is not recorded. */
+const WARNINGS: Readonly<Record<string, readonly string[]>> = {
+  'events-max-listeners': [
+    'MaxListenersExceededWarning: Possible EventEmitter memory leak detected. 11 x listeners added. MaxListeners is 10.',
+  ],
+  'process-deprecation': ['DeprecationWarning: [A1] old', 'DeprecationWarning: older'],
+  'process-warning': ['one', 'two', 'three', 'TypeError: four'],
+  'timer-clamping': [overflow(2 ** 31), overflow(Infinity)],
+}
+
+const textOf = (file: string): string => readFileSync(join(FOLDER, file), 'utf8')
+
 const simulated = (name: string): readonly string[] => {
   const file = realModule({
-    'lock.mjs': `import './${name}.mjs'
+    // A name of its own, because compiled modules are cached by name.
+    [`${name}.sim.mjs`]: `import './${name}.mjs'
 import { answer } from './answers.mjs'
 export const services = { localhost: answer }
 export const acquire = () => new Promise(() => undefined)
 export const release = () => undefined`,
-    ...Object.fromEntries(
-      [name, 'answers'].map((each) => [
-        `${each}.mjs`,
-        readFileSync(join(FOLDER, `${each}.mjs`), 'utf8'),
-      ]),
-    ),
+    ...Object.fromEntries([`${name}.mjs`, 'answers.mjs'].map((each) => [each, textOf(each)])),
   })
   return simulate(file, 20_000, name.startsWith('fault-') ? [KILL] : []).lines
 }
 
-const recorded = (name: string): readonly string[] =>
-  readFileSync(join(FOLDER, `${name}.log`), 'utf8')
-    .trimEnd()
-    .split('\n')
+/** Runs a program in Node, and saves its output without spaces at the ends of lines, as in notes. */
+const record = (name: string): void => {
+  if (!process.version.startsWith('v20.')) throw new Error('recording needs Node 20')
+  const output = execFileSync(process.execPath, ['--no-warnings', join(FOLDER, `${name}.mjs`)], {
+    encoding: 'utf8',
+    env: {},
+  })
+  writeFileSync(join(FOLDER, `${name}.log`), output.replaceAll(/ +$/gm, ''))
+}
+
+const recorded = (name: string): readonly string[] => {
+  if (process.env['UPDATE'] === '1' && !NEEDS_NETWORK.test(name)) record(name)
+  return textOf(`${name}.log`).trimEnd().split('\n')
+}
 
 describe('a simulated process prints what Node printed', () => {
-  it.each(PROGRAMS)('for %s', (name) => {
-    expect(simulated(name)).toEqual(recorded(name))
+  it.each(PROGRAMS.filter((name) => !(name in DIFFERENCES)))('for %s', (name) => {
+    const expected = recorded(name)
+    const lines = simulated(name)
+    const warnings = WARNINGS[name] ?? []
+    expect(lines.filter((line) => !warnings.includes(line))).toEqual(expected)
+    expect(lines.filter((line) => warnings.includes(line))).toEqual(warnings)
+  })
+
+  it.each(Object.entries(DIFFERENCES))('except for %s', (name, { because, prints }) => {
+    expect(prints).not.toEqual(recorded(name))
+    expect({ because, prints: simulated(name) }).toEqual({ because, prints })
   })
 })

@@ -54,15 +54,19 @@ const directCallerOf = (stack: string | undefined): string | undefined => {
   return OWN_FOLDERS.some((folder) => path.startsWith(folder)) ? undefined : path
 }
 
-/** Ends the run with an error that names the function or value. */
-export const refuse = ({
-  name,
-  because,
-  instead,
-  isValue = false,
-}: Pick<Trap, 'name' | 'because' | 'instead'> & Partial<Trap>): never => {
+/** Ends the run with an error that names the function or value, and the line that uses it if that is known. */
+export const refuse = (
+  {
+    name,
+    because,
+    instead,
+    isValue = false,
+  }: Pick<Trap, 'name' | 'because' | 'instead'> & Partial<Trap>,
+  line?: string,
+): never => {
   const did = isValue ? 'read' : 'called'
-  const error = new SimulationError(`${did} ${name}, which ${because}; use ${instead}`, {
+  const where = line === undefined ? '' : ` (${line})`
+  const error = new SimulationError(`${did} ${name}, which ${because}; use ${instead}${where}`, {
     ...whereNow(),
     effect: name,
   })

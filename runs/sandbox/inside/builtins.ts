@@ -2,16 +2,18 @@
 
 import type { Refusal } from '../process/outside.ts'
 import { assert } from './assert.ts'
-import { host } from './environment.ts'
+import { eachOwn, host } from './environment.ts'
 import { asyncHooks } from './async-context.ts'
 import { crypto } from './crypto.ts'
 import { diagnostics } from './diagnostics.ts'
 import { EventEmitter } from './events.ts'
+import { MessageChannel, MessagePort } from './message-channel.ts'
 import { partialModule } from './partial-modules.ts'
 import { os } from './os.ts'
 import { path, url } from './path.ts'
 import { perfHooks } from './performance.ts'
-import { timers, timersPromises } from './timers.ts'
+import { timersPromises } from './timers-promises.ts'
+import { timers } from './timers.ts'
 import { util } from './util.ts'
 
 /** Modules that neither wait nor depend on the machine. */
@@ -26,10 +28,23 @@ const general = (name: string): Refusal => ({
   instead: 'a package written in JavaScript, or leave it out of the test',
 })
 
+/** The data of `worker_threads.setEnvironmentData`. */
+const environmentData = eachOwn(() => new Map<unknown, unknown>())
+
 const worker = (): object =>
   partialModule('worker_threads', {
     available: ['markAsUncloneable', 'markAsUntransferable'],
-    own: { isMainThread: true, threadId: 0, parentPort: null, workerData: null },
+    own: {
+      isMainThread: true,
+      threadId: 0,
+      parentPort: null,
+      workerData: null,
+      resourceLimits: {},
+      MessageChannel,
+      MessagePort,
+      getEnvironmentData: (key: unknown) => environmentData().get(key),
+      setEnvironmentData: (key: unknown, value: unknown) => void environmentData().set(key, value),
+    },
     refusal: { because: NO_OTHERS, instead: 'an async function' },
   })
 

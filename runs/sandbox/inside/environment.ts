@@ -14,6 +14,10 @@ export const { outside, host } = Reflect.get(globalThis, GIVEN) as {
 
 Reflect.deleteProperty(globalThis, GIVEN)
 
+/** The `process` of the running program. */
+export const currentProcess = (): NodeJS.Process =>
+  Reflect.get(globalThis, 'process') as NodeJS.Process
+
 /** Returns a function for data that each process has separately, such as a counter in a module of Node. */
 export const eachOwn = <Thing>(make: () => Thing): (() => Thing) => {
   const key = Symbol('own')

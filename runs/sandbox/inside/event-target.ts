@@ -7,7 +7,9 @@ import {
   setErrorHandler,
   setWarningHandler,
 } from 'event-target-shim'
+import { callSkipped } from './abort-listeners.ts'
 import { host, outside } from './environment.ts'
+import { checkSignal, checkUint32, coded } from './node-errors.ts'
 import { timers } from './timers.ts'
 
 setErrorHandler((error) =>
@@ -29,33 +31,53 @@ export class CustomEvent extends Event {
 const exception = (message: string, name: string): Error =>
   new host.global.DOMException(message, name)
 
+/** The argument without which no signal can be constructed. */
+const PERMIT = Symbol('permit')
+
+/** The signals of `AbortSignal.any` that follow a signal, and the signals that each of those follows. */
+const followers = new WeakMap<AbortSignal, AbortSignal[]>()
+const sources = new WeakMap<AbortSignal, readonly AbortSignal[]>()
+
 export class AbortSignal extends EventTarget {
   aborted = false
   reason: unknown
+
+  constructor(permit: symbol) {
+    if (permit !== PERMIT)
+      throw coded(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR')
+    super()
+  }
 
   throwIfAborted(): void {
     if (this.aborted) throw this.reason
   }
 
   static abort(reason?: unknown): AbortSignal {
-    const signal = new AbortSignal()
+    const signal = new AbortSignal(PERMIT)
     abort(signal, reason)
     return signal
   }
 
   static timeout(ms: number): AbortSignal {
-    const signal = new AbortSignal()
+    checkUint32('delay', ms)
+    const signal = new AbortSignal(PERMIT)
     const error = exception('The operation was aborted due to timeout', 'TimeoutError')
     timers.setTimeout(() => abort(signal, error), ms)
     return signal
   }
 
   static any(signals: Iterable<AbortSignal>): AbortSignal {
-    const signal = new AbortSignal()
-    for (const each of signals) {
-      const follow = (): void => abort(signal, each.reason)
-      if (each.aborted) follow()
-      else each.addEventListener('abort', follow, { once: true })
+    const given = [...signals]
+    given.forEach((each, index) => checkSignal(`signals[${index}]`, each))
+    const first = given.find((each) => each.aborted)
+    if (first !== undefined) return AbortSignal.abort(first.reason)
+    const signal = new AbortSignal(PERMIT)
+    const followed = [...new Set(given.flatMap((each) => sources.get(each) ?? [each]))]
+    sources.set(signal, followed)
+    for (const each of followed) {
+      const known = followers.get(each)
+      if (known === undefined) followers.set(each, [signal])
+      else known.push(signal)
     }
     return signal
   }
@@ -65,16 +87,25 @@ defineEventAttribute(AbortSignal.prototype, 'abort')
 const abort = (signal: AbortSignal, reason?: unknown): void => {
   if (signal.aborted) return
   signal.aborted = true
-  signal.reason = reason ?? exception('This operation was aborted', 'AbortError')
-  signal.dispatchEvent(new Event('abort'))
+  signal.reason =
+    reason === undefined ? exception('This operation was aborted', 'AbortError') : reason
+  const event = new Event('abort')
+  signal.dispatchEvent(event)
+  callSkipped(signal, event)
+  for (const follower of followers.get(signal) ?? []) abort(follower, signal.reason)
 }
 
 export class AbortController {
-  readonly signal = new AbortSignal()
+  readonly signal = new AbortSignal(PERMIT)
 
   abort(reason?: unknown): void {
     abort(this.signal, reason)
   }
+}
+
+// Libraries such as `node-fetch` recognise a signal by this name.
+for (const [value, { prototype }] of Object.entries({ AbortController, AbortSignal })) {
+  Object.defineProperty(prototype, Symbol.toStringTag, { value, configurable: true })
 }
 
 export { Event, EventTarget }

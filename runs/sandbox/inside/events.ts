@@ -3,8 +3,10 @@
 // The package `events` lacks captured rejections, `on`, `errorMonitor` and signals, and the host's emitter would use the host's promises.
 
 import type * as Events from 'node:events'
+import { addAbortListener, onAbort } from './abort-listeners.ts'
 import { eachOwn, host, outside } from './environment.ts'
 import { aborted, checkFunction, coded, wrongType } from './node-errors.ts'
+import { warn, warningOf } from './process-warnings.ts'
 
 type Name = string | symbol
 type Listener = ((this: unknown, ...given: unknown[]) => unknown) & { listener?: Listener }
@@ -86,9 +88,8 @@ const warnOfMany = (emitter: Emitter, name: Name, count: number): void => {
   const found = emitter._events?.[name] as Listener[] & { hasWarned?: boolean }
   if (found.hasWarned === true) return
   found.hasWarned = true
-  outside.print(
-    `MaxListenersExceededWarning: Possible EventEmitter memory leak detected. ${count} ${String(name)} listeners added. MaxListeners is ${max}.`,
-  )
+  const text = `Possible EventEmitter memory leak detected. ${count} ${String(name)} listeners added. MaxListeners is ${max}.`
+  warn(warningOf('MaxListenersExceededWarning', text, { emitter, type: name, count }))
 }
 
 const add = (emitter: Emitter, name: Name, listener: Listener, isFirst: boolean): Emitter => {
@@ -114,12 +115,13 @@ const add = (emitter: Emitter, name: Name, listener: Listener, isFirst: boolean)
 const onceOnly = (emitter: Emitter, name: Name, listener: Listener): Listener => {
   checkFunction('listener', listener)
   let isOver = false
-  const wrapped: Listener = function (this: unknown, ...given) {
+  // Bound, so that it has the same name as in Node.
+  const wrapped: Listener = function onceWrapper(...given: unknown[]) {
     if (isOver) return undefined
     isOver = true
     emitter.removeListener(name, wrapped)
     return listener.apply(emitter, given)
-  }
+  }.bind(undefined)
   wrapped.listener = listener
   return wrapped
 }
@@ -147,7 +149,7 @@ function removeListener(this: Emitter, name: Name, listener: Listener): Emitter 
     if (list.length === 1) (this._events as Listeners)[name] = list[0]
   }
   if (this._events?.['removeListener'] !== undefined) {
-    this.emit('removeListener', name, unwrapped(removed))
+    this.emit('removeListener', name, typeof found === 'function' ? unwrapped(removed) : listener)
   }
   return this
 }
@@ -277,7 +279,7 @@ const once = async (source: Source, name: Name, { signal }: Options = {}): Promi
       stops.push(listen(source, 'error', failed))
     }
     if (signal !== undefined) {
-      stops.push(listen(signal as unknown as Source, 'abort', () => failed(aborted(signal))))
+      stops.push(onAbort(signal, () => failed(aborted(signal))))
     }
   })
 }
@@ -316,7 +318,7 @@ const onEach = (source: Source, name: Name, { signal, close = [] }: Options = {}
   if (name !== 'error' && typeof source.on === 'function') stops.push(listen(source, 'error', fail))
   for (const each of close) stops.push(listen(source, each, finish))
   if (signal !== undefined) {
-    stops.push(listen(signal as unknown as Source, 'abort', () => fail(aborted(signal))))
+    stops.push(onAbort(signal, () => fail(aborted(signal))))
   }
   return {
     next: (): Promise<IteratorResult<unknown, undefined>> =>
@@ -382,13 +384,7 @@ Object.assign(EventEmitter, {
     if (emitters.length === 0) limits().listeners = count
     for (const emitter of emitters) emitter.setMaxListeners?.(count)
   },
-  addAbortListener(signal: AbortSignal, listener: () => void) {
-    if (signal.aborted) outside.tick(listener)
-    else signal.addEventListener('abort', listener, { once: true })
-    return {
-      [Symbol.dispose]: () => signal.removeEventListener('abort', listener),
-    }
-  },
+  addAbortListener,
 })
 Object.defineProperties(EventEmitter, {
   defaultMaxListeners: {

@@ -1,28 +1,39 @@
 /** Uncaught errors and unhandled rejections: a program with a handler for them continues, others end. */
 
 import type { EventEmitter } from 'node:events'
-import { host } from './environment.ts'
-import { coded } from './node-errors.ts'
-import { EXITED } from './process.ts'
+import { currentProcess, host, outside } from './environment.ts'
+import { checkFunction, coded } from './node-errors.ts'
+import { warn, warningOf } from './process-warnings.ts'
 
 const { inspect } = host.builtin('util')
 
-/** The `process` of the running program. */
-const current = (): EventEmitter => Reflect.get(globalThis, 'process') as EventEmitter
+/** Thrown when a process exits, to stop its code. */
+export const EXITED = Symbol('the process has ended')
 
-/** Reports an uncaught error to the program. `die` gets it if there is no handler. */
-export const uncaught = (
-  error: unknown,
-  die: (error: unknown) => void,
-  origin = 'uncaughtException',
-): void => {
+const emit = (name: string, ...given: readonly unknown[]): boolean =>
+  (currentProcess() as EventEmitter).emit(name, ...given)
+
+/** Reports an uncaught error to the program. Its process ends if there is no handler. */
+export const uncaught = (error: unknown, origin = 'uncaughtException'): void => {
   if (error === EXITED) return
   try {
-    current().emit('uncaughtExceptionMonitor', error, origin)
-    if (!current().emit('uncaughtException', error, origin)) die(error)
+    emit('uncaughtExceptionMonitor', error, origin)
+    if (!emit('uncaughtException', error, origin)) outside.died(error)
   } catch (failure) {
-    die(failure)
+    outside.died(failure)
   }
+}
+
+/** Runs a task among the promises. Its error is an uncaught exception, not a rejection. */
+export const queueMicrotask = (task: () => void): void => {
+  checkFunction('callback', task)
+  void Promise.resolve().then(() => {
+    try {
+      task()
+    } catch (error) {
+      uncaught(error)
+    }
+  })
 }
 
 const errorOf = (reason: unknown): unknown =>
@@ -36,21 +47,28 @@ const errorOf = (reason: unknown): unknown =>
         'ERR_UNHANDLED_REJECTION',
       )
 
-/** The same for unhandled rejections. */
+/** Reports those of the promises that are rejected to the program, and calls `found` with each before. */
 export const rejected = (
   promises: readonly Promise<unknown>[],
-  die: (error: unknown) => void,
+  found: (promise: Promise<unknown>) => void,
 ): void => {
   for (const promise of promises) {
     promise.then(undefined, (reason: unknown) => {
       if (reason === EXITED) return
+      found(promise)
       try {
-        if (current().emit('unhandledRejection', reason, promise)) return
+        if (emit('unhandledRejection', reason, promise)) return
       } catch (failure) {
-        uncaught(failure, die)
+        uncaught(failure)
         return
       }
-      uncaught(errorOf(reason), die, 'unhandledRejection')
+      uncaught(errorOf(reason), 'unhandledRejection')
     })
   }
+}
+
+/** Reports that a promise has got a handler after its rejection was reported. */
+export const handledLate = (promise: Promise<unknown>): void => {
+  if (emit('rejectionHandled', promise)) return
+  warn(warningOf('PromiseRejectionHandledWarning', 'Promise rejection was handled asynchronously'))
 }

@@ -6,6 +6,8 @@ import { builtin } from './builtins.ts'
 import { makeConsole } from './console.ts'
 import { globalCrypto } from './crypto.ts'
 import { AbortController, AbortSignal, CustomEvent, Event, EventTarget } from './event-target.ts'
+import { queueMicrotask } from './failures.ts'
+import { MessageChannel, MessagePort } from './message-channel.ts'
 import { refused } from './partial-modules.ts'
 import { PerformanceObserver } from './performance.ts'
 import { makeProcess } from './process.ts'
@@ -30,18 +32,7 @@ const LATE: readonly (readonly [file: string, name: string | undefined, keys: st
   ],
 ]
 
-const REFUSED = ['BroadcastChannel', 'EventSource', 'MessageChannel', 'MessagePort', 'WebSocket']
-
-const queueMicrotask = (task: () => void): void =>
-  void Promise.resolve().then(() => {
-    try {
-      task()
-    } catch (error) {
-      outside.tick(() => {
-        throw error
-      })
-    }
-  })
+const REFUSED = ['BroadcastChannel', 'EventSource', 'WebSocket']
 
 /** Defines a global that is created on first use. Programs may replace it. */
 const defineLate = (key: string, read: () => unknown): void => {
@@ -89,6 +80,8 @@ export const setGlobals = (): void => {
     Date: SimulatedDate,
     Event,
     EventTarget,
+    MessageChannel,
+    MessagePort,
     PerformanceObserver,
     crypto: globalCrypto,
     queueMicrotask,

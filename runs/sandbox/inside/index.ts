@@ -4,7 +4,7 @@
 import './disposal.ts'
 import type { Inside } from '../process/outside.ts'
 import { builtin } from './builtins.ts'
-import { rejected, uncaught } from './failures.ts'
+import { handledLate, rejected, uncaught } from './failures.ts'
 import { makeGlobals, setGlobals } from './globals.ts'
 import { acceptHostInstances } from './instance-of.ts'
 import { fixLocale } from './locale.ts'
@@ -23,6 +23,7 @@ export const inside: Inside = {
   makeGlobals,
   uncaught,
   rejected,
+  handledLate,
   call(method, given, done) {
     const run = async (): Promise<unknown> => method(...given)
     run().then(

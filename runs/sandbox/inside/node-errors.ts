@@ -25,7 +25,9 @@ const received = (value: unknown): string => {
 /** The error for an argument of the wrong type, e.g. `of type function`. */
 export const wrongType = (name: string, expected: string, value: unknown): TypeError =>
   coded(
-    new TypeError(`The "${name}" argument must be ${expected}. ${received(value)}`),
+    new TypeError(
+      `The "${name}" ${name.includes('.') ? 'property' : 'argument'} must be ${expected}. ${received(value)}`,
+    ),
     'ERR_INVALID_ARG_TYPE',
   )
 
@@ -35,6 +37,33 @@ export const checkFunction: (name: string, value: unknown) => asserts value is F
   value,
 ) => {
   if (typeof value !== 'function') throw wrongType(name, 'of type function', value)
+}
+
+/** Throws if a value has another type. Null and arrays do not count as objects. */
+export const checkType = (name: string, type: string, value: unknown): void => {
+  if (typeof value !== type || value === null || Array.isArray(value)) {
+    throw wrongType(name, `of type ${type}`, value)
+  }
+}
+
+/** Throws if a value is not a signal. As in Node, the signal of a library counts, too. */
+export const checkSignal = (name: string, value: unknown): void => {
+  if (typeof value !== 'object' || value === null || !('aborted' in value)) {
+    throw wrongType(name, 'an instance of AbortSignal', value)
+  }
+}
+
+/** Throws if a value is not an integer that fits into 32 bits without a sign. */
+export const checkUint32 = (name: string, value: number): void => {
+  checkType(name, 'number', value)
+  if (value >>> 0 === value) return
+  const range = Number.isInteger(value) ? `>= 0 && <= ${2 ** 32 - 1}` : 'an integer'
+  throw coded(
+    new RangeError(
+      `The value of "${name}" is out of range. It must be ${range}. Received ${value}`,
+    ),
+    'ERR_OUT_OF_RANGE',
+  )
 }
 
 /** The error for an operation that a signal has aborted. */

@@ -3,8 +3,11 @@
 import { host, outside } from './environment.ts'
 import type { EventEmitter as Emitter } from 'node:events'
 import { EventEmitter } from './events.ts'
+import { EXITED } from './failures.ts'
+import { checkFunction } from './node-errors.ts'
 import { refused } from './partial-modules.ts'
 import { loadingNow } from './loading.ts'
+import { emitWarning } from './process-warnings.ts'
 import { print } from './program-output.ts'
 import { hrtime } from './time.ts'
 
@@ -48,6 +51,7 @@ const common = Object.setPrototypeOf(
     stdout: outlet(1),
     stderr: outlet(2),
     nextTick(task: (...given: readonly unknown[]) => void, ...given: readonly unknown[]) {
+      checkFunction('callback', task)
       outside.tick(given.length === 0 ? task : () => task(...given))
     },
     hrtime,
@@ -71,8 +75,7 @@ const common = Object.setPrototypeOf(
     ),
     // The type of the machine, which packages with native parts read.
     report: { getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }) },
-    emitWarning: (warning: unknown) =>
-      print(warning instanceof Error ? `${warning.name}: ${warning.message}` : String(warning)),
+    emitWarning,
     kill: refused('process.kill()', ENDS),
     binding: refused('process.binding()', LOADS),
     dlopen: refused('process.dlopen()', LOADS),
@@ -80,9 +83,6 @@ const common = Object.setPrototypeOf(
   },
   EventEmitter.prototype,
 ) as Emitter
-
-/** Thrown when a process exits, to stop its code. */
-export const EXITED = Symbol('the process has ended')
 
 /** The name of an environment variable, as opposed to properties that are read from any object. */
 const VARIABLE = /^[A-Z][A-Z\d_]*$/

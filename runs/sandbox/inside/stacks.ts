@@ -1,6 +1,6 @@
 /** Stacks that a program formats itself, as `source-map-support` does: they show the files of programs as these see them. */
 
-import { host } from './environment.ts'
+import { host, outside } from './environment.ts'
 
 type Site = NodeJS.CallSite
 type Prepare = (error: Error, sites: readonly Site[]) => unknown
@@ -59,6 +59,23 @@ const withShownSites = (prepare: Prepare): Prepare => {
   return made
 }
 
+/** The limit of frames while a new format is in use. The engine takes it as Node's 10, and no program sets this number. */
+const RAISED = 10.5
+
+const lowerLimit = (): void => {
+  if (Error.stackTraceLimit === RAISED) Error.stackTraceLimit = 0
+}
+
+/**
+ * Packages such as `callsites` set a format, create an error to find their caller, and restore the format. They expect
+ * frames without asking for them. A format that stays gets none later, because the stacks that it makes may be printed.
+ */
+const raiseLimit = (): void => {
+  if (Error.stackTraceLimit !== 0) return
+  Error.stackTraceLimit = RAISED
+  outside.tick(lowerLimit)
+}
+
 /** Replaces the property `Error.prepareStackTrace`, with which a program sets its own format. */
 export const fixStacks = (): void => {
   let current: unknown
@@ -68,6 +85,8 @@ export const fixStacks = (): void => {
     get: () => current,
     set(value: unknown) {
       current = typeof value === 'function' ? withShownSites(value as Prepare) : value
+      if (current === value) lowerLimit()
+      else raiseLimit()
     },
   })
 }

@@ -63,7 +63,7 @@ export const makePerformance = (): object => {
     typeof mark === 'string'
       ? (entries.findLast(({ name }) => name === mark)?.startTime ?? otherwise)
       : (mark ?? otherwise)
-  return {
+  const made = {
     now: () => outside.monotonicMs(),
     // It does not change when the clock is set later.
     get timeOrigin() {
@@ -98,7 +98,12 @@ export const makePerformance = (): object => {
     markResourceTiming: () => undefined,
     eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
     timerify: (task: unknown) => task,
+    toJSON() {
+      return { timeOrigin: this.timeOrigin, eventLoopUtilization: this.eventLoopUtilization() }
+    },
+    [Symbol.toStringTag]: 'Performance',
   }
+  return made
 }
 
 type Time = readonly [seconds: number, nanoseconds: number]

@@ -1,7 +1,9 @@
-/** Timers of a simulated process, as functions and as promises. */
+/** Timers of a simulated process. */
 
+import type { Cancel } from '../process/outside.ts'
 import { eachOwn, outside } from './environment.ts'
-import { aborted, checkFunction } from './node-errors.ts'
+import { checkFunction } from './node-errors.ts'
+import { warn, warningOf } from './process-warnings.ts'
 
 type Task = (...given: readonly unknown[]) => void
 
@@ -10,58 +12,82 @@ const LONGEST_MS = 2 ** 31 - 1
 /** Timers by number, because `clearTimeout` also accepts numbers. */
 const numbered = eachOwn(() => new Map<number, Timeout>())
 
+/** The duration that Node uses for the one that a program gives. */
+const durationOf = (given: unknown): number => {
+  const ms = Number(given)
+  if (ms >= 1 && ms <= LONGEST_MS) return Math.trunc(ms)
+  if (ms > LONGEST_MS) {
+    const text = `${ms} does not fit into a 32-bit signed integer.\nTimeout duration was set to 1.`
+    warn(warningOf('TimeoutOverflowWarning', text))
+  }
+  return 1
+}
+
+// `unref` changes only `hasRef`. In Node it lets an idle process exit, but a simulated one lives as long as its clients.
+
 /** The result of `setTimeout` and `setInterval`. */
 class Timeout {
+  /** Whether it is cleared or has run. Programs read it under this name of Node. */
+  _destroyed = false
   private id: number | undefined
-  private readonly task: () => void
+  /** Undefined when it is cleared, which is final. */
+  private task: Task | undefined
+  private readonly given: readonly unknown[]
   private readonly ms: number
-  private repeats: boolean
-  private cancel: (() => void) | undefined
+  private readonly repeats: boolean
+  private isReferenced = true
+  private cancel: Cancel | undefined
 
   constructor(task: Task, ms: unknown, given: readonly unknown[], repeats: boolean) {
     checkFunction('callback', task)
-    const wanted = Number(ms)
-    this.task = given.length === 0 ? task : () => task(...given)
-    this.ms = wanted >= 1 && wanted <= LONGEST_MS ? Math.trunc(wanted) : 1
+    this.task = task
+    this.given = given
+    this.ms = durationOf(ms)
     this.repeats = repeats
-    this.arm()
+    this.refresh()
   }
 
-  private arm(): void {
-    this.cancel = outside.later(this.ms, () => {
-      this.cancel = undefined
-      try {
-        this.task()
-      } finally {
-        // The task may have cleared its own interval, or refreshed it.
-        if (this.repeats && this.cancel === undefined) this.arm()
+  private fire(): void {
+    this.cancel = undefined
+    try {
+      this.task?.(...this.given)
+    } finally {
+      // The task may have refreshed its own timer.
+      if (this.cancel === undefined) {
+        if (this.repeats) this.refresh()
+        else this._destroyed = true
       }
-    })
+    }
   }
 
   close(): this {
     this.cancel?.()
     this.cancel = undefined
-    this.repeats = false
+    this.task = undefined
+    this._destroyed = true
     return this
   }
 
   refresh(): this {
+    if (this.task === undefined) return this
     this.cancel?.()
-    this.arm()
+    this.cancel = outside.later(this.ms, () => this.fire())
+    this._destroyed = false
     return this
   }
 
   ref(): this {
+    this.isReferenced = true
     return this
   }
 
   unref(): this {
+    this.isReferenced = false
     return this
   }
 
   hasRef(): boolean {
-    return true
+    return this.isReferenced
   }
 
   [Symbol.toPrimitive](): number {
@@ -76,66 +102,48 @@ class Timeout {
   }
 }
 
-interface Closable {
-  close?(): void
-}
+/** The result of `setImmediate`. */
+class Immediate {
+  /** Whether it is cleared or has started. */
+  _destroyed = false
+  private isReferenced = true
+  private readonly cancel: Cancel
 
-const clear = (timer: unknown): void => {
-  const found = typeof timer === 'object' ? timer : numbered().get(Number(timer))
-  ;(found as Closable | null | undefined)?.close?.()
-}
-
-const setImmediate = (task: Task, ...given: readonly unknown[]) => {
-  const close = outside.soon(given.length === 0 ? task : () => task(...given))
-  const immediate = {
-    close,
-    ref: (): unknown => immediate,
-    unref: (): unknown => immediate,
-    hasRef: () => true,
+  constructor(task: Task, given: readonly unknown[]) {
+    checkFunction('callback', task)
+    this.cancel = outside.soon(() => {
+      this._destroyed = true
+      Reflect.apply(task, this, given)
+    })
   }
-  return immediate
+
+  ref(): this {
+    this.isReferenced = true
+    return this
+  }
+
+  unref(): this {
+    this.isReferenced = false
+    return this
+  }
+
+  hasRef(): boolean {
+    return this.isReferenced && !this._destroyed
+  }
+
+  [Symbol.dispose](): void {
+    this._destroyed = true
+    this.cancel()
+  }
 }
 
-interface Options {
-  readonly signal?: AbortSignal
-}
-
-const promised = <Value>(
-  start: (resolve: () => void) => Closable,
-  value: Value,
-  { signal }: Options = {},
-): Promise<Value> =>
-  new Promise((resolve, reject) => {
-    if (signal?.aborted === true) {
-      reject(aborted(signal))
-      return
-    }
-    const running = start(() => resolve(value))
-    signal?.addEventListener(
-      'abort',
-      () => {
-        running.close?.()
-        reject(aborted(signal))
-      },
-      { once: true },
-    )
-  })
-
-const later = <Value>(ms?: number, value?: Value, options?: Options) =>
-  promised((resolve) => new Timeout(resolve, ms, [], false), value, options)
-const soon = <Value>(value?: Value, options?: Options) =>
-  promised((resolve) => setImmediate(resolve), value, options)
-
-export const timersPromises = {
-  setTimeout: later,
-  setImmediate: soon,
-  async *setInterval<Value>(ms?: number, value?: Value, options?: Options) {
-    for (;;) yield await later(ms, value, options)
-  },
-  scheduler: {
-    wait: (ms: number, options?: Options) => later(ms, undefined, options),
-    yield: soon,
-  },
+const clearTimeout = (timer: unknown): void => {
+  if (timer instanceof Timeout) timer.close()
+  else if (typeof timer === 'number' || typeof timer === 'string') {
+    const found = numbered().get(Number(timer))
+    // The number of a timer that has run is no longer valid.
+    if (found?._destroyed === false) found.close()
+  }
 }
 
 /** `timers`, and the globals of the same names. */
@@ -144,13 +152,10 @@ export const timers = {
     new Timeout(task, ms, given, false),
   setInterval: (task: Task, ms?: unknown, ...given: readonly unknown[]) =>
     new Timeout(task, ms, given, true),
-  setImmediate,
-  clearTimeout: clear,
-  clearInterval: clear,
-  clearImmediate: clear,
+  setImmediate: (task: Task, ...given: readonly unknown[]) => new Immediate(task, given),
+  clearTimeout,
+  clearInterval: clearTimeout,
+  clearImmediate(immediate: unknown): void {
+    if (immediate instanceof Immediate) immediate[Symbol.dispose]()
+  },
 }
-
-/** The property with the function that `util.promisify` returns. */
-export const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom')
-Object.assign(timers.setTimeout, { [PROMISIFIED]: later })
-Object.assign(timers.setImmediate, { [PROMISIFIED]: soon })

@@ -1,11 +1,15 @@
 /** `util`, with promises and warnings of the realm. */
 
 import type * as Util from 'node:util'
-import { host, outside } from './environment.ts'
+import { onAbort } from './abort-listeners.ts'
+import { eachOwn, host, outside } from './environment.ts'
 import { checkFunction, coded } from './node-errors.ts'
-import { PROMISIFIED } from './timers.ts'
+import { warn, warningOf } from './process-warnings.ts'
 
 const found = host.builtin('util')
+
+/** The property with the function that `util.promisify` returns. */
+export const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom')
 
 type Callback = (error: unknown, value?: unknown) => void
 type Call = (this: unknown, ...given: readonly unknown[]) => unknown
@@ -44,12 +48,17 @@ const callbackify = (call: (...given: readonly unknown[]) => Promise<unknown>): 
   }
 }
 
+/** The codes, or else the functions, of which a process was warned. A function may be in a library that all of them share. */
+const warned = eachOwn(() => new Set<unknown>())
+
 const deprecate = (call: Call, message: string, code?: string): Call => {
-  let isKnown = false
+  const key = code ?? Symbol('deprecated')
   return function (this: unknown, ...given: readonly unknown[]) {
-    if (!isKnown)
-      outside.print(`DeprecationWarning: ${code === undefined ? '' : `[${code}] `}${message}`)
-    isKnown = true
+    if (!warned().has(key)) {
+      warned().add(key)
+      const text = `DeprecationWarning: ${code === undefined ? '' : `[${code}] `}${message}`
+      warn(warningOf('DeprecationWarning', message, { code }), text)
+    }
     return new.target === undefined
       ? call.apply(this, [...given])
       : (Reflect.construct(call, given, new.target) as unknown)
@@ -69,11 +78,7 @@ export const util = Object.assign(Object.create(null), found, {
     Object.setPrototypeOf(own.prototype as object, parent.prototype as object)
   },
   aborted: (signal: AbortSignal) =>
-    new Promise<void>((resolve) =>
-      signal.aborted
-        ? resolve()
-        : signal.addEventListener('abort', () => resolve(), { once: true }),
-    ),
+    new Promise<void>((resolve) => (signal.aborted ? resolve() : onAbort(signal, () => resolve()))),
   // There is no terminal, so no colours.
   styleText: (_style: unknown, text: string) => text,
 }) as typeof Util

@@ -2,7 +2,7 @@
 
 import { compileFunction } from 'node:vm'
 import type { Context } from 'node:vm'
-import { parseError, transform, TYPESCRIPT } from './transform.ts'
+import { checkForAwait, parseError, transform, TYPESCRIPT } from './transform.ts'
 import type { CompileFailure } from './transform.ts'
 
 /** A module to compile for a context. */
@@ -25,6 +25,8 @@ export interface Compiled {
   /** Whether it was written as an ES module. */
   readonly isModule: boolean
   readonly isTypeScript: boolean
+  /** Whether Node runs it as an ES module, without a compiler. Others may count on the variables of CommonJS. */
+  readonly isNative: boolean
   /** Takes the values of its globals and returns its body. */
   readonly bind: (...globals: readonly unknown[]) => Function
 }
@@ -34,23 +36,12 @@ const PARAMETERS = 'exports, require, module, __filename, __dirname, jitiImport,
 const MODULE_SYNTAX = /^\s*(?:import|export)\b|\bimport\s*\(|\bimport\.meta\b/m
 /** The beginning of compiled modules. */
 const MARK = 'Object.defineProperty(exports, "__esModule"'
-const AWAIT = /\bawait\b/
 
 /** The engine reports the line in the first line of the stack, and marks the column. */
-const placeOf = (error: Error, source: string): CompileFailure => {
-  const [first = '', , marks = ''] = (error.stack ?? '').split('\n')
+const placeOf = ({ stack = '', message }: Error): CompileFailure => {
+  const [first = '', , marks = ''] = stack.split('\n')
   const line = Number(/:(\d+)$/.exec(first)?.[1] ?? 1)
-  const isAwait = error.message.startsWith('await is only valid')
-  return {
-    line,
-    column: Math.max(
-      0,
-      isAwait ? (source.split('\n')[line - 1] ?? '').search(AWAIT) : marks.indexOf('^'),
-    ),
-    message: isAwait
-      ? 'top-level `await` is not supported here; keep the promise in a constant, and await it in `acquire`'
-      : error.message,
-  }
+  return { line, column: Math.max(0, marks.indexOf('^')), message }
 }
 
 /**
@@ -63,9 +54,11 @@ export const compile = ({ text, file, name, type, globals, context }: Source): C
   const isTypeScript = TYPESCRIPT.test(file)
   const isNamed = /\.m[jt]s$/.test(file)
   const isCommonJs = /\.c[jt]s$/.test(file)
+  const isDeclared = isNamed || (!isCommonJs && type === 'module')
+  const isNative = isDeclared && !isTypeScript
   const code =
-    isTypeScript || isNamed || (!isCommonJs && type === 'module') || MODULE_SYNTAX.test(source)
-      ? transform(source, file, name)
+    isTypeScript || isDeclared || MODULE_SYNTAX.test(source)
+      ? transform(source, file, name, isNative)
       : source
   const isDetected =
     !isTypeScript && type === undefined && code.includes(MARK) && !source.includes(MARK)
@@ -76,12 +69,14 @@ export const compile = ({ text, file, name, type, globals, context }: Source): C
       parsingContext: context,
     })
   } catch (error) {
-    throw parseError(file, placeOf(error as Error, source))
+    if (code === source) checkForAwait(source, file, name)
+    throw parseError(file, placeOf(error as Error))
   }
   return {
     name,
     isTypeScript,
-    isModule: isNamed || (!isCommonJs && (type === 'module' || isDetected)),
+    isNative,
+    isModule: isDeclared || (!isCommonJs && isDetected),
     bind: bind as Compiled['bind'],
   }
 }

@@ -109,7 +109,7 @@ const withSharing = (lock: RealLock, declared: Declared): RealLock => {
 }
 
 /** The beginning of an error message from a run: the lock, the node and the time. */
-const PLACE = /^.*? at [\d.]+ ms(?: \(effect [^)]*\))?: /
+const PLACE = /^.*? at [\d.]+ ms(?: \(effect .*?\))?: /
 
 /** Turns errors of the simulation into errors for the user, because there is no run to report yet. */
 const refusing = <Result>(path: string, body: () => Result): Result => {

@@ -74,6 +74,8 @@ export interface Outside {
   memory(): Map<symbol, unknown>
   /** Ends the process. */
   exit(why: string): void
+  /** Ends the process because of an error that it does not handle. */
+  died(error: unknown): void
 }
 
 /** Values that follow code through its promises, timers and sockets. */
@@ -150,10 +152,12 @@ export interface Inside {
   ): void
   /** Creates the globals that each process has separately. */
   makeGlobals(): Readonly<Record<string, unknown>>
-  /** Reports an uncaught error to the program. `die` gets it if the program does not handle it. */
-  uncaught(error: unknown, die: (error: unknown) => void): void
-  /** The same for unhandled rejections. */
-  rejected(promises: readonly Promise<unknown>[], die: (error: unknown) => void): void
+  /** Reports an uncaught error to the program. Its process ends if it has no handler. */
+  uncaught(error: unknown): void
+  /** The same for those of the promises that are rejected. `found` gets each of them. */
+  rejected(promises: readonly Promise<unknown>[], found: (promise: Promise<unknown>) => void): void
+  /** Reports that such a promise has got a handler after all. */
+  handledLate(promise: Promise<unknown>): void
 }
 
 /** The exports of `inside/index.ts`. */

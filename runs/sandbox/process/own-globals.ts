@@ -14,7 +14,8 @@ interface Own {
   stacks: { readonly stackTraceLimit: number; readonly prepareStackTrace: unknown }
 }
 
-const UNCHANGED: Own['stacks'] = { stackTraceLimit: 0, prepareStackTrace: undefined }
+// The format comes first, because setting it may change the limit.
+const UNCHANGED: Own['stacks'] = { prepareStackTrace: undefined, stackTraceLimit: 0 }
 
 const OWN = Symbol('own globals')
 
@@ -245,7 +246,7 @@ export class OwnGlobals {
     const { current, errors, settings } = this
     if (current === undefined) return
     const { stackTraceLimit, prepareStackTrace } = errors
-    current.stacks = { stackTraceLimit, prepareStackTrace }
+    current.stacks = { prepareStackTrace, stackTraceLimit }
     Object.assign(errors, UNCHANGED)
     for (const key of Object.keys(current.globals)) current.globals[key] = settings[key]
     const changed = new Set(current.changes.map(({ owner }) => owner))

@@ -226,11 +226,12 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       // Calls of the clients are queued after it.
       life.inbox.put({
         frame: { origin: me.origin() },
-        run: () =>
-          (program.exports = namedExports(
-            realm.modules.loader().load(file),
-            lock.exportName,
-          ) as Program['exports']),
+        run: () => {
+          const exports = realm.modules.loader().load(file)
+          program.exports = namedExports(exports, lock.exportName) as Program['exports']
+          // Node evaluates an ES module in a promise, so that its promises run before its ticks.
+          if (realm.modules.isEsModule(file)) realm.drain(life)
+        },
       })
       return { ...session, program }
     },

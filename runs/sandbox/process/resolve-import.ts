@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { createPathsMatcher, getTsconfig } from 'get-tsconfig'
 import { createJiti } from 'jiti'
 import { hasMark, readManifest } from '../../files/manifest.ts'
+import { isPackageFile } from './package-file.ts'
 
 const EXTENSIONS = ['.ts', '.tsx', '.mts', '.cts', '.js', '.jsx', '.mjs', '.cjs', '.json']
 /** Source files that an extension can mean if nothing is compiled yet. */
@@ -16,7 +17,6 @@ const SOURCES: Readonly<Record<string, readonly string[]>> = {
   '.mjs': ['.mts'],
   '.cjs': ['.cts'],
 }
-const PACKAGES = /[\\/]node_modules[\\/]/
 
 const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() === true
@@ -77,7 +77,7 @@ export const resolveImport = (id: string, from: string, isImport: boolean): stri
   if (isPath(path)) {
     const found = fileAt(resolvePath(dirname(from), path))
     if (found !== undefined) return found
-  } else if (!PACKAGES.test(from)) {
+  } else if (!isPackageFile(from)) {
     const found = matcherFor(dirname(from))(path)
       .map(fileAt)
       .find((each) => each !== undefined)

@@ -4,6 +4,7 @@ import { basename, isAbsolute, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { lockLineOf } from './lock-lines.ts'
+import { isPackageFile } from './package-file.ts'
 
 const OWN = ['runs', 'dist', 'sim'].map((folder) => `${PACKAGE_FOLDER}${sep}${folder}${sep}`)
 
@@ -59,7 +60,7 @@ export const followCode = (root: string): (() => SourceLine | undefined) => {
     for (const frame of framesNow().slice(0, -depth)) {
       const file = fileOf(frame)
       if (file === undefined || isOwn(file)) continue
-      if (!file.includes(`${sep}node_modules${sep}`)) {
+      if (!isPackageFile(file)) {
         return {
           text: `${relative(root, file).replaceAll(sep, '/')}:${frame.getLineNumber()}`,
           calls,
@@ -69,6 +70,16 @@ export const followCode = (root: string): (() => SourceLine | undefined) => {
     }
     return undefined
   }
+}
+
+/** The innermost line of a program on the current stack: of the user's own code, or else of a package. */
+export const lineOfProgram = (isOfProgram: (file: string) => boolean): string | undefined => {
+  const lines = framesNow().flatMap((frame) => {
+    const file = fileOf(frame)
+    return file !== undefined && isOfProgram(file) ? [{ file, line: frame.getLineNumber() }] : []
+  })
+  const found = lines.find(({ file }) => !isPackageFile(file)) ?? lines[0]
+  return found && `${found.file}, line ${found.line}`
 }
 
 const builtInLine = (frames: Frames): string | undefined => {

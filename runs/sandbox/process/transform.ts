@@ -6,6 +6,14 @@ import { pathToFileURL } from 'node:url'
 import { createJiti } from 'jiti'
 import { transformCacheOf } from '../../files/transform-cache.ts'
 import { setFields } from './class-fields.ts'
+import { hideCommonJs } from './hide-commonjs.ts'
+import {
+  awaitErrors,
+  awaitMessage,
+  awaitRefusal,
+  refuseTopLevelAwait,
+  TOP_LEVEL_AWAIT,
+} from './top-level-await.ts'
 import { definesFields, isLegacy, runTypeScript, settingsFor } from './typescript.ts'
 import type { MappedCode } from './typescript.ts'
 
@@ -187,17 +195,22 @@ const tryBabel = ({ source, name, isTypeScript, plugins }: Job): string | Compil
   const babel = {
     parserOpts: { plugins: syntax },
     comments: false,
-    plugins: [importMeta(name), ...plugins],
+    plugins: [refuseTopLevelAwait, importMeta(name), ...plugins],
   }
   const code = jiti.transform({ filename: name, ts: isTypeScript, async: false, babel, source })
   const [, failure] = FAILED.exec(code) ?? []
   return failure === undefined ? code : (JSON.parse(failure) as CompileFailure)
 }
 
+const isOfAwait = ({ message }: CompileFailure): boolean => message.includes(TOP_LEVEL_AWAIT)
+
 const codeOf = (made: string | CompileFailure, file: string): string => {
   if (typeof made === 'string') return made
-  const message = foreignIn(made) ?? made.message
-  throw parseError(file, { ...made, message })
+  if (!isOfAwait(made))
+    throw parseError(file, { ...made, message: foreignIn(made) ?? made.message })
+  const error = parseError(file, { ...made, message: awaitMessage(file) })
+  awaitErrors.set(error, awaitRefusal(file, made.line))
+  throw error
 }
 
 /** Turns the output of TypeScript into a module. */
@@ -206,13 +219,19 @@ const fromTypeScript = ({ code, map }: MappedCode, job: Job): string => {
   return codeOf(tryBabel({ ...job, source: code, isTypeScript: false, plugins }), job.file)
 }
 
+/** A job with other plugins. The transformer caches its output by the text of the source, so it needs a different text. */
+const variantOf = (job: Job, label: string, plugins: Job['plugins']): Job => ({
+  ...job,
+  source: `${job.source}\n// ${label}`,
+  plugins,
+})
+
 /** Compiles legacy decorators without TypeScript. */
 const runLegacy = (job: Job): string => {
-  const plugins = [refuse('ClassAccessorProperty'), foldDecorators]
-  const source = `${job.source}\n// legacy`
-  let made = tryBabel({ ...job, source, plugins })
+  const legacy = variantOf(job, 'legacy', [refuse('ClassAccessorProperty'), foldDecorators])
+  let made = tryBabel(legacy)
   if (typeof made !== 'string' && made.message.includes('Definitely assigned fields')) {
-    made = tryBabel({ ...job, source: source.replace(DEFINITE, '$1 $2'), plugins })
+    made = tryBabel({ ...legacy, source: legacy.source.replace(DEFINITE, '$1 $2') })
   }
   return codeOf(made, job.file)
     .replace(FIELD_HELPER, '$1 return $2?.initializer?.call($3)}')
@@ -220,19 +239,34 @@ const runLegacy = (job: Job): string => {
 }
 
 /**
+ * Checks a script that the engine cannot compile: its message for `await` is mostly about something else.
+ *
+ * @throws SyntaxError if the script has top-level `await`
+ */
+export const checkForAwait = (source: string, file: string, name: string): void => {
+  const made = tryBabel({ source, file, name, isTypeScript: false, plugins: [] })
+  if (typeof made !== 'string' && isOfAwait(made)) codeOf(made, file)
+}
+
+/**
  * Compiles a module to CommonJS.
  *
  * @param name the path that the module sees, which `import.meta` contains
+ * @param isNative whether Node runs it as an ES module, without a compiler
  * @throws SyntaxError that names file, line and column
  */
-export const transform = (source: string, file: string, name: string): string => {
+export const transform = (
+  source: string,
+  file: string,
+  name: string,
+  isNative: boolean,
+): string => {
   const isTypeScript = TYPESCRIPT.test(file)
   const setsFields = isTypeScript && !definesFields(settingsFor(file))
-  const plugins = [refuse(...Object.keys(FOREIGN)), ...(setsFields ? [setFields] : [])]
-  // The transformer caches its output by the text of the source, so each variant needs a different text.
-  const text = setsFields ? `${source}\n// sets fields` : source
-  const job = { source: text, file, name, isTypeScript, plugins }
-  const made = tryBabel(job)
+  const plugins = [refuse(...Object.keys(FOREIGN))]
+  const plain = { source, file, name, isTypeScript, plugins }
+  const job = setsFields ? variantOf(plain, 'sets fields', [...plugins, setFields]) : plain
+  const made = tryBabel(isNative ? variantOf(job, 'native', [hideCommonJs(file), ...plugins]) : job)
   if (typeof made === 'string' || foreignIn(made) === undefined) return codeOf(made, file)
   const settings = settingsFor(file)
   const compiled = runTypeScript(source, file, settings)
