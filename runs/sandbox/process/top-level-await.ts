@@ -46,16 +46,15 @@ const check = (path: SyntaxPath): void => {
 
 /** A plugin of the transformer that refuses all its forms: `await x`, `for await` and `await using`. */
 export const refuseTopLevelAwait = (): object => ({
-  visitor: {
-    Program: (program: SyntaxPath) =>
-      program.traverse({
-        AwaitExpression: check,
-        ForOfStatement(path: SyntaxPath) {
-          if (path.node.await === true) check(path)
-        },
-        VariableDeclaration(path: SyntaxPath) {
-          if (path.node.kind === 'await using') check(path)
-        },
-      }),
-  },
+  // Before all visitors, because one of them replaces `await using`.
+  pre: ({ path: program }: { readonly path: SyntaxPath }) =>
+    program.traverse({
+      AwaitExpression: check,
+      ForOfStatement(path: SyntaxPath) {
+        if (path.node.await === true) check(path)
+      },
+      VariableDeclaration(path: SyntaxPath) {
+        if (path.node.kind === 'await using') check(path)
+      },
+    }),
 })
