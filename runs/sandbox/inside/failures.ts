@@ -3,7 +3,7 @@
 import type { EventEmitter } from 'node:events'
 import { currentProcess, host, outside } from './environment.ts'
 import { checkFunction, coded } from './node-errors.ts'
-import { warn, warningOf } from './process-warnings.ts'
+import { announce, warningOf } from './process-warnings.ts'
 
 const { inspect } = host.builtin('util')
 
@@ -70,5 +70,8 @@ export const rejected = (
 /** Reports that a promise has got a handler after its rejection was reported. */
 export const handledLate = (promise: Promise<unknown>): void => {
   if (emit('rejectionHandled', promise)) return
-  warn(warningOf('PromiseRejectionHandledWarning', 'Promise rejection was handled asynchronously'))
+  // Not printed: the process has survived the rejection, so it has a handler that reports it.
+  announce(
+    warningOf('PromiseRejectionHandledWarning', 'Promise rejection was handled asynchronously'),
+  )
 }

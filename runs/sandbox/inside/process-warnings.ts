@@ -1,19 +1,23 @@
-/** Warnings of a process: each is printed, and is an event of `process`. */
+/** Warnings of a process: notes of the run, and events of `process`. */
 
 import { currentProcess, outside } from './environment.ts'
 import { checkType, wrongType } from './node-errors.ts'
 import { print } from './program-output.ts'
 
-/** Prints a text at once, and emits the warning in the next tick. */
-export const warn = (warning: Error, text = `${warning.name}: ${warning.message}`): void => {
-  const isDeprecation = warning.name === 'DeprecationWarning'
-  const { noDeprecation, throwDeprecation } = currentProcess()
-  if (isDeprecation && noDeprecation === true) return
-  print(text)
+const isDeprecation = ({ name }: Error): boolean => name === 'DeprecationWarning'
+
+/** Emits a warning in the next tick. */
+export const announce = (warning: Error): void =>
   outside.tick(() => {
-    if (isDeprecation && throwDeprecation) throw warning
+    if (isDeprecation(warning) && currentProcess().throwDeprecation) throw warning
     currentProcess().emit('warning', warning)
   })
+
+/** The same, and prints a text at once. */
+export const warn = (warning: Error, text = `${warning.name}: ${warning.message}`): void => {
+  if (isDeprecation(warning) && currentProcess().noDeprecation === true) return
+  print(text)
+  announce(warning)
 }
 
 /** Creates a warning. Properties without a value are left out. */

@@ -23,22 +23,40 @@ const durationOf = (given: unknown): number => {
   return 1
 }
 
-// `unref` changes only `hasRef`. In Node it lets an idle process exit, but a simulated one lives as long as its clients.
-
-/** The result of `setTimeout` and `setInterval`. */
-class Timeout {
+/** What timers and immediates have in common. */
+class Scheduled {
   /** Whether it is cleared or has run. Programs read it under this name of Node. */
   _destroyed = false
+  private isReferenced = true
+
+  ref(): this {
+    this.isReferenced = true
+    return this
+  }
+
+  /** Changes only `hasRef`. In Node it lets an idle process exit, but a simulated one lives as long as its clients. */
+  unref(): this {
+    this.isReferenced = false
+    return this
+  }
+
+  hasRef(): boolean {
+    return this.isReferenced
+  }
+}
+
+/** The result of `setTimeout` and `setInterval`. */
+class Timeout extends Scheduled {
   private id: number | undefined
   /** Undefined when it is cleared, which is final. */
   private task: Task | undefined
   private readonly given: readonly unknown[]
   private readonly ms: number
   private readonly repeats: boolean
-  private isReferenced = true
   private cancel: Cancel | undefined
 
   constructor(task: Task, ms: unknown, given: readonly unknown[], repeats: boolean) {
+    super()
     checkFunction('callback', task)
     this.task = task
     this.given = given
@@ -76,20 +94,6 @@ class Timeout {
     return this
   }
 
-  ref(): this {
-    this.isReferenced = true
-    return this
-  }
-
-  unref(): this {
-    this.isReferenced = false
-    return this
-  }
-
-  hasRef(): boolean {
-    return this.isReferenced
-  }
-
   [Symbol.toPrimitive](): number {
     const known = numbered()
     this.id ??= known.size + 1
@@ -103,13 +107,11 @@ class Timeout {
 }
 
 /** The result of `setImmediate`. */
-class Immediate {
-  /** Whether it is cleared or has started. */
-  _destroyed = false
-  private isReferenced = true
+class Immediate extends Scheduled {
   private readonly cancel: Cancel
 
   constructor(task: Task, given: readonly unknown[]) {
+    super()
     checkFunction('callback', task)
     this.cancel = outside.soon(() => {
       this._destroyed = true
@@ -117,18 +119,8 @@ class Immediate {
     })
   }
 
-  ref(): this {
-    this.isReferenced = true
-    return this
-  }
-
-  unref(): this {
-    this.isReferenced = false
-    return this
-  }
-
-  hasRef(): boolean {
-    return this.isReferenced && !this._destroyed
+  override hasRef(): boolean {
+    return super.hasRef() && !this._destroyed
   }
 
   [Symbol.dispose](): void {
