@@ -2,11 +2,6 @@
 import { createRequire } from 'node:module'
 
 console.log(typeof require, typeof exports, typeof __filename)
-try {
-  console.log({ require })
-} catch ({ name, message }) {
-  console.log(name, message)
-}
 const __dirname = 'own'
 globalThis.require = createRequire(import.meta.url)
 console.log(__dirname, typeof require('node:os').EOL, ((module) => module)('parameter'))
