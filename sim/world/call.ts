@@ -259,12 +259,12 @@ export class Call implements Target, RequestInput<unknown> {
       }
     }
     if (place.up && !place.running) {
-      this.isBuffered = true
+      this.isBuffered = connection.hasUnread = true
       place.defer(this, tag, undefined)
       this.expectTimeout()
       return false
     }
-    this.isBuffered = false
+    this.isBuffered = connection.hasUnread = false
     const isRefused = this.refuse(again)
     if (isRefused) server.underWay--
     return !isRefused

@@ -35,6 +35,8 @@ export class ClientConnection implements Connection {
   isLeft = false
   /** Whether the application has closed it. It is then not opened again. */
   isClosed = false
+  /** Whether requests are in the socket buffer of a paused server. If it crashes now, its machine resets the connection. */
+  hasUnread = false
   /** Whether both machines know that it is closed. */
   isEstablished: boolean
   /** Whether messages on it may take longer than their latency although the link works now. */

@@ -153,8 +153,12 @@ export class Connections {
     this.tellClosed(connection, this.kernel.nowMs + noticedAfterMs)
   }
 
-  /** A server closes a byte stream: later messages on it are reset. */
+  /** A server closes a byte stream: requests that it has read get no reply, and later ones are reset. */
   end(connection: ClientConnection, ending: { send(): void }): void {
+    const { server } = connection
+    for (const call of [...server.outstanding]) {
+      if (call.connection === connection) server.forget(call)
+    }
     ending.send()
     this.breakOff(connection)
   }

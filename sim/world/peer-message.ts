@@ -105,6 +105,12 @@ export class Ending extends PushMessage {
     super(world, connection, () => connection.ended?.(), 'end')
   }
 
+  /** The client also learns of the end if a fault breaks the connection: its open requests would otherwise wait for ever. */
+  override fire(tag: number): void {
+    if (tag === BREAK) super.fire(BREAK)
+    super.fire(ARRIVE)
+  }
+
   protected override getsThrough(): boolean {
     const { connection, link, world } = this
     const fate = world.connections.arrive(connection, link, this, ARRIVE, undefined)

@@ -315,12 +315,15 @@ export class Server implements Outbox {
   }
 
   close(connection: Connection): void {
+    const closed = connection as ClientConnection
+    if (closed.isByteStream) {
+      this.world.connections.end(closed, new Ending(this.world, closed))
+      return
+    }
     for (const call of [...this.outstanding]) {
       if (call.connection === connection) call.reset()
     }
-    const closed = connection as ClientConnection
-    if (closed.isByteStream) this.world.connections.end(closed, new Ending(this.world, closed))
-    else closed.tellBroken()
+    closed.tellBroken()
   }
 
   closeStreams(): void {

@@ -33,6 +33,8 @@ const streaming = (options: SmallWorldOptions = {}) => {
     open: (atMs = 0) => at(atMs, () => start(() => socket.open(waiter()))),
     echo: (atMs: number, value: string) =>
       at(atMs, () => start(() => socket.send({ op: 'echo', value }, ORIGIN, waiter()))),
+    order: (atMs: number, op: 'hold' | 'close') =>
+      at(atMs, () => start(() => socket.send({ op }, ORIGIN, waiter()))),
     close: (atMs: number) => at(atMs, () => start(() => socket.close())),
   }
 }
@@ -67,6 +69,46 @@ describe('a byte stream', () => {
     at(10, () => world.crash(server, false))
     run()
     expect(heard).toEqual(['undefined at 2', 'ended at 11'])
+  })
+
+  it('ends cleanly if its server crashes after it has read a request', () => {
+    const { world, server, open, order, at, run, heard } = streaming()
+    open()
+    order(5, 'hold')
+    at(10, () => world.crash(server, false))
+    run()
+    expect(heard).toEqual(['undefined at 2', 'ended at 11'])
+  })
+
+  it('ends even if the message that says so is lost', () => {
+    const { world, client, server, open, order, at, run, heard } = streaming()
+    const lose = { skip: 0, left: 1, action: { kind: 'lose' }, applied: () => undefined } as const
+    open()
+    order(5, 'hold')
+    at(9, () => world.addRule(server, client, { ...lose, operation: undefined }))
+    at(10, () => world.crash(server, false))
+    run()
+    expect(heard).toEqual(['undefined at 2', 'ended at 11'])
+  })
+
+  it('ends cleanly if its server closes it with requests unanswered', () => {
+    const { open, order, run, heard } = streaming()
+    open()
+    order(5, 'hold')
+    order(10, 'close')
+    run()
+    expect(heard.slice(0, 2)).toEqual(['undefined at 2', 'ended at 12'])
+    expect(heard).not.toContain('timeout: connection reset at 12')
+  })
+
+  it('is reset if its server crashes before it has read a request', () => {
+    const { world, server, open, echo, at, run, heard } = streaming()
+    open()
+    at(4, () => world.pause(server, false))
+    echo(5, 'a')
+    at(10, () => world.crash(server, false))
+    run()
+    expect(heard).toEqual(['undefined at 2', 'timeout: connection reset at 11'])
   })
 
   it('does not notice a server that lost power until it has restarted and gets a request', () => {
