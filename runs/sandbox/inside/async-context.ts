@@ -25,7 +25,7 @@ const contextWith = (key: object, value: unknown): AsyncContext => {
 }
 
 /** Returns a function that runs others in the current context. */
-const snapshot = () => {
+export const snapshot = () => {
   const context = host.context()
   return <Result>(task: Task<Result>, ...given: readonly unknown[]): Result =>
     within(context, () => task(...given))

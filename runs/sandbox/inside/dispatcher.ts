@@ -1,8 +1,8 @@
 /** Sends the requests of the global `fetch`. */
 
-import type { HttpOutcome } from '../process/outside.ts'
+import type { Heard, HttpResponse } from '../process/outside.ts'
 import { host, outside } from './environment.ts'
-import { connectionError } from './node-errors.ts'
+import { coded, connectionError, systemError } from './node-errors.ts'
 
 const { STATUS_CODES } = host.builtin('http')
 
@@ -43,26 +43,26 @@ const headersOf = (headers: Options['headers']): Readonly<Record<string, string>
 const pathOf = ({ path, query }: Options): string =>
   query === undefined ? path : `${path}?${new URLSearchParams(query).toString()}`
 
-const answer = (handler: Handler, outcome: HttpOutcome, { hostname, port }: URL): void => {
-  if ('code' in outcome) {
-    handler.onError(connectionError(outcome.code, hostname, Number(port)))
-    return
-  }
-  const headers = Object.entries(outcome.headers).flatMap(([name, value]) =>
+const answer = (handler: Handler, response: HttpResponse): void => {
+  const headers = Object.entries(response.headers).flatMap(([name, value]) =>
     [value].flat().flatMap((each) => [Buffer.from(name), Buffer.from(each as string)]),
   )
-  const text = STATUS_CODES[outcome.status] ?? ''
-  handler.onHeaders(outcome.status, headers, () => undefined, text)
-  if (outcome.body.length > 0) handler.onData(outcome.body)
+  const text = STATUS_CODES[response.status] ?? ''
+  handler.onHeaders(response.status, headers, () => undefined, text)
+  if (response.body.length > 0) handler.onData(response.body)
   handler.onComplete([])
 }
 
+const closedEarly = (): Error =>
+  coded(Object.assign(new Error('other side closed'), { name: 'SocketError' }), 'UND_ERR_SOCKET')
+
+/** Sends each request on a connection of its own. */
 const dispatch = (options: Options, handler: Handler): boolean => {
   const { origin, method, body } = options
   const [path, headers] = [pathOf(options), headersOf(options.headers)]
   const url = new URL(origin)
-  const isSecure = url.protocol === 'https:'
-  const port = Number(url.port || (isSecure ? 443 : 80))
+  const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80))
+  let isOpen = false
   let cancel = (): void => undefined
   let isOver = false
   handler.onConnect((reason) => {
@@ -71,14 +71,23 @@ const dispatch = (options: Options, handler: Handler): boolean => {
     cancel()
     handler.onError(reason ?? new Error('aborted'))
   })
+  const hear = (heard: Heard): void => {
+    if (heard.kind === 'connect') {
+      isOpen = true
+      return
+    }
+    isOver = true
+    cancel()
+    if (heard.kind === 'response') answer(handler, heard.response)
+    else if (heard.kind !== 'error') handler.onError(closedEarly())
+    else if (isOpen) handler.onError(systemError('read', heard.code))
+    else handler.onError(connectionError(heard.code, url.hostname, port))
+  }
   const send = (bytes: Buffer): void => {
     if (isOver) return
-    const request = { method, host: url.hostname, port, isSecure, path, headers, body: bytes }
-    cancel = outside.request(request, (outcome) => {
-      if (isOver) return
-      isOver = true
-      answer(handler, outcome, url)
-    })
+    const pipe = outside.connect('services', url.hostname, port, hear)
+    cancel = pipe.close
+    pipe.request?.({ method, host: url.hostname, path, headers, body: bytes })
   }
   bodyOf(body).then(send, (error: Error) => handler.onError(error))
   return true

@@ -1,41 +1,53 @@
-/** `dns`: a name is its own address, which the simulated network resolves. */
+/** `dns`: looks up names without a name server. */
 
-import { outside } from './environment.ts'
+import { host, outside } from './environment.ts'
+import { addressOfHost, familyOf } from './endpoint.ts'
+import { checkFunction } from './node-errors.ts'
 import { partialModule } from './partial-modules.ts'
+import { PROMISIFIED } from './timers.ts'
 
 interface Address {
   readonly address: string
-  readonly family: 4
+  readonly family: number
 }
-interface Options {
-  readonly all?: boolean
-}
-type Done = (error: null, address: string | readonly Address[], family?: 4) => void
+/** A number is the family. */
+type Options = { readonly all?: boolean } | number | null | undefined
+
+const { isIP } = host.builtin('net')
 
 const REFUSAL = {
   because: 'needs servers that the simulated network does not have',
   instead: 'dns.lookup()',
 }
 
-const lookup = (name: string, ...rest: readonly unknown[]): void => {
-  const done = rest.at(-1) as Done
-  const options = (typeof rest[0] === 'object' ? rest[0] : {}) as Options
-  outside.tick(() => {
-    if (options.all === true) done(null, [{ address: name, family: 4 }])
-    else done(null, name, 4)
-  })
+const resultOf = (name: string, options: Options): Address | readonly Address[] => {
+  const found = { address: addressOfHost(name), family: familyOf(name) }
+  return typeof options === 'object' && options?.all === true ? [found] : found
 }
+
+const lookup = (name: string, ...rest: readonly unknown[]): void => {
+  const done = rest.at(-1)
+  checkFunction('callback', done)
+  const result = resultOf(name, rest[0] as Options)
+  const answer = (): void =>
+    'address' in result ? done(null, result.address, result.family) : done(null, result)
+  // Node looks up names in another thread, and addresses not at all.
+  if (isIP(name) === 0) outside.soon(answer)
+  else outside.tick(answer)
+}
+
+const promised = (name: string, options?: Options): Promise<unknown> =>
+  new Promise((resolve) => {
+    const result = resultOf(name, options)
+    if (isIP(name) === 0) outside.soon(() => resolve(result))
+    else resolve(result)
+  })
+Object.assign(lookup, { [PROMISIFIED]: promised })
 
 const order = { getDefaultResultOrder: () => 'verbatim', setDefaultResultOrder: () => undefined }
 
 export const dnsPromises = partialModule('dns/promises', {
-  own: {
-    ...order,
-    lookup: async (name: string, options: Options = {}) => {
-      const found: Address = { address: name, family: 4 }
-      return options.all === true ? [found] : found
-    },
-  },
+  own: { ...order, lookup: promised },
   refusal: REFUSAL,
 })
 

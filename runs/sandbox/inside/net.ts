@@ -2,15 +2,20 @@
 
 import { Duplex } from 'node:stream'
 import type { DuplexOptions } from 'node:stream'
-import type { Heard, Pipe } from '../process/outside.ts'
-import { host, outside } from './environment.ts'
-import { endpointOf } from './endpoint.ts'
+import type { Heard, HttpRequest, Pipe } from '../process/outside.ts'
+import { eachOwn, host, outside } from './environment.ts'
+import { addressOfHost, endpointOf, familyOf, functionIn, LOOPBACK } from './endpoint.ts'
+import type { Endpoint } from './endpoint.ts'
 import { coded, connectionError, systemError } from './node-errors.ts'
 import { partialModule } from './partial-modules.ts'
 import { servers } from './server.ts'
 import { timers } from './timers.ts'
 
 const { Buffer } = host.global
+const { isIP } = host.builtin('net')
+
+/** The event of a socket for an HTTP response. */
+export const RESPONSE = Symbol('response')
 
 type Done = (error?: Error | null) => void
 
@@ -22,16 +27,49 @@ interface Chunk {
 const bytesOf = ({ chunk, encoding }: Chunk): Buffer =>
   typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk
 
+/** Where a socket connects to. The path of a Unix socket counts as a host. */
+interface Remote {
+  readonly host: string
+  readonly port: number
+}
+
+const remoteOf = ({ path, host, port }: Endpoint): Remote => ({
+  host: host ?? path ?? 'localhost',
+  port: Number(port ?? 0),
+})
+
+const nameOf = ({ host, port }: Remote): string => `${host}:${port}`
+
+/** The endpoints to which this process has sent HTTP requests. All others are Redis servers. */
+const ofServices = eachOwn(() => new Set<string>())
+
+/** Makes sockets to this endpoint lead to the services, whichever agent opens them. */
+export const expectHttp = (endpoint: Endpoint): void =>
+  void ofServices().add(nameOf(remoteOf(endpoint)))
+
+/** Ends the run, because an HTTP request got a socket that does not lead to its service. */
+export const refuseConnection = (): never =>
+  host.refuse('http.request() with an agent', {
+    because: 'does not connect to the host and port of the request',
+    instead: 'an agent without a proxy',
+  })
+
+/** The options of `net.connect`. */
+export interface SocketOptions extends DuplexOptions, Endpoint {
+  readonly timeout?: number
+}
+
 export class Socket extends Duplex {
   connecting = false
-  timeout = 0
+  timeout: number | undefined
   bytesRead = 0
   bytesWritten = 0
   remoteAddress: string | undefined
   remotePort: number | undefined
-  readonly remoteFamily = 'IPv4'
-  readonly localAddress = '127.0.0.1'
-  readonly localPort = 1
+  remoteFamily: string | undefined
+  private remote: Remote = { host: '', port: 0 }
+  /** `ended`: the other side has closed the connection. `gone`: it has also rejected data since. */
+  private peerState: 'open' | 'ended' | 'gone' = 'open'
   /** The receiver of its data: itself, or the secure socket that has taken over. */
   protected receiver: Socket = this
   private pipeline: Pipe | undefined
@@ -49,24 +87,51 @@ export class Socket extends Duplex {
   }
 
   connect(...given: readonly unknown[]): this {
-    const { path, host = path ?? 'localhost', port = 0 } = endpointOf(given)
-    const done = given.find((each) => typeof each === 'function')
-    if (done !== undefined) this.once('connect', done as Done)
+    const endpoint = endpointOf(given)
+    const done = functionIn(given)
+    if (done !== undefined) this.once('connect', done)
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy()
     this.connecting = true
-    this.remotePort = Number(port)
-    this.remoteAddress = host
-    this.pipeline = outside.connect(host, this.remotePort, (heard) => this.receiver.hear(heard))
+    this.peerState = 'open'
+    this.remoteAddress = this.remotePort = this.remoteFamily = undefined
+    this.touch()
+    const { host, port } = (this.remote = remoteOf(endpoint))
+    const peer = ofServices().has(nameOf(this.remote)) ? 'services' : 'redis'
+    this.pipeline = outside.connect(peer, host, port, (heard) => this.receiver.hear(heard))
+    if (!endpoint.path && isIP(host) === 0) outside.soon(() => this.receiver.lookedUp())
     return this
   }
 
-  /** Takes over the connection of another socket. */
+  private lookedUp(): void {
+    const { host } = this.remote
+    if (this.connecting) this.emit('lookup', null, addressOfHost(host), familyOf(host), host)
+  }
+
+  /** Takes over the connection of another socket. Closing one of them closes both. */
   protected takeOver(other: Socket): void {
     other.receiver = this
     this.pipeline = other.pipeline
     this.connecting = other.connecting
-    this.remoteAddress = other.remoteAddress
-    this.remotePort = other.remotePort
+    this.remote = other.remote
+    if (!other.pending) this.opened()
+    else this.once('connect', () => other.announce())
+    other.pipeline &&= { ...other.pipeline, close: () => this.destroy() }
+    this.once('close', () => other.destroy())
+  }
+
+  private opened(): void {
+    const { host, port } = this.remote
+    this.connecting = false
+    this.remoteAddress = addressOfHost(host)
+    this.remotePort = port
+    this.remoteFamily = `IPv${familyOf(host)}`
+  }
+
+  private announce(): void {
+    this.opened()
+    this.emit('connect')
+    this.emit('ready')
+    if (!this.isPaused()) this.read(0)
   }
 
   private hear(heard: Heard): void {
@@ -74,26 +139,47 @@ export class Socket extends Duplex {
     this.touch()
     switch (heard.kind) {
       case 'connect':
-        this.connecting = false
-        this.emit('connect')
-        this.emit('ready')
-        if (!this.isPaused()) this.read(0)
+        this.announce()
         return
       case 'data':
         this.bytesRead += heard.bytes.length
         this.handOut(heard.bytes)
         return
+      case 'response':
+        this.emit(RESPONSE, heard.response)
+        return
       case 'end':
+        if (this.peerState === 'open') this.peerState = 'ended'
         this.push(null)
         this.read(0)
         return
       case 'error':
-        this.destroy(
-          this.connecting
-            ? connectionError(heard.code, this.remoteAddress ?? '', this.remotePort ?? 0)
-            : systemError('read', heard.code),
-        )
+        this.fail(heard.code)
     }
+  }
+
+  private fail(code: string): void {
+    if (this.connecting) {
+      const { host, port } = this.remote
+      const error = connectionError(code, host, port)
+      if (code === 'ENOTFOUND') this.emit('lookup', error, undefined, undefined, host)
+      this.destroy(error)
+    } else if (this.peerState === 'open') this.destroy(systemError('read', code))
+    // Nothing is read after the end, so only the next write notices the error.
+    else this.peerState = 'gone'
+  }
+
+  /** Sends an HTTP request, at once or when the connection is open. */
+  sendRequest(request: HttpRequest): void {
+    if (this.destroyed) return
+    const send = this.pipeline?.request ?? refuseConnection()
+    this.touch()
+    send(request)
+  }
+
+  /** The event to wait for before data can be sent, if any. */
+  get awaitedEvent(): string | undefined {
+    return this.connecting ? 'connect' : undefined
   }
 
   /** Delivers data: directly if there is a reader and the buffer is empty. */
@@ -113,8 +199,8 @@ export class Socket extends Duplex {
 
   /** Sends directly if possible, because the queue of a stream would be as slow as the rest of a request. */
   override write(chunk: Buffer | string, ...rest: readonly unknown[]): boolean {
-    const isOpen = this.pipeline !== undefined && !this.connecting && this.writable
-    if (!isOpen || rest.length > 0 || this.writableLength > 0) {
+    const isOpen = this.pipeline !== undefined && this.awaitedEvent === undefined && this.writable
+    if (!isOpen || this.peerState !== 'open' || rest.length > 0 || this.writableLength > 0) {
       return Reflect.apply(super.write, this, [chunk, ...rest]) as boolean
     }
     this._write(chunk, 'utf8', () => undefined)
@@ -126,12 +212,17 @@ export class Socket extends Duplex {
   }
 
   override _writev(chunks: readonly Chunk[], done: Done): void {
-    if (this.connecting) {
-      this.whenConnected(() => this._writev(chunks, done), done)
+    const { awaitedEvent } = this
+    if (awaitedEvent !== undefined) {
+      this.waitFor(awaitedEvent, () => this._writev(chunks, done), done)
       return
     }
     if (this.pipeline === undefined) {
       done(coded(new Error('Socket is closed'), 'ERR_SOCKET_CLOSED'))
+      return
+    }
+    if (this.peerState === 'gone') {
+      done(systemError('write', 'EPIPE'))
       return
     }
     this.touch()
@@ -142,7 +233,7 @@ export class Socket extends Duplex {
     done()
   }
 
-  private whenConnected(next: () => void, done: Done): void {
+  private waitFor(event: string, next: () => void, done: Done): void {
     const closed = (): void =>
       done(
         coded(
@@ -151,7 +242,7 @@ export class Socket extends Duplex {
         ),
       )
     this.once('close', closed)
-    this.once('connect', () => {
+    this.once(event, () => {
       this.off('close', closed)
       next()
     })
@@ -171,8 +262,9 @@ export class Socket extends Duplex {
   }
 
   override _final(done: Done): void {
-    if (this.pending) {
-      this.once('connect', () => this._final(done))
+    const event = this.pending ? 'connect' : this.awaitedEvent
+    if (event !== undefined) {
+      this.once(event, () => this._final(done))
       return
     }
     outside.soon(() => {
@@ -184,6 +276,7 @@ export class Socket extends Duplex {
   override _destroy(error: Error | null, done: Done): void {
     this.connecting = false
     this.idle?.close()
+    this.idle = undefined
     const isOpen = this.pipeline !== undefined
     this.pipeline?.close()
     this.pipeline = undefined
@@ -208,6 +301,7 @@ export class Socket extends Duplex {
   }
 
   setTimeout(ms: number, done?: Done): this {
+    if (this.destroyed) return this
     this.idle?.close()
     this.idle = undefined
     this.timeout = ms
@@ -244,14 +338,30 @@ export class Socket extends Duplex {
     return this.writable ? 'writeOnly' : 'closed'
   }
 
+  get localAddress(): string | undefined {
+    return this.pending ? undefined : LOOPBACK
+  }
+
+  get localPort(): number | undefined {
+    return this.pending ? undefined : 1
+  }
+
+  get localFamily(): string | undefined {
+    return this.pending ? undefined : 'IPv4'
+  }
+
   address(): object {
-    return { address: this.localAddress, port: this.localPort, family: this.remoteFamily }
+    if (this.pending) return {}
+    return { address: this.localAddress, family: this.localFamily, port: this.localPort }
   }
 }
 
-const connect = (...given: readonly unknown[]): Socket => {
-  const [options] = given
-  return new Socket(typeof options === 'object' ? (options as DuplexOptions) : {}).connect(...given)
+/** `net.connect`. */
+export const connect = (...given: readonly unknown[]): Socket => {
+  const options: SocketOptions = endpointOf(given)
+  const socket = new Socket(options)
+  if (options.timeout) socket.setTimeout(options.timeout)
+  return socket.connect(...given)
 }
 
 export const net = partialModule('net', {

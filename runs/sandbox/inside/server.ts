@@ -1,26 +1,22 @@
 /** Servers that a program opens, such as one for health checks. Simulated processes cannot reach each other, so nobody connects. */
 
 import { eachOwn, outside } from './environment.ts'
-import { endpointOf } from './endpoint.ts'
-import type { Endpoint } from './endpoint.ts'
+import { callable } from './callable.ts'
+import { addressOfHost, endpointOf, familyOf, functionIn } from './endpoint.ts'
+import type { Endpoint, Listener } from './endpoint.ts'
 import { coded } from './node-errors.ts'
 import { EventEmitter } from './events.ts'
-
-type Listener = (...given: readonly unknown[]) => void
 
 type Address = string | { readonly address: string; readonly family: string; readonly port: number }
 
 /** Ports for servers that listen on any free port. */
 const freePorts = eachOwn(() => ({ next: 49_152 }))
 
-const functionIn = (given: readonly unknown[]): Listener | undefined =>
-  given.find((each): each is Listener => typeof each === 'function')
-
 const addressOf = ({ path, port, host }: Endpoint): Address => {
   if (path !== undefined) return path
   return {
-    address: host === 'localhost' ? '127.0.0.1' : (host ?? '::'),
-    family: host === undefined || host.includes(':') ? 'IPv6' : 'IPv4',
+    address: addressOfHost(host ?? '::'),
+    family: `IPv${familyOf(host ?? '::')}`,
     port: Number(port ?? 0) || freePorts().next++,
   }
 }
@@ -116,16 +112,11 @@ class HttpServer extends Server {
 
 class HttpsServer extends HttpServer {}
 
-/** Exports of a module for its servers. As in Node, they can be created without `new`. */
-const exported = (Made: typeof Server): object => {
-  const createServer = (...given: readonly unknown[]): Server => new Made(...given)
-  return {
-    Server: new Proxy(Made, {
-      apply: (_, __, given: readonly unknown[]) => createServer(...given),
-    }),
-    createServer,
-  }
-}
+/** Exports of a module for its servers. */
+const exported = (Made: typeof Server): object => ({
+  Server: callable(Made),
+  createServer: (...given: readonly unknown[]): Server => new Made(...given),
+})
 
 /** Exports of `net`. */
 export const servers = exported(Server)

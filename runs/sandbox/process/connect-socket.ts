@@ -27,6 +27,12 @@ export const errorOf = (reply: Reply<unknown>): string | undefined => {
   return reply.code === 'timeout' ? 'ETIMEDOUT' : 'ECONNRESET'
 }
 
+/** The same for a connection that is open: a machine on which no process listens any more resets it. */
+export const errorWhileOpen = (reply: Reply<unknown>): string | undefined => {
+  const error = errorOf(reply)
+  return error === 'ECONNREFUSED' ? 'ECONNRESET' : error
+}
+
 /** Opens a connection to a server, in the protocol of its service. */
 export const connect = (
   life: Life,
@@ -60,7 +66,7 @@ export const connect = (
       waiting++
       const waiter = waiterFor(life, asking, (reply) => {
         waiting--
-        const error = errorOf(reply)
+        const error = errorWhileOpen(reply)
         if (error === undefined) {
           done(reply)
           endIfDone()

@@ -22,6 +22,7 @@ export class Links {
     const link = this.add(pipe)
     return {
       write: (bytes) => link.thing?.write(bytes),
+      request: pipe.request && ((request) => link.thing?.request?.(request)),
       end: () => link.thing?.end(),
       close: () => link.thing?.close(),
     }

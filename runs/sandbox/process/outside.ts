@@ -5,6 +5,7 @@ import type * as Crypto from 'node:crypto'
 import type * as Events from 'node:events'
 import type * as Fs from 'node:fs'
 import type * as Http from 'node:http'
+import type * as Net from 'node:net'
 import type * as Os from 'node:os'
 import type * as Path from 'node:path'
 import type * as Url from 'node:url'
@@ -18,12 +19,18 @@ export type Cancel = () => void
 export type Heard =
   | { readonly kind: 'connect' | 'end' }
   | { readonly kind: 'data'; readonly bytes: Buffer }
+  | { readonly kind: 'response'; readonly response: HttpResponse }
   /** `code` as in Node, e.g. `ECONNRESET`. */
   | { readonly kind: 'error'; readonly code: string }
+
+/** The peer of a connection: a Redis server, or the HTTP services of the user's module. */
+export type Peer = 'redis' | 'services'
 
 /** A connection as its socket sees it. */
 export interface Pipe {
   write(bytes: Buffer): void
+  /** Sends an HTTP request as soon as the connection is open. Only connections to services have it. */
+  readonly request?: ((request: HttpRequest) => void) | undefined
   /** Ends the writing side: the server replies to what it has received, and then closes the connection. */
   end(): void
   close(): void
@@ -32,8 +39,6 @@ export interface Pipe {
 export interface HttpRequest {
   readonly method: string
   readonly host: string
-  readonly port: number
-  readonly isSecure: boolean
   /** With the query, e.g. `/charges?limit=1`. */
   readonly path: string
   /** Names in small letters. */
@@ -47,9 +52,6 @@ export interface HttpResponse {
   readonly headers: Readonly<Record<string, string | readonly string[]>>
   readonly body: Buffer
 }
-
-/** A response, or the code of the error that Node reports, e.g. `ECONNREFUSED`. */
-export type HttpOutcome = HttpResponse | { readonly code: string }
 
 /** The simulated process whose code is running. */
 export interface Outside {
@@ -66,9 +68,7 @@ export interface Outside {
   later(ms: number, task: () => void): Cancel
   /** Runs the task after everything that follows from the current one, as `setImmediate` does. */
   soon(task: () => void): Cancel
-  connect(host: string, port: number, hear: (heard: Heard) => void): Pipe
-  /** Sends an HTTP request. Cancelling it closes the connection, but the service may have received it. */
-  request(request: HttpRequest, done: (outcome: HttpOutcome) => void): Cancel
+  connect(peer: Peer, host: string, port: number, hear: (heard: Heard) => void): Pipe
   print(text: string): void
   /** Data of this process, by the symbol of the module that stores it. */
   memory(): Map<symbol, unknown>
@@ -97,6 +97,7 @@ interface Builtins {
   readonly events: typeof Events
   readonly fs: typeof Fs
   readonly http: typeof Http
+  readonly net: typeof Net
   readonly os: typeof Os
   readonly path: typeof Path
   readonly url: typeof Url

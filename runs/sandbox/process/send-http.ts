@@ -1,11 +1,11 @@
 /** HTTP requests to the services of the user's module, which run on the simulated machine of the store. */
 
 import { SimulationError, wordsOf } from '#sim'
-import type { HostAnswer, HostRequest, Reply } from '#sim'
+import type { HostAnswer, HostRequest } from '#sim'
 import { withoutTraps } from '../traps.ts'
 import type { Life } from './life.ts'
-import type { Cancel, HttpOutcome, HttpRequest, HttpResponse } from './outside.ts'
-import { errorOf, waiterFor } from './connect-socket.ts'
+import type { Heard, HttpRequest, HttpResponse, Pipe } from './outside.ts'
+import { errorOf, errorWhileOpen, waiterFor } from './connect-socket.ts'
 
 /** A request as a service in the user's module gets it. */
 interface ServiceRequest {
@@ -66,46 +66,79 @@ const answerBy = (life: Life, service: Service, request: HttpRequest, memory: ob
   return (answer ?? {}) as Answer
 }
 
-/** Sends a request; `service` answers when it arrives. */
-export const request = (
-  life: Life,
-  asked: HttpRequest,
-  service: Service,
-  done: (outcome: HttpOutcome) => void,
-): Cancel => {
+/** A request for the model of the store; `service` answers when it arrives. */
+const bodyOf = (life: Life, service: Service, asked: HttpRequest): HostRequest => ({
+  op: 'host',
+  host: asked.host,
+  what: `${asked.method} ${asked.path}`,
+  writes: !READS.includes(asked.method),
+  answer(memory): HostAnswer {
+    const response = responseOf(answerBy(life, service, asked, memory))
+    return { isDone: response.status < FIRST_ERROR, response }
+  },
+})
+
+const withoutService = ({ method, path, host }: HttpRequest): string =>
+  `sent ${method} ${path} to ${host}, but no service answers there; add \`export const services = { '${host}': (request) => ({ status: 200 }) }\` to its module`
+
+const isLast = ({ headers }: HttpRequest | HttpResponse): boolean =>
+  /\bclose\b/i.test(String(headers['connection']))
+
+/** Opens a connection that carries whole requests and responses, one at a time. */
+export const connectToServices = (life: Life, hear: (heard: Heard) => void): Pipe => {
   const { frame } = life.realm
-  const socket = life.environment.machine.socket('store', 0, () => undefined)
-  const close = (): void => void life.asked.push(() => socket.close())
-  let isOver = false
-  const end = (outcome: HttpOutcome): void => {
-    if (isOver) return
-    isOver = true
-    close()
-    done(outcome)
+  let state: 'opening' | 'open' | 'closed' = 'opening'
+  /** Sends the request that was made before the connection was open. */
+  let early: (() => void) | undefined
+  const tell = (heard: Heard): void => {
+    if (state !== 'closed') hear(heard)
   }
-  const then = (next: (value: unknown) => void) =>
-    waiterFor(life, frame, (reply: Reply<unknown>) => {
-      const code = errorOf(reply)
-      if (code !== undefined) end({ code })
-      else if (reply.ok && !isOver) next(reply.value)
+  const ended = (): void => tell({ kind: 'end' })
+  const hangUp = (): void => void life.soon(ended)
+  const { machine } = life.environment
+  const socket = machine.socket('store', 0, () => life.inbox.put({ frame, run: ended }))
+
+  const request = (asked: HttpRequest): void => {
+    const service = life.environment.serviceOf(asked.host)
+    if (service === undefined) {
+      life.giveUp(withoutService(asked))
+      return
+    }
+    const { origin } = life.frameOfRequest()
+    const answered = waiterFor(life, life.realm.frame, (reply) => {
+      const code = errorWhileOpen(reply)
+      if (code !== undefined) tell({ kind: 'error', code })
+      if (!reply.ok) return
+      const response = reply.value as HttpResponse
+      tell({ kind: 'response', response })
+      if (isLast(asked) || isLast(response)) hangUp()
     })
-  const body: HostRequest = {
-    op: 'host',
-    host: asked.host,
-    what: `${asked.method} ${asked.path}`,
-    writes: !READS.includes(asked.method),
-    answer(memory): HostAnswer {
-      const response = responseOf(answerBy(life, service, asked, memory))
-      return { isDone: response.status < FIRST_ERROR, response }
-    },
+    const send = (): void =>
+      void life.asked.push(() => socket.send(bodyOf(life, service, asked), origin, answered))
+    if (state === 'open') send()
+    else early = send
   }
-  const { origin } = life.frameOfRequest()
-  const answered = then((response) => end(response as HttpResponse))
-  const opened = then(() => life.asked.push(() => socket.send(body, origin, answered)))
+
+  const opened = waiterFor(life, frame, (reply) => {
+    const code = errorOf(reply)
+    if (code !== undefined) tell({ kind: 'error', code })
+    else if (state === 'opening') {
+      state = 'open'
+      hear({ kind: 'connect' })
+      if (state === 'open') early?.()
+    }
+  })
   life.asked.push(() => socket.open(opened))
-  return () => {
-    if (isOver) return
-    isOver = true
-    close()
+  return {
+    request,
+    write: () =>
+      life.giveUp(
+        'wrote to a socket of a service, which takes only whole requests; use node:http or fetch()',
+      ),
+    end: hangUp,
+    close() {
+      state = 'closed'
+      life.asked.push(() => socket.close())
+    },
   }
 }
