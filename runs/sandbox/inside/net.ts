@@ -9,6 +9,7 @@ import type { Endpoint } from './endpoint.ts'
 import { coded, connectionError, systemError } from './node-errors.ts'
 import { partialModule } from './partial-modules.ts'
 import { servers } from './server.ts'
+import { checkEndpoint, checkTimeout } from './socket-arguments.ts'
 import { timers } from './timers.ts'
 
 const { Buffer } = host.global
@@ -88,6 +89,7 @@ export class Socket extends Duplex {
 
   connect(...given: readonly unknown[]): this {
     const endpoint = endpointOf(given)
+    checkEndpoint(endpoint)
     const done = functionIn(given)
     if (done !== undefined) this.once('connect', done)
     if (this.destroyed) (this as unknown as { _undestroy(): void })._undestroy()
@@ -302,6 +304,7 @@ export class Socket extends Duplex {
 
   setTimeout(ms: number, done?: Done): this {
     if (this.destroyed) return this
+    checkTimeout(ms)
     this.idle?.close()
     this.idle = undefined
     this.timeout = ms
