@@ -35,6 +35,15 @@ const DIFFERENCES: Readonly<Record<string, Difference>> = {
       'printed stacks are part of the hash of a run, and their frames depend on the machine; packages that look up their caller get frames (error-caller)',
     prints: ['false 0', 'false'],
   },
+  'fault-node-redis-killed': {
+    because:
+      'in the recording, the last reply of the handshake and that to PING came in one packet. Node prints these lines if they come in two, so no lock can tell the difference from a real network',
+    prints: [
+      ...['connect', 'ready', 'kill', 'error Error undefined Socket closed unexpectedly'],
+      ...['command Error Socket closed unexpectedly', 'refused', 'connect', 'ready', 'again PONG'],
+      'end',
+    ],
+  },
 }
 
 const overflow = (ms: number): string =>
