@@ -16,8 +16,10 @@ const sameIn = (names: readonly string[], plans: number, fresh: number): number 
     [SCRIPT, ...names, '--plans', String(plans), '--modules', String(fresh)],
     { encoding: 'utf8' },
   )
-  expect({ status, stderr }, stdout).toEqual({ status: 0, stderr: '' })
-  return stdout.split('\n').filter((line) => line.includes(`: ${plans} plans, digest `)).length
+  const lines = stdout.split('\n')
+  const differences = lines.filter((line) => line.includes(' differ '))
+  expect({ status, stderr, differences }).toEqual({ status: 0, stderr: '', differences: [] })
+  return lines.filter((line) => line.includes(`: ${plans} plans, digest `)).length
 }
 
 describe.skipIf(!existsSync(SCRIPT))('the hashes of drawn plans', () => {

@@ -16,5 +16,5 @@ const main = async () => {
   console.log('again', await client.ping())
   client.destroy()
 }
-main()
+void main()
 setTimeout(() => console.log('kill'), 500)

@@ -35,4 +35,4 @@ const main = async () => {
     first.on('socket', () => first.destroy()),
   )
 }
-setTimeout(main, 10)
+setTimeout(() => void main(), 10)

@@ -48,4 +48,4 @@ const main = async () => {
   })
   await get({ agent: failing }).catch((error) => console.log(error.message))
 }
-setTimeout(main, 10)
+setTimeout(() => void main(), 10)

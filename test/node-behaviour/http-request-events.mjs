@@ -57,4 +57,4 @@ const main = async () => {
     }
   })
 }
-setTimeout(main, 10)
+setTimeout(() => void main(), 10)

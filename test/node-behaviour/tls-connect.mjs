@@ -60,4 +60,4 @@ const main = async () => {
   socket.resume().end()
   console.log(await once(socket, 'close'), socket.getProtocol(), socket.getPeerCertificate())
 }
-main()
+void main()

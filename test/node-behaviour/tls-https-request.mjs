@@ -33,4 +33,4 @@ const main = async () => {
     console.log(error.code, error.message)
   }
 }
-setTimeout(main, 10)
+setTimeout(() => void main(), 10)

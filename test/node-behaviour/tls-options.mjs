@@ -17,4 +17,4 @@ const main = async () => {
   socket.on('error', (error) => console.log(error.name, error.code))
   socket.on('close', (hadError) => console.log('close', hadError))
 }
-main()
+void main()

@@ -23,4 +23,4 @@ const main = async () => {
   console.log(await client.get('key'))
   await client.close()
 }
-main()
+void main()

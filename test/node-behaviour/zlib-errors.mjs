@@ -34,4 +34,4 @@ const main = async () => {
   await attempt('wrong level for a stream', () => zlib.createGzip({ level: 99 }))
   await attempt('no callback', () => zlib.gzip('text'))
 }
-main()
+void main()

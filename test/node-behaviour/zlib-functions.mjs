@@ -27,7 +27,7 @@ const main = async () => {
   for (const input of ['', bytes, bytes.buffer, new DataView(bytes.buffer), 'a'.repeat(100_000)])
     console.log((await gunzip(await gzip(input, { level: 1 }))).length)
   const { buffer, engine } = await gunzip(zlib.gzipSync('text'), { info: true })
-  console.log(String(buffer), engine instanceof zlib.Gunzip)
+  console.log(Buffer.from(buffer).toString(), engine instanceof zlib.Gunzip)
   console.log(String(await gunzip(Buffer.concat([zlib.gzipSync('one'), zlib.gzipSync('two')]))))
   const dictionary = Buffer.from('text')
   console.log(
@@ -47,6 +47,6 @@ const main = async () => {
     zlib.gzip('text', (...given) => console.log('callback', given.length, given[0])),
   )
   process.nextTick(() => console.log('tick'))
-  Promise.resolve().then(() => console.log('promise'))
+  void Promise.resolve().then(() => console.log('promise'))
 }
-main()
+void main()

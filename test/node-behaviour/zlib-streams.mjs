@@ -65,4 +65,4 @@ const main = async () => {
     },
   )
 }
-main()
+void main()
