@@ -150,6 +150,16 @@ export interface Algorithm<
     lock: string,
     parameters: ParameterValues<Definitions>,
   ): readonly Origin[]
+  /**
+   * For real code, whose requests cannot always be attributed when they are sent. Called when `acquire` has returned
+   * a grant; `isHolder` says whether `holders` names this hold. If the servers have the grant under another origin,
+   * it returns a function that corrects them.
+   */
+  reassign?(
+    me: Client<Needed, Session>,
+    views: Views<Needed>,
+    isHolder: boolean,
+  ): (() => void) | undefined
 }
 
 /** Defines a lock. Checks its type, and infers the types of `me`, `held` and `parameters` in its methods. */

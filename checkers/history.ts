@@ -12,6 +12,8 @@ const revoked = (event: FactOf<'service-revoked'>): string => {
       return `The session of ${event.client} ended on ${event.node} ${at}.`
     case 'lost':
       return `${event.node} lost the grant of ${event.client} ${at}.`
+    case 'reassigned':
+      return `The grant of ${event.client} turned out ${at} to be for another hold in its process.`
     case 'request':
       return `${event.node} released the lock of ${event.client} ${at} at the request of ${event.by?.client ?? 'another client'}.`
   }
@@ -74,7 +76,9 @@ export const lifeOf = (
     if (event.kind === 'granted' && event.hold === hold) granted ??= event
     else if (granted !== undefined && endsBelief(event, client, hold)) ended ??= event
     else if (event.kind === 'validity-ended' && event.hold === hold) validityEnded ??= event
-    else if (event.kind === 'service-revoked' && event.hold === hold) gone ??= event
+    else if (event.kind === 'service-revoked' && event.hold === hold) {
+      if (gone === undefined || gone.cause === 'reassigned') gone = event
+    }
   }
 
   const sentences: string[] = []

@@ -26,6 +26,8 @@ export const holdRecordsAt = (
   untilMs: number,
 ): ReadonlyMap<string, HoldRecord> => {
   const holds = new Map<string, HoldRecord>()
+  /** Each record before its latest grant, which may turn out to belong to another hold. */
+  const ungranted = new Map<string, HoldRecord>()
   for (const event of facts) {
     const { atMs, node } = event
     if (atMs > untilMs) break
@@ -38,6 +40,7 @@ export const holdRecordsAt = (
     holds.set(hold.name, hold)
     switch (event.kind) {
       case 'service-granted':
+        ungranted.set(hold.name, { ...hold })
         // A server that restarts has the old grant again. That does not make it younger.
         if (hold.revoked?.cause !== 'lost') hold.renewedMs = atMs
         hold.grantedMs ??= atMs
@@ -50,7 +53,10 @@ export const holdRecordsAt = (
         hold.prolongedBy = event.by.client
         break
       case 'service-revoked':
-        hold.revoked = event
+        if (event.cause === 'reassigned') {
+          const { grantedMs, renewedMs, revoked } = ungranted.get(hold.name) ?? hold
+          Object.assign(hold, { grantedMs, renewedMs, revoked })
+        } else hold.revoked = event
         break
       case 'releasing':
         hold.releasingMs = atMs

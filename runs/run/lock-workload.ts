@@ -2,7 +2,7 @@
 
 import { services, SimulationError, wordsOf } from '#sim'
 import type { Node, Origin, RevokeCause, Server, ServiceClients, World } from '#sim'
-import type { AnyLock } from '#algorithms'
+import type { AnyLock, Client, Needs } from '#algorithms'
 import { checkedOrigins } from './check-returns.ts'
 import type { Plan } from '../plan/plan.ts'
 import { watchProlonged } from './prolonged-grants.ts'
@@ -34,6 +34,7 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
     services: context.services,
     store: (node) => world.clientOf(services.store, node) as ServiceClients['store'],
     stream: context.stream,
+    acquired: grants.acquired,
   }
   const drain = (): void => {
     if (store.underWay === 0) world.kernel.halt()
@@ -112,6 +113,8 @@ const watchGrants = (
   const views = Object.fromEntries(groups.map(({ service }) => [service, world.views(service)]))
   const { doorway } = lock
   let before: readonly Origin[] = []
+  /** The server whose change last changed the holders. */
+  let granting: Server | undefined
   let queue: readonly Origin[] = []
   const ask = (server: Server, what: 'holders' | 'waiting'): readonly Origin[] => {
     try {
@@ -167,11 +170,26 @@ const watchGrants = (
       world.state(server.node, { kind: 'service-granted', client, hold })
     }
     before = now
+    granting = server
   }
   /** Changes in the middle of an input. Their facts wait for its end, because a fact can trigger a crash of the server. */
   const earlier: (() => void)[] = []
   return {
     holders: (): readonly Origin[] => before,
+    acquired(me: Client<Needs, unknown>): void {
+      if (lock.reassign === undefined) return
+      const isHolder = before.some(({ hold }) => hold === me.origin().hold)
+      const correct = lock.reassign(me as never, views as never, isHolder)
+      if (correct === undefined) return
+      const fire = (): void => {
+        before = before.map((origin) => ({ ...origin }))
+        correct()
+        if (granting === undefined) return
+        compare(granting, ask(granting, 'holders'), 'reassigned', undefined, false)
+      }
+      // Not within the step of the client, because a fact can trigger its crash.
+      world.kernel.at(world.kernel.nowMs, { fire }, 0, undefined)
+    },
     remember(server: Server, cause: RevokeCause, by: Origin | undefined): void {
       const waiting = doorway === undefined ? undefined : ask(server, 'waiting')
       const now = ask(server, 'holders')

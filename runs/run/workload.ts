@@ -54,6 +54,8 @@ export interface Shared {
   readonly store: (node: Node) => ServiceClients['store']
   /** A random stream of a client, by its kind. */
   readonly stream: (kind: string, client: string) => Stream
+  /** Called when acquire has returned a grant to this client. */
+  readonly acquired: (me: Client<Needs, unknown>) => void
 }
 
 /** A job has no hold that it could lose. */
@@ -137,6 +139,7 @@ export function* clientLife(shared: Shared, member: ClientState, first: boolean)
       yield* sleep(retryMs + (retryMs > 0 ? retry.pick(Math.floor(retryMs) + 1) : 0))
       continue
     }
+    shared.acquired(me)
     member.believes = hold
     watchValidity(shared.world, member, hold, held)
     yield* mark(grantedFact(hold, held), origin(hold, 'holding'))

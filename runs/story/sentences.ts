@@ -48,6 +48,8 @@ const revokedText = (event: Revoked): string => {
       return `the session of ${client} ends`
     case 'lost':
       return `the grant to ${client} is lost`
+    case 'reassigned':
+      return `the grant was for another job in the process of ${client}`
     case 'request':
       return isOwnRelease(event)
         ? 'the lock is free'

@@ -40,6 +40,8 @@ const revokeCause = v.picklist([
   'session-ended',
   /** The server lost what it had acknowledged: a crash without disk, a failover to a replica that was behind. */
   'lost',
+  /** Real code: the grant belongs to another hold in the same process, whose acquire has returned it. The server changed nothing. */
+  'reassigned',
 ])
 
 /** Why a server no longer has the lock granted to a client. */

@@ -3,12 +3,13 @@
 import {
   defineEventAttribute,
   Event,
-  EventTarget,
+  EventTarget as PlainTarget,
   setErrorHandler,
   setWarningHandler,
 } from 'event-target-shim'
 import { callSkipped } from './abort-listeners.ts'
 import { host, outside } from './environment.ts'
+import { jobOf, noteJob } from './listener-jobs.ts'
 import { checkSignal, checkUint32, coded } from './node-errors.ts'
 import { timers } from './timers.ts'
 
@@ -18,6 +19,38 @@ setErrorHandler((error) =>
   }),
 )
 setWarningHandler(() => undefined)
+
+type Handler = (this: object, event: Event) => void
+type Callback = Handler | { handleEvent?: Handler }
+
+/** The function that is registered in place of each callback. */
+const handlers = new WeakMap<Callback, Handler>()
+
+const handlerOf = (callback: Callback): Handler =>
+  function (event) {
+    const call = (): void =>
+      typeof callback === 'function' ? callback.call(this, event) : callback.handleEvent?.(event)
+    const asJob = jobOf(this, callback)
+    if (asJob === undefined) call()
+    else asJob(call)
+  }
+
+/** Calls each listener for the job that added it. */
+export class EventTarget extends PlainTarget {
+  override addEventListener(type: string, given?: unknown, options?: unknown): void {
+    const callback = given as Callback
+    if (Object(callback) === callback) {
+      noteJob(this, callback, Boolean((options as { readonly once?: unknown } | undefined)?.once))
+      if (!handlers.has(callback)) handlers.set(callback, handlerOf(callback))
+    }
+    super.addEventListener(type, (handlers.get(callback) ?? callback) as never, options as never)
+  }
+
+  override removeEventListener(type: string, given?: unknown, ...rest: readonly unknown[]): void {
+    const handler = handlers.get(given as Callback) ?? given
+    Reflect.apply(super.removeEventListener, this, [type, handler, ...rest])
+  }
+}
 
 export class CustomEvent extends Event {
   readonly detail: unknown
@@ -108,4 +141,4 @@ for (const [value, { prototype }] of Object.entries({ AbortController, AbortSign
   Object.defineProperty(prototype, Symbol.toStringTag, { value, configurable: true })
 }
 
-export { Event, EventTarget }
+export { Event }

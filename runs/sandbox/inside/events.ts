@@ -5,6 +5,7 @@
 import type * as Events from 'node:events'
 import { addAbortListener, onAbort } from './abort-listeners.ts'
 import { eachOwn, host, outside } from './environment.ts'
+import { jobOf, noteJob } from './listener-jobs.ts'
 import { aborted, checkFunction, coded, wrongType } from './node-errors.ts'
 import { warn, warningOf } from './process-warnings.ts'
 
@@ -76,7 +77,11 @@ const capture = (
 }
 
 const callListener = (emitter: Emitter, listener: Listener, name: Name, given: unknown[]): void => {
-  const result = listener.apply(emitter, given)
+  const asJob = jobOf(emitter, listener)
+  const result =
+    asJob === undefined
+      ? listener.apply(emitter, given)
+      : asJob(() => listener.apply(emitter, given))
   if (emitter[CAPTURES] && result !== undefined && result !== null) {
     capture(emitter, result, name, given)
   }
@@ -97,6 +102,8 @@ const add = (emitter: Emitter, name: Name, listener: Listener, isFirst: boolean)
   if (emitter._events?.['newListener'] !== undefined) {
     emitter.emit('newListener', name, unwrapped(listener))
   }
+  // A socket serves all jobs, and each reply arrives in the frame of its request.
+  if (!('_readableState' in emitter)) noteJob(emitter, listener, listener.listener !== undefined)
   const events = (emitter._events ??= Object.create(null) as Listeners)
   const found = events[name]
   if (found === undefined) {

@@ -1,89 +1,188 @@
-/** Remembers which client a command belongs to, because client libraries queue commands that they cannot send yet. */
+/** Remembers which client a command or callback belongs to, because client libraries keep them in queues and lists. */
 
+import { replaceMethod } from './library-patch.ts'
+import type { FrameHolder, LibraryExports, LibraryPatches, Method } from './library-patch.ts'
+import type { AsJob } from './outside.ts'
 import type { Frame } from './realm.ts'
 
-/** Holds the frame in which code currently runs. */
-interface Place {
-  frame: Frame | undefined
-}
-
 const FRAME = Symbol('frame of a command')
-
-type Method = (this: unknown, ...given: readonly object[]) => unknown
-type Methods = Record<string, Method>
 
 interface Kept {
   [FRAME]?: Frame | undefined
 }
 
 /** Stores the frame of a command when it is first seen. */
-const remember = (place: Place, command: Kept): Frame | undefined =>
+const remember = (place: FrameHolder, command: Kept): Frame | undefined =>
   (command[FRAME] ??= place.frame)
 
-/** Replaces a method that is called when a command is created, and again when it is sent. */
-const replace = (methods: Methods, name: string, by: (method: Method) => Method): void => {
-  const method = methods[name]
-  if (method !== undefined) methods[name] = by(method)
+const inFrame = <Result>(
+  place: FrameHolder,
+  frame: Frame | undefined,
+  body: () => Result,
+): Result => {
+  const before = place.frame
+  place.frame = frame
+  try {
+    return body()
+  } finally {
+    place.frame = before
+  }
 }
 
 /** Runs a method that takes a command in the frame in which the command was created. */
-const onBehalf = (methods: Methods, name: string, place: Place): void =>
-  replace(
-    methods,
+const onBehalf = (owner: object | undefined, name: string, place: FrameHolder): void =>
+  replaceMethod(
+    owner,
     name,
     (send) =>
       function (this: unknown, ...given) {
-        const before = place.frame
-        place.frame = remember(place, given[0] as Kept)
-        try {
-          return Reflect.apply(send, this, given)
-        } finally {
-          place.frame = before
-        }
+        const frame = remember(place, given[0] as Kept)
+        return inFrame(place, frame, () => Reflect.apply(send, this, given))
       },
   )
 
-interface Exports {
-  readonly default?: { readonly prototype?: object }
-  readonly RedisClient?: { readonly prototype?: object }
+/** Shows the arguments of a method to `see` before each call. */
+const beforeCall = (
+  owner: object | undefined,
+  name: string,
+  see: (...given: never[]) => void,
+): void =>
+  replaceMethod(
+    owner,
+    name,
+    (method) =>
+      function (this: unknown, ...given) {
+        Reflect.apply(see, undefined, given)
+        return Reflect.apply(method, this, given)
+      },
+  )
+
+interface Writer {
+  write(bytes: unknown): void
 }
 
-const ofIoredis = ({ default: Redis }: Exports, place: Place): void =>
-  onBehalf((Redis?.prototype ?? {}) as Methods, 'sendCommand', place)
+/** Collects the commands of a pipeline of `ioredis`, and writes them to its destination after the last one. */
+interface Collector extends Writer {
+  readonly isPipeline?: boolean
+  destination?: { readonly redis: { readonly stream: Writer } }
+}
+
+const split = new WeakSet<Collector>()
+
+/** Makes a pipeline with commands of several origins write each command in its own frame. The socket gets the same bytes. */
+const splitByFrame = (collector: Collector | undefined, place: FrameHolder): void => {
+  if (collector?.isPipeline !== true || split.has(collector)) return
+  const { destination } = collector
+  if (destination === undefined) return
+  split.add(collector)
+  const collect = collector.write.bind(collector)
+  const parts: { readonly frame: Frame | undefined; readonly bytes: unknown }[] = []
+  const write = (all: unknown): void => {
+    const { stream } = destination.redis
+    const due = parts.splice(0)
+    if (due.every(({ frame }) => frame?.origin === place.frame?.origin)) stream.write(all)
+    else for (const { frame, bytes } of due) inFrame(place, frame, () => stream.write(bytes))
+  }
+  collector.write = (bytes) => {
+    parts.push({ frame: place.frame, bytes })
+    collector.destination = { redis: { stream: { write } } }
+    try {
+      collect(bytes)
+    } finally {
+      collector.destination = destination
+    }
+  }
+}
+
+const ofIoredis = ({ default: Redis }: LibraryExports, place: FrameHolder): void => {
+  beforeCall(Redis?.prototype, 'sendCommand', (_: Kept, collector: Collector | undefined) =>
+    splitByFrame(collector, place),
+  )
+  onBehalf(Redis?.prototype, 'sendCommand', place)
+}
+
+/** Several clients may add commands to one pipeline, as with `enableAutoPipelining`. */
+const ofPipeline = ({ default: Pipeline }: LibraryExports, place: FrameHolder): void =>
+  beforeCall(Pipeline?.prototype, 'sendCommand', (command: Kept) => remember(place, command))
 
 /** This library sends commands right after it has encoded them. */
-const ofEncoder = (exports: Exports, place: Place): void =>
-  replace(
-    exports as Methods,
-    'default',
-    (encode) =>
-      function (this: unknown, ...given) {
-        place.frame = remember(place, given[0] as Kept)
-        return Reflect.apply(encode, this, given)
-      },
-  )
+const ofEncoder = (exports: LibraryExports, place: FrameHolder): void =>
+  beforeCall(exports, 'default', (command: Kept) => {
+    place.frame = remember(place, command)
+  })
 
 interface Command {
   checkFlag?(flag: string, name: string): boolean
 }
 
 /** Fills a cache that is created on first use. Otherwise each program would seem to change this class. */
-const ofCommand = (exports: Exports): void =>
+const ofCommand = (exports: LibraryExports): void =>
   void (exports['default'] as Command | undefined)?.checkFlag?.('WILL_DISCONNECT', 'quit')
 
-/** How to follow commands in each client library, by the end of the path of its file. */
-const LIBRARIES: Readonly<Record<string, (exports: Exports, place: Place) => void>> = {
+/** A function that calls a callback for the job that `jobOf` returns, if there is one. */
+const forJob = (callback: Method, jobOf: () => AsJob | undefined): Method =>
+  function (this: unknown, ...given) {
+    const call = (): unknown => Reflect.apply(callback, this, given)
+    const asJob = jobOf()
+    return asJob === undefined ? call() : asJob(call)
+  }
+
+/** When a connection fails, this library calls the callbacks of all its commands. */
+const ofCallbacks = ({ RedisClient }: LibraryExports, place: FrameHolder): void => {
+  onBehalf(RedisClient?.prototype, 'internal_send_command', place)
+  beforeCall(
+    RedisClient?.prototype,
+    'internal_send_command',
+    (command: Kept & { callback?: unknown }) => {
+      if (FRAME in command || typeof command.callback !== 'function') return
+      const asJob = place.follow(true)
+      command.callback = forJob(command.callback as Method, () => asJob)
+    },
+  )
+}
+
+/** The listeners of channels are in sets of the library, not in an emitter. */
+const ofSubscriber = ({ PubSub }: LibraryExports, place: FrameHolder): void => {
+  /** The function that is subscribed in place of each listener. The library may move it to another connection. */
+  const standIns = new WeakMap<object, Method>()
+  const jobs = new WeakMap<object, AsJob | undefined>()
+  const standInFor = (listener: Method): Method => {
+    const known = standIns.get(listener)
+    if (known === listener) return known
+    jobs.set(listener, place.follow(false))
+    const standIn = known ?? forJob(listener, () => jobs.get(listener))
+    standIns.set(listener, standIn).set(standIn, standIn)
+    return standIn
+  }
+  const replaceListener = (name: string, by: (listener: Method) => Method): void =>
+    replaceMethod(
+      PubSub?.prototype,
+      name,
+      (method) =>
+        function (this: unknown, type, channels, listener, ...rest) {
+          const own = typeof listener === 'function' ? by(listener as Method) : listener
+          return Reflect.apply(method, this, [type, channels, own, ...rest])
+        },
+    )
+  replaceListener('subscribe', standInFor)
+  replaceListener('unsubscribe', (listener) => standIns.get(listener) ?? listener)
+}
+
+/** How to follow commands and callbacks in each client library. */
+export const ATTRIBUTION: LibraryPatches = {
   'ioredis/built/Redis.js': ofIoredis,
   'ioredis/built/Command.js': ofCommand,
+  'ioredis/built/Pipeline.js': ofPipeline,
   // Version 4.
   'ioredis/built/redis/index.js': ofIoredis,
   'ioredis/built/command.js': ofCommand,
+  'ioredis/built/pipeline.js': ofPipeline,
   // Its promises have their own queue, which calls the callbacks of several clients one after the other.
   'bluebird/js/release/bluebird.js': (exports) =>
-    void (exports as Methods)['config']?.({ asyncHooks: true }),
+    void (exports as Record<string, Method>)['config']?.({ asyncHooks: true }),
   '@redis/client/dist/lib/client/commands-queue.js': ({ default: Queue }, place) =>
-    replace(
-      (Queue?.prototype ?? {}) as Methods,
+    replaceMethod(
+      Queue?.prototype,
       'addCommand',
       (add) =>
         function (this: unknown, command, ...rest) {
@@ -93,19 +192,10 @@ const LIBRARIES: Readonly<Record<string, (exports: Exports, place: Place) => voi
           return Reflect.apply(add, this, [own, ...rest])
         },
     ),
+  '@redis/client/dist/lib/client/pub-sub.js': ofSubscriber,
   '@redis/client/dist/lib/RESP/encoder.js': ofEncoder,
   // Version 4 of `redis`.
   '@redis/client/dist/lib/client/RESP2/encoder.js': ofEncoder,
-  // Its version 3.
-  'node_modules/redis/index.js': ({ RedisClient }, place) =>
-    onBehalf((RedisClient?.prototype ?? {}) as Methods, 'internal_send_command', place),
-}
-
-const ENDS = Object.keys(LIBRARIES)
-
-/** Patches a client library, if this is one of its files, so that commands keep their frame. Its behaviour does not change. */
-export const attribute = (file: string, exports: object, place: Place): void => {
-  const path = file.replaceAll('\\', '/')
-  const end = ENDS.find((each) => path.endsWith(`/${each}`))
-  if (end !== undefined) LIBRARIES[end]?.(exports, place)
+  // Its versions 2 and 3.
+  'node_modules/redis/index.js': ofCallbacks,
 }

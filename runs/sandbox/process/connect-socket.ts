@@ -73,7 +73,8 @@ export const connect = (
         } else fail(error)
       })
       const source = life.realm.lineNow?.()?.text ?? asking.line
-      life.asked.push(() => socket.send(body, asking.origin, waiter, source))
+      const origin = life.jobs.originToSend(asking.origin)
+      life.asked.push(() => socket.send(body, origin, waiter, source))
     },
     say: (bytes) => hear({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
     hear(channel, heard) {

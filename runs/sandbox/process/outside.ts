@@ -81,8 +81,11 @@ export interface Outside {
 /** Values that follow code through its promises, timers and sockets. */
 export interface AsyncContext {
   /** Values of `AsyncLocalStorage`, by storage. */
-  readonly stores?: ReadonlyMap<object, unknown>
+  readonly stores?: ReadonlyMap<object, unknown> | undefined
 }
+
+/** Calls a listener or callback for the job that added it. The values of `AsyncLocalStorage` stay those of the caller. */
+export type AsJob = <Result>(call: () => Result) => Result
 
 /** Why a call is refused. Completes "called x(), which …; use …". */
 export interface Refusal {
@@ -134,6 +137,8 @@ export interface HostFunctions {
   view(): View
   context(): AsyncContext
   enter(context: AsyncContext): void
+  /** For a listener that is added now; undefined if no job adds it. `isOnce`: whether it is called only once. */
+  follow(isOnce: boolean): AsJob | undefined
   readonly global: typeof globalThis
   /** A global of the host. Some are created on first use, which must happen in the host. */
   globalNamed(name: string): unknown

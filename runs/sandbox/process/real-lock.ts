@@ -184,6 +184,16 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       ? majorityOwners(servers, name)
       : quorumOwners(servers, name, majorityOf(servers.length))
   }
+  const keysOn = (redis: Servers): readonly string[] =>
+    lock.hasManyKeys
+      ? [...new Set(redis.flatMap(({ data }) => data.names()))].filter((name) =>
+          isOfKind(name, key),
+        )
+      : [key]
+  const writersOn = (redis: Servers): readonly Origin[] =>
+    keysOn(redis)
+      .flatMap((name) => redis.flatMap(({ data }) => data.peek(name) ?? []))
+      .flatMap((entry) => (isSingle ? (writerOf(lock.field)(entry) ?? []) : entry.origin))
   const find = finderOf(endpoints, seen)
   const [hasToken, hasValidity] = [functions.has('token'), functions.has('validUntil')]
   return defineAlgorithm({
@@ -262,12 +272,12 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       return !ok ? 'unknown' : answer === false || answer === 0 ? 'not-held' : 'ok'
     },
 
-    holders: ({ redis }): readonly Origin[] => {
-      if (!lock.hasManyKeys) return holdersOf(redis, key)
-      const names = new Set(redis.flatMap(({ data }) => data.names()))
-      return [...names]
-        .filter((name) => isOfKind(name, key))
-        .flatMap((name) => holdersOf(redis, name))
-    },
+    holders: ({ redis }): readonly Origin[] =>
+      lock.hasManyKeys
+        ? keysOn(redis).flatMap((name) => holdersOf(redis, name))
+        : holdersOf(redis, key),
+
+    reassign: (me, { redis }, isHolder) =>
+      me.session.program.life.jobs.claim(me.origin(), () => writersOn(redis), isHolder),
   }) as unknown as AnyLock
 }
