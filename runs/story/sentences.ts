@@ -170,7 +170,7 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
     case 'service-revoked':
       return {
         ...states(node, revokedText(event)),
-        ...(isOwnRelease(event) ? { tone: 'quiet' } : {}),
+        ...(isOwnRelease(event) || event.cause === 'reassigned' ? { tone: 'quiet' } : {}),
       }
     case 'store-read':
       return does(event.client, event.what ?? `reads ${event.value}`)

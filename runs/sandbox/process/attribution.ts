@@ -1,7 +1,7 @@
 /** Remembers which client a command or callback belongs to, because client libraries keep them in queues and lists. */
 
 import { replaceMethod } from './library-patch.ts'
-import type { FrameHolder, LibraryExports, LibraryPatches, Method } from './library-patch.ts'
+import type { FrameHolder, LibraryExports, LibraryPatches, LibraryMethod } from './library-patch.ts'
 import type { AsJob } from './outside.ts'
 import type { Frame } from './realm.ts'
 
@@ -120,7 +120,7 @@ const ofCommand = (exports: LibraryExports): void =>
   void (exports['default'] as Command | undefined)?.checkFlag?.('WILL_DISCONNECT', 'quit')
 
 /** A function that calls a callback for the job that `jobOf` returns, if there is one. */
-const forJob = (callback: Method, jobOf: () => AsJob | undefined): Method =>
+const forJob = (callback: LibraryMethod, jobOf: () => AsJob | undefined): LibraryMethod =>
   function (this: unknown, ...given) {
     const call = (): unknown => Reflect.apply(callback, this, given)
     const asJob = jobOf()
@@ -136,7 +136,7 @@ const ofCallbacks = ({ RedisClient }: LibraryExports, place: FrameHolder): void 
     (command: Kept & { callback?: unknown }) => {
       if (FRAME in command || typeof command.callback !== 'function') return
       const asJob = place.follow(true)
-      command.callback = forJob(command.callback as Method, () => asJob)
+      command.callback = forJob(command.callback as LibraryMethod, () => asJob)
     },
   )
 }
@@ -144,9 +144,9 @@ const ofCallbacks = ({ RedisClient }: LibraryExports, place: FrameHolder): void 
 /** The listeners of channels are in sets of the library, not in an emitter. */
 const ofSubscriber = ({ PubSub }: LibraryExports, place: FrameHolder): void => {
   /** The function that is subscribed in place of each listener. The library may move it to another connection. */
-  const standIns = new WeakMap<object, Method>()
+  const standIns = new WeakMap<object, LibraryMethod>()
   const jobs = new WeakMap<object, AsJob | undefined>()
-  const standInFor = (listener: Method): Method => {
+  const standInFor = (listener: LibraryMethod): LibraryMethod => {
     const known = standIns.get(listener)
     if (known === listener) return known
     jobs.set(listener, place.follow(false))
@@ -154,13 +154,13 @@ const ofSubscriber = ({ PubSub }: LibraryExports, place: FrameHolder): void => {
     standIns.set(listener, standIn).set(standIn, standIn)
     return standIn
   }
-  const replaceListener = (name: string, by: (listener: Method) => Method): void =>
+  const replaceListener = (name: string, by: (listener: LibraryMethod) => LibraryMethod): void =>
     replaceMethod(
       PubSub?.prototype,
       name,
       (method) =>
         function (this: unknown, type, channels, listener, ...rest) {
-          const own = typeof listener === 'function' ? by(listener as Method) : listener
+          const own = typeof listener === 'function' ? by(listener as LibraryMethod) : listener
           return Reflect.apply(method, this, [type, channels, own, ...rest])
         },
     )
@@ -179,7 +179,7 @@ export const ATTRIBUTION: LibraryPatches = {
   'ioredis/built/pipeline.js': ofPipeline,
   // Its promises have their own queue, which calls the callbacks of several clients one after the other.
   'bluebird/js/release/bluebird.js': (exports) =>
-    void (exports as Record<string, Method>)['config']?.({ asyncHooks: true }),
+    void (exports as Record<string, LibraryMethod>)['config']?.({ asyncHooks: true }),
   '@redis/client/dist/lib/client/commands-queue.js': ({ default: Queue }, place) =>
     replaceMethod(
       Queue?.prototype,

@@ -1,7 +1,7 @@
 /** Builds the classes with the commands of `redis` 5 and 6 once per thread, because each takes longer than a run. */
 
 import { replaceMethod } from './library-patch.ts'
-import type { LibraryExports, LibraryPatches, Method } from './library-patch.ts'
+import type { LibraryExports, LibraryPatches, LibraryMethod } from './library-patch.ts'
 
 /** The options of a client from which the library builds its class. */
 interface ClassOptions {
@@ -31,7 +31,7 @@ const addBundled = (module: object | undefined): void => {
  * Gives each client an almost empty subclass of a shared class. The shared one is built from the protocol and the bundled
  * modules only. The subclass gets the program's own modules, functions and scripts, and any patches that it makes.
  */
-const withSharedBase = (attach: Method): Method => {
+const withSharedBase = (attach: LibraryMethod): LibraryMethod => {
   const bases = new WeakMap<object, Map<string, unknown>>()
   return (given) => {
     const recipe = given as ClassRecipe

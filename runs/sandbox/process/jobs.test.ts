@@ -51,7 +51,7 @@ const wait = (again) => blocked.blpop('never', 0, again)
 const wake = () => { const old = blocked; blocked = createClient('redis://redis'); old.end(true) }`,
   'events of an emitter': `${EMITTER}
 const wake = () => bus.emit('free')`,
-  promises: `let free = Promise.resolve(), open = () => undefined
+  promises: `let open, free = new Promise((resolve) => (open = resolve))
 const wait = (again) => free.then(again)
 const wake = () => { open(); free = new Promise((resolve) => (open = resolve)) }`,
   timers: `const wait = (again) => setTimeout(again, 400)

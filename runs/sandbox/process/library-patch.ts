@@ -9,7 +9,7 @@ export interface FrameHolder {
   follow(isOnce: boolean): AsJob | undefined
 }
 
-export type Method = (this: unknown, ...given: readonly object[]) => unknown
+export type LibraryMethod = (this: unknown, ...given: readonly object[]) => unknown
 
 /** The exports of a file of a library. */
 export type LibraryExports = Readonly<Record<string, { readonly prototype?: object } | undefined>>
@@ -23,9 +23,9 @@ export type LibraryPatches = Readonly<
 export const replaceMethod = (
   owner: object | undefined,
   name: string,
-  by: (method: Method) => Method,
+  by: (method: LibraryMethod) => LibraryMethod,
 ): void => {
-  const methods = (owner ?? {}) as Record<string, Method | undefined>
+  const methods = (owner ?? {}) as Record<string, LibraryMethod | undefined>
   const method = methods[name]
   if (method !== undefined) methods[name] = by(method)
 }

@@ -94,13 +94,6 @@ const inTurn = (job) => new Promise((done) => {
         ),
     ],
     [
-      'automatic pipelines',
-      keyLock().replace(
-        "new Redis('redis://redis')",
-        "new Redis({ host: 'redis', enableAutoPipelining: true })",
-      ),
-    ],
-    [
       'a pool of one connection',
       keyLock()
         .replace("import { Redis } from 'ioredis'", "import { createClientPool } from 'redis'")
@@ -115,6 +108,20 @@ const inTurn = (job) => new Promise((done) => {
   ])('has a process for each client where requests go through %s', (_, source) => {
     const lock = lockOf({ 'mine.sim.ts': source })
     expect(lock.sharesProcess).toBe(false)
+    for (let seed = 0; seed < 20; seed++) {
+      const workload = { clientsPerProcess: 3, workMs: 3, retryMs: 3 }
+      const { verdictOf } = play(lock, { clients: 3, rounds: 3, seed, workload })
+      expect([seed, verdictOf('ownership')]).toEqual([seed, 'held'])
+    }
+  })
+
+  slow('keeps a shared process where requests go through automatic pipelines', () => {
+    const source = keyLock().replace(
+      "'redis://redis'",
+      "{ host: 'redis', enableAutoPipelining: true }",
+    )
+    const lock = lockOf({ 'mine.sim.ts': source })
+    expect(lock.sharesProcess).toBe(true)
     for (let seed = 0; seed < 20; seed++) {
       const workload = { clientsPerProcess: 3, workMs: 3, retryMs: 3 }
       const { verdictOf } = play(lock, { clients: 3, rounds: 3, seed, workload })
