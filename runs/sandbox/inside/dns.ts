@@ -4,7 +4,7 @@ import { host, outside } from './environment.ts'
 import { addressOfHost, familyOf } from './endpoint.ts'
 import { checkFunction } from './node-errors.ts'
 import { partialModule } from './partial-modules.ts'
-import { PROMISIFIED } from './timers.ts'
+import { PROMISIFIED } from './util.ts'
 
 interface Address {
   readonly address: string
