@@ -2,12 +2,14 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunOptions, RunResult } from '../run/run-plan.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { isSame } from '../plan/defaults.ts'
+import { noteLandmarks } from './landmarks.ts'
 import { waitsInVain } from './unrecoverable.ts'
 import { weakenings, weakeningsByPart } from './weaken.ts'
 
@@ -34,7 +36,10 @@ export const failsWhere =
   ): Fails =>
   (plan) => {
     try {
-      return wanted(run(plan, { ...options, algorithm }))
+      const facts: FactEvent[] = []
+      const fails = wanted(run(plan, { ...options, algorithm, fact: (event) => facts.push(event) }))
+      if (fails && options.extraRequest === undefined) noteLandmarks(plan, algorithm, facts)
+      return fails
     } catch (error) {
       if (error instanceof SimulationError) return false
       throw error

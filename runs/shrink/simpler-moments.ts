@@ -1,81 +1,13 @@
 /** Simpler moments: says when a fault begins by what a client does, not by a number. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { SimulationError } from '#sim'
-import type { AnyFaultPlan, FactEvent, FactKind, FaultPlan, Moment } from '#sim'
+import type { AnyFaultPlan, FaultPlan, Moment } from '#sim'
 import type { Plan } from '../plan/plan.ts'
-import { run } from '../run/run-plan.ts'
+import { landmarksOf } from './landmarks.ts'
+import type { Landmark, Landmarks } from './landmarks.ts'
 import { simplerNumbers } from './simpler-numbers.ts'
 import { omitted, replaced } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
-
-/** Facts that describe a moment clearly. */
-const TELLING: readonly FactKind[] = [
-  'acquiring',
-  'granted',
-  'read-returned',
-  'reentering',
-  'leaving-inner',
-  'write-sent',
-  'releasing',
-  'transaction-began',
-  'voted',
-  'pre-committed',
-  'decided',
-]
-
-/** A fact of a run, as a moment for faults. */
-interface Landmark {
-  readonly atMs: number
-  readonly node: string
-  readonly event: FactKind
-  readonly nth: number
-}
-
-/** The facts of a run that can be used as moments. */
-interface Landmarks {
-  readonly facts: readonly Landmark[]
-  /** When each fault took effect, by its index. */
-  readonly beganAtMs: ReadonlyMap<number, number>
-}
-
-/** Longer stories are not searched for moments. */
-const LANDMARKS_MAX = 2_000
-
-const NOWHERE: Landmarks = { facts: [], beganAtMs: new Map() }
-
-const lookAt = (plan: Plan, algorithm: AnyAlgorithm): Landmarks => {
-  const facts: Landmark[] = []
-  const beganAtMs = new Map<number, number>()
-  const counts = new Map<string, number>()
-  const fact = (event: FactEvent): void => {
-    if (event.kind === 'fault-began') beganAtMs.set(event.fault, event.atMs)
-    if (!TELLING.includes(event.kind) || facts.length >= LANDMARKS_MAX) return
-    const key = `${event.node} ${event.kind}`
-    const nth = (counts.get(key) ?? 0) + 1
-    counts.set(key, nth)
-    facts.push({ atMs: event.atMs, node: event.node, event: event.kind, nth })
-  }
-  try {
-    run(plan, { algorithm, checkers: [], fact })
-  } catch (error) {
-    if (error instanceof SimulationError) return NOWHERE
-    throw error
-  }
-  return { facts, beganAtMs }
-}
-
-// Only for the last plan: the weaker versions of one plan are requested one after the other.
-let known:
-  | { readonly plan: Plan; readonly algorithm: AnyAlgorithm; readonly landmarks: Landmarks }
-  | undefined
-
-const landmarksOf = (plan: Plan, algorithm: AnyAlgorithm): Landmarks => {
-  if (known?.plan !== plan || known.algorithm !== algorithm) {
-    known = { plan, algorithm, landmarks: lookAt(plan, algorithm) }
-  }
-  return known.landmarks
-}
 
 const momentAt = ({ node, event, nth }: Landmark): Exclude<Moment, number> =>
   nth === 1 ? { node, event } : { node, event, nth }

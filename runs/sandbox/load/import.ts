@@ -9,6 +9,7 @@ import { setTimeout } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { isNativeError } from 'node:util/types'
 import { InputError } from '../../plan/errors.ts'
+import { createJiti } from '../../files/jiti.ts'
 import { readManifest } from '../../files/manifest.ts'
 import { readCode } from '../../files/read-text.ts'
 import { transformCacheOf } from '../../files/transform-cache.ts'
@@ -65,8 +66,8 @@ const isBeyondNode = (error: unknown): boolean =>
   (error.name === 'SyntaxError' || String((error as NodeJS.ErrnoException).code).startsWith('ERR_'))
 
 const importByJiti = async (file: string): Promise<unknown> => {
-  // Both are slow to load, and most runs do not need them.
-  const [{ createJiti }, locksim] = await Promise.all([import('jiti'), import('locksim')])
+  // It is slow to load, and most runs do not need it.
+  const locksim = await import('locksim')
   const jiti = createJiti(import.meta.url, {
     virtualModules: { locksim },
     // A run uses these exports thousands of times, so a proxy would be slow.

@@ -30,7 +30,9 @@ type Properties = Map<PropertyKey, PropertyDescriptor>
 interface Original {
   readonly owner: object
   readonly properties: Properties
-  /** Its properties that a program can set, and their values. */
+  /** The values of its enumerable properties, if it has very many: looking each one up would be slower. */
+  readonly listed: readonly unknown[] | undefined
+  /** Its other properties that a program can set, and their values. */
   readonly keys: readonly PropertyKey[]
   readonly values: readonly unknown[]
   /** Number of its enumerable properties: a new one is enumerable, unless it is defined while a module is loaded. */
@@ -88,17 +90,24 @@ const heldBy = (owner: object, isRoot: boolean): readonly object[] => {
   return held.filter(isObject).filter((each) => !ArrayBuffer.isView(each))
 }
 
+/** Only the prototypes with the commands of client libraries have so many properties. */
+const LISTED_MIN = 200
+
 const originalOf = (owner: object): Original => {
   const properties = propertiesOf(owner)
-  const settable = [...properties].filter(
-    ([key, { writable }]) => writable === true && key !== 'constructor',
-  )
+  const names = Object.keys(owner)
+  const isListed =
+    names.length >= LISTED_MIN && names.every((name) => properties.get(name)?.writable === true)
+  const settable = [...properties]
+    .filter(([key, { writable }]) => writable === true && key !== 'constructor')
+    .filter(([key, { enumerable }]) => !isListed || enumerable !== true || typeof key === 'symbol')
   return {
     owner,
     properties,
+    listed: isListed ? Object.values(owner) : undefined,
     keys: settable.map(([key]) => key),
     values: settable.map(([, { value }]) => value as unknown),
-    count: Object.keys(owner).length,
+    count: names.length,
   }
 }
 
@@ -107,12 +116,14 @@ const hasOthers = ({ owner, count }: Original): boolean => Object.keys(owner).le
 
 /** Whether an object differs from its original. This runs in each run, and is much faster than comparing descriptors. */
 const hasChanged = (original: Original): boolean => {
-  const { keys, values } = original
+  const { listed, keys, values } = original
   const now = original.owner as Readonly<Record<PropertyKey, unknown>>
   for (let index = 0; index < keys.length; index++) {
     if (now[keys[index] as string] !== values[index]) return true
   }
-  return hasOthers(original)
+  if (listed === undefined) return hasOthers(original)
+  const found = Object.values(now)
+  return found.length !== listed.length || found.some((value, index) => value !== listed[index])
 }
 
 /** Undoes the changes of a process while another one is running. */

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module'
 import { basename, dirname, extname, join, resolve as resolvePath } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createPathsMatcher, getTsconfig } from 'get-tsconfig'
-import { createJiti } from 'jiti'
+import { createJiti } from '../../files/jiti.ts'
 import { hasMark, readManifest } from '../../files/manifest.ts'
 import { isPackageFile } from './package-file.ts'
 

@@ -3,7 +3,7 @@
 import type { SourceMap } from 'node:module'
 import { dirname } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { createJiti } from 'jiti'
+import { createJiti } from '../../files/jiti.ts'
 import { transformCacheOf } from '../../files/transform-cache.ts'
 import { setFields } from './class-fields.ts'
 import { hideCommonJs } from './hide-commonjs.ts'

@@ -29,7 +29,9 @@ export const session = (
   sessions.set(connection, own)
   if (notifications !== undefined) state.notifications.flags = notifications
   return ok({
-    ...own,
+    id: own.id,
+    name: own.name,
+    database: own.database,
     role: isMaster(state) ? 'master' : 'replica',
     notifications: state.notifications.flags ?? '',
     all: [...sessions.values()],

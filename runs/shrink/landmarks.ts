@@ -1,0 +1,87 @@
+/** The facts of a run at which a fault could begin. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { SimulationError } from '#sim'
+import type { FactEvent, FactKind } from '#sim'
+import type { Plan } from '../plan/plan.ts'
+import { run } from '../run/run-plan.ts'
+
+/** Facts that describe a moment clearly. */
+const TELLING: readonly FactKind[] = [
+  'acquiring',
+  'granted',
+  'read-returned',
+  'reentering',
+  'leaving-inner',
+  'write-sent',
+  'releasing',
+  'transaction-began',
+  'voted',
+  'pre-committed',
+  'decided',
+]
+
+/** A fact of a run, as a moment for faults. */
+export interface Landmark {
+  readonly atMs: number
+  readonly node: string
+  readonly event: FactKind
+  readonly nth: number
+}
+
+/** The facts of a run that can be used as moments. */
+export interface Landmarks {
+  readonly facts: readonly Landmark[]
+  /** When each fault took effect, by its index. */
+  readonly beganAtMs: ReadonlyMap<number, number>
+}
+
+/** Longer stories are not searched for moments. */
+const LANDMARKS_MAX = 2_000
+
+const landmarksIn = (events: readonly FactEvent[]): Landmarks => {
+  const facts: Landmark[] = []
+  const beganAtMs = new Map<number, number>()
+  const counts = new Map<string, number>()
+  for (const event of events) {
+    if (event.kind === 'fault-began') beganAtMs.set(event.fault, event.atMs)
+    if (!TELLING.includes(event.kind) || facts.length >= LANDMARKS_MAX) continue
+    const key = `${event.node} ${event.kind}`
+    const nth = (counts.get(key) ?? 0) + 1
+    counts.set(key, nth)
+    facts.push({ atMs: event.atMs, node: event.node, event: event.kind, nth })
+  }
+  return { facts, beganAtMs }
+}
+
+const factsOf = (plan: Plan, algorithm: AnyAlgorithm): readonly FactEvent[] => {
+  const facts: FactEvent[] = []
+  try {
+    run(plan, { algorithm, checkers: [], fact: (event) => facts.push(event) })
+  } catch (error) {
+    if (error instanceof SimulationError) return []
+    throw error
+  }
+  return facts
+}
+
+/** Only for the last plan: the weaker versions of one plan are requested one after the other. */
+let known:
+  | { readonly plan: Plan; readonly algorithm: AnyAlgorithm; readonly landmarks: Landmarks }
+  | undefined
+
+/** Takes the facts of a plan that still fails. Its weaker versions are requested next, so this saves a run. */
+export const noteLandmarks = (
+  plan: Plan,
+  algorithm: AnyAlgorithm,
+  facts: readonly FactEvent[],
+): Landmarks => {
+  known = { plan, algorithm, landmarks: landmarksIn(facts) }
+  return known.landmarks
+}
+
+/** The landmarks of a plan; none if the lock's own code fails on it. */
+export const landmarksOf = (plan: Plan, algorithm: AnyAlgorithm): Landmarks =>
+  known?.plan === plan && known.algorithm === algorithm
+    ? known.landmarks
+    : noteLandmarks(plan, algorithm, factsOf(plan, algorithm))
