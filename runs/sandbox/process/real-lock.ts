@@ -130,12 +130,12 @@ export const isDirectory = (endpoint: string): boolean =>
  * Maps a host to a server. A single endpoint is the current leader, as with a virtual address. With Sentinel, hosts are the
  * names of servers.
  */
-const finderOf =
-  (endpoints: readonly string[], seen: string[] | undefined) =>
-  (machine: Machine, host: string, port: number): number | undefined => {
+const finderOf = (endpoints: readonly string[], seen: string[] | undefined) => {
+  const hasDirectory = endpoints.some(isDirectory)
+  return (machine: Machine, host: string, port: number): number | undefined => {
     const endpoint = `${host}:${port}`
     if (seen !== undefined && !seen.includes(endpoint)) seen.push(endpoint)
-    if ((seen ?? endpoints).some(isDirectory)) {
+    if (seen?.some(isDirectory) ?? hasDirectory) {
       const named = machine.directory('redis').servers.indexOf(host)
       return isDirectory(endpoint) ? 0 : named < 0 ? undefined : named
     }
@@ -143,6 +143,7 @@ const finderOf =
     if (seen === undefined && endpoints.length === 1) return machine.leaderOf('redis')
     return index < 0 ? undefined : index
   }
+}
 
 /** Whether two keys differ only in their numbers, such as a date. */
 const isOfKind = (key: string, other: string): boolean =>
