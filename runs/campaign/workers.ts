@@ -19,7 +19,7 @@ export interface Job<Input, Answer> {
 }
 
 /** What ends jobs early. */
-export interface JobLimits {
+interface JobLimits {
   /** From then on, their searches end with what they have found. */
   readonly deadline?: Deadline
   /** Once it is aborted, a job that hangs soon ends with a mishap of the kind `closed`. */
