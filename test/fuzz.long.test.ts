@@ -88,14 +88,18 @@ describe.skipIf(!built)('a campaign of a user’s lock', () => {
     EXECUTABLE,
     'fuzz',
     modules.write(name, moduleOf(name, plant)),
-    ...`${options} --json`.split(' '),
+    ...options.split(' '),
   ]
 
   const fuzzed = (name: string, plant: Plant, options: string) => {
-    const { stdout, stderr, status } = spawnSync('node', wordsFor(name, plant, options), {
-      encoding: 'utf8',
-      env,
-    })
+    const { stdout, stderr, status } = spawnSync(
+      'node',
+      wordsFor(name, plant, `${options} --json`),
+      {
+        encoding: 'utf8',
+        env,
+      },
+    )
     const { found, coverage } = JSON.parse(stdout)
     return { status, stderr, found, ...coverage[0] }
   }
@@ -148,9 +152,10 @@ describe.skipIf(!built)('a campaign of a user’s lock', () => {
     await once(child.stderr, 'data')
     child.kill('SIGINT')
     expect((await closed)[0]).toBe(130)
-    expect(JSON.parse(await stdout).coverage).toMatchObject([
-      { stopped: 'interrupted', runs: 0, failedRuns: 0 },
-    ])
+    const out = await stdout
+    expect(out).toMatch(/^0 runs until interrupted/)
+    expect(out).not.toContain('failed')
+    expect(out).toContain(` --runs ${RUNS_MIN} --seed 0`)
   })
 })
 

@@ -126,8 +126,6 @@ const nondeterminismOf = async (
   request: FuzzRequest,
   loaded: PlansPool | undefined,
 ): Promise<readonly string[]> => {
-  const isSuspect = canGuard && isReachable(algorithm) && !isTrusted(algorithm)
-  if (!isSuspect) return []
   const plans = Array.from({ length: Math.min(AUDITED, request.runs) }, (_, number) =>
     planOfRun(algorithm, sourceOf(request), number),
   )
@@ -154,10 +152,11 @@ const auditedCampaign = async (
   const state = new FuzzState(algorithm, request)
   const limits = startTimeLimits(request)
   try {
-    const isOwn = isReachable(algorithm) && !isTrusted(algorithm)
-    const loaded = isOwn ? takeLoadedThread(referenceOf(algorithm)) : undefined
-    const audit = nondeterminismOf(algorithm, request, loaded)
-    const nearby = isTrusted(algorithm) ? thisThread : ((loaded && workerOf(loaded)) ?? workers)
+    const isSuspect = canGuard && isReachable(algorithm) && !isTrusted(algorithm)
+    const loaded = isSuspect ? takeLoadedThread(referenceOf(algorithm)) : undefined
+    const audit = isSuspect ? nondeterminismOf(algorithm, request, loaded) : Promise.resolve([])
+    const guarded = loaded === undefined ? workers : workerOf(loaded)
+    const nearby = isTrusted(algorithm) ? thisThread : guarded
     const isOneThread = loaded !== undefined && threadCountOf(request) === 1
     // The audit needs a module that has made no other runs.
     if (isOneThread || (loaded !== undefined && state.isShort)) await audit
