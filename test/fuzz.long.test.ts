@@ -155,7 +155,7 @@ describe.skipIf(!built)('a campaign of a user’s lock', () => {
     const out = await stdout
     expect(out).toMatch(/^0 runs until interrupted/)
     expect(out).not.toContain('failed')
-    expect(out).toContain(` --runs ${RUNS_MIN} --seed 0`)
+    expect(out).toContain(' --runs 1 --seed 0')
   })
 })
 

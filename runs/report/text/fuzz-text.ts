@@ -5,7 +5,6 @@ import { countOf, numeral } from '#checkers'
 import { isDefect } from '../../answer/endings.ts'
 import { fuzzOutcome, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee, FuzzResult } from '../../campaign/fuzz-request.ts'
-import { RUNS_MIN } from '../../explore/campaign.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
@@ -235,7 +234,7 @@ export const againLine = ({ result, reference, options }: FuzzReportInput): stri
     reference,
     '--runs',
     // A campaign that was interrupted may have none, which the option does not accept.
-    String(result.runs || RUNS_MIN),
+    String(Math.max(1, result.runs)),
     '--seed',
     String(result.seed),
     ...options,
