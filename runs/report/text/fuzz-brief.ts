@@ -1,46 +1,24 @@
 /** A campaign on one screen: is the lock safe, what is the worst that happens, and what should change. Each further defect adds its story. */
 
-import { countOf } from '#checkers'
-import { isDefect, TOKENS } from '../../answer/endings.ts'
-import { fuzzOutcome, untestedIn } from '../../campaign/fuzz-outcome.ts'
+import { fuzzOutcome } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { statement } from '../verdict-signs.ts'
-import { answerText, fixLines, isAnswered, limitLines } from './answer-text.ts'
+import { fixLines, isAnswered, limitLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
+import { coverageText, headlineOf, isMistake } from './fuzz-answer.ts'
 import {
   adviceFor,
   againLine,
   endedText,
   GUARANTEE_COLUMNS,
-  runsText,
   showLine,
   signOfFound,
-  incompleteTexts,
 } from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
 import { eventTable, storyText } from './story-text.ts'
-import { fitsScreen, indented, listed, pageOf } from './style.ts'
+import { fitsScreen, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
-
-const isMistake = (one: ViolatedGuarantee): boolean => isAnswered(one) && isDefect(one.ending.name)
-
-/** The first line for a violation, and the cause of its story if that is another sentence. */
-const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): readonly string[] => {
-  const { algorithm, found, stopped } = input.result
-  const { name } = algorithm
-  const { sentence } = one.counterexample
-  if (!isAnswered(one)) return [`${name}: ${sentence}`]
-  const what = answerText(algorithm, one)
-  if (isMistake(one)) {
-    return [`${name} has ${one === found[0] ? 'a' : 'another'} mistake: ${what}.`, sentence]
-  }
-  // The campaign ended before it could find a defect.
-  if (stopped === 'found') return [`${name}: ${what}. This is a limit of its kind.`, sentence]
-  const needsTokens = one.repair.brief === TOKENS.brief
-  const risk = needsTokens ? 'it does not protect your data on its own' : what
-  return [`${name}: no mistake found, but ${risk}.`, sentence]
-}
 
 /** How much of a story is shown. */
 interface Room {
@@ -102,20 +80,6 @@ const otherLines = (
       ),
     ),
   ]
-}
-
-/** The coverage in one sentence. */
-const coverageText = (result: FuzzResult): string => {
-  const untested = untestedIn(result).filter((guarantee) => guarantee !== 'contention')
-  const { neverLanded } = result.coverage
-  const stuck = result.neverReleased.runs
-  return [
-    runsText(result),
-    ...(stuck === 0 ? [] : [`a release never returned in ${countOf(stuck, 'run')}`]),
-    ...(neverLanded.length === 0 ? [] : [`never took effect: ${listed(neverLanded)}`]),
-    ...(untested.length === 0 ? [] : [`untested: ${listed(untested)}`]),
-    ...incompleteTexts(result),
-  ].join('; ')
 }
 
 /** That other counterexamples have pages as well. */
