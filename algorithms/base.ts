@@ -90,4 +90,6 @@ export interface AlgorithmBase<Needed extends Needs, Definitions extends Paramet
   services?(
     parameters: ParameterValues<Definitions>,
   ): Readonly<Record<string, Readonly<Record<string, unknown>>>>
+  /** What its servers are like in production, as with `--service`: `{ persistence: 'always' }`. Scenarios and drawn plans keep to it. */
+  readonly statedOptions?: Readonly<Record<string, number | boolean | string>>
 }

@@ -6,6 +6,7 @@ import { faultKindsNamed } from '../runs/draw/kinds.ts'
 import { oneOfWords, parametersFor } from '../runs/draw/request.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { FENCING } from '../runs/plan/plan.ts'
+import { askService } from './service-flag.ts'
 
 /** The options of `fuzz` and `diff` as they were typed. */
 export interface CampaignFlags {
@@ -17,6 +18,7 @@ export interface CampaignFlags {
   readonly guarantee?: string
   readonly fencing?: string
   readonly set?: readonly string[]
+  readonly service?: readonly string[]
   readonly full?: boolean
   readonly html?: string
   readonly json?: boolean
@@ -25,12 +27,13 @@ export interface CampaignFlags {
 /**
  * The options for the plans of these locks.
  *
- * @throws InputError for an unknown fault or kind of fencing, and for `--set` without exactly one lock
+ * @throws InputError for an unknown fault, kind of fencing or option of a service, and for `--set` without exactly one lock
  */
 export const askPlanOptions = (
   locks: readonly AnyAlgorithm[],
-  { faults, fencing, set: settings = [] }: Pick<CampaignFlags, 'faults' | 'fencing' | 'set'>,
+  flags: Pick<CampaignFlags, 'faults' | 'fencing' | 'set' | 'service'>,
 ): PlanOptions => {
+  const { faults, fencing, set: settings = [], service } = flags
   const lock = locks.length === 1 ? locks[0] : undefined
   if (settings.length > 0 && lock === undefined)
     throw new InputError('--set needs exactly one lock')
@@ -40,5 +43,6 @@ export const askPlanOptions = (
       : { parameters: parametersFor(lock, { settings }) }),
     ...(faults === undefined ? {} : { faults: faultKindsNamed(faults.split(',')) }),
     ...(fencing === undefined ? {} : { fencing: oneOfWords('--fencing', fencing, FENCING) }),
+    ...askService(service, locks),
   }
 }

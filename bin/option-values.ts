@@ -1,6 +1,7 @@
 /** Numbers on the command line. */
 
 import { InvalidArgumentError } from 'commander'
+import { msOfDuration } from '../runs/plan/durations.ts'
 
 /** Reads a whole number in a range. */
 export const wholeNumber =
@@ -15,18 +16,16 @@ export const wholeNumber =
     throw new InvalidArgumentError(`Expected a whole number, ${range}.`)
   }
 
-/** Reads a duration in ms. */
-export const plainMs = (text: string): number => {
-  if (/^\d+(\.\d+)?$/.test(text)) return Number(text)
-  throw new InvalidArgumentError('Expected a number of ms, 0 or more.')
+/** Reads a duration with its unit, or a number of ms. */
+export const durationOrMs = (text: string): number => {
+  const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : msOfDuration(text)
+  if (value !== undefined) return value
+  throw new InvalidArgumentError('Expected a time such as 500ms, 30s or 5m, or a number of ms.')
 }
 
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }
-
-/** Reads a duration with its unit, in ms: `500ms`, `30s`, `5m`, `2h`. */
+/** Reads a time limit, in ms. It needs its unit, because people who leave that out rarely mean ms. */
 export const duration = (text: string): number => {
-  const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text) ?? []
-  const value = Number(number) * (UNITS[unit ?? ''] ?? NaN)
+  const value = msOfDuration(text) ?? 0
   if (value > 0) return value
   throw new InvalidArgumentError('Expected a time such as 500ms, 30s, 5m or 2h.')
 }

@@ -77,6 +77,13 @@ const refuseMissingValues = (command: Command, words: readonly string[]): void =
   command.error(`error: option '${optionOf(found)?.flags}' argument missing`)
 }
 
+/** The index of the first word that looks like an option and is none; -1 if there is no such word. */
+const unknownOptionIn = ({ options }: Command, words: readonly string[]): number =>
+  words.findIndex(
+    (word) =>
+      /^--(?!help$)\w/.test(word) && options.every(({ long }) => long !== word.split('=')[0]),
+  )
+
 /** Scripts for release 7df8c2d call `--guarantee` by its old name. */
 const withoutOldNames = (words: readonly string[]): readonly string[] =>
   words.map((word) => word.replace(/^--promise(?==|$)/, '--guarantee'))
@@ -119,6 +126,11 @@ export const program = async (given: readonly string[], io: Io): Promise<number>
   try {
     const command = root.commands.find((one) => one.name() === asked)
     if (command !== undefined) refuseMissingValues(command, words)
+    const unknown = command === undefined ? -1 : unknownOptionIn(command, words)
+    if (command !== undefined && unknown >= 0) {
+      const { refuseFaultAsOption } = await import('./fault-as-option.ts')
+      refuseFaultAsOption(command, words, unknown)
+    }
     if (asked !== undefined && words[0] === asked && !Object.hasOwn(commands, asked)) {
       const { refuseLockAsCommand } = await import('./failure.ts')
       refuseLockAsCommand(words)

@@ -24,6 +24,7 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
 const DRAW_OPTIONS: OptionNames<DrawOptions> = {
   parameters: true,
   fencing: true,
+  service: true,
   faults: true,
   under: true,
 }
@@ -34,6 +35,7 @@ const OVERRIDES: OptionNames<Overrides> = {
   servers: true,
   rounds: true,
   fencing: true,
+  service: true,
 }
 
 const PAGE_OPTIONS: OptionNames<RunPageOptions> = { repeat: true, closest: true }

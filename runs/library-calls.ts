@@ -21,7 +21,12 @@ import type { AuditRequest } from './sandbox/threads/audit.ts'
 import * as shrinking from './shrink/shrink-plan.ts'
 import type { ShrinkOptions } from './shrink/shrink-plan.ts'
 
-const PLAN_OPTIONS: OptionNames<PlanOptions> = { parameters: true, fencing: true, faults: true }
+const PLAN_OPTIONS: OptionNames<PlanOptions> = {
+  parameters: true,
+  fencing: true,
+  service: true,
+  faults: true,
+}
 
 /** `promise` is the name of `guarantee` in release 7df8c2d. */
 const FUZZ_REQUEST: OptionNames<FuzzRequest & { readonly promise: string }> = {
@@ -51,6 +56,7 @@ const CHECK_REQUEST: OptionNames<CheckRequest> = {
   seed: true,
   runs: true,
   workers: true,
+  service: true,
   update: true,
   only: true,
   trust: true,

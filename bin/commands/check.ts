@@ -20,12 +20,14 @@ import { writeJson } from '../io.ts'
 import { collected, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
+import { askService, SERVICE } from '../service-flag.ts'
 import { TRUST } from '../trust.ts'
 
 interface CheckOptions {
   readonly seed?: number
   readonly runs?: number
   readonly workers?: number
+  readonly service?: readonly string[]
   readonly update?: boolean
   readonly trust?: boolean
   readonly only?: readonly string[]
@@ -73,6 +75,7 @@ export const command = defineCommand<CheckOptions>({
         'number of threads; does not affect the results',
         wholeNumber(1, 256),
       )
+      .option(...SERVICE)
       .option('--update', 'record the current results, and list what changed')
       .option('--junit <file>', 'also write JUnit XML')
       .option('--sarif <file>', 'also write SARIF 2.1.0')
@@ -112,6 +115,7 @@ export const command = defineCommand<CheckOptions>({
       ...(seed === undefined ? {} : { seed }),
       ...(budget === undefined ? {} : { runs: budget }),
       ...(only === undefined ? {} : { only }),
+      ...askService(options.service),
       lock(one, all) {
         clear()
         if (isText) writePage(checkLine(one, all, style), io)

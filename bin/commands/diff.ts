@@ -35,6 +35,7 @@ import { styleOf, writePage } from '../paint.ts'
 import { INTERRUPTED, writeJson } from '../io.ts'
 import type { Io } from '../io.ts'
 import { liveCampaign } from '../progress.ts'
+import { SERVICE } from '../service-flag.ts'
 
 type Names = DiffReportInput['names']
 
@@ -141,6 +142,7 @@ export const command = defineCommand<DiffOptions>({
       .option('--guarantee <name>', 'compare this guarantee only')
       .option('--fencing <what>', 'what the store checks: off, writes, all or compare')
       .option('--set <name=value>', 'a parameter of both versions; repeatable', collected)
+      .option(...SERVICE)
       .option('--full', 'each difference with its events and its command')
       .option('--html <folder>', 'write a page for each difference')
       .option('--markdown <file>', 'also write a comment for a pull request')

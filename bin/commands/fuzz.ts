@@ -27,6 +27,7 @@ import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../fuzz-budget.ts'
 import { collected, duration, wholeNumber } from '../option-values.ts'
+import { SERVICE } from '../service-flag.ts'
 import { TRUST } from '../trust.ts'
 import { DOCS } from '../docs.ts'
 import { styleOf, writePage } from '../paint.ts'
@@ -99,6 +100,7 @@ export const command = defineCommand<FuzzOptions>({
       .option(...TRUST)
       .option('--fencing <what>', 'what the store checks: off, writes, all or compare')
       .option('--set <name=value>', 'a parameter of the lock; repeatable', collected)
+      .option(...SERVICE)
       .option('--full', 'each counterexample with its command, and the coverage')
       .option('--json', 'print the result as JSON')
   },

@@ -12,12 +12,12 @@ import { confirmedFailure, runForFailures } from './hold-failures.ts'
 const EVENTS = 400_000
 const PLANS_MAX = 1_000
 
-/** Each defect once, as it is found. `undefined` stands for a run in which the lock's own code failed. */
+/** Each defect with the settings of this plan once, as it is found. `undefined` stands for a run in which the lock's own code failed. */
 export function* drawnDefects(
   lock: AnyLock,
-  parameters: Plan['parameters'],
+  { parameters, statedOptions: service = {} }: Plan,
 ): Generator<EndingName | undefined, void, void> {
-  const draw = planDrawer(lock, { parameters }) as (seed: number) => Plan
+  const draw = planDrawer(lock, { parameters, service }) as (seed: number) => Plan
   const found = new Set<EndingName>()
   for (let seed = 0, spent = 0; seed < PLANS_MAX && spent < EVENTS; seed++) {
     try {

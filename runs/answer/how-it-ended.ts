@@ -4,6 +4,7 @@ import { isLock } from '#algorithms'
 import type { GuaranteeName, Witness } from '#checkers'
 import type { FactEvent } from '#sim'
 import { lockSetupOf } from '../plan/lock-setup.ts'
+import { optionsInRun } from '../plan/service-options.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { durable } from '../scenarios/scenario.ts'
 import { endingBy, isDefect } from './endings.ts'
@@ -84,11 +85,13 @@ export const explainedBy = (guarantee: GuaranteeName): GuaranteeName =>
 export type JudgedRun = Pick<RunResult, 'algorithm' | 'plan' | 'setup' | 'verdicts'>
 
 const isDurableIn = ({ algorithm, plan, setup }: JudgedRun): boolean => {
-  const { parameters } = setup.lock
-  const own = algorithm.services?.(parameters as never)
-  return Object.entries(durable(lockSetupOf(algorithm, parameters))).every(([service, options]) => {
-    const used = { ...own?.[service], ...plan.services[service] }
-    return Object.entries(options).every(([name, value]) => used[name] === value)
+  const lock = lockSetupOf(algorithm, setup.lock.parameters)
+  const wanted = durable(lock)
+  return lock.groups.every((group) => {
+    const used = optionsInRun(lock, plan, group)
+    return Object.entries(wanted[group.service] ?? {}).every(
+      ([name, value]) => used[name] === value,
+    )
   })
 }
 

@@ -11,6 +11,7 @@ import { DRAWN_KINDS } from '../draw/kinds.ts'
 import { given } from '../plan/defaults.ts'
 import { currentHost } from '../plan/host.ts'
 import type { Plan } from '../plan/plan.ts'
+import { statedFor } from '../plan/service-options.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { planScenario } from '../scenarios/index.ts'
 import { isDefect } from './endings.ts'
@@ -55,8 +56,8 @@ const HORIZON_WAITS = 3
 const EVENTS_MAX = 40_000
 
 function* plansOf(lock: AnyLock, probe: Probe, options: ProbeOptions): Generator<Plan, void, void> {
-  const { parameters, fencing, runs, known = [] } = options
-  const overrides = given({ parameters, fencing })
+  const { parameters, fencing, service, runs, known = [] } = options
+  const overrides = given({ parameters, fencing, service })
   const { aimed, seeds = 1, under, finds } = probe
   const plan = aimed && planScenario({ summary: '', source: '', ...aimed }, lock, 0, overrides)
   if (plan !== undefined && !('skip' in plan)) {
@@ -76,6 +77,7 @@ function* plansOf(lock: AnyLock, probe: Probe, options: ProbeOptions): Generator
 const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
   const { faults: kinds = DRAWN_KINDS, parameters = {}, guarantee, only } = options
   const nature = natureOf(lock, parameters)
+  const stated = statedFor(lock, options.service)
   const failures: HoldFailure[] = []
   const failed = new Set<EndingName>()
   const late = new Set<EndingName>()
@@ -84,8 +86,11 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
     !failures.some(({ ending, guarantee: name }) => ending === one.ending && name === one.guarantee)
   for (const probe of PROBES) {
     const { finds, under, affects } = probe
-    const needed = faultClassNamed(under).kinds
-    const isAllowed = needed.length === 0 || needed.some((kind) => kinds.includes(kind))
+    const faultClass = faultClassNamed(under)
+    const needed = faultClass.kinds
+    const isAllowed =
+      (needed.length === 0 || needed.some((kind) => kinds.includes(kind))) &&
+      faultClass.ruledOut?.(stated) === undefined
     if (!isAllowed || affects?.(nature) === false || only?.includes(finds) === false) continue
     for (const plan of plansOf(lock, probe, options)) {
       if (isShown(finds)) break

@@ -93,6 +93,7 @@ const disk: Candidates = ({ lock }) => [
   {
     text: 'let the server write to disk before it answers (in Redis: appendfsync always)',
     brief: 'appendfsync always',
+    options: '--service persistence=always',
     plan: (plan) => withDurableServers(lock, plan),
   },
 ]
@@ -214,9 +215,9 @@ const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
   if (breaksCalmRun(failed, candidate)) return true
   const { lock, plan, ending } = failed
   let known: readonly unknown[] | undefined
-  for (const name of drawnDefects(lock, candidate.plan(plan).parameters)) {
+  for (const name of drawnDefects(lock, candidate.plan(plan))) {
     if (name === ending.name) return true
-    known ??= [...drawnDefects(lock, plan.parameters)]
+    known ??= [...drawnDefects(lock, plan)]
     if (!known.includes(name)) return true
   }
   return false

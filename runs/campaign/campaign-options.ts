@@ -5,7 +5,7 @@ import { guaranteeNames } from '#checkers'
 import { FAULT_KINDS } from '../draw/kinds.ts'
 import type { CampaignOptions, PlanSource } from '../explore/campaign.ts'
 import { given } from '../plan/defaults.ts'
-import { FENCING, setting } from '../plan/plan.ts'
+import { FENCING, setting, statedSchema } from '../plan/plan.ts'
 import type { OptionNames } from '../plan/unknown-names.ts'
 
 export type CampaignOption = keyof CampaignOptions
@@ -17,6 +17,7 @@ export const CAMPAIGN_FIELDS = {
   fencing: v.exactOptional(v.picklist(FENCING)),
   guarantee: v.exactOptional(v.picklist(guaranteeNames)),
   parameters: v.exactOptional(v.record(v.string(), setting)),
+  service: v.exactOptional(statedSchema),
 } satisfies Record<CampaignOption, v.GenericSchema>
 
 export const CAMPAIGN_OPTIONS = Object.keys(CAMPAIGN_FIELDS) as readonly CampaignOption[]

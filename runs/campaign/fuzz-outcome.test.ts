@@ -21,6 +21,7 @@ const campaign = (verdicts: Coverage['verdicts'], others: Partial<FuzzResult> = 
     algorithm,
     guarantee: undefined,
     seed: 1,
+    service: {},
     runs: 5,
     found: [],
     unprobed: [],

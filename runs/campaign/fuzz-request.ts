@@ -5,6 +5,7 @@ import type { GuaranteeName } from '#checkers'
 import type { Ending, EndingName, Repair } from '../answer/endings.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { LockError, Strikes, VerdictCounts } from '../explore/sum.ts'
@@ -91,6 +92,8 @@ export interface FuzzResult {
   /** The only guarantee that was checked; all if undefined. */
   readonly guarantee: GuaranteeName | undefined
   readonly seed: number
+  /** What was stated about its servers, in the request or in its module. The result holds only for such servers. */
+  readonly service: StatedOptions
   readonly runs: number
   /** One for each defect, then for each limit, then for each other violated guarantee. */
   readonly found: readonly ViolatedGuarantee[]

@@ -1,9 +1,12 @@
 /** Checks a folder: compares every lock in it with its recorded results, and reports any difference. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { given } from '../plan/defaults.ts'
 import { didYouMean, InputError } from '../plan/errors.ts'
 import { changesSince, codeOf } from '../files/lock-code.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
+import { applyingTo, checkStated } from '../plan/service-options.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
 import { inOrder } from '../campaign/schedule.ts'
 import { openWorkers } from '../campaign/workers.ts'
 import { checkJob, failedCheck } from './check-lock.ts'
@@ -21,6 +24,8 @@ export interface CheckRequest {
   readonly seed?: number
   readonly runs?: number
   readonly workers: number
+  /** What the servers of the locks are like, e.g. `{ persistence: 'always' }`. It is added to what is recorded. */
+  readonly service?: StatedOptions
   /** Record the current results. */
   readonly update?: boolean
   /** Check only these locks. With `update`, locks that are not in the folder yet are allowed. */
@@ -36,6 +41,8 @@ export interface CheckRequest {
 /** The result of a check. */
 export interface CheckResult {
   readonly folder: string
+  /** What the request has stated about the servers. */
+  readonly service?: StatedOptions
   readonly locks: readonly LockCheck[]
   /** The changes that `update` wrote. */
   readonly changes: readonly Change[]
@@ -65,11 +72,28 @@ const chosen = (
   })
 }
 
-const budgetOf = ({ seed, runs }: CheckRequest, { record }: RecordedLock): Budget => ({
-  seed: seed ?? record?.seed ?? 0,
-  runs: runs ?? record?.runs ?? FRESH_RUNS,
-  parameters: record?.parameters ?? {},
-})
+/**
+ * What `fuzz --service` has stated in all counterexamples of a lock. What its module says is left out: it must not stay recorded when the
+ * module no longer says it.
+ */
+const statedInFiles = ({ algorithm, files }: RecordedLock): StatedOptions => {
+  const { statedOptions: ofModule = {} } = algorithmNamed(algorithm)
+  const [first = {}, ...others] = files.map((one) => one.counterexample.plan.statedOptions ?? {})
+  const isCommon = ([name, value]: readonly [string, unknown]): boolean =>
+    !Object.hasOwn(ofModule, name) && others.every((one) => one[name] === value)
+  return Object.fromEntries(Object.entries(first).filter(isCommon))
+}
+
+const budgetOf = ({ seed, runs, service }: CheckRequest, lock: RecordedLock): Budget => {
+  const { record } = lock
+  const stated = { ...(record === undefined ? statedInFiles(lock) : record.service), ...service }
+  return {
+    seed: seed ?? record?.seed ?? 0,
+    runs: runs ?? record?.runs ?? FRESH_RUNS,
+    parameters: record?.parameters ?? {},
+    service: applyingTo(algorithmNamed(lock.algorithm), stated),
+  }
+}
 
 /** The changes in the code of a lock since its counterexamples were recorded. */
 const editsOf = async ({ algorithm, files }: RecordedLock): Promise<readonly string[]> => {
@@ -95,6 +119,7 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
   }
   await loadLocks(locks, { typed: request.only, trust: request.trust })
   const names = locks.map(({ algorithm }) => algorithm)
+  checkStated('--service', names.map(algorithmNamed), request.service)
   const tasks: readonly LockTask[] = await Promise.all(
     locks.map(async (lock) => ({
       ...lock,
@@ -128,5 +153,5 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
   }
   const interrupted = checks.length < tasks.length
   const changes = update && !interrupted ? await applyUpdates(folder, checks) : []
-  return { folder, locks: checks, changes, interrupted }
+  return { folder, ...given({ service: request.service }), locks: checks, changes, interrupted }
 }

@@ -79,14 +79,14 @@ const isBroken = ({ recheck: { outcome } }: Rechecked): boolean => outcome === '
 const casesOf = (
   algorithm: AnyAlgorithm,
   files: readonly Rechecked[],
-  { record, budget: { seed, parameters } }: LockTask,
+  { record, budget: { seed, parameters, service } }: LockTask,
   { guarantees }: CampaignSum,
   begun: (run: number) => void,
 ): readonly Case[] =>
   checkersOf(algorithm).map(({ guarantee }) => {
     const own = files.filter(({ counterexample }) => counterexample.guarantee === guarantee)
     const { counts = {}, smallest } = guarantees[guarantee] ?? {}
-    const source = { seed, parameters }
+    const source = { seed, parameters, service }
     const now = own.some(isBroken) ? 'violated' : verdictOfRuns(counts)
     return {
       guarantee,
@@ -177,7 +177,7 @@ const addedOf = (
 
 const updateOf = (
   algorithm: AnyAlgorithm,
-  { budget }: LockTask,
+  { budget: { service, ...budget } }: LockTask,
   files: readonly Rechecked[],
   cases: readonly Case[],
   endings: readonly EndingCase[],
@@ -185,6 +185,7 @@ const updateOf = (
   record: {
     locksim: VERSION,
     ...budget,
+    ...(Object.keys(service).length === 0 ? {} : { service }),
     guarantees: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
     endings: [...namesToRecord(endings)],
   },
@@ -226,15 +227,21 @@ const compared = (
 
 const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   const { record, budget, update } = task
+  const { seed, parameters, service, runs } = budget
   const files = currentHost().guarded(() =>
     task.files.map(({ path, counterexample }, index): Rechecked => {
       beginRun(index)
-      return { path, counterexample, recheck: recheck(counterexample, algorithm) }
+      return { path, counterexample, recheck: recheck(counterexample, algorithm, service) }
     }),
   )
-  const { seed, parameters, runs } = budget
   const begun = (run: number): void => beginRun(files.length + run)
-  const sum = runNaming(algorithm, { seed, parameters }, { from: 0, to: runs }, undefined, begun)
+  const sum = runNaming(
+    algorithm,
+    { seed, parameters, service },
+    { from: 0, to: runs },
+    undefined,
+    begun,
+  )
   const cases = casesOf(algorithm, files, task, sum, begun)
   const endings =
     record === undefined && !update ? [] : endingCasesOf(algorithm, budget, { files, sum }, begun)

@@ -2,6 +2,8 @@
 
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { VERSION } from '../files/version.ts'
+import { isSame } from '../plan/defaults.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Repair } from '../answer/endings.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
@@ -14,6 +16,8 @@ export interface Budget {
   readonly runs: number
   /** Parameters of the lock that differ from its defaults. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>
+  /** What was stated about its servers, besides what its module says. */
+  readonly service: StatedOptions
 }
 
 /** Kinds of differences. */
@@ -82,10 +86,11 @@ export interface CheckBasis {
 }
 
 /** Whether the fresh runs are the same as in the record. */
-const isSameBudget = (record: LockRecord, { seed, runs, parameters }: Budget): boolean =>
+const isSameBudget = (record: LockRecord, { seed, runs, parameters, service }: Budget): boolean =>
   record.seed === seed &&
   record.runs === runs &&
-  JSON.stringify(record.parameters) === JSON.stringify(parameters)
+  isSame(record.parameters, parameters) &&
+  isSame(record.service ?? {}, service)
 
 const difference = (
   kind: DifferenceKind,

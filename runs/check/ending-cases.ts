@@ -32,7 +32,7 @@ const endingsOfFiles = (
 /** One case for each name. */
 export const endingCasesOf = (
   algorithm: AnyAlgorithm,
-  { seed, parameters, runs }: Budget,
+  { seed, parameters, service, runs }: Budget,
   { files, sum }: { readonly files: readonly Rechecked[]; readonly sum: CampaignSum },
   begun: (run: number) => void,
 ): readonly EndingCase[] => {
@@ -41,7 +41,7 @@ export const endingCasesOf = (
   const only = LIMITS.filter(
     (name) => isRegression(name) && met.every(({ ending }) => ending !== name),
   )
-  const { failures } = probe(algorithm, { parameters, runs, only })
+  const { failures } = probe(algorithm, { parameters, service, runs, only })
   return ENDING_NAMES.flatMap((name) => {
     const guarantees = [...met, ...failures].flatMap((one) =>
       one.ending === name ? [one.guarantee] : [],
@@ -49,7 +49,8 @@ export const endingCasesOf = (
     if (guarantees.length === 0) return []
     const best = bestRunOf(name, sum, failures)
     const smallest =
-      best && (() => explainedOf(algorithm, { ...best, source: { seed, parameters } }, begun))
+      best &&
+      (() => explainedOf(algorithm, { ...best, source: { seed, parameters, service } }, begun))
     return [{ name, guarantees, smallest, hasFile: inFiles.some(({ ending }) => ending === name) }]
   })
 }

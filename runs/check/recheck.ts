@@ -12,6 +12,9 @@ import type { Plan } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { algorithmNamed, parametersOf } from '../plan/resolve.ts'
+import { statedFor, withStatedText } from '../plan/service-options.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
+import { hasFailover, onStatedServers, whyNoFailover } from '../scenarios/stated-servers.ts'
 import { breaks } from '../shrink/shrink-plan.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import { nearby } from '../shrink/nearby.ts'
@@ -94,7 +97,7 @@ const differenceWords = (recorded: readonly string[], story: readonly string[]):
 }
 
 /**
- * Repeats a counterexample. If it no longer violates its guarantee, similar plans are tried first, because an edit that
+ * Repeats a counterexample, on the servers that `service` and the module of the lock describe. If it no longer violates its guarantee, similar plans are tried first, because an edit that
  * adds a message should not invalidate it.
  *
  * @throws InputError if its lock does not exist
@@ -102,9 +105,16 @@ const differenceWords = (recorded: readonly string[], story: readonly string[]):
 export const recheck = (
   counterexample: Counterexample,
   algorithm: AnyAlgorithm = algorithmNamed(counterexample.algorithm),
+  service: StatedOptions = {},
 ): Recheck => {
   const { guarantee, hash, story } = counterexample
-  const plan = parsePlan(counterexample.plan)
+  const recorded = parsePlan(counterexample.plan)
+  const stated = statedFor(algorithm, service)
+  const ruledOut = hasFailover(recorded) ? whyNoFailover(stated) : undefined
+  if (ruledOut !== undefined) {
+    return { outcome: 'does not apply', message: `does not apply any more: ${ruledOut}` }
+  }
+  const plan = onStatedServers(recorded, stated)
   const now = attempt(algorithm, plan, guarantee)
   if (!('failure' in now) && now.verdict?.verdict === 'violated') {
     const identical = now.result.hash === hash
@@ -127,7 +137,7 @@ export const recheck = (
   return why === undefined
     ? {
         outcome: 'no longer broken',
-        message: `no longer violated: ${guarantee} was tested and held, also under ${tried} similar plans`,
+        message: `no longer violated: ${guarantee} was tested and held${withStatedText(stated)}, also under ${tried} similar plans`,
       }
     : {
         outcome: 'does not apply',

@@ -25,6 +25,7 @@ import {
 import type { LockRecord, RecordFile } from '../files/record-file.ts'
 import { fileError } from '../files/text-file.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
+import { withStatedText } from '../plan/service-options.ts'
 import type { LockCheck } from './check-lock.ts'
 import { readFolder, slashed } from './folder.ts'
 
@@ -63,11 +64,11 @@ const isUnchanged = (path: string, checked: Counterexample | undefined): boolean
   existsSync(path) && isDeepStrictEqual(readCounterexample(path), checked)
 
 const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly string[] => {
-  const { runs, seed, locksim, guarantees, endings } = now
+  const { runs, seed, locksim, guarantees, endings, service } = now
   if (was === undefined) {
     const broken = Object.values(guarantees).filter((verdict) => verdict === 'violated')
     return [
-      `${countOf(Object.keys(guarantees).length, 'guarantee')}, of which ${broken.length} violated`,
+      `${countOf(Object.keys(guarantees).length, 'guarantee')}, of which ${broken.length} violated${withStatedText(service)}`,
     ]
   }
   const names = [...new Set([...Object.keys(was.guarantees), ...Object.keys(guarantees)])]
@@ -84,6 +85,7 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
     ...(was.runs === runs && was.seed === seed
       ? []
       : [`${countOf(runs, 'run')} from seed ${seed}`]),
+    ...(isDeepStrictEqual(was.service, service) ? [] : [`servers${withStatedText(service)}`]),
     ...(was.locksim === locksim ? [] : [`by locksim ${locksim}, was ${was.locksim}`]),
   ]
 }

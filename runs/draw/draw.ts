@@ -8,6 +8,7 @@ import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { pickOne, randomChoice } from '#sim'
 import type { Stream } from '#sim'
 import { allFaultClasses, faultClassNamed } from './classes/index.ts'
+import type { FaultClass } from './classes/index.ts'
 import { DRAWN_KINDS, FAULT_KINDS } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
 import type { Shape } from './shape.ts'
@@ -18,6 +19,9 @@ import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { statedFor } from '../plan/service-options.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
+import { onStatedServers } from '../scenarios/stated-servers.ts'
 import { lockSetupOf, withClients } from '../plan/lock-setup.ts'
 import type { LockSetup, ServerGroup } from '../plan/lock-setup.ts'
 
@@ -25,6 +29,8 @@ import type { LockSetup, ServerGroup } from '../plan/lock-setup.ts'
 export interface ClassOverrides {
   readonly parameters?: Readonly<Record<string, number | boolean | string>>
   readonly fencing?: Fencing
+  /** What the user's servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
+  readonly service?: StatedOptions
 }
 
 /** Options for the plans of a campaign. */
@@ -93,16 +99,20 @@ const smallest: Stream = { pick: () => 0 }
 const menuOf = (
   setup: LockSetup,
   { under, faults: kinds = under === undefined ? DRAWN_KINDS : FAULT_KINDS }: DrawOptions,
+  stated: StatedOptions,
 ): Menu | Skip => {
   const targets = withClients(setup, 1)
+  const whyNot = (faultClass: FaultClass): string | undefined => {
+    const drawn = faultClass.draw(smallest, targets)
+    return 'skip' in drawn ? drawn.skip : faultClass.ruledOut?.(stated)
+  }
   if (under !== undefined) {
     const only = faultClassNamed(under)
-    const drawn = only.draw(smallest, targets)
-    return 'skip' in drawn ? drawn : { kinds, classes: [only], isOneClass: true }
+    const skip = whyNot(only)
+    return skip === undefined ? { kinds, classes: [only], isOneClass: true } : { skip }
   }
   const classes = allFaultClasses.filter(
-    (one) =>
-      one.kinds.some((kind) => kinds.includes(kind)) && !('skip' in one.draw(smallest, targets)),
+    (one) => one.kinds.some((kind) => kinds.includes(kind)) && whyNot(one) === undefined,
   )
   return { kinds, classes, isOneClass: false }
 }
@@ -131,7 +141,8 @@ export const planDrawer = (
 ): ((seed: number) => Plan) | Skip => {
   const { parameters = {}, fencing } = options
   const usual = lockSetupOf(algorithm, parametersOf(algorithm, parameters))
-  const menu = menuOf(usual, options)
+  const stated = statedFor(algorithm, options.service)
+  const menu = menuOf(usual, options, stated)
   if ('skip' in menu) return menu
   // A fault class is drawn for the lock with its default number of servers.
   const setups = menu.isOneClass ? [usual] : setupsOf(algorithm, usual)
@@ -139,7 +150,7 @@ export const planDrawer = (
     const stream = randomChoice(seed).stream(`plan/${algorithm.name}`)
     const setup = pickOne(stream, setups)
     const { shape, drawn } = drawSwarm(stream, setup, menu)
-    return filledPlan({
+    const plan = filledPlan({
       format: PLAN_FORMAT,
       algorithm: referenceOf(algorithm),
       parameters,
@@ -153,6 +164,7 @@ export const planDrawer = (
       ...(fencing === undefined ? {} : { store: { fencing } }),
       ...drawLimits(stream, setup, shape),
     })
+    return onStatedServers(plan, stated)
   }
 }
 

@@ -5,6 +5,7 @@ import * as v from 'valibot'
 import { VERDICTS } from '#checkers'
 import { InputError } from '../plan/errors.ts'
 import { openObject } from '../plan/issues.ts'
+import { statedSchema } from '../plan/plan.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import {
   BYTES_MAX,
@@ -46,6 +47,8 @@ const verdicts = v.object({
     ),
     {},
   ),
+  /** What was stated about its servers with `--service`. */
+  service: v.exactOptional(statedSchema),
   guarantees: v.record(
     guaranteeName,
     v.picklist(VERDICTS, `one of ${VERDICTS.map((verdict) => `"${verdict}"`).join(', ')}`),

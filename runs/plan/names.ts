@@ -15,8 +15,21 @@ const SYNONYMS = [
 /** One of these names. */
 export type Synonym = (typeof SYNONYMS)[number][number]
 
+/** The entry with this name or a synonym, if there is one. */
+export const findNamed = <Entry extends { readonly name: string }>(
+  name: string,
+  entries: readonly Entry[],
+): Entry | undefined => {
+  const synonyms: readonly string[] =
+    SYNONYMS.find((names: readonly string[]) => names.includes(name)) ?? []
+  return (
+    entries.find((entry) => entry.name === name) ??
+    entries.find((entry) => synonyms.includes(entry.name))
+  )
+}
+
 /**
- * The entry with this name or a synonym.
+ * The same for a name that must exist.
  *
  * @throws InputError that suggests the most similar name, and lists all
  */
@@ -25,11 +38,7 @@ export const entryNamed = <Entry extends { readonly name: string }>(
   name: string,
   entries: readonly Entry[],
 ): Entry => {
-  const synonyms: readonly string[] =
-    SYNONYMS.find((names: readonly string[]) => names.includes(name)) ?? []
-  const found =
-    entries.find((entry) => entry.name === name) ??
-    entries.find((entry) => synonyms.includes(entry.name))
+  const found = findNamed(name, entries)
   if (found !== undefined) return found
   const names = entries.map((entry) => entry.name)
   throw new InputError(

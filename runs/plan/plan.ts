@@ -37,6 +37,13 @@ export const setting = v.union(
   'a number, true, false or a string',
 )
 
+/** What the user's servers are like. */
+export const statedSchema = v.record(
+  v.string(),
+  setting,
+  'options by name, e.g. { "persistence": "always" }',
+)
+
 const fault = v.variant(
   'kind',
   Object.values(faultKinds).map(({ schema }) => schema) as never,
@@ -133,6 +140,8 @@ export const planSchema = v.strictObject({
   ),
   /** Options of services, by service, e.g. { "redis": { "persistence": "always" } }. */
   services: v.optional(v.record(v.string(), v.record(v.string(), setting)), {}),
+  /** Facts about the user's servers, from `--service`: options of the lock's services that shrinking never removes. */
+  statedOptions: v.optional(statedSchema),
   /** Clocks that are wrong from the start, by node. */
   clocks: v.optional(
     v.record(

@@ -12,6 +12,7 @@ import type { LockWithClients, ServerGroup } from './lock-setup.ts'
 import { isPathReference } from './reference.ts'
 import { loadedAlgorithm } from './loaded.ts'
 import type { Plan } from './plan.ts'
+import { checkOption, checkStated } from './service-options.ts'
 
 /** A plan with all names looked up. */
 export interface ResolvedPlan extends LockWithClients {
@@ -129,6 +130,7 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
   for (const [service, options] of Object.entries(plan.services)) {
     checkOptions(service, options, setup.groups)
   }
+  checkStated('statedOptions', [algorithm], plan.statedOptions)
   const fencing = fencingOf(algorithm, parameters, plan.store.fencing)
   return { ...setup, plan, fencing }
 }
@@ -171,35 +173,9 @@ const checkOptions = (
     throw new InputError(`services.${service}: ${unknownName('service', service, names)}`)
   }
   const definition = definitions[service] as AnyService
-  const known = definition.options as Readonly<Record<string, unknown>>
-  for (const [name, value] of Object.entries(options)) {
-    if (!Object.hasOwn(known, name)) {
-      const text = unknownName('option', name, Object.keys(known))
-      throw new InputError(`services.${service}.${name}: ${text}`)
-    }
-    const expected = expectedOption(definition.optionWords?.[name], known[name], value)
-    if (expected !== undefined) {
-      throw new InputError(
-        `services.${service}.${name}: found ${JSON.stringify(value)}, expected ${expected}`,
-      )
-    }
+  for (const option of Object.entries(options)) {
+    checkOption(`services.${service}.${option[0]}`, definition, option)
   }
-}
-
-/** The expected value of an option, or undefined if the value is valid. */
-const expectedOption = (
-  words: readonly string[] | undefined,
-  byDefault: unknown,
-  value: unknown,
-): string | undefined => {
-  if (typeof value !== typeof byDefault) {
-    return `a ${typeof byDefault} such as ${JSON.stringify(byDefault)}`
-  }
-  if (words !== undefined) {
-    return words.includes(value as string) ? undefined : `one of ${words.join(', ')}`
-  }
-  if (typeof value !== 'number' || value >= 0 || value === byDefault) return undefined
-  return 'a number, 0 or more'
 }
 
 const listOf = (nodes: ReadonlySet<string>, name: string): string => {

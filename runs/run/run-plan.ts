@@ -39,6 +39,7 @@ import type { Workload, RunContext } from './run-context.ts'
 import { headerOf, setupOf } from './setup.ts'
 import type { RunSetup } from './setup.ts'
 import { resolvePlan } from '../plan/resolve.ts'
+import { optionsInRun } from '../plan/service-options.ts'
 
 /** Options of a run besides its plan. Only the last two affect what happens in it. */
 export interface RunOptions<Guarantee extends string = GuaranteeName> {
@@ -99,7 +100,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
 ): RunResult<Guarantee> => {
   heartbeat()
   const resolved = resolvePlan(plan, options.algorithm)
-  const { algorithm, parameters, clients, groups } = resolved
+  const { algorithm, clients, groups } = resolved
   const setup = setupOf(resolved)
   const choice = options.choice ?? randomChoice(plan.seed)
   const facts: FactEvent[] = []
@@ -140,11 +141,8 @@ export const run = <Guarantee extends string = GuaranteeName>(
     nodes.push(world.addNode(name, nodes[index - (index % clientsPerProcess)]))
   }
   const addServers = (): void => {
-    for (const { service, definition, nodes: servers } of groups) {
-      world.addServers(definition, servers.length, {
-        ...algorithm.services?.(parameters as never)[service],
-        ...plan.services[service],
-      })
+    for (const group of groups) {
+      world.addServers(group.definition, group.nodes.length, optionsInRun(resolved, plan, group))
     }
   }
   if (groups.every(({ definition }) => isBuiltIn(definition))) addServers()

@@ -3,6 +3,7 @@
 import { defineScenario, ensembleOf, isQuorum, nodesOf } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { ScenarioPlan } from './scenario.ts'
+import { whyNoFailover } from './stated-servers.ts'
 
 const replicated = (setup: LockSetup, service: string, nodeName: string): ScenarioPlan => {
   const { leaseMs } = setup
@@ -37,6 +38,7 @@ export const failover = defineScenario({
     'the leader crashes right after a grant; if it replicates asynchronously, a replica without the grant is promoted',
   source:
     'redis.io, Distributed Locks with Redis, "Why failover-based implementations are not enough"',
+  ruledOut: whyNoFailover,
   plan(setup) {
     const { leaseMs } = setup
     const ensemble = ensembleOf(setup)

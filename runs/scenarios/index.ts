@@ -8,6 +8,8 @@ import { entryNamed } from '../plan/names.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { statedFor } from '../plan/service-options.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
 import { calm, slowHolder } from './calm.ts'
 import { clockJump, clockJumpAllHeld } from './clock-jump.ts'
 import { commitCalm, participantCrash } from './commit-calm.ts'
@@ -29,6 +31,7 @@ import { pauseAfterCheck } from './pause-after-check.ts'
 import { clientClockBack, pauseInFlight, vmSuspend } from './pause-in-flight.ts'
 import { preCommitPartition } from './pre-commit-partition.ts'
 import { rateDrift } from './rate-drift.ts'
+import { onStatedServers } from './stated-servers.ts'
 import { lockSetupOf } from '../plan/lock-setup.ts'
 import type { Scenario, ScenarioPlan } from './scenario.ts'
 
@@ -78,6 +81,8 @@ export interface Overrides {
   readonly servers?: number
   readonly rounds?: number
   readonly fencing?: Fencing
+  /** What the user's servers are like, e.g. `{ persistence: 'always' }`. */
+  readonly service?: StatedOptions
 }
 
 /** The longest lease for which the default times of a plan are enough. Up to here they stay, so that a scenario keeps its plan. */
@@ -102,6 +107,9 @@ export const planScenario = (
   }
   const plan = scenario.plan(setup)
   if ('skip' in plan) return plan
+  const stated = statedFor(algorithm, overrides.service)
+  const skip = scenario.ruledOut?.(stated)
+  if (skip !== undefined) return { skip }
   const { servers, fencing } = overrides
   const planned = parsePlan({
     format: PLAN_FORMAT,
@@ -114,5 +122,5 @@ export const planScenario = (
     ...(servers === undefined ? {} : { servers }),
     ...(fencing === undefined ? {} : { store: { fencing } }),
   })
-  return parsePlan(withMoreWork(planned, overrides))
+  return parsePlan(withMoreWork(onStatedServers(planned, stated), overrides))
 }

@@ -4,6 +4,7 @@ import { runsRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { PlanInput } from '../plan/plan.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
 
 /** What a scenario adds to a plan that names a lock. */
 export type ScenarioPlan = Omit<PlanInput, 'format' | 'algorithm' | 'scenario' | 'seed'>
@@ -16,6 +17,8 @@ export interface Scenario {
   readonly source: string
   /** Whether it applies to locks (the default) or to commit protocols. */
   readonly about?: 'locks' | 'commits'
+  /** Why it cannot happen to servers like these; undefined if it can. */
+  ruledOut?(stated: StatedOptions): string | undefined
   /** The plan, or the reason why the scenario does not apply to this lock. */
   plan(setup: LockSetup): ScenarioPlan | { readonly skip: string }
 }

@@ -3,7 +3,7 @@
 import { worseHere } from '../campaign/diff-here.ts'
 import { diffOutcome, hasLostTokens } from '../campaign/diff-outcome.ts'
 import { comparedPlans } from '../explore/diff/compare.ts'
-import { withStoreFor } from '../explore/diff/tokens.ts'
+import { planForVersion } from '../explore/diff/version-plan.ts'
 import { EXIT } from '../run/outcome.ts'
 import { errorText, lostTokensText, noWorseText, worseText } from './failure-texts.ts'
 import { lockIn, requestOf } from './to-hold.ts'
@@ -31,7 +31,7 @@ export const toBeNoWorseThan = (
   const { exitCode, whyInconclusive } = diffOutcome(result)
   const [error] = result.sums.after.firstErrors
   if (exitCode === EXIT.input && error !== undefined) {
-    const plan = withStoreFor(
+    const plan = planForVersion(
       versions.after,
       comparedPlans(versions, request)(error.run),
       request.fencing,

@@ -16,6 +16,8 @@ import { printable } from '../report/text/style.ts'
 import { oneOfWords } from '../draw/request.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { checkStated } from '../plan/service-options.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
 
 /** The runs of the lock, and their faults. All options have defaults. */
@@ -36,6 +38,8 @@ export interface HoldOptions {
    * the lock decides.
    */
   readonly fencing?: Fencing
+  /** What your servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
+  readonly service?: StatedOptions
 }
 
 /** The result of a matcher, in the form that vitest expects. */
@@ -53,17 +57,18 @@ const whole = (name: string, value: number, minimum: number): number => {
   )
 }
 
-const KNOWN = ['under', 'runs', 'seed', 'parameters', 'fencing'] as const
+const KNOWN = ['under', 'runs', 'seed', 'parameters', 'fencing', 'service'] as const
 
 /** The options of a matcher as a request. */
 export const requestOf = (
   matcher: string,
   algorithm: AnyAlgorithm,
   options: HoldOptions,
-): Pick<FuzzRequest, 'runs' | 'seed' | 'parameters' | 'faults' | 'fencing'> => {
+): Pick<FuzzRequest, 'runs' | 'seed' | 'parameters' | 'faults' | 'fencing' | 'service'> => {
   for (const name of Object.keys(options)) oneOfWords(matcher, name, KNOWN)
-  const { under, runs = RUNS, seed = 0, parameters = {}, fencing } = options
+  const { under, runs = RUNS, seed = 0, parameters = {}, fencing, service } = options
   parametersOf(algorithm, parameters)
+  checkStated('service', [algorithm], service)
   const faults = under === undefined ? undefined : faultKindsNamed(under)
   return {
     runs: whole('runs', runs, 1),
@@ -71,6 +76,7 @@ export const requestOf = (
     parameters,
     ...(faults === undefined ? {} : { faults }),
     ...(fencing === undefined ? {} : { fencing: oneOfWords('fencing', fencing, FENCING) }),
+    ...(service === undefined ? {} : { service }),
   }
 }
 

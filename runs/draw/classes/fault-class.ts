@@ -4,6 +4,7 @@ import type { AnyFaultPlan, Stream } from '#sim'
 import type { Plan, PlanInput } from '../../plan/plan.ts'
 import { withClients } from '../../plan/lock-setup.ts'
 import type { LockSetup, LockWithClients } from '../../plan/lock-setup.ts'
+import type { StatedOptions } from '../../plan/service-options.ts'
 
 /** The targets as programs of release c393ce7e pass them, with the lock in a field. */
 type OldTargets = Pick<LockWithClients, 'clients' | 'stores' | 'leaseMs' | 'spanMs'> & {
@@ -33,6 +34,8 @@ export interface FaultClass<Targets = LockWithClients | OldTargets> {
   owns(fault: AnyFaultPlan, plan: Plan): boolean
   /** The same for clocks that are wrong from the start: which of their errors the class draws. */
   readonly ownsClocks?: 'offsetMs' | 'driftPpm'
+  /** Why its faults cannot happen to servers like these; undefined if they can. */
+  ruledOut?(stated: StatedOptions): string | undefined
   /** Draws the faults of one run, or gives the reason why they cannot happen to this lock. */
   draw(stream: Stream, targets: Targets): ClassDraw | { readonly skip: string }
 }

@@ -4,6 +4,7 @@ import { drawMoment, pickMs, pickOne, services } from '#sim'
 import type { AnyFaultPlan, Moment, Stream } from '#sim'
 import type { Plan } from '../../plan/plan.ts'
 import { durable, serversWithDisk } from '../../scenarios/scenario.ts'
+import { whyNoFailover, whyNoLoss, whyNotDurable } from '../../scenarios/stated-servers.ts'
 import { defineFaultClass } from './fault-class.ts'
 import type { ClassDraw } from './fault-class.ts'
 import type { LockWithClients } from '../../plan/lock-setup.ts'
@@ -36,9 +37,10 @@ const comesBack = (fault: AnyFaultPlan): fault is Crash =>
   fault.kind === 'crash' && !isClient(fault.node) && fault.forMs !== undefined
 
 /** Whether a server restarts without all its data. Redis writes to its disk only if it is configured to. */
-const forgets = ({ node, losesDisk }: Crash, { services: options }: Plan): boolean =>
+const forgets = ({ node, losesDisk }: Crash, { services: options, statedOptions }: Plan): boolean =>
   losesDisk === true ||
-  (node.startsWith(services.redis.nodeName) && options['redis']?.['persistence'] !== 'always')
+  (node.startsWith(services.redis.nodeName) &&
+    { ...statedOptions, ...options['redis'] }['persistence'] !== 'always')
 
 /** One server crashes and restarts with its disk. */
 export const serverCrash = defineFaultClass({
@@ -48,6 +50,7 @@ export const serverCrash = defineFaultClass({
   summary:
     'a server crashes and restarts with all its data, because it writes to disk before it replies',
   owns: (fault, plan) => comesBack(fault) && !forgets(fault, plan),
+  ruledOut: whyNotDurable,
   draw(stream, targets) {
     const { servers } = targets
     if (servers.length === 0) return { skip: 'it has no servers' }
@@ -90,6 +93,7 @@ export const serverLoss = defineFaultClass({
   kinds: ['crash'],
   summary: 'a server crashes and restarts empty: it has no persistence, or its disk is lost',
   owns: (fault, plan) => comesBack(fault) && forgets(fault, plan),
+  ruledOut: whyNoLoss,
   draw(stream, targets) {
     const { groups } = targets
     const kept = groups.map(({ definition }) => definition.keepsDisk)
@@ -117,6 +121,7 @@ export const failover = defineFaultClass({
     (fault.kind === 'failover' ||
       (fault.kind === 'crash' && !isClient(fault.node)) ||
       (fault.kind === 'partition' && !fault.groups.flat().some(isClient))),
+  ruledOut: whyNoFailover,
   draw(stream, targets) {
     const { algorithm, parameters, groups, leaseMs } = targets
     const group = groups.find(({ nodes }) => nodes.length > 0)

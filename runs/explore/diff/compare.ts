@@ -21,7 +21,8 @@ import { run } from '../../run/run-plan.ts'
 import type { RunResult } from '../../run/run-plan.ts'
 import { signatureOf } from '../../shrink/signature.ts'
 import { preparedPlans } from './prepared.ts'
-import { fencingFor, withStoreFor } from './tokens.ts'
+import { fencingFor } from './tokens.ts'
+import { planForVersion } from './version-plan.ts'
 import { addFailures, failuresOfRun } from '../name-failures.ts'
 import type { RunFailure } from '../name-failures.ts'
 import { PLAN_SEEDS } from '../campaign.ts'
@@ -192,7 +193,7 @@ export const compareRuns = (
   const suspects: Suspect[] = []
   const runOne = (side: Side, number: number, common: Plan): VersionRun | undefined => {
     const algorithm = versions[side]
-    const plan = withStoreFor(algorithm, common, fencing)
+    const plan = planForVersion(algorithm, common, fencing)
     const checkers = plan.drawn ? ofDrawn : ofPrepared
     const facts: FactEvent[] = []
     beginRun(beatOf(number, side))

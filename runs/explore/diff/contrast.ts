@@ -7,7 +7,7 @@ import type { Ending } from '../../answer/endings.ts'
 import type { Fails } from '../../shrink/shrink-plan.ts'
 import { disturbed } from './disturbed.ts'
 import type { Disturbed } from './disturbed.ts'
-import { withStoreFor } from './tokens.ts'
+import { planForVersion } from './version-plan.ts'
 
 /** The versions of a difference, and the guarantee that only one of them violates. */
 export interface Contrast {
@@ -24,7 +24,10 @@ export interface Contrast {
 export const showing =
   (version: Disturbed, { guarantee, ending, fencing }: Contrast): Fails =>
   (plan) => {
-    const seen = observe({ ...version, guarantee }, withStoreFor(version.algorithm, plan, fencing))
+    const seen = observe(
+      { ...version, guarantee },
+      planForVersion(version.algorithm, plan, fencing),
+    )
     return seen.verdict === 'violated' && (ending === undefined || seen.ending?.name === ending)
   }
 

@@ -7,7 +7,7 @@ import type { Fails, ShrinkOptions, Shrunk } from '../../shrink/shrink-plan.ts'
 import { otherVersionOf, showing } from './contrast.ts'
 import type { Contrast } from './contrast.ts'
 import { withExtraRequest } from './disturbed.ts'
-import { withStoreFor } from './tokens.ts'
+import { planForVersion } from './version-plan.ts'
 import { similarPlans } from '../../shrink/similar-plans.ts'
 import type { Similar } from '../../shrink/similar-plans.ts'
 
@@ -65,7 +65,7 @@ const hasAtLeast = (least: number, plans: readonly Plan[], fails: Fails): boolea
  */
 export const differenceOf = (contrast: Contrast, drawn: Plan): VersionDifference | undefined => {
   const { failing, fencing } = contrast
-  const plan = withStoreFor(failing, drawn, fencing)
+  const plan = planForVersion(failing, drawn, fencing)
   const effort = effortOf(contrast)
   const fails = showing({ algorithm: failing }, contrast)
   const stillFails = withExtraRequest(failing).map((one) => showing(one, contrast))

@@ -14,7 +14,7 @@ import { otherVersionOf, showing } from './contrast.ts'
 import type { Contrast } from './contrast.ts'
 import { effortOf, shrinkOptionsOf } from './difference.ts'
 import type { VersionDifference } from './difference.ts'
-import { withStoreFor } from './tokens.ts'
+import { planForVersion } from './version-plan.ts'
 
 /** The plan is also tried with so many other seeds. */
 const SEEDS = 30
@@ -39,7 +39,7 @@ const stopsRenewing = (
       natureOf(other, plan.parameters).carrier === 'nothing' ? failing : other,
       plan.parameters,
     )
-    const { facts } = observe({ algorithm: other, guarantee }, withStoreFor(other, plan, fencing))
+    const { facts } = observe({ algorithm: other, guarantee }, planForVersion(other, plan, fencing))
     return [...holdRecordsAt(facts, Infinity).values()].some(
       ({ releasingMs = 0, renewedMs = Infinity }) => releasingMs - renewedMs > leaseMs,
     )
@@ -49,7 +49,7 @@ const stopsRenewing = (
 export const ownEndingOf = (contrast: Contrast, drawn: Plan): OwnEnding | undefined => {
   const { failing: algorithm, guarantee, fencing } = contrast
   const examined = { algorithm, guarantee }
-  const diagnosis = diagnose(examined, withStoreFor(algorithm, drawn, fencing))
+  const diagnosis = diagnose(examined, planForVersion(algorithm, drawn, fencing))
   if (diagnosis === undefined || diagnosis.ending.name !== contrast.ending) return undefined
   // A limit may look like a defect.
   const looks = { ...contrast, ending: diagnosis.looksLike.name }

@@ -3,11 +3,14 @@
 import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { ClassOverrides } from '../../draw/draw.ts'
+import { given } from '../../plan/defaults.ts'
 import { referenceOf } from '../../plan/loaded.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { algorithmNamed, leaseOf } from '../../plan/resolve.ts'
+import { statedFor } from '../../plan/service-options.ts'
 import { planScenario, scenarios } from '../../scenarios/index.ts'
 import { planSequence, sequences } from '../../scenarios/published/index.ts'
+import { onStatedServers } from '../../scenarios/stated-servers.ts'
 import { scaledFault } from '../../shrink/nearby.ts'
 
 /** Whether both run on the same servers. */
@@ -38,16 +41,17 @@ const adapted = (plan: Plan, algorithm: AnyAlgorithm, overrides: ClassOverrides)
 /** All of them. Those of sequences can name nodes that the lock does not have. */
 export const preparedPlans = (
   algorithm: AnyAlgorithm,
-  { parameters = {}, fencing }: ClassOverrides,
+  { parameters = {}, fencing, service }: ClassOverrides,
 ): readonly Plan[] => {
-  const overrides = { parameters, ...(fencing === undefined ? {} : { fencing }) }
+  const overrides = { parameters, ...given({ fencing, service }) }
+  const stated = statedFor(algorithm, service)
   return [
     ...scenarios
       .map((scenario) => planScenario(scenario, algorithm, 0, overrides))
       .flatMap((plan) => ('skip' in plan ? [] : [plan])),
     ...sequences.flatMap((sequence) =>
       isSimilar(algorithm, algorithmNamed(sequence.lock))
-        ? [adapted(planSequence(sequence, 0), algorithm, overrides)]
+        ? [onStatedServers(adapted(planSequence(sequence, 0), algorithm, overrides), stated)]
         : [],
     ),
   ]

@@ -4,7 +4,6 @@ import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { isLock } from '#algorithms'
 import type { ClassOverrides } from '../../draw/draw.ts'
 import { fencingOf, whyNoFencing } from '../../plan/fencing.ts'
-import type { Plan } from '../../plan/plan.ts'
 import { parametersOf } from '../../plan/resolve.ts'
 
 /** What the store checks for this version, if the user asked for this: nothing if the version gives no tokens. */
@@ -16,16 +15,6 @@ export const fencingFor = (
   const why = whyNoFencing(algorithm, parametersOf(algorithm, parameters), fencing)
   return why === undefined ? fencing : 'off'
 }
-
-/** The plan with that store. */
-export const withStoreFor = (
-  algorithm: AnyAlgorithm,
-  plan: Plan,
-  asked: Fencing | undefined,
-): Plan =>
-  asked === undefined
-    ? plan
-    : { ...plan, store: { fencing: fencingFor(algorithm, { ...plan, fencing: asked }) } }
 
 /** The new version gives tokens and the old one did not; the reverse; or it still gives them, and its store no longer checks. */
 export const TOKEN_CHANGES = ['new', 'lost', 'unchecked'] as const

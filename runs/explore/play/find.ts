@@ -36,7 +36,7 @@ export interface Found {
 
 /** What to search. */
 export interface FindRequest {
-  /** Its lock, parameters, fencing and seed are used. */
+  /** Its lock, parameters, stated options, fencing and seed are used. */
   readonly plan: unknown
   /** Continues an earlier search after so many runs. */
   readonly from?: number
@@ -85,12 +85,13 @@ export const findCounterexample = (
   { plan: given, from = 0 }: FindRequest,
   report: (progress: FindProgress) => void,
 ): Found => {
-  const { algorithm: name, seed, parameters, store } = parsePlan(given)
+  const { algorithm: name, seed, parameters, store, statedOptions } = parsePlan(given)
   const algorithm = algorithmNamed(name)
   const source: PlanSource = {
     seed,
     ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
     ...(store.fencing === undefined ? {} : { fencing: store.fencing }),
+    ...(statedOptions === undefined ? {} : { service: statedOptions }),
   }
   const of = from + FIND_RUNS
   let error: string | undefined

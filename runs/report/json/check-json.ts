@@ -35,6 +35,8 @@ export const checkJsonSchema = v.object({
       runs: v.number(),
       /** Parameters of the fresh runs that differ from the defaults. */
       parameters: v.record(v.string(), setting),
+      /** What was stated about its servers with `--service`, now or when it was recorded. */
+      service: v.record(v.string(), setting),
       /** The verdicts of the fresh runs. */
       verdicts: v.array(
         v.object({

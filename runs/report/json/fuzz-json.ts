@@ -3,6 +3,7 @@
 import * as v from 'valibot'
 import { fuzzExitCode } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzRequest, FuzzResult } from '../../campaign/fuzz-request.ts'
+import { statedSchema } from '../../plan/plan.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
@@ -80,6 +81,8 @@ const coverage = v.object({
   unprobed: v.array(text),
   /** Limits that were not looked for to the end, because the time was up or the campaign was interrupted. */
   unfinished: v.array(text),
+  /** What was stated about its servers, with `--service` or in its module. The results hold only for such servers. */
+  service: statedSchema,
   /** Why the campaign ended. */
   stopped: v.picklist(['runs', 'time', 'found', 'interrupted', 'failures']),
   exitCode,
@@ -123,6 +126,7 @@ const coverageJson = (result: FuzzResult): FuzzJson['coverage'][number] => {
     edited: result.edited,
     unprobed: result.unprobed,
     unfinished: result.unfinished,
+    service: result.service,
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
     exitCode: fuzzExitCode(result),
   }

@@ -8,6 +8,7 @@ import type { LockCheck } from '../../check/check-lock.ts'
 import type { CheckDifference, Rechecked } from '../../check/differences.ts'
 import { parsePlan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
+import { serviceFlags, withStatedText } from '../../plan/service-options.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
 import type { Story } from '../../story/story.ts'
 import { gapBehind, signed, signOfViolated, statement } from '../verdict-signs.ts'
@@ -49,13 +50,10 @@ export const checkLine = (check: LockCheck, all: readonly string[], style: Style
   ])
 }
 
-const resultLine = (
-  { algorithm, budget: { runs }, files, verdicts, differences, notes, recorded, update }: LockCheck,
-  all: readonly string[],
-  style: Style,
-): string => {
+const resultLine = (check: LockCheck, all: readonly string[], style: Style): string => {
+  const { algorithm, budget, files, verdicts, differences, notes, recorded, update } = check
   const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
-  const tested = `${countOf(files.length, 'counterexample')}, ${countOf(runs, 'fresh run')}`
+  const tested = `${countOf(files.length, 'counterexample')}, ${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}`
   const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
   const line = (sign: Sign, told: string): string =>
     pageOf(
@@ -95,12 +93,12 @@ const similarRun = ({ recheck, counterexample }: Rechecked): readonly string[] |
 /** The command that shows a difference again: its counterexample, a similar plan, or the fresh runs of the lock. */
 export const repeatCommand = (
   folder: string,
-  { algorithm, files, budget: { seed, runs } }: LockCheck,
+  { algorithm, files, budget: { seed, runs, service } }: LockCheck,
   { file }: CheckDifference,
 ): string => {
   if (file === undefined) {
     const budget = ['--seed', String(seed), '--runs', String(runs)]
-    return commandLine(['check', folder, '--only', algorithm, ...budget])
+    return commandLine(['check', folder, '--only', algorithm, ...budget, ...serviceFlags(service)])
   }
   const repeated = files.find(({ path }) => path === file)
   const similar = repeated === undefined ? undefined : similarRun(repeated)
@@ -128,7 +126,7 @@ const differenceOf = (
   ]
 }
 
-const hintOf = ({ folder, locks }: CheckResult, style: Style): readonly string[] => {
+const hintOf = ({ folder, locks, service }: CheckResult, style: Style): readonly string[] => {
   const kinds = new Set(locks.flatMap(({ differences }) => differences.map(({ kind }) => kind)))
   if (kinds.size === 1 && kinds.has('fails')) return ['Fix the code of the lock.']
   const advice = kinds.has('broken')
@@ -139,7 +137,7 @@ const hintOf = ({ folder, locks }: CheckResult, style: Style): readonly string[]
     ({ recorded, budget }) => recorded === undefined && budget.runs !== FRESH_RUNS,
   )
   const runs = asked === undefined ? [] : ['--runs', String(asked.budget.runs)]
-  const update = commandLine(['check', folder, ...runs, '--update'])
+  const update = commandLine(['check', folder, ...runs, ...serviceFlags(service), '--update'])
   return [...indented(0, advice, style), `  ${printable(update)}`]
 }
 

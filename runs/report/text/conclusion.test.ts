@@ -104,7 +104,7 @@ describe('verdicts', () => {
 describe('the line of a check', () => {
   const check: LockCheck = {
     algorithm: 'my-lock',
-    budget: { seed: 0, runs: 5, parameters: {} },
+    budget: { seed: 0, runs: 5, parameters: {}, service: {} },
     files: [],
     verdicts: { 'exclusion/effect': 'held' },
     recorded: undefined,

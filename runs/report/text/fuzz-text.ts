@@ -7,6 +7,7 @@ import { fuzzOutcome, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee, FuzzResult } from '../../campaign/fuzz-request.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
+import { withStatedText } from '../../plan/service-options.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
 import { adviceOn } from '../../story/advice.ts'
 import type { Advice } from '../../story/advice.ts'
@@ -151,8 +152,8 @@ const STOPPED = {
 } as const
 
 /** How many runs there were, why they ended, and in how many of them clients competed. */
-export const runsText = ({ runs, coverage: { contended }, stopped }: FuzzResult): string =>
-  `${countOf(runs, 'run')}${STOPPED[stopped]}; clients competed in ${share(contended, runs)} of them`
+export const runsText = ({ runs, service, coverage: { contended }, stopped }: FuzzResult): string =>
+  `${countOf(runs, 'run')}${withStatedText(service)}${STOPPED[stopped]}; clients competed in ${share(contended, runs)} of them`
 
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
 export const endedText = ({ processEnded, runs }: FuzzResult): string | undefined =>

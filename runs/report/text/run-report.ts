@@ -3,6 +3,7 @@
 import { countOf, numeral, withNumerals } from '#checkers'
 import type { OrphanPhantom } from '#checkers'
 import { faults } from '#sim'
+import { withStatedText } from '../../plan/service-options.ts'
 import { outcomeOf } from '../../run/outcome.ts'
 import type { EndedRun, Outcome } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
@@ -63,7 +64,7 @@ const runTitle = (
   })
   const faultTexts = faultLines.length === 0 ? ['no faults'] : faultLines
   const notes = [
-    castText(setup),
+    `${castText(setup)}${plan.statedOptions === undefined ? '' : `; servers${withStatedText(plan.statedOptions)}`}`,
     ...(scenario === undefined ? [] : [scenario.summary]),
     ...(sequence === undefined ? [] : [sequence]),
     ...(scenario === undefined ? faultTexts : []),

@@ -7,6 +7,7 @@ import * as v from 'valibot'
 import { didYouMean, InputError } from '../../plan/errors.ts'
 import { describeValue, explainIssue } from '../../plan/issues.ts'
 import { withClaimNames } from '../../plan/old-names.ts'
+import { statedSchema } from '../../plan/plan.ts'
 import { fieldsIn, generator, plain, text } from './lock-fields.ts'
 import { mistakeInServices, needs } from './service-shape.ts'
 
@@ -72,6 +73,7 @@ const base = {
     'the parameters by name; {} if it has none, e.g. { ttlMs: duration(10_000, "…") }',
   ),
   services: v.optional(plain),
+  statedOptions: v.optional(statedSchema),
 }
 
 const lockSchema = v.looseObject({

@@ -3,6 +3,7 @@
 import { basename } from 'node:path'
 import { algorithms } from '#algorithms'
 import type { AnyLock } from '#algorithms'
+import { checkStated } from '../../plan/service-options.ts'
 import { checkAlgorithm } from '../load/check-shape.ts'
 import { inspectModule } from './module.ts'
 import { observe } from './observe.ts'
@@ -31,7 +32,10 @@ export const loadRealLock = (path: string, file: string, exportName?: string): L
   const [lock, files] = theRealm().modules.withFiles(() => {
     const { declared, functions } = inspectModule(path, file, exportName)
     const name = declared.name ?? nameFrom(file)
-    return realLock(observe(path, file, declared, { name, functions, exportName }))
+    const observed = realLock(observe(path, file, declared, { name, functions, exportName }))
+    const { service: statedOptions } = declared
+    checkStated(`${path}: locksim.service`, [observed], statedOptions)
+    return statedOptions === undefined ? observed : { ...observed, statedOptions }
   })
   return { lock: checkAlgorithm(lock, path) as AnyLock, files }
 }

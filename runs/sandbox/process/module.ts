@@ -4,6 +4,7 @@ import { claimableGuarantees } from '#checkers'
 import * as v from 'valibot'
 import { didYouMean, InputError } from '../../plan/errors.ts'
 import { describeValue, explainIssue } from '../../plan/issues.ts'
+import { statedSchema } from '../../plan/plan.ts'
 import { LOADING } from '../inside/loading.ts'
 import type { Loading } from '../inside/loading.ts'
 import { moduleError } from '../load/module-error.ts'
@@ -38,6 +39,8 @@ const settings = v.strictObject({
   field: v.optional(v.pipe(v.string('the name of a field'), v.nonEmpty('the name of a field'))),
   /** Whether several clients may run in one process. */
   sharesProcess: v.optional(v.boolean('true or false')),
+  /** What its servers are like, as with `--service`. */
+  service: v.optional(statedSchema),
   /** The guarantees in its documentation. */
   claims: v.optional(v.array(claim, 'a list of guarantees'), []),
 })

@@ -1,0 +1,41 @@
+/** `--service`: what the user's own servers are like. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { msOfDuration } from '../runs/plan/durations.ts'
+import { InputError } from '../runs/plan/errors.ts'
+import { checkStated } from '../runs/plan/service-options.ts'
+import type { StatedOptions } from '../runs/plan/service-options.ts'
+import { collected } from './option-values.ts'
+
+/** The arguments that declare the option. */
+export const SERVICE = [
+  '--service <name=value>',
+  'a fact about your servers, e.g. persistence=always or replication=none; repeatable',
+  collected,
+] as const
+
+const valueOf = (name: string, text: string): StatedOptions[string] => {
+  if (text === 'true' || text === 'false') return text === 'true'
+  if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text)
+  return (name.endsWith('Ms') ? msOfDuration(text) : undefined) ?? text
+}
+
+/**
+ * The part of a request that the option gives; empty without it. The options are checked if the locks are known already.
+ *
+ * @throws InputError for text that is not `name=value`, and for an option that none of the locks has
+ */
+export const askService = (
+  written: readonly string[] | undefined,
+  locks?: readonly AnyAlgorithm[],
+): { readonly service?: StatedOptions } => {
+  if (written === undefined) return {}
+  const entries = written.map((one) => {
+    const [, name, text] = /^([^=]+)=(.*)$/s.exec(one) ?? []
+    if (name !== undefined && text !== undefined) return [name, valueOf(name, text)] as const
+    throw new InputError(`--service: found "${one}", expected name=value, e.g. persistence=always`)
+  })
+  const service = Object.fromEntries(entries)
+  if (locks !== undefined) checkStated('--service', locks, service)
+  return { service }
+}
