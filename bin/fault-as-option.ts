@@ -3,7 +3,7 @@
 import type { Command } from 'commander'
 import { allFaultClasses } from '../runs/draw/classes/index.ts'
 import { FAULT_KINDS } from '../runs/draw/kinds.ts'
-import { msOfDuration } from '../runs/plan/durations.ts'
+import { msOfDuration } from '../runs/plan/read-duration.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { findNamed } from '../runs/plan/names.ts'
 import { commandLine } from '../runs/plan/repeat.ts'

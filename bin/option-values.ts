@@ -1,7 +1,7 @@
 /** Numbers on the command line. */
 
 import { InvalidArgumentError } from 'commander'
-import { msOfDuration } from '../runs/plan/durations.ts'
+import { DURATION_OR_MS, msOfDuration } from '../runs/plan/read-duration.ts'
 
 /** Reads a whole number in a range. */
 export const wholeNumber =
@@ -20,7 +20,7 @@ export const wholeNumber =
 export const durationOrMs = (text: string): number => {
   const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : msOfDuration(text)
   if (value !== undefined) return value
-  throw new InvalidArgumentError('Expected a time such as 500ms, 30s or 5m, or a number of ms.')
+  throw new InvalidArgumentError(`Expected ${DURATION_OR_MS}.`)
 }
 
 /** Reads a time limit, in ms. It needs its unit, because people who leave that out rarely mean ms. */

@@ -1,7 +1,7 @@
 /** `--service`: what the user's own servers are like. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { msOfDuration } from '../runs/plan/durations.ts'
+import { msOfDuration } from '../runs/plan/read-duration.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { checkStated } from '../runs/plan/service-options.ts'
 import type { StatedOptions } from '../runs/plan/service-options.ts'

@@ -1,7 +1,7 @@
 name: locks
 on:
   push:
-    branches: [main]
+    branches: [main, master]
   pull_request:
 permissions:
   contents: read

@@ -128,7 +128,11 @@ export const command = defineCommand<DiffOptions>({
       )
       .argument('<new>', 'the new version')
       .option('--time <time>', 'time limit (default: 30s, none with --runs)', duration)
-      .option('--runs <n>', 'number of random plans', wholeNumber(1, RUNS_MAX))
+      .option(
+        '--runs <n>',
+        'number of plans: prepared ones first, then random ones',
+        wholeNumber(1, RUNS_MAX),
+      )
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
       .option(
         '--workers <n>',

@@ -1,22 +1,30 @@
-/** `new`: writes a model of a lock with its test, or the module that runs real code. */
+/** `new`: writes a model of a lock with its test, the module that runs real code, or the check for CI. */
 
 import { isLock } from '#algorithms'
 import { createLock } from '../../runs/new/create-model.ts'
 import type { NewRealLock } from '../../runs/new/real/create-real.ts'
 import { InputError } from '../../runs/plan/errors.ts'
+import { recordedLines } from '../../runs/report/text/recorded-text.ts'
 import { indented } from '../../runs/report/text/style.ts'
 import { EXIT } from '../../runs/run/outcome.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import type { Io } from '../io.ts'
 import { styleOf, writePage } from '../paint.ts'
+import { liveCampaign } from '../progress.ts'
+import { askService, SERVICE } from '../service-flag.ts'
 
 interface NewOptions {
   readonly real?: string
+  readonly ci?: string
+  readonly service?: readonly string[]
   readonly dir?: string
   readonly js?: boolean
   readonly json?: boolean
 }
+
+/** The folder that `--ci` records in. */
+const CI_FOLDER = 'counterexamples'
 
 const nextLines = (next: readonly string[]): readonly string[] => [
   '',
@@ -41,9 +49,46 @@ const realLines = ({ file, lock, problem, next }: NewRealLock, io: Io): readonly
   return [`${file}  runs your lock; this is what it did:`, ...seen, ...nextLines(next)]
 }
 
+/** `--ci`: returns the exit code. */
+const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<number> => {
+  const { createCi } = await import('../../runs/new/create-ci.ts')
+  const { signal, show, clear, exitCode } = await liveCampaign(io)
+  const { dir: folder = CI_FOLDER, service, json = false } = options
+  show(lock, { share: 0 })
+  const request = { lock, folder, signal, workers: 1, ...askService(service) }
+  const { recorded, workflow, next } = await createCi(request).finally(clear)
+  const [checked] = recorded.locks
+  if (checked === undefined) return exitCode(EXIT.inconclusive)
+  if (workflow === undefined) {
+    const why = checked.differences.map(({ message }) => message).join('; ')
+    throw new InputError(`${checked.algorithm} was not recorded: ${why}`)
+  }
+  const records = recorded.changes.filter(({ what }) => what === 'recorded').map(({ path }) => path)
+  const files = [...new Set(records), ...(workflow.isNew ? [workflow.path] : [])]
+  if (json) {
+    writeJson({ format: 'locksim-new/1', files, next }, io)
+    return EXIT.held
+  }
+  const style = styleOf(io)
+  const what = workflow.isNew
+    ? 'runs the check in each pull request'
+    : 'was there already, and is unchanged'
+  writeLines(
+    [
+      ...recordedLines(checked, style),
+      '',
+      `${records[0]}  today’s results, with counterexamples`,
+      `${workflow.path}  ${what}`,
+      ...nextLines(next),
+    ],
+    io,
+  )
+  return EXIT.held
+}
+
 export const command = defineCommand<NewOptions>({
   example:
-    'npx locksim new --real ./my-lock.ts\nnpx locksim new --real redlock\nnpx locksim new my-lock',
+    'npx locksim new --real ./my-lock.ts\nnpx locksim new --real redlock\nnpx locksim new my-lock\nnpx locksim new --ci ./my-lock.sim.ts',
   declare(command) {
     command
       .argument('[name]', 'name of the lock, e.g. my-lock')
@@ -52,14 +97,29 @@ export const command = defineCommand<NewOptions>({
         'test real code: your own file, or a package such as redlock; without it, a model is written',
       )
       .option(
+        '--ci <lock>',
+        'record what a lock does today, and write a workflow for GitHub Actions that checks it',
+      )
+      .option(...SERVICE)
+      .option(
         '--dir <folder>',
-        'where to write it (default: the current folder, or that of the file)',
+        `where to write it (default: the current folder, or that of the file; with --ci: ${CI_FOLDER})`,
       )
       .option('--js', 'write JavaScript instead of TypeScript')
       .option('--json', 'print the result as JSON')
-      .addHelpText('after', '\nNo file is ever overwritten.')
+      .addHelpText('after', '\nNo file that you wrote is ever overwritten.')
   },
-  async run([name], { real, dir, js = false, json = false }, io) {
+  async run([name], options, io) {
+    const { real, ci, service, dir, js = false, json = false } = options
+    if (ci !== undefined) {
+      if (real === undefined && name === undefined) return setUpCi(ci, options, io)
+      throw new InputError('--ci takes one lock that exists; write it first with `npx locksim new`')
+    }
+    if (service !== undefined) {
+      throw new InputError(
+        "--service needs --ci; a module says it with `export const locksim = { service: { persistence: 'always' } }`",
+      )
+    }
     if (real !== undefined) {
       const { createRealLock } = await import('../../runs/new/real/create-real.ts')
       const created = await createRealLock({ what: real, name, folder: dir, javascript: js })

@@ -68,9 +68,11 @@ export const violatedByBoth = ({
 /** Compared guarantees that the runs of the new version do not tell about, each with its verdict. */
 const doubtsIn = ({ versions, sums, guarantee }: DiffResult): readonly string[] =>
   comparedGuarantees(versions, guarantee).flatMap((name) => {
-    const verdict = verdictOfRuns(sums.after.guarantees[name]?.counts ?? {})
-    const isDoubt = isDoubtful(versions.after, { guarantee: name, verdict }, guarantee)
-    return isDoubt ? [`${name} is ${verdict}`] : []
+    const counts = sums.after.guarantees[name]?.counts
+    const verdict = verdictOfRuns(counts ?? {})
+    if (!isDoubtful(versions.after, { guarantee: name, verdict }, guarantee)) return []
+    // The prepared plans come first, and do not check every guarantee.
+    return [counts === undefined ? `${name} needs more runs` : `${name} is ${verdict}`]
   })
 
 /** The outcome of a comparison. */

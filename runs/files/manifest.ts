@@ -11,8 +11,8 @@ export interface Manifest {
   /** The module type of its `.js` files. */
   readonly type?: string
   readonly workspaces?: unknown
-  readonly dependencies?: object
-  readonly devDependencies?: object
+  readonly dependencies?: Readonly<Record<string, string>>
+  readonly devDependencies?: Readonly<Record<string, string>>
 }
 
 /**

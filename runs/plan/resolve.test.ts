@@ -101,7 +101,7 @@ describe('a resolved plan', () => {
     ],
     [
       { services: { redis: { persistence: 5 } } },
-      'services.redis.persistence: found 5, expected a string such as "none"',
+      'services.redis.persistence: found 5, expected one of none, everysec, always',
     ],
   ])('%j is refused', (input, words) => {
     expect(complaint(() => resolved(input as never))).toContain(words)

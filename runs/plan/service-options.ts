@@ -59,6 +59,10 @@ export const checkOption = (
 const definitionsOf = (algorithm: AnyAlgorithm): readonly AnyService[] =>
   [...servicesOf(algorithm).values()].map(({ service }) => service)
 
+/** Whether a service of this lock has this option. */
+export const isServiceOption = (algorithm: AnyAlgorithm, name: string): boolean =>
+  definitionsOf(algorithm).some((definition) => hasOption(definition, name))
+
 /**
  * Checks what is stated about the servers of these locks. One of them must have each option.
  *
@@ -91,7 +95,7 @@ export const checkStated = (
  */
 export const applyingTo = (algorithm: AnyAlgorithm, stated: StatedOptions): StatedOptions => {
   const isForeign = (name: string): boolean =>
-    !definitionsOf(algorithm).some((one) => hasOption(one, name)) &&
+    !isServiceOption(algorithm, name) &&
     Object.values<AnyService>(services).some((one) => hasOption(one, name))
   const applying = Object.fromEntries(Object.entries(stated).filter(([name]) => !isForeign(name)))
   checkStated('service', [algorithm], applying)

@@ -3,6 +3,7 @@
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
 import { isDefect, isOfAnyLease } from '../answer/endings.ts'
+import type { EndingName } from '../answer/endings.ts'
 import type { FoundDifference } from '../campaign/diff-jobs.ts'
 import { diffOutcome, failuresOf, violatedByBoth } from '../campaign/diff-outcome.ts'
 import type { DiffResult } from '../campaign/diff-versions.ts'
@@ -72,21 +73,24 @@ const LOST_TOKENS = {
   unchecked: 'its store no longer checks anything',
 } as const
 
+/** Defects and limits by their names: `the mistake ends-other`, `the limits late and clock`. */
+const endingTexts = (endings: readonly EndingName[]): readonly string[] => {
+  const names = [...new Set(endings)]
+  const groups = { mistake: names.filter(isDefect), limit: names.filter((name) => !isDefect(name)) }
+  return Object.entries(groups).flatMap(([kind, group]) =>
+    group.length === 0 ? [] : [`the ${kind}${group.length === 1 ? '' : 's'} ${listOf(group)}`],
+  )
+}
+
 /** Why the new version is worse, by names. */
 export const whyWorse = ({ tokens }: DiffResult, worse: readonly FoundDifference[]): string => {
   const named = worse.flatMap(({ byName, ending }) =>
     byName && ending !== undefined ? [ending.name] : [],
   )
-  const groups = [
-    ['has the mistake', named.filter(isDefect)],
-    ['has the limit', named.filter((name) => !isDefect(name))],
-  ] as const
   const violated = worse.flatMap(({ byName, guarantee }) => (byName ? [] : [guarantee]))
   return [
     ...(tokens === undefined || tokens === 'new' ? [] : [LOST_TOKENS[tokens]]),
-    ...groups.flatMap(([words, names]) =>
-      names.length === 0 ? [] : [`it ${words}${names.length === 1 ? '' : 's'} ${listOf(names)}`],
-    ),
+    ...endingTexts(named).map((text) => `it has ${text}`),
     ...(violated.length === 0 ? [] : [`it violates ${listOf(violated)}`]),
   ].join('; ')
 }
@@ -147,23 +151,19 @@ export const diffSummary = ({
     const conclusion = `is the same code as ${names.before}, so there is nothing to compare`
     return { ...lists, exitCode: EXIT.held, sign: 'good', conclusion }
   }
+  const gone = endingTexts(lists.better.flatMap(({ ending }) => ending?.name ?? [])).join(', or ')
   switch (exitCode) {
     case EXIT.broken: {
       const conclusion = `is worse than ${names.before}: ${whyWorse(result, worse)}`
       return { ...lists, exitCode, sign: signOfViolated(violated), conclusion }
     }
     case EXIT.inconclusive: {
-      const conclusion = `showed no difference to ${names.before}, but these runs are inconclusive: ${whyInconclusive.join('; ')}`
+      const seen = gone === '' ? `showed no difference to ${names.before}` : `no longer has ${gone}`
+      const conclusion = `${seen}, but these runs are inconclusive: ${whyInconclusive.join('; ')}`
       return { ...lists, exitCode, sign: 'unsure', conclusion }
     }
     case EXIT.held: {
-      const repaired = lists.better.flatMap(({ ending }) =>
-        isDefect(ending?.name) ? [ending?.name] : [],
-      )
-      const praise =
-        repaired.length === 0
-          ? ''
-          : `, and no longer has the mistake${repaired.length === 1 ? '' : 's'} ${repaired.join(', ')}`
+      const praise = gone === '' ? '' : `, and no longer has ${gone}`
       const conclusion = `is no worse than ${names.before} in these runs (evidence, not proof)${praise}`
       return { ...lists, exitCode, sign: 'good', conclusion }
     }

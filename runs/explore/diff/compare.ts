@@ -13,6 +13,7 @@ import { withoutMissing } from '../../draw/request.ts'
 import { given } from '../../plan/defaults.ts'
 import { fencingOf } from '../../plan/fencing.ts'
 import { currentHost } from '../../plan/host.ts'
+import { parsePlan } from '../../plan/plan.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { parametersOf } from '../../plan/resolve.ts'
 import { beginRun } from '../../run/heartbeat.ts'
@@ -97,9 +98,17 @@ export const comparedPlans = (
           both.every((algorithm) => Object.hasOwn(algorithm.parameters, name)),
         ),
     )
-  // Most are the same for both versions.
+  // Most are the same for both versions, apart from what a module states. The one that states less stays: each version adds its own.
+  const onAllServers = (plan: Plan): Plan =>
+    both.reduce((fitted, algorithm) => planForVersion(algorithm, fitted, undefined), plan)
+  const stated = ({ statedOptions = {} }: Plan): number => Object.keys(statedOptions).length
   const distinct = new Map(
-    applying.map((plan) => [JSON.stringify({ ...plan, algorithm: '' }), plan]),
+    applying
+      .toSorted((one, other) => stated(other) - stated(one))
+      .map((plan) => [
+        JSON.stringify(parsePlan({ ...onAllServers(plan), algorithm: 'any' })),
+        plan,
+      ]),
   )
   const prepared = [...distinct.values()]
   return (number) => {

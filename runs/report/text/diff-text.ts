@@ -1,4 +1,4 @@
-/** The report of a comparison: the simplest difference with its story, the others in a line each, and the conclusion. */
+/** The report of a comparison: the conclusion, the simplest difference with its story, and the others in a line each. */
 
 import { countOf } from '#checkers'
 import type { FoundDifference } from '../../campaign/diff-jobs.ts'
@@ -18,8 +18,8 @@ import type { DiffReportInput } from '../diff-report.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
 import { GUARANTEE_COLUMNS } from './fuzz-text.ts'
-import { storyText } from './story-text.ts'
-import { indented, listed, pageOf } from './style.ts'
+import { eventTable, storyText } from './story-text.ts'
+import { fitsScreen, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
 /** The additional input for the text. */
@@ -48,6 +48,7 @@ const storyLines = (
   difference: FoundDifference,
   { result, storyOf }: DiffTextInput,
   style: Style,
+  rows?: number,
 ): readonly string[] => {
   const { failing, guarantee, counterexample, byName } = difference
   const { name } = result.versions[failing]
@@ -59,7 +60,10 @@ const storyLines = (
     ),
     ...(byName ? indented(2, counterexample.sentence, style) : []),
     '',
-    storyText(highlightsOf(storyOf(difference), guarantee), style),
+    (rows === undefined ? storyText : eventTable)(
+      highlightsOf(storyOf(difference), guarantee, rows),
+      style,
+    ),
   ]
 }
 
@@ -107,41 +111,48 @@ const adviceLines = (
   return fixLines(advice, docs, style)
 }
 
+/** The rows of a story without its legend, if the usual story does not fit the screen. */
+const FEWER_ROWS = [7, 6, 5] as const
+
 export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { result, names, isUnchanged, repeat, full } = input
   const { dim } = style.paint
   const { sign, conclusion, worse, better, changes, shared } = diffSummary(input)
-  const ending = statement(sign, `${result.versions.after.name} ${conclusion}`, style)
-  if (isUnchanged) return pageOf(ending)
+  const answer = statement(sign, `${result.versions.after.name} ${conclusion}`, style)
+  if (isUnchanged) return pageOf(answer)
   const [top, ...others] = worse
-  const stories = full
-    ? [...worse, ...changes, ...better].flatMap((difference) => [
-        ...storyLines(difference, input, style),
-        ...indented(0, similarText(difference, names), style, dim),
-        ...showLines(difference, input, style),
-        '',
-      ])
-    : top === undefined
-      ? []
-      : [...storyLines(top, input, style), ...listLines('also new:', others, input, style)]
+  const stories = (rows?: number): readonly string[] =>
+    full
+      ? [...worse, ...changes, ...better].flatMap((difference) => [
+          ...storyLines(difference, input, style),
+          ...indented(0, similarText(difference, names), style, dim),
+          ...showLines(difference, input, style),
+          '',
+        ])
+      : top === undefined
+        ? []
+        : [...storyLines(top, input, style, rows), ...listLines('also new:', others, input, style)]
   const changed = changeTexts(input)
   const counts = [
     plansText(result),
     ...(full || top === undefined ? [] : [similarText(top, names)]),
     ...(shared.length === 0 ? [] : [`violated by both: ${listed(shared)}`]),
   ].join('; ')
-  return pageOf([
-    ...stories,
+  const below = [
     ...(full ? [] : listLines('no longer found:', better, input, style)),
     ...changed.flatMap((text) => statement('aside', text, style)),
     ...(changed.length === 0 ? [] : ['']),
     ...indented(0, counts, style, dim),
-    ...ending,
+    // The full report is long, so its answer is repeated where the reader is.
+    ...(full ? answer : []),
     ...(top === undefined ? [] : adviceLines(top, input, style)),
     ...(full || top === undefined ? [] : showLines(top, input, style)),
     ...(full || worse.length + better.length + changes.length === 0
       ? []
       : [dim('more:  --full shows each difference with its events')]),
     `${dim('again:')} ${repeat}`,
-  ])
+  ]
+  const page = (rows?: number): string => pageOf([...answer, '', ...stories(rows), ...below])
+  if (full || fitsScreen(page(), style)) return page()
+  return page(FEWER_ROWS.find((rows) => fitsScreen(page(rows), style)) ?? FEWER_ROWS.at(-1))
 }
