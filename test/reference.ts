@@ -243,7 +243,8 @@ const servicesPage = (): string =>
     'Services',
     `${namesOf(Object.values(services))}
 
-An option is set in a [plan](../plans.md), under \`services\`, e.g. \`{ "redis": { "persistence": "always" } }\`. Most services are
+An option is set with [\`--service persistence=always\`](../fuzzing.md#your-servers), or in a [plan](../plans.md), under \`services\`:
+\`{ "redis": { "persistence": "always" } }\`. Most services are
 [compared with the real server](conformance.md). A lock can also bring [a service of its own](../own-service.md).`,
     Object.values(services).map(({ name, summary, sources, nodeName, clock, options }) => {
       const { path, text } = serviceSources(name)
