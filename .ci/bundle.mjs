@@ -5,7 +5,7 @@ import configs, { licences } from '../rolldown.config.js'
 
 // One after the other: the last one writes the licences of all.
 for (const config of configs) await build(config)
-for (const name of ['vite', 'site']) {
+for (const name of ['vite', 'campaign', 'site']) {
   const configFile = `runs/view/${name}.config.ts`
   await buildPages({ configFile, logLevel: 'warn', plugins: [licences] })
 }

@@ -1,6 +1,6 @@
 /** `fuzz --html`, `check --html` and `diff --html`: a page for each counterexample, so that CI can keep them. */
 
-import { basename, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import { causeNameOf } from '../runs/campaign/fuzz-outcome.ts'
 import type { FoundDifference } from '../runs/campaign/diff-jobs.ts'
@@ -9,14 +9,18 @@ import type { LockCheck } from '../runs/check/check-lock.ts'
 import type { CheckResult } from '../runs/check/check-folder.ts'
 import type { CheckDifference } from '../runs/check/differences.ts'
 import { planToShow } from '../runs/check/plan-to-show.ts'
+import { INDEX_FILE } from '../runs/explore/campaign-page.ts'
 import { asFileName, fileNameOf } from '../runs/files/counterexample-file.ts'
-import { writeHtmlReport } from '../runs/html-report.ts'
+import { writeWhole } from '../runs/files/text-file.ts'
+import { pageDataOf, writeHtmlReport } from '../runs/html-report.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
 import { showCommand } from '../runs/report/diff-report.ts'
 import type { DiffReportInput } from '../runs/report/diff-report.ts'
+import { pageText } from '../runs/report/html/page-text.ts'
 import type { Pages } from '../runs/report/text/check-text.ts'
+import type { Picture } from '../runs/story/picture/picture.ts'
 import { recordedRun } from '../runs/story/rerun.ts'
 
 interface PlanToShow {
@@ -37,17 +41,24 @@ const writePage = (
   return writeHtmlReport(folder, name, result, options)
 }
 
-/** Writes a page for each counterexample, named as its file would be, and adds its path to the result. */
-export const withPages = (folder: string, result: FuzzResult): FuzzResult => ({
-  ...result,
-  found: result.found.map((one) => {
+/** Writes a page for each counterexample, named as its file would be. Returns the result with their paths, and the picture of the first. */
+export const withPages = (
+  folder: string,
+  result: FuzzResult,
+): { readonly result: FuzzResult; readonly picture: Picture | undefined } => {
+  let picture: Picture | undefined
+  const found = result.found.map((one) => {
     const { counterexample, guarantee } = one
     const name = basename(fileNameOf(counterexample, causeNameOf(one, result.found)), '.json')
-    const plan = parsePlan(counterexample.plan)
-    const { algorithm } = result
-    return { ...one, html: writePage(folder, name, { plan, algorithm, guarantee }) }
-  }),
-})
+    const { result: run, events } = recordedRun(parsePlan(counterexample.plan), result.algorithm)
+    const page = pageDataOf(run, { events, guarantee })
+    const html = join(folder, `${name}.html`)
+    writeWhole(html, pageText({ ...page, index: INDEX_FILE }))
+    picture ??= page.picture
+    return { ...one, html }
+  })
+  return { result: { ...result, found }, picture }
+}
 
 /** `redlock.json#lost-update.pause` becomes `redlock.lost-update.pause`. */
 const nameOf = (folder: string, { algorithm }: LockCheck, { file, guarantee }: CheckDifference) =>

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { TraceEvent } from '#sim'
 import { closestRunOf } from './explore/closest-run.ts'
 import { runPageOf } from './explore/run-page.ts'
+import type { RunPage } from './explore/run-page.ts'
 import { writeWhole } from './files/text-file.ts'
 import { repeatPlan, withEvents } from './format-run.ts'
 import { pageText } from './report/html/page-text.ts'
@@ -22,24 +23,23 @@ export interface HtmlReportOptions {
   readonly repeat?: string
 }
 
+/** The data of the page of a run. */
+export const pageDataOf = (
+  result: RunResult<string>,
+  { events, guarantee: explained, compare = false, repeat = repeatPlan(result) }: HtmlReportOptions,
+): RunPage => {
+  const input = { ...withLines(withEvents(result, events)), explained }
+  const closest = compare ? closestRunOf(input, result.algorithm) : undefined
+  return runPageOf(input, { repeat, closest })
+}
+
 /**
  * A run as a page: the text of an HTML file that needs nothing else.
  *
  * @throws InputError if there are no events and the plan does not repeat the run
  */
-export const htmlReport = (
-  result: RunResult<string>,
-  {
-    events,
-    guarantee: explained,
-    compare = false,
-    repeat = repeatPlan(result),
-  }: HtmlReportOptions = {},
-): string => {
-  const input = { ...withLines(withEvents(result, events)), explained }
-  const closest = compare ? closestRunOf(input, result.algorithm) : undefined
-  return pageText(runPageOf(input, { repeat, closest }))
-}
+export const htmlReport = (result: RunResult<string>, options: HtmlReportOptions = {}): string =>
+  pageText(pageDataOf(result, options))
 
 /**
  * Writes the page of a run to a folder, which is created if necessary, and returns its path.

@@ -1,6 +1,6 @@
 /** `fuzz`: runs a lock with many random plans, and shows its defects and the limits of its kind, each with a repair. */
 
-import { fuzzExitCode } from '../../runs/campaign/fuzz-outcome.ts'
+import { fuzzExitCode, hasOwnTrouble } from '../../runs/campaign/fuzz-outcome.ts'
 import type {
   FuzzRequest,
   FuzzResult,
@@ -8,14 +8,13 @@ import type {
 } from '../../runs/campaign/fuzz-request.ts'
 import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
 import { sourceOf } from '../../runs/campaign/campaign-options.ts'
-import { makeWritable } from '../../runs/files/text-file.ts'
 import { planOfRun } from '../../runs/explore/campaign.ts'
 import { referenceOf } from '../../runs/plan/loaded.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { commandLine } from '../../runs/plan/repeat.ts'
 import { fuzzJson } from '../../runs/report/json/fuzz-json.ts'
 import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
-import { fuzzFound, fuzzLine, fuzzReport } from '../../runs/report/text/fuzz-text.ts'
+import { fuzzFound, fuzzLine, fuzzReport, indexLines } from '../../runs/report/text/fuzz-text.ts'
 import type { FuzzReportInput } from '../../runs/report/text/fuzz-text.ts'
 import { EXIT, worstOf } from '../../runs/run/outcome.ts'
 import { printable } from '../../runs/plan/printable.ts'
@@ -55,15 +54,6 @@ const pageOf = (result: FuzzResult, request: FuzzRequest): FuzzReportInput => {
   }
 }
 
-/** Any client without a timeout hangs at a server that is down for good, so that must not hide the answer. */
-const hasOwnTrouble = ({
-  mishapCount,
-  nondeterminism,
-  neverReleased,
-  found,
-}: FuzzResult): boolean =>
-  mishapCount + nondeterminism.length > 0 || (neverReleased.runs > 0 && found.length === 0)
-
 export const command = defineCommand<FuzzOptions>({
   example:
     'npx locksim fuzz redlock --runs 2000 --seed 1\nnpx locksim fuzz redlock --faults pause,clock --until found\nnpx locksim fuzz redisson-lock --time 30s --out found',
@@ -95,7 +85,10 @@ export const command = defineCommand<FuzzOptions>({
       )
       .option('--guarantee <name>', 'look for this guarantee only')
       .option('--out <folder>', 'save the counterexamples there; an interrupted campaign resumes')
-      .option('--html <folder>', 'write a page for each counterexample')
+      .option(
+        '--html <folder>',
+        'write index.html with the answer, and a page for each counterexample',
+      )
       .option('--fresh', 'ignore the results of an earlier campaign in the folder')
       .option(...TRUST)
       .option('--fencing <what>', 'what the store checks: off, writes, all or compare')
@@ -113,7 +106,8 @@ export const command = defineCommand<FuzzOptions>({
     const isTable = locks.length > 1 && options.json !== true
     const request: FuzzRequest = { ...asked.request, signal }
     const { html } = options
-    if (html !== undefined) makeWritable(html)
+    const index =
+      html === undefined ? undefined : await (await import('../campaign-index.ts')).openIndex(html)
     const finished = (result: FuzzResult): void => {
       clear()
       if (isTable) writePage(fuzzLine(result, style), io)
@@ -128,9 +122,22 @@ export const command = defineCommand<FuzzOptions>({
     } finally {
       clear()
     }
+    const words = ['--runs', String(request.runs), '--seed', String(request.seed)]
+    // With a time limit, each lock has its own number of runs.
+    const again =
+      request.timeMs === undefined
+        ? commandLine(['fuzz', ...names, ...words, ...fuzzOptions(request)])
+        : undefined
     if (html !== undefined) {
       const { withPages } = await import('../counterexample-pages.ts')
-      results = results.map((result) => withPages(html, result))
+      const written = results.map((result) => withPages(html, result))
+      results = written.map(({ result }) => result)
+      const campaigns = written.map(({ result, picture }) => ({
+        input: pageOf(result, request),
+        picture,
+      }))
+      const unreached = locks.filter((lock) => !results.some(({ algorithm }) => algorithm === lock))
+      index?.write({ campaigns, unreached, skipped, everyLock, again })
     }
     // If every lock was run, those that are wrong on purpose do not count.
     const counted = results.filter(({ algorithm }) => !everyLock || algorithm.canary !== true)
@@ -138,18 +145,19 @@ export const command = defineCommand<FuzzOptions>({
     const note = skippedText(skipped, style)
     if (options.json === true) {
       io.err(note)
-      writeJson(fuzzJson(results, request, worst), io)
+      writeJson(fuzzJson(results, request, worst, index?.path), io)
     } else if (isTable) {
       writePage(fuzzFound(results, referenceOf, style) + note, io)
-      // With a time limit, each lock has its own number of runs.
-      if (request.timeMs === undefined) {
-        const words = ['--runs', String(request.runs), '--seed', String(request.seed)]
-        const again = ['fuzz', ...names, ...words, ...fuzzOptions(request)]
-        io.out(`\n${style.paint.dim('again:')} ${commandLine(again)}\n`)
-      }
+      const last = [
+        ...indexLines(index?.path, style),
+        ...(again === undefined ? [] : [`${style.paint.dim('again:')} ${again}`]),
+      ]
+      if (last.length > 0) io.out(`\n${last.join('\n')}\n`)
     } else {
+      if (results.length === 0 && index !== undefined)
+        io.out(`${indexLines(index.path, style).join('')}\n`)
       for (const result of results) {
-        const input = pageOf(result, request)
+        const input = { ...pageOf(result, request), index: index?.path }
         // Errors in the lock's own code need the full report.
         const isBrief = options.full !== true && !hasOwnTrouble(result)
         writePage((isBrief ? fuzzBrief : fuzzReport)(input, style), io)

@@ -56,6 +56,15 @@ export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
 /** 1 if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
 export const fuzzExitCode = (result: FuzzResult): ExitCode => fuzzOutcome(result).exitCode
 
+/** Whether errors in the lock's own code come before the answer. Any client without a timeout hangs at a server that is down for good, so that must not hide the answer. */
+export const hasOwnTrouble = ({
+  mishapCount,
+  nondeterminism,
+  neverReleased,
+  found,
+}: FuzzResult): boolean =>
+  mishapCount + nondeterminism.length > 0 || (neverReleased.runs > 0 && found.length === 0)
+
 type Caused = Pick<ViolatedGuarantee, 'guarantee' | 'counterexample' | 'anyLease' | 'ending'>
 
 const faultsNameOf = ({ counterexample }: Caused): string =>

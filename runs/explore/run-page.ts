@@ -32,6 +32,10 @@ export interface RunPage {
   readonly picture: Picture
   readonly copies: readonly CopyText[]
   readonly closest?: ClosestRun
+  /** The command that runs it again with the options of the advice. */
+  readonly advised?: string
+  /** The page of the campaign that found the run, in the same folder. */
+  readonly index?: string
 }
 
 /** What the page shows besides the run. */
@@ -61,17 +65,20 @@ export const runPageOf = (
   const plan = sparsePlan(input.plan)
   const story = storyOf(input)
   const guarantee = guaranteeFor(input)
+  const picture = pictureOf(input, story)
+  const withPlan = commandLine(['run', plan.algorithm, '--plan', printableJson(plan)])
+  const options = picture.advice?.options
+  // Other commands, such as `replay`, do not take these options.
+  const changeable = repeat?.startsWith(`${commandLine(['run'])} `) === true ? repeat : withPlan
   return {
-    picture: pictureOf(input, story),
+    picture,
     copies: [
-      {
-        name: 'Command',
-        text: repeat ?? commandLine(['run', plan.algorithm, '--plan', printableJson(plan)]),
-      },
+      { name: 'Command', text: repeat ?? withPlan },
       { name: 'Plan', text: `${printableJson(plan, 2)}\n` },
       ...(guarantee === undefined ? [] : [{ name: 'Test', text: testOf(input.plan, guarantee) }]),
       { name: 'Mermaid diagram', text: mermaidOf(story, violationIn(input)?.guarantee) },
     ],
     ...(closest === undefined ? {} : { closest }),
+    ...(options === undefined ? {} : { advised: `${changeable} ${options}` }),
   }
 }

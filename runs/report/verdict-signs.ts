@@ -166,6 +166,9 @@ export const signed = (sign: Sign, { paint, glyphs }: Style, word = ''): string 
   return paint[SIGNS[sign].colour](word === '' ? characters : `${characters} ${word}`)
 }
 
+/** Whether the sign is red. */
+export const isAlarming = (sign: Sign): boolean => SIGNS[sign].colour === 'bad'
+
 /** The width of a column: two signs and a gap. */
 export const SIGN_COLUMNS = 3
 

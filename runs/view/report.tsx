@@ -11,7 +11,14 @@ const data = JSON.parse(document.querySelector('#data')?.textContent ?? '') as R
 document.title = `${data.picture.setup.lock.name}: ${pageSentence(data.picture.headline.text)}`
 if (page !== null) {
   render(
-    <RunView picture={data.picture} copies={data.copies} closest={data.closest} ownsAddress />,
+    <RunView
+      picture={data.picture}
+      copies={data.copies}
+      closest={data.closest}
+      advised={data.advised}
+      index={data.index}
+      ownsAddress
+    />,
     page,
   )
 }

@@ -6,8 +6,16 @@ import type { RunPage } from '../../explore/run-page.ts'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { InputError } from '../../plan/errors.ts'
 
-/** The page without data, as `npm run build` makes it from `runs/view/`. */
-const TEMPLATE = join(PACKAGE_FOLDER, 'dist', 'bundle', 'view', 'report.html')
+/**
+ * The path of a file that `npm run build` makes from `runs/view/`.
+ *
+ * @throws InputError if this installation of locksim does not have it
+ */
+export const builtFile = (name: string): string => {
+  const path = join(PACKAGE_FOLDER, 'dist', 'bundle', 'view', name)
+  if (existsSync(path)) return path
+  throw new InputError(`there is no page to show runs: ${path} is missing; npm run build makes it`)
+}
 
 /** The placeholder for the data in the template. */
 const PLACE = '"locksim-report-data"'
@@ -27,12 +35,7 @@ export const dataText = (data: object): string => JSON.stringify(data).replace(U
  * @throws InputError if this installation of locksim has no page
  */
 export const pageText = (page: RunPage): string => {
-  if (!existsSync(TEMPLATE)) {
-    throw new InputError(
-      `there is no page to show runs: ${TEMPLATE} is missing; npm run build makes it`,
-    )
-  }
-  const template = readFileSync(TEMPLATE, 'utf8')
+  const template = readFileSync(builtFile('report.html'), 'utf8')
   // A function, because `$` has a meaning in a replacement text.
   return template.replace(PLACE, () => dataText(page))
 }

@@ -101,6 +101,8 @@ export const fuzzJsonSchema = v.object({
   found: v.array(found),
   /** One for each lock. */
   coverage: v.array(coverage),
+  /** The page with the answer that `--html` wrote, or null. */
+  html: v.nullable(text),
 })
 
 type FuzzJson = ReadonlyDeep<v.InferInput<typeof fuzzJsonSchema>>
@@ -136,6 +138,7 @@ export const fuzzJson = (
   results: readonly FuzzResult[],
   { seed }: Pick<FuzzRequest, 'seed'>,
   code: ExitCode,
+  html: string | undefined,
 ): FuzzJson => ({
   format: 'locksim-fuzz/1',
   runs: results.reduce((sum, { runs }) => sum + runs, 0),
@@ -172,4 +175,5 @@ export const fuzzJson = (
     ),
   ),
   coverage: results.map(coverageJson),
+  html: html ?? null,
 })

@@ -12,6 +12,7 @@ import {
   againLine,
   endedText,
   GUARANTEE_COLUMNS,
+  indexLines,
   showLine,
   signOfFound,
 } from './fuzz-text.ts'
@@ -82,12 +83,6 @@ const otherLines = (
   ]
 }
 
-/** That other counterexamples have pages as well. */
-const morePages = (found: readonly ViolatedGuarantee[]): string => {
-  const count = found.filter(({ html }) => html !== undefined).length - 1
-  return count === 0 ? '' : `, and ${count} more in the same folder`
-}
-
 const footerLines = (input: FuzzReportInput, style: Style): readonly string[] => {
   const { result, reference } = input
   const { algorithm, found, guarantee, stopped } = result
@@ -108,7 +103,7 @@ const footerLines = (input: FuzzReportInput, style: Style): readonly string[] =>
     ...(top === undefined || (isAnswer && top.file === undefined)
       ? []
       : [`${dim('show:')}  ${showLine(top, reference)}`]),
-    ...(top?.html === undefined ? [] : [`${dim('html:')}  ${top.html}${morePages(found)}`]),
+    ...indexLines(input.index, style),
     ...indented(
       0,
       isCutShort

@@ -43,6 +43,8 @@ export interface FuzzReportInput {
   /** The plans of the first run in which the code of the lock failed, and of the first whose release never returned. */
   readonly failedPlan: Plan | undefined
   readonly stuckPlan: Plan | undefined
+  /** The page of the campaign, if one was written. */
+  readonly index?: string | undefined
 }
 
 const share = (part: number, whole: number): string =>
@@ -86,7 +88,8 @@ export const adviceFor = (
 const kindText = ({ ending }: ViolatedGuarantee): string =>
   isDefect(ending?.name) ? 'a mistake' : 'a limit of its kind'
 
-const oftenText = (one: ViolatedGuarantee, runs: number): string =>
+/** In how many runs its guarantee was violated. */
+export const oftenText = (one: ViolatedGuarantee, runs: number): string =>
   one.runs === 0
     ? 'in a probe'
     : `in ${numeral(one.runs)} of ${countOf(runs, 'run')}, first in run ${numeral(one.firstAtRun)}`
@@ -172,7 +175,7 @@ export const incompleteTexts = ({ unprobed, unfinished, found }: FuzzResult): re
 }
 
 /** The coverage of the campaign. */
-const coverageTexts = (result: FuzzResult): readonly string[] => {
+export const coverageTexts = (result: FuzzResult): readonly string[] => {
   const { coverage, cutOff } = result
   const ended = endedText(result)
   const { neverLanded } = coverage
@@ -189,15 +192,18 @@ const coverageTexts = (result: FuzzResult): readonly string[] => {
   ]
 }
 
-/** Errors in the lock's own code, each with the command that repeats it. */
-const failureTexts = (input: FuzzReportInput, style: Style): string[] => {
-  const { result, reference, failedPlan, stuckPlan } = input
+/** Errors in the lock's own code, each with the plan that repeats it. */
+export const troublesOf = ({
+  result,
+  failedPlan,
+  stuckPlan,
+}: FuzzReportInput): readonly { readonly text: string; readonly plan: Plan | undefined }[] => {
   const { algorithm, mishaps, mishapCount, neverReleased, nondeterminism, runs } = result
   const often = (count: number, { run, seed }: { readonly run: number; readonly seed: number }) =>
     `in ${numeral(count)} of ${countOf(runs, 'run')}, first in run ${numeral(run)} (seed ${seed})`
   const [failed] = mishaps
   const stuck = neverReleased.first
-  const problems = [
+  return [
     ...nondeterminism.map((text) => ({ text, plan: undefined })),
     ...(failed === undefined
       ? []
@@ -216,14 +222,17 @@ const failureTexts = (input: FuzzReportInput, style: Style): string[] => {
           },
         ]),
   ]
-  return problems.flatMap(({ text, plan }) => [
-    '',
-    ...indented(0, text, style, style.paint.bad),
-    ...(plan === undefined ? [] : [`    ${planLine(reference, sparsePlan(plan))}`]),
-  ])
 }
 
-const concluded = (result: FuzzResult): Concluded => {
+const failureTexts = (input: FuzzReportInput, style: Style): string[] =>
+  troublesOf(input).flatMap(({ text, plan }) => [
+    '',
+    ...indented(0, text, style, style.paint.bad),
+    ...(plan === undefined ? [] : [`    ${planLine(input.reference, sparsePlan(plan))}`]),
+  ])
+
+/** The input for the conclusion of a campaign. */
+export const concluded = (result: FuzzResult): Concluded => {
   const { algorithm, guarantee } = result
   return { name: algorithm.name, outcome: fuzzOutcome(result), many: true, guarantee }
 }
@@ -240,6 +249,10 @@ export const againLine = ({ result, reference, options }: FuzzReportInput): stri
     String(result.seed),
     ...options,
   ])
+
+/** The line that names the page of the campaign, if there is one. */
+export const indexLines = (index: string | undefined, { paint }: Style): readonly string[] =>
+  index === undefined ? [] : [`${paint.dim('html:')}  ${index}`]
 
 /** The full report on one lock. */
 export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
@@ -272,6 +285,7 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
     ...coverageTexts(result).flatMap((text) => indented(2, text, style, paint.dim)),
     '',
     conclusion(concluded(result), style).trimEnd(),
+    ...indexLines(input.index, style),
     `${paint.dim('again:')} ${againLine(input)}`,
   ])
 }

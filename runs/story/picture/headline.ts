@@ -23,6 +23,8 @@ export interface Headline {
   readonly detail?: string
   /** The kind of the violated guarantee, if there is one: two at once, or nobody gets in. */
   readonly kind?: Checker['kind']
+  /** Whether it is about one guarantee, and has its sign, instead of the run as a whole. */
+  readonly isOfGuarantee?: true
 }
 
 /** What the headline depends on. */
@@ -38,6 +40,8 @@ export interface HeadlineInput {
   readonly untested: readonly Verdict<string>[]
   /** The guarantee that the user named, if any. */
   readonly asked: string | undefined
+  /** The guarantee of the counterexample, if the run is one. */
+  readonly explained?: string | undefined
   readonly nearMiss: NearMiss | undefined
   /** The first operation that the store refused. */
   readonly refused: Operation | undefined
@@ -66,8 +70,9 @@ export const pictureHeadline = (input: HeadlineInput): Headline => {
       ...(algorithm === undefined ? {} : { algorithm }),
     })
     const isHarmful = outcome.broken.length > 0
+    const isOfGuarantee = verdict.guarantee === input.explained
     // Without the store there would have been harm.
-    const isPrevented = !isHarmful && refused !== undefined
+    const isPrevented = !isHarmful && !isOfGuarantee && refused !== undefined
     const causes = wrong.length === 0 ? ['without any fault'] : wrong
     return {
       tone: isHarmful ? 'harm' : 'warning',
@@ -76,6 +81,7 @@ export const pictureHeadline = (input: HeadlineInput): Headline => {
         : capitalised(harm),
       detail: capitalised([...causes, ...cutOff].join('; ')),
       kind: checkers.find(({ guarantee }) => guarantee === verdict.guarantee)?.kind ?? 'safety',
+      ...(isOfGuarantee ? { isOfGuarantee } : {}),
     }
   }
   if (nearMiss !== undefined) {

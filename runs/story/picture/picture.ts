@@ -141,6 +141,7 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
       algorithm,
       untested: verdicts.filter(({ verdict }) => verdict === 'untested'),
       asked,
+      explained: input.explained,
       nearMiss: story.nearMiss,
       refused: operations.find(({ kind }) => kind === 'refused'),
     }),

@@ -5,13 +5,14 @@ import { pageSentence } from '../words.ts'
 import { AXIS_HEIGHT, Axis } from './axis.tsx'
 import { ClientLane } from './client-lane.tsx'
 import { DataLane, Writes } from './data-lane.tsx'
+import { DoubleGrants } from './double-grants.tsx'
 import { colourOf, COLOURS } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import { LaneName } from './lane-name.tsx'
 import type { Lane } from './layout.ts'
 import { Ground, LockBand } from './lock-band.tsx'
 import { Messages } from './messages.tsx'
-import { Overlaps } from './overlaps.tsx'
+import { Overlaps, OverlapTexts } from './overlaps.tsx'
 import { OwnClock } from './own-clock.tsx'
 import { ParticipantLane } from './participant-lane.tsx'
 import { Pauses } from './pauses.tsx'
@@ -28,7 +29,7 @@ const Patterns = ({ drawing }: { readonly drawing: Drawing }) => (
     {drawing.picture.setup.nodes.clients.slice(0, COLOURS).map((client, index) => (
       <Hatch id={`${drawing.id}-${index}`} colour={colourOf(drawing, client)} />
     ))}
-    <pattern id="cut" width={6} height={6} patternUnits="userSpaceOnUse">
+    <pattern id={`${drawing.id}-cut`} width={6} height={6} patternUnits="userSpaceOnUse">
       <circle cx={2} cy={2} r={1} class="dot" />
     </pattern>
   </defs>
@@ -81,6 +82,8 @@ export const Chart = ({
       height={height}
       viewBox={`0 0 ${width} ${height}`}
       class="chart"
+      // A pattern of another chart is not drawn if that chart is hidden.
+      style={{ '--cut': `url(#${drawing.id}-cut)` }}
       role="img"
       aria-label={pageSentence(picture.headline.text)}
     >
@@ -93,9 +96,11 @@ export const Chart = ({
         </>
       ))}
       <Overlaps drawing={drawing} />
+      {lock && <DoubleGrants drawing={drawing} lane={lock} />}
       <Pauses drawing={drawing} />
       {data && <Writes drawing={drawing} lane={data} />}
       {drawing.view.messages && <Messages drawing={drawing} />}
+      <OverlapTexts drawing={drawing} />
       {layout.lanes.map((lane) => (
         <OwnClock drawing={drawing} lane={lane} />
       ))}

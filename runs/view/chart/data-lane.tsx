@@ -3,7 +3,7 @@
 import type { Operation } from '../../core.ts'
 import { counterOf } from '../../story/picture/operations.ts'
 import { numeral } from '../words.ts'
-import { colourOf, fits, laneOf, textColourOf } from './drawing.ts'
+import { colourOf, fits, laneOf, shortfallOf, textColourOf } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import type { Lane } from './layout.ts'
 import { Burst } from './signs.tsx'
@@ -23,7 +23,8 @@ const isVisible = ({ view }: Drawing, { atMs }: Operation): boolean =>
 export const DataLane = ({ drawing, lane }: OfLane) => {
   const { picture, view, scale, layout } = drawing
   const writes = picture.operations.filter(({ kind }) => kind === 'written')
-  const { start, expected } = counterOf(picture.operations)
+  const { start } = counterOf(picture.operations)
+  const shortfall = shortfallOf(picture)
   return (
     <>
       <rect
@@ -41,8 +42,7 @@ export const DataLane = ({ drawing, lane }: OfLane) => {
         if (width < 0.5 || (write?.atMs ?? 0) > view.toMs) return null
         const value = numeral(write?.value ?? start)
         const isLast = index === writes.length
-        const isShort = isLast && write?.value !== undefined && write.value < expected
-        const texts = [...(isShort ? [`${value}, not ${numeral(expected)}`] : []), value]
+        const texts = [...(isLast && shortfall !== undefined ? [shortfall] : []), value]
         const indent = write?.overwrites === undefined ? 12 : 22
         const text = texts.find((one) => fits(one, width - indent + 8))
         return (

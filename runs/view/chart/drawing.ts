@@ -1,7 +1,9 @@
 /** What every part of a chart needs: the picture, its lanes and its scale. */
 
+import { counterOf } from '../../story/picture/operations.ts'
 import { foldedScale } from '../../story/picture/scale.ts'
 import type { Anchor, Picture, Scale, Span } from '../../core.ts'
+import { numeral } from '../words.ts'
 import type { ChartView, Lane, Layout } from './layout.ts'
 import { layoutOf } from './layout.ts'
 
@@ -18,6 +20,21 @@ export interface Drawing {
 /** Room after the end of the run, which shows what the data came to. */
 const TAIL = { wide: 0.09, narrow: 0.1 } as const
 const TAIL_PIXELS_MIN = 78
+
+/** On a narrow page, the names of the lanes take this much of the gaps between them. */
+export const NAME_PIXELS = 100
+
+/** What the data came to, if increments were lost: `1, not 2`. */
+export const shortfallOf = ({ operations }: Picture): string | undefined => {
+  const { value, what } = operations.findLast(({ kind }) => kind === 'written') ?? {}
+  const { expected } = counterOf(operations)
+  return value === undefined || what !== undefined || value >= expected
+    ? undefined
+    : `${numeral(value)}, not ${numeral(expected)}`
+}
+
+/** The room that this text needs besides its own: for the star before it, and a margin. */
+const SHORTFALL_PIXELS = 31
 
 /** The moments of a run that its scale gives room to. */
 const anchorsOf = (
@@ -69,7 +86,9 @@ export const drawingOf = ({
   const { left, right, isNarrow } = layout
   const endMs = Math.max(picture.endMs, ...beside.map((one) => one.endMs))
   const share = (right - left) * (isNarrow ? TAIL.narrow : TAIL.wide)
-  const tail = view.toMs < endMs ? 0 : isNarrow ? share : Math.max(share, TAIL_PIXELS_MIN)
+  const shortfall = shortfallOf(picture)
+  const needed = shortfall === undefined ? 0 : widthOf(shortfall) + SHORTFALL_PIXELS
+  const tail = view.toMs < endMs ? 0 : Math.max(share, needed, isNarrow ? 0 : TAIL_PIXELS_MIN)
   return {
     picture,
     view,

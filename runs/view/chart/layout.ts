@@ -41,6 +41,12 @@ const CLIENTS_MAX = 8
 /** With more clients than this, lanes are lower. */
 const CROWDED = 3
 
+/** Whether a server takes part in the violation, or had granted the lock in a run in which another one took over. */
+const isInvolved = ({ moments, votes, disturbances }: Picture, server: string): boolean =>
+  moments.some(({ isClash, node }) => isClash && node === server) ||
+  (disturbances.some(({ kind }) => kind === 'promoted') &&
+    votes.some((vote) => vote.server === server))
+
 /** The layout of a chart of this width. */
 export const layoutOf = (picture: Picture, view: ChartView, width: number): Layout => {
   const isNarrow = width < NARROW
@@ -56,7 +62,10 @@ export const layoutOf = (picture: Picture, view: ChartView, width: number): Layo
   }
   if (isLock) add('lock', 'lock', isNarrow ? 38 : 48, isNarrow ? 12 : 24)
   if (isLock) {
-    const servers = serversShown(picture, (name) => view.messages || hasOwnTime(picture, name))
+    const servers = serversShown(
+      picture,
+      (name) => view.messages || hasOwnTime(picture, name) || isInvolved(picture, name),
+    )
     for (const server of servers) {
       const hasClock = view.clocks || hasOwnTime(picture, server)
       add('server', server, 16, (hasClock ? 14 : 0) + 8)

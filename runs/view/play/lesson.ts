@@ -22,16 +22,13 @@ export interface LessonStep {
   readonly learnt: string
 }
 
-const LEASE_MS = 10_000
-
-/** Client 1 is paused for 15 s while it has the lock. Client 2 wants the lock after 11 s. */
+/** Client 1 is paused for 15 s while it has the lock. Client 2 asks for it meanwhile, however short the pause: otherwise the run would test nothing. */
 const paused: PlanInput = {
   format: 'locksim-plan/1',
-  algorithm: 'redisson-fenced',
-  parameters: { watchdogMs: LEASE_MS },
+  algorithm: 'redlock',
   scenario: 'gc-pause',
   seed: 42,
-  workload: { startMs: [0, 11_000], workMs: 1_000 },
+  workload: { startMs: [0, 700], workMs: 1_000 },
   store: { fencing: 'off' },
   faults: [
     {
@@ -47,9 +44,10 @@ const paused: PlanInput = {
 const hasStar = ({ run }: Attempt): boolean =>
   run.picture.operations.some(({ overwrites }) => overwrites !== undefined)
 
-/** Whether a client wrote while the servers had not granted it the lock. */
-const wroteWithoutLock = ({ run }: Attempt): boolean =>
-  run.picture.operations.some(({ kind, isUnheld }) => kind === 'written' && isUnheld)
+/** Whether a client used the lock after its lease had expired. */
+const wasLate = ({ run: { picture } }: Attempt): boolean =>
+  picture.overlaps.length > 0 ||
+  picture.operations.some(({ kind, isUnheld }) => kind === 'written' && isUnheld)
 
 const wasPaused = ({ run }: Attempt): boolean =>
   run.picture.disturbances.some(({ kind }) => kind === 'paused')
@@ -75,18 +73,19 @@ const isCareful = ({ run }: Attempt): boolean => run.picture.plan.workload?.care
 export const LESSON: readonly LessonStep[] = [
   {
     about:
-      'Client 1 was paused for longer than its lease. Client 2 got the lock and wrote a value. Then client 1 resumed and overwrote it.',
+      'This is Redlock, as in Kleppmann’s article. Client 1 was paused for longer than its lease. Client 2 got the lock and wrote a value. Then client 1 resumed and overwrote it.',
     task: 'Shorten the pause until the red star disappears: drag ▶ to the left, or use the slider.',
     start: paused,
-    isDone: (attempt) => wasPaused(attempt) && !hasStar(attempt) && !wroteWithoutLock(attempt),
+    isDone: (attempt) => wasPaused(attempt) && !hasStar(attempt) && !wasLate(attempt),
     hint: (attempt) =>
       wasPaused(attempt) && !hasStar(attempt)
-        ? 'The star is gone, but only by luck: client 1 still wrote after its lease had expired. Shorten the pause a little more.'
+        ? 'The star is gone, but only by luck: client 1 was still at work when its lease expired. Shorten the pause a little more.'
         : undefined,
-    learnt: 'A lock with a lease is safe only while every pause is shorter than the lease.',
+    learnt:
+      'This time client 1 finished before its lease expired. That does not make the lock safe: even a pause that is shorter than the lease breaks it, if it comes late in the work.',
   },
   {
-    about: 'With a longer lease, longer pauses are safe. But there is a cost.',
+    about: 'A longer lease leaves more room for pauses. But there is a cost.',
     task: 'Set the lease to 30 s, then add a crash of client 1.',
     start: { ...paused, faults: [] },
     isDone: (attempt) => hasLongLease(attempt) && crashOfHolder(attempt) !== undefined,
@@ -103,14 +102,7 @@ export const LESSON: readonly LessonStep[] = [
     about:
       'Redlock tells each client when its lease expires, so client 1 can check that before it writes.',
     task: 'Switch that check on. Then make the pause begin after client 1 sent its write.',
-    start: {
-      format: 'locksim-plan/1',
-      algorithm: 'redlock',
-      scenario: 'gc-pause',
-      seed: 42,
-      workload: { startMs: [0, 11_000], workMs: 1_000 },
-      faults: paused.faults,
-    },
+    start: paused,
     isDone: (attempt) => isCareful(attempt) && wasPaused(attempt) && hasStar(attempt),
     hint: (attempt) =>
       isCareful(attempt) && !hasStar(attempt)
@@ -121,13 +113,13 @@ export const LESSON: readonly LessonStep[] = [
   },
   {
     about:
-      'This lock gives each holder a number, the fencing token. Each new holder gets a higher one.',
+      'A fencing token is a number that is higher for each new holder. Redlock has none, so here the switch adds a counter on one of its Redis servers.',
     task: 'Switch fencing on, so that the store checks the tokens.',
     start: paused,
     isDone: (attempt) =>
       !hasStar(attempt) && attempt.run.picture.operations.some(({ kind }) => kind === 'refused'),
     learnt:
-      'The store refuses the late write, because it has already seen a newer token. Now a pause of any length is safe.',
+      'The store refuses the late write, because it has already seen a newer token. That works for a pause of any length, but only while the tokens increase: if that one server loses its data, the counter starts again. ZooKeeper and etcd replicate theirs.',
   },
   {
     about: 'Now try the lock that you use.',

@@ -227,6 +227,7 @@ export const Playground = ({
         picture={run.picture}
         copies={copies}
         closest={run.closest}
+        advised={run.advised}
         onDragFault={drag}
         onAddFault={(node, atMs) =>
           edit((plan) =>

@@ -3,10 +3,13 @@
 import type { Advice } from '../../core.ts'
 import { pageSentence } from '../words.ts'
 
-const Effect = ({ options, onTry }: { readonly options: string; readonly onTry?: Try }) =>
+const Effect = ({ command, onTry }: { readonly command: string; readonly onTry?: Try }) =>
   onTry === undefined ? (
     <span class="note">
-      To see the effect, add <code>{options}</code> to the command.
+      To see the effect, run:{' '}
+      <code class="command" tabIndex={0}>
+        {command}
+      </code>
     </span>
   ) : (
     <button type="button" onClick={onTry}>
@@ -18,13 +21,15 @@ type Try = (() => void) | undefined
 
 /**
  * The line. Without advice it is empty, so that the picture below does not move while a fault is dragged. `onTry` changes the run as advised;
- * without it, the line names the options for that.
+ * without it, the line shows the `command` for that.
  */
 export const AdviceLine = ({
   advice,
+  command,
   onTry,
 }: {
   readonly advice: Advice | undefined
+  readonly command: string | undefined
   readonly onTry?: Try
 }) => (
   <p class="advice">
@@ -36,7 +41,7 @@ export const AdviceLine = ({
             , see <code>docs/{advice.page}</code> of locksim
           </>
         )}
-        . {advice.options !== undefined && <Effect options={advice.options} onTry={onTry} />}
+        . {command !== undefined && <Effect command={command} onTry={onTry} />}
       </>
     )}
   </p>

@@ -25,6 +25,10 @@ export interface RunViewProps {
   readonly picture: Picture
   readonly copies: readonly CopyText[]
   readonly closest?: ClosestRun | undefined
+  /** The command that runs it again as advised. */
+  readonly advised?: string | undefined
+  /** The address of the page of its campaign. */
+  readonly index?: string | undefined
   /** Makes faults movable in the picture. */
   readonly onDragFault?: (drag: FaultDrag) => void
   /** Adds a fault where a reader double-clicks the lane of a node. */
@@ -105,6 +109,8 @@ export const RunView = ({
   picture,
   copies,
   closest,
+  advised,
+  index: campaign,
   onDragFault,
   onAddFault,
   onRemoveFault,
@@ -201,7 +207,7 @@ export const RunView = ({
     ...(chosenMs === undefined ? [] : [{ atMs: chosenMs }]),
     ...(choices.compare ? difference : []),
   ]
-  const { tone, text, detail, kind = 'safety' } = picture.headline
+  const { tone, text, detail, kind = 'safety', isOfGuarantee = false } = picture.headline
   const button = (name: 'messages' | 'clocks' | 'compare', label: string) => (
     <button type="button" aria-pressed={choices[name]} onClick={toggle(name)}>
       {label}
@@ -213,15 +219,21 @@ export const RunView = ({
         <div>
           <h1 class={tone}>
             <span class="sign-of-tone" aria-hidden="true">
-              {tone === 'harm' ? KINDS[kind] : SIGNS[tone]}
+              {tone === 'harm' || isOfGuarantee ? KINDS[kind] : SIGNS[tone]}
             </span>{' '}
             {pageSentence(text)}
           </h1>
           {detail !== undefined && <p class="detail">{pageSentence(detail)}</p>}
           {!hidesAdvice && (picture.advice !== undefined || onDragFault !== undefined) && (
-            <AdviceLine advice={picture.advice} onTry={onTryAdvice} />
+            <AdviceLine advice={picture.advice} command={advised} onTry={onTryAdvice} />
           )}
           <p class="about">
+            {campaign !== undefined && (
+              <>
+                <a href={campaign}>All results</a>
+                {' · '}
+              </>
+            )}
             {aboutText(picture)}
             {!isWhole && ` · ${windowText(view, picture.endMs)}`}
           </p>

@@ -1,0 +1,45 @@
+/** `fuzz --html`: the page with the answer of the whole campaign, which links to the pages of its counterexamples. */
+
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { INDEX_FILE } from '../runs/explore/campaign-page.ts'
+import { fileError, makeWritable, writeWhole } from '../runs/files/text-file.ts'
+import { InputError } from '../runs/plan/errors.ts'
+import { campaignPageOf } from '../runs/report/html/campaign-summary.ts'
+import type { CampaignPageInput } from '../runs/report/html/campaign-summary.ts'
+import { CAMPAIGN_BEGINS, loadCampaignText } from '../runs/report/html/campaign-text.ts'
+
+/** The page of a campaign that has not run yet. */
+export interface CampaignIndex {
+  readonly path: string
+  write(input: CampaignPageInput): void
+}
+
+const isForeign = (path: string): boolean => {
+  try {
+    const status = statSync(path, { throwIfNoEntry: false })
+    if (status === undefined) return false
+    // Git may have changed the ends of its lines.
+    const textOf = (): string => readFileSync(path, 'utf8').replaceAll('\r', '')
+    return !status.isFile() || !textOf().startsWith(CAMPAIGN_BEGINS)
+  } catch (error) {
+    throw fileError('read', path, error)
+  }
+}
+
+/**
+ * Prepares the folder before the campaign runs.
+ *
+ * @throws InputError if it cannot be written, or has an index that no campaign wrote
+ */
+export const openIndex = async (folder: string): Promise<CampaignIndex> => {
+  makeWritable(folder)
+  const path = join(folder, INDEX_FILE)
+  if (isForeign(path)) {
+    throw new InputError(
+      `${path} exists and was not written by locksim fuzz; move it, or choose another folder for --html`,
+    )
+  }
+  const textOf = await loadCampaignText()
+  return { path, write: (input) => writeWhole(path, textOf(campaignPageOf(input))) }
+}

@@ -1,0 +1,77 @@
+/** The data of the page of a campaign: its locks, the worst first, and one sentence on all of them. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { countOf } from '#checkers'
+import { fuzzOutcome } from '../../campaign/fuzz-outcome.ts'
+import type { FuzzResult } from '../../campaign/fuzz-request.ts'
+import type { CampaignPage } from '../../explore/campaign-page.ts'
+import { EXIT } from '../../run/outcome.ts'
+import type { Picture } from '../../story/picture/picture.ts'
+import { isMistake } from '../text/fuzz-answer.ts'
+import type { FuzzReportInput } from '../text/fuzz-text.ts'
+import { lockSection, untestedSection, withSign } from './lock-section.ts'
+
+/** The campaign of one lock, with the picture of its first counterexample. */
+export interface PicturedCampaign {
+  readonly input: FuzzReportInput
+  readonly picture: Picture | undefined
+}
+
+/** A campaign of one or several locks. */
+export interface CampaignPageInput {
+  readonly campaigns: readonly PicturedCampaign[]
+  /** Locks whose campaign never began. */
+  readonly unreached: readonly AnyAlgorithm[]
+  /** Locks without the tokens that the store was to check. */
+  readonly skipped: readonly AnyAlgorithm[]
+  /** Whether no lock was named. Those that are wrong on purpose do not count then. */
+  readonly everyLock: boolean
+  readonly again: string | undefined
+}
+
+/** How a lock did, from the worst to the best. */
+const STANDINGS = {
+  mistake: 'with a mistake',
+  failed: 'whose own code failed',
+  violated: 'with a violated guarantee',
+  inconclusive: 'inconclusive',
+  untested: 'untested',
+  aside: 'with only undocumented guarantees violated',
+  held: 'without a violation (evidence, not proof)',
+  canary: 'wrong on purpose',
+} as const
+
+type Standing = keyof typeof STANDINGS
+
+const standingOf = (result: FuzzResult, everyLock: boolean): Standing => {
+  if (everyLock && result.algorithm.canary === true) return 'canary'
+  if (result.found.some(isMistake)) return 'mistake'
+  const { exitCode, undocumented } = fuzzOutcome(result)
+  if (exitCode === EXIT.broken) return 'violated'
+  if (exitCode === EXIT.input || exitCode === EXIT.bug) return 'failed'
+  if (exitCode === EXIT.inconclusive || result.stopped === 'interrupted') return 'inconclusive'
+  return undocumented.length > 0 ? 'aside' : 'held'
+}
+
+/** The page of a campaign. */
+export const campaignPageOf = (input: CampaignPageInput): CampaignPage => {
+  const { campaigns, unreached, skipped, everyLock, again } = input
+  const untested = (locks: readonly AnyAlgorithm[], why: string) =>
+    locks.map(({ name }) => ({ standing: 'untested', section: untestedSection(name, why) }))
+  const all = [
+    ...campaigns.map(({ input: one, picture }) => ({
+      standing: standingOf(one.result, everyLock),
+      section: lockSection(one, picture),
+    })),
+    ...untested(unreached, 'the campaign was interrupted'),
+    ...untested(skipped, 'it gives no fencing tokens'),
+  ]
+  const groups = Object.entries(STANDINGS)
+    .map(([name, words]) => ({ words, own: all.filter(({ standing }) => standing === name) }))
+    .filter(({ own }) => own.length > 0)
+  const locks = groups.flatMap(({ own }) => own.map(({ section }) => section))
+  const counts = groups.map(({ words, own }) => `${own.length} ${words}`).join(', ')
+  const { sign, isHarm } = locks[0]?.headline ?? withSign('unsure', '')
+  const summary = { sign, isHarm, text: `${countOf(locks.length, 'lock')}: ${counts}` }
+  return { summary: locks.length === 1 ? undefined : summary, locks, again }
+}

@@ -1,0 +1,132 @@
+/** The result of one lock for the page of a campaign, in the words of the terminal. */
+
+import { basename } from 'node:path'
+import { fuzzOutcome, hasOwnTrouble } from '../../campaign/fuzz-outcome.ts'
+import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
+import type { ListedViolation, LockSection, SignedText } from '../../explore/campaign-page.ts'
+import { EXIT } from '../../run/outcome.ts'
+import { adviceText } from '../../story/advice.ts'
+import type { Picture } from '../../story/picture/picture.ts'
+import { capitalised } from '../../story/wording.ts'
+import { answerText, isAnswered } from '../text/answer-text.ts'
+import { conclusionText } from '../text/conclusion.ts'
+import { headlineOf, isMistake } from '../text/fuzz-answer.ts'
+import {
+  adviceFor,
+  againLine,
+  concluded,
+  coverageTexts,
+  endedText,
+  oftenText,
+  signOfFound,
+  troublesOf,
+} from '../text/fuzz-text.ts'
+import type { FuzzReportInput } from '../text/fuzz-text.ts'
+import { plainStyle } from '../text/style.ts'
+import { isAlarming, signed, signOfOutcome } from '../verdict-signs.ts'
+import type { Sign } from '../verdict-signs.ts'
+
+/** A sentence with its sign. */
+export const withSign = (sign: Sign, text: string): SignedText => ({
+  sign: signed(sign, plainStyle),
+  isHarm: isAlarming(sign),
+  text,
+})
+
+const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): ListedViolation => {
+  const { algorithm, runs } = input.result
+  const advice = adviceFor(input, one)
+  const isUntried = advice?.triedIn === undefined
+  const aside = one.decides ? '' : `; ${algorithm.name} does not document it`
+  return {
+    ...withSign(
+      signOfFound(one),
+      isAnswered(one) ? capitalised(answerText(algorithm, one)) : one.guarantee,
+    ),
+    cause: one.counterexample.sentence,
+    often: `${one.guarantee} was violated ${oftenText(one, runs)}${aside}`,
+    // The page is read on other machines too, so it does not name the folder of this installation.
+    fix: advice && `${adviceText(advice, 'locksim’s docs/')}${isUntried ? ' (not tried)' : ''}`,
+    file: one.html === undefined ? undefined : basename(one.html),
+  }
+}
+
+const GROUPS: readonly (readonly [string, (one: ViolatedGuarantee) => boolean])[] = [
+  ['Mistakes of this lock', isMistake],
+  ['Limits of its kind', (one) => isAnswered(one) && !isMistake(one)],
+  ['Other violations', (one) => !isAnswered(one)],
+]
+
+/** The conclusion of the runs. Those of an interrupted campaign are not all that were asked for, so they never count as a success. */
+const conclusionOf = ({ result }: FuzzReportInput): SignedText => {
+  const input = concluded(result)
+  const isOpen = result.stopped === 'interrupted' && input.outcome.exitCode === EXIT.held
+  const outcome = isOpen
+    ? { ...input.outcome, exitCode: EXIT.inconclusive, whyInconclusive: ['they were interrupted'] }
+    : input.outcome
+  return withSign(signOfOutcome(outcome), conclusionText({ ...input, outcome }))
+}
+
+const caveatsOf = (input: FuzzReportInput): readonly SignedText[] => {
+  const { stopped, edited } = input.result
+  const ended = endedText(input.result)
+  return [
+    ...(stopped === 'interrupted'
+      ? [withSign('unsure', 'the campaign was interrupted; further runs may find more')]
+      : []),
+    ...(edited.length === 0
+      ? []
+      : [withSign('unsure', `edited during the campaign: ${edited.join(', ')}`)]),
+    ...(ended === undefined ? [] : [withSign('failed', ended)]),
+    ...(hasOwnTrouble(input.result) ? troublesOf(input) : []).map(({ text }) =>
+      withSign('failed', text),
+    ),
+  ]
+}
+
+/** The section of a lock. `picture` is that of its first counterexample. */
+export const lockSection = (input: FuzzReportInput, picture: Picture | undefined): LockSection => {
+  const { algorithm, found } = input.result
+  const { name } = algorithm
+  const [top] = found
+  const conclusion = conclusionOf(input)
+  const isConcluded =
+    top === undefined || (top.decides && fuzzOutcome(input.result).exitCode === EXIT.broken)
+  const headline =
+    top === undefined
+      ? {
+          ...conclusion,
+          text: conclusion.text.startsWith(`the code of ${name}`)
+            ? conclusion.text
+            : `${name}: ${conclusion.text}`,
+        }
+      : withSign(signOfFound(top), headlineOf(input, top)[0] ?? '')
+  return {
+    name,
+    headline,
+    caveats: [...(isConcluded ? [] : [conclusion]), ...caveatsOf(input)],
+    worst: top && listedViolation(input, top),
+    picture,
+    groups: GROUPS.map(([title, belongs]) => ({
+      title,
+      violations: found.filter(belongs).map((one) => listedViolation(input, one)),
+    })).filter(({ violations }) => violations.length > 0),
+    coverage: [
+      ...coverageTexts(input.result),
+      ...(hasOwnTrouble(input.result) ? [] : troublesOf(input).map(({ text }) => text)),
+    ],
+    again: againLine(input),
+  }
+}
+
+/** The section of a lock that was not run. */
+export const untestedSection = (name: string, why: string): LockSection => ({
+  name,
+  headline: withSign('unsure', `${name}: untested, because ${why}`),
+  caveats: [],
+  worst: undefined,
+  picture: undefined,
+  groups: [],
+  coverage: [],
+  again: undefined,
+})
