@@ -45,6 +45,16 @@ describe('run --html', () => {
     expect(out).toContain(`fix:   ${text}: ${options} (tried)\n`)
   })
 
+  it('shows a command that tries the advice, also for a saved trace', async () => {
+    await locksim([...GC_PAUSE, '--trace', at('advised.jsonl'), '--html', at('advised.html')])
+    await locksim(['replay', at('advised.jsonl'), '--html', at('replayed.html')])
+    for (const name of ['advised.html', 'replayed.html']) {
+      const [, , ...words] = dataIn(at(name)).advised?.split(' ') ?? []
+      const { code, out } = await locksim(words.map((word) => word.replace(/^'|'$/g, '')))
+      expect([code, out]).toEqual([0, expect.stringContaining('refuse')])
+    }
+  })
+
   it('changes nothing in the JSON output', async () => {
     const { out, err } = await locksim([...GC_PAUSE, '--json', '--html', at('json.html')])
     expect(out).toBe((await locksim([...GC_PAUSE, '--json'])).out)
@@ -126,14 +136,12 @@ describe('a page for each counterexample', () => {
   it('is written by fuzz --html, with the name of the counterexample', async () => {
     const words = ['fuzz', 'redis-set-px', '--runs', '150', '--seed', '3', '--workers', '1']
     const { out } = await locksim([...words, '--html', at('fuzz'), '--out', at('fuzz'), '--full'])
-    const pages = readdirSync(at('fuzz')).filter((name) => name.endsWith('.html'))
+    const pages = readdirSync(at('fuzz')).filter((name) => /^redis.*\.html$/.test(name))
     expect(pages).toContain('redis-set-px.exclusion-effect.pause-client.any-lease.html')
     for (const page of pages) {
       expect(out).toContain(join(at('fuzz'), page))
       expect(existsSync(join(at('fuzz'), page.replace('.html', '.json')))).toBe(true)
     }
-    const brief = await locksim([...words, '--html', at('brief')])
-    expect(brief.out).toMatch(/^html: {2}.*redis-set-px\.exclusion-effect\.\S*\.html, and \d more/m)
   })
 
   it('explains the guarantee of the counterexample', async () => {

@@ -19,7 +19,7 @@ import { sparsePlan } from '../runs/plan/sparse.ts'
 import { run } from '../runs/run/run-plan.ts'
 import { addressOf, readAddress } from '../runs/view/play/play-address.ts'
 import { chromium } from './helpers/browser.ts'
-import { PATIENCE_MS } from './helpers/pages.ts'
+import { chartTexts, collisionsIn, PATIENCE_MS } from './helpers/pages.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const AXE = join(ROOT, 'node_modules/axe-core/axe.min.js')
@@ -181,9 +181,11 @@ describe.skipIf(chromium === undefined)(
 
     it('can be used with the keyboard: the first step of the lesson', async () => {
       const page = await open()
+      expect(await page.locator('.about').innerText()).toMatch(/^redlock /)
       await page.getByRole('slider', { name: 'Pause' }).focus()
       await page.keyboard.press('Home')
-      await page.getByText('safe only while every pause is shorter').waitFor()
+      await page.getByText('That does not make the lock safe').waitFor()
+      expect(await page.locator('h1').innerText()).toBe('✓ No guarantee was violated')
       await page.getByRole('button', { name: 'Next step' }).click()
       await page.getByText('Step 2 of 5').waitFor()
       expect(new URL(page.url()).hash).toBe('#lesson=2')
@@ -244,6 +246,20 @@ describe.skipIf(chromium === undefined)(
       const viewport = { width: 380, height: 800 }
       const page = await open('', { viewport })
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(380)
+    })
+
+    it('keeps the point of the first picture on a phone', async () => {
+      const page = await open('', { viewport: { width: 380, height: 800 } })
+      expect(await chartTexts(page)).toEqual(expect.arrayContaining(['two at once', '1, not 2']))
+      expect(await collisionsIn(page)).toEqual([])
+    })
+
+    it('opens a saved link to the lesson with another lock, whose step can be solved', async () => {
+      const plan = sparsePlan(planOf('redisson-fenced', { scenario: 'gc-pause', fencing: 'off' }))
+      const page = await open(await addressOf({ lesson: 4, played: { plan } }))
+      await showsRun(page, run(parsePlan(plan)).hash)
+      await page.getByRole('switch', { name: 'Fencing' }).check()
+      await page.getByText('✓ Step 4 of 5').waitFor()
     })
 
     it('had no errors in all of this', () => {

@@ -9,9 +9,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { htmlReport } from '../runs/html-report.ts'
 import { planScenario, scenarioNamed } from '../runs/scenarios/index.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
+import { parsePlan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
 import { chromium } from './helpers/browser.ts'
-import { barriersIn, startPages } from './helpers/pages.ts'
+import { locksim } from './helpers/on-a-page.ts'
+import { barriersIn, chartTexts, collisionsIn, startPages } from './helpers/pages.ts'
 import type { Pages } from './helpers/pages.ts'
 import { everyScenario } from './helpers/pictures.ts'
 import { shared, sharedLeast } from './helpers/share.ts'
@@ -145,6 +147,63 @@ describe.skipIf(chromium === undefined)(
       const width = await page.evaluate('document.documentElement.scrollWidth')
       expect(width).toBe(380)
       expect(await page.locator('.captions li').count()).toBeGreaterThan(5)
+    })
+
+    it.each([
+      ['redlock', 'gc-pause'],
+      ['redlock', 'clock-jump'],
+      ['redlock', 'crash-restart'],
+      ['redis-set-px', 'slow-holder'],
+      ['redis-set-px', 'failover'],
+      ['consul-session', 'gc-pause'],
+      ['no-lock', 'calm'],
+    ])(
+      'says "two at once" and what the data came to on a telephone: %s, %s',
+      async (lock, scenario) => {
+        const text = htmlReport(resultOf(lock, scenario))
+        const { page } = await pages.open(text, '', { viewport: { width: 380, height: 800 } })
+        const texts = await chartTexts(page)
+        expect(texts).toContain('two at once')
+        expect(texts).toContainEqual(expect.stringMatching(/^\d+, not \d+$/))
+        expect(await collisionsIn(page)).toEqual([])
+      },
+    )
+
+    it('shows the command that tries its advice', async () => {
+      const repeat = 'npx locksim run redlock --scenario gc-pause --seed 42'
+      const { page } = await pages.open(htmlReport(resultOf('redlock', 'gc-pause'), { repeat }))
+      expect(await page.locator('.advice').innerText()).toContain(
+        `${repeat} --set tokenCounter=true --fencing all`,
+      )
+    })
+
+    it('shows both servers that grant the lock after a failover, marks that in red, and has the sign that fuzz gives it', async () => {
+      const at = { node: 'client-1', event: 'read-returned' }
+      const plan = parsePlan({
+        format: 'locksim-plan/1',
+        algorithm: 'redis-set-px',
+        servers: 2,
+        workload: { startMs: [0, 200] },
+        services: { redis: { replication: 'asynchronous' } },
+        faults: [{ kind: 'failover', at, to: 'redis-2', demote: false }],
+      })
+      const { page } = await pages.open(htmlReport(run(plan), { guarantee: 'exclusion/service' }))
+      expect(await page.locator('.verdicts .harm').count()).toBe(0)
+      expect(await page.locator('h1').innerText()).toMatch(/^✗ .* according to the servers/)
+      expect(await chartTexts(page)).toEqual(
+        expect.arrayContaining(['redis-1', 'redis-2', 'granted twice']),
+      )
+      expect(await page.locator('.frame').count()).toBe(1)
+      expect(await collisionsIn(page)).toEqual([])
+    })
+
+    it('gives client-1 and consul-1 lanes with different names, as the timeline does', async () => {
+      const words = ['run', 'consul-session', '--scenario', 'crash-restart', '--format', 'timeline']
+      const { out } = await locksim(words)
+      expect(out).toMatch(/^\s*client-1 /m)
+      expect(out).toMatch(/^\s*consul-1 /m)
+      const { page } = await pages.open(htmlReport(resultOf('consul-session', 'crash-restart')))
+      expect(await chartTexts(page)).toEqual(expect.arrayContaining(['Client\u00a01', 'consul-1']))
     })
 
     it.each([

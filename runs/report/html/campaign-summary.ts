@@ -33,7 +33,7 @@ export interface CampaignPageInput {
 const STANDINGS = {
   mistake: 'with a mistake',
   failed: 'whose own code failed',
-  violated: 'with a violated guarantee',
+  violated: 'with a violation but no mistake found',
   inconclusive: 'inconclusive',
   untested: 'untested',
   aside: 'with only undocumented guarantees violated',

@@ -1,9 +1,12 @@
 /** Red frames in the band of the lock, where the servers had granted it to two holds at once. */
 
 import { doubleGrantsIn } from '../../story/picture/granted-twice.ts'
-import { barOf, NAME_PIXELS, visible, widthOf } from './drawing.ts'
+import { barOf, visible, widthOf } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
 import type { Lane } from './layout.ts'
+
+/** On a narrow page, the names of the lanes take this much of the gaps between them. */
+const NAME_PIXELS = 110
 
 const TEXT = 'granted twice'
 

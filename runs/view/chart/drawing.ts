@@ -21,9 +21,6 @@ export interface Drawing {
 const TAIL = { wide: 0.09, narrow: 0.1 } as const
 const TAIL_PIXELS_MIN = 78
 
-/** On a narrow page, the names of the lanes take this much of the gaps between them. */
-export const NAME_PIXELS = 100
-
 /** What the data came to, if increments were lost: `1, not 2`. */
 export const shortfallOf = ({ operations }: Picture): string | undefined => {
   const { value, what } = operations.findLast(({ kind }) => kind === 'written') ?? {}

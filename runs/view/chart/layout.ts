@@ -76,7 +76,8 @@ export const layoutOf = (picture: Picture, view: ChartView, width: number): Layo
   const isCrowded = clients.length > CROWDED
   for (const client of clients) {
     const hasClock = view.clocks || hasOwnTime(picture, client)
-    const gap = isNarrow || isCrowded ? 14 : 36
+    // On a narrow page, "two at once" has a line of its own above the next name.
+    const gap = isNarrow ? (isLock && client !== clients.at(-1) ? 28 : 14) : isCrowded ? 14 : 36
     add('client', client, isNarrow || isCrowded ? 36 : 48, gap + (hasClock ? 14 : 0))
   }
   if (!isLock) {

@@ -105,7 +105,7 @@ const GrantBar = ({ drawing, grant, lane, others }: GrantProps) => {
       {name !== undefined && (
         <text
           x={bar.x + name.indent}
-          y={top + height - 8}
+          y={top + height - (height < 24 ? 5 : 8)}
           class="in"
           style={{ fill: textColourOf(drawing, grant.client) }}
         >

@@ -1,6 +1,6 @@
 /** Red frames around the beliefs of clients that all believe at once that they hold the lock. */
 
-import { barOf, fits, laneOf, NAME_PIXELS, visible, widthOf } from './drawing.ts'
+import { barOf, fits, laneOf, visible, widthOf } from './drawing.ts'
 import type { Bar, Drawing } from './drawing.ts'
 import type { Lane } from './layout.ts'
 
@@ -58,15 +58,16 @@ const baselineOf = ({ layout }: Drawing, { first, last }: Frame): number | undef
   const gapTop = first.top + first.height
   const gap = (layout.lanes[layout.lanes.indexOf(first) + 1]?.top ?? gapTop) - gapTop
   if (first === last || gap <= 20) return undefined
-  // Below the times of a clock, if the lane has them.
-  return layout.isNarrow || gap < 30 ? gapTop + gap - 7 : gapTop + gap / 2 + 5
+  // Below the times of a clock, and above the name of the next lane.
+  if (layout.isNarrow) return gapTop + gap - 27
+  return gap < 30 ? gapTop + gap - 7 : gapTop + gap / 2 + 5
 }
 
 /** The distance of a text from its frame. Some fonts are wider than estimated. */
 const MARGIN = 12
 
 /** The middle of the text of a frame that is too narrow for it: beside the frame, on the side with fewer arrows and frames. */
-const beside = (drawing: Drawing, frame: Frame, all: readonly Frame[], least: number): number => {
+const beside = (drawing: Drawing, frame: Frame, all: readonly Frame[]): number => {
   const { picture, scale, layout } = drawing
   const half = widthOf(frame.text) / 2
   const obstacles = [
@@ -80,27 +81,25 @@ const beside = (drawing: Drawing, frame: Frame, all: readonly Frame[], least: nu
   const crossed = (middle: number): number =>
     obstacles.filter((x) => Math.abs(x - middle) < half + MARGIN / 2).length
   const [before, behind] = [frame.x - MARGIN - half, frame.x + frame.width + MARGIN + half].map(
-    (middle) => Math.min(layout.right - half, Math.max(least + half, middle)),
+    (middle) => Math.min(layout.right - half, Math.max(layout.left + half, middle)),
   ) as [number, number]
   return crossed(behind) < crossed(before) ? behind : before
 }
 
 /** The texts of the frames, above the arrows. If no frame has room for its text, the widest one has it at its side. */
 export const OverlapTexts = ({ drawing }: { readonly drawing: Drawing }) => {
-  const { isNarrow, left } = drawing.layout
-  const least = isNarrow ? NAME_PIXELS : left
   const all = framesOf(drawing)
   const frames = all.filter((frame) => baselineOf(drawing, frame) !== undefined)
-  const inside = frames.flatMap((frame) => {
-    const from = Math.max(frame.x, least)
-    const room = frame.x + frame.width - from
-    return fits(frame.text, room) ? [{ frame, x: from + room / 2, css: 'in alarm' }] : []
-  })
+  // On a narrow page an arrow often passes behind it.
+  const insideCss = drawing.layout.isNarrow ? 'in alarm halo' : 'in alarm'
+  const inside = frames
+    .filter(({ text, width }) => fits(text, width))
+    .map((frame) => ({ frame, x: frame.x + frame.width / 2, css: insideCss }))
   const [widest] = frames.toSorted((one, other) => other.width - one.width)
   const texts =
     inside.length > 0 || widest === undefined
       ? inside
-      : [{ frame: widest, x: beside(drawing, widest, all, least), css: 'in alarm halo' }]
+      : [{ frame: widest, x: beside(drawing, widest, all), css: 'in alarm halo' }]
   return (
     <>
       {texts.map(({ frame, x, css }) => (

@@ -6,10 +6,10 @@ import {
   draggedFault,
   withAddedFault,
   withCareful,
-  withFencing,
   withLength,
   withMoment,
   withSettings,
+  withTokensChecked,
 } from './edit-plan.ts'
 import { LESSON } from './lesson.ts'
 import type { Attempt, LessonStep } from './lesson.ts'
@@ -30,16 +30,19 @@ const crashed = (plan: PlanInput): PlanInput => {
 const afterCheck = (plan: PlanInput): PlanInput =>
   withMoment(plan, 0, { node: 'client-1', event: 'write-sent' })
 
+const fenced = (plan: PlanInput): PlanInput =>
+  withTokensChecked(plan, played(plan).run.controls.fencing?.parameters ?? {})
+
 /** What the reader does in each step, one change after the other. */
 const SOLUTIONS: readonly (readonly ((plan: PlanInput) => PlanInput)[])[] = [
   [
     // Still after the lease has expired: no star, but by luck.
-    (plan) => draggedFault(plan, { fault: 0, edge: 'end', fromMs: 15_504, toMs: 10_504 }),
+    (plan) => draggedFault(plan, { fault: 0, edge: 'end', fromMs: 15_504, toMs: 10_024 }),
     (plan) => withLength(plan, 0, 8_000),
   ],
   [longLease, crashed],
   [(plan) => withCareful(plan, true), afterCheck],
-  [(plan) => withFencing(plan, true)],
+  [fenced],
   [],
 ]
 
@@ -66,6 +69,30 @@ describe('the lesson', () => {
     })
     expect(hints.map(([before]) => before)).toEqual(LESSON.map(() => undefined))
     expect(hints.flatMap(([, middle]) => middle ?? [])).toHaveLength(3)
+  })
+
+  it.each([1, 100, 3_000, 9_000])(
+    'begins with Redlock, whose guarantees are tested and hold if the pause is shortened to %i ms',
+    (ms) => {
+      const { start, isDone } = LESSON[0] as LessonStep
+      const attempt = played(withLength(start, 0, ms))
+      const { setup, headline, verdicts } = attempt.run.picture
+      expect([setup.lock.name, headline.tone, isDone(attempt)]).toEqual(['redlock', 'good', true])
+      expect(verdicts.find(({ guarantee }) => guarantee === 'contention')?.verdict).toBe('held')
+    },
+  )
+
+  it('is right that a pause that is shorter than the lease can break the lock', () => {
+    const { start, isDone } = LESSON[0] as LessonStep
+    const attempt = played(withLength(start, 0, 9_800))
+    expect(attempt.run.controls.lease?.ms).toBe(10_000)
+    expect([attempt.run.picture.headline.tone, isDone(attempt)]).toEqual(['harm', false])
+  })
+
+  it('is right that the tokens of Redlock repeat if the server with the counter loses its data', () => {
+    const crash = { kind: 'crash', node: 'redis-1', at: 2_000, forMs: 100 } as const
+    const plan = withAddedFault(fenced((LESSON[3] as LessonStep).start), crash)
+    expect(played(plan).run.picture.beliefs.map(({ token }) => token)).toEqual([1, 1])
   })
 
   it('accepts both changes of step 2 in any order', () => {
