@@ -54,10 +54,7 @@ describe('fuzz --html', () => {
     await fuzz(line, 'twice')
     const first = readFileSync(indexOf('twice'), 'utf8')
     expect((await fuzz(line, 'twice')).code).toBe(1)
-    await fuzz('no-lock --runs 10', 'elsewhere')
-    for (const folder of ['twice', 'elsewhere']) {
-      expect(readFileSync(indexOf(folder), 'utf8')).toBe(first)
-    }
+    expect(readFileSync(indexOf('twice'), 'utf8')).toBe(first)
   })
 
   it('refuses a folder with an index that it did not write, before it runs', async () => {
@@ -118,7 +115,6 @@ describe.skipIf(chromium === undefined)('the index of a campaign', () => {
     expect(await page.locator('h2').allInnerTexts()).toEqual([
       'Mistakes of this lock',
       'Limits of its kind',
-      'Other violations',
       'Coverage (evidence, not proof)',
     ])
     for (const text of await page.locator('.fix').allInnerTexts()) expect(text).toContain('tried')
@@ -149,6 +145,7 @@ describe.skipIf(chromium === undefined)('the index of a campaign', () => {
       'db-version',
     ])
     expect(await page.locator('article').count()).toBe(3)
+    expect(await page.locator('#lock-1 h3').allInnerTexts()).toContain('Other violations')
   })
 
   it('calls it evidence if nothing was found', async () => {

@@ -181,7 +181,7 @@ describe.skipIf(chromium === undefined)(
 
     it('can be used with the keyboard: the first step of the lesson', async () => {
       const page = await open()
-      expect(await page.locator('.about').innerText()).toMatch(/^redlock /)
+      expect(await page.locator('p.about').innerText()).toMatch(/^redlock /)
       await page.getByRole('slider', { name: 'Pause' }).focus()
       await page.keyboard.press('Home')
       await page.getByText('That does not make the lock safe').waitFor()

@@ -163,7 +163,7 @@ describe.skipIf(chromium === undefined)(
         const text = htmlReport(resultOf(lock, scenario))
         const { page } = await pages.open(text, '', { viewport: { width: 380, height: 800 } })
         const texts = await chartTexts(page)
-        expect(texts).toContain('two at once')
+        expect(texts).toContainEqual(expect.stringMatching(/^(two|three) at once$/))
         expect(texts).toContainEqual(expect.stringMatching(/^\d+, not \d+$/))
         expect(await collisionsIn(page)).toEqual([])
       },

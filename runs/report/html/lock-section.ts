@@ -34,8 +34,9 @@ export const withSign = (sign: Sign, text: string): SignedText => ({
 })
 
 const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): ListedViolation => {
-  const { algorithm, runs } = input.result
-  const advice = adviceFor(input, one)
+  const { algorithm, runs, found } = input.result
+  // As in the terminal: the usual advice on a guarantee may not fit its cause, so it is only the last resort.
+  const advice = one === found[0] ? adviceFor(input, one) : one.repair
   const isUntried = advice?.triedIn === undefined
   const aside = one.decides ? '' : `; ${algorithm.name} does not document it`
   return {

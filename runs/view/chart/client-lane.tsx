@@ -60,7 +60,8 @@ const BeliefBar = ({
     : isPauseNamed && pause.fromMs === space.fromMs
       ? widthOf(paused) + 32
       : 10
-  const text = beliefTexts(part).find((one) => fits(one, room.width - indent))
+  const sign = !part.isTrue && pauses.some(({ toMs }) => toMs === space.toMs) ? 14 : 0
+  const text = beliefTexts(part).find((one) => fits(one, room.width - indent - sign))
   const style = part.isTrue ? { fill: textColourOf(drawing, client) } : {}
   const textClass = part.isTrue ? 'in' : 'in chip'
   const middle = top + height / 2 + 5

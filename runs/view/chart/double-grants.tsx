@@ -22,7 +22,7 @@ export const DoubleGrants = ({
   const bars = visible(drawing, doubleGrantsIn(drawing.picture)).map((one) => barOf(drawing, one))
   const [first] = bars
   if (first === undefined) return null
-  const half = widthOf(TEXT) / 2
+  const half = widthOf(TEXT) / 2 + 7
   const least = (isNarrow ? NAME_PIXELS : left) + half
   return (
     <>

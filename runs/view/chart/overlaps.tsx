@@ -63,13 +63,14 @@ const baselineOf = ({ layout }: Drawing, { first, last }: Frame): number | undef
   return gap < 30 ? gapTop + gap - 7 : gapTop + gap / 2 + 5
 }
 
-/** The distance of a text from its frame. Some fonts are wider than estimated. */
-const MARGIN = 12
+/** The distance of a text from its frame. */
+const MARGIN = 7
 
 /** The middle of the text of a frame that is too narrow for it: beside the frame, on the side with fewer arrows and frames. */
 const beside = (drawing: Drawing, frame: Frame, all: readonly Frame[]): number => {
   const { picture, scale, layout } = drawing
-  const half = widthOf(frame.text) / 2
+  // Some fonts are wider than estimated.
+  const half = widthOf(frame.text) / 2 + 7
   const obstacles = [
     ...all.flatMap(({ x, width }) => [x, x + width]),
     ...picture.operations.flatMap(({ kind, client, sentMs }) =>

@@ -37,7 +37,7 @@ const fenced = (plan: PlanInput): PlanInput =>
 const SOLUTIONS: readonly (readonly ((plan: PlanInput) => PlanInput)[])[] = [
   [
     // Still after the lease has expired: no star, but by luck.
-    (plan) => draggedFault(plan, { fault: 0, edge: 'end', fromMs: 15_504, toMs: 10_024 }),
+    (plan) => draggedFault(plan, { fault: 0, edge: 'end', fromMs: 15_504, toMs: 10_304 }),
     (plan) => withLength(plan, 0, 8_000),
   ],
   [longLease, crashed],
@@ -84,7 +84,8 @@ describe('the lesson', () => {
 
   it('is right that a pause that is shorter than the lease can break the lock', () => {
     const { start, isDone } = LESSON[0] as LessonStep
-    const attempt = played(withLength(start, 0, 9_800))
+    const late = withMoment(start, 0, { node: 'client-1', event: 'read-returned', afterMs: 990 })
+    const attempt = played(withLength(late, 0, 9_800))
     expect(attempt.run.controls.lease?.ms).toBe(10_000)
     expect([attempt.run.picture.headline.tone, isDone(attempt)]).toEqual(['harm', false])
   })

@@ -28,7 +28,7 @@ const paused: PlanInput = {
   algorithm: 'redlock',
   scenario: 'gc-pause',
   seed: 42,
-  workload: { startMs: [0, 700], workMs: 1_000 },
+  workload: { startMs: [0, 700], workMs: 1_000, retryMs: 1_000 },
   store: { fencing: 'off' },
   faults: [
     {
@@ -73,7 +73,7 @@ const isCareful = ({ run }: Attempt): boolean => run.picture.plan.workload?.care
 export const LESSON: readonly LessonStep[] = [
   {
     about:
-      'This is Redlock, as in Kleppmann’s article. Client 1 was paused for longer than its lease. Client 2 got the lock and wrote a value. Then client 1 resumed and overwrote it.',
+      'Redlock, as in Kleppmann’s article: client 1 was paused for longer than its lease. Then it overwrote what client 2 had written.',
     task: 'Shorten the pause until the red star disappears: drag ▶ to the left, or use the slider.',
     start: paused,
     isDone: (attempt) => wasPaused(attempt) && !hasStar(attempt) && !wasLate(attempt),
