@@ -6,6 +6,7 @@ import { runMatrix } from '../../runs/campaign/matrix-campaigns.ts'
 import { faultClassNamed, faultClasses } from '../../runs/draw/classes/index.ts'
 import { oneOfWords } from '../../runs/draw/request.ts'
 import { plannedCells } from '../../runs/explore/witness.ts'
+import { recordedSeeds } from '../../runs/files/recorded-table.ts'
 import { parametersOf } from '../../runs/plan/resolve.ts'
 import { matrixExitCode, matrixJson } from '../../runs/report/json/matrix-json.ts'
 import { matrixMarkdown } from '../../runs/report/markdown/matrix-markdown.ts'
@@ -104,6 +105,7 @@ export const command = defineCommand<MatrixOptions>({
       firstSeed: options.seed ?? 0,
       workers: options.workers ?? availableParallelism(),
       overrides,
+      recordedSeeds,
       row(row) {
         clear()
         if (isTable) writePage(matrixLine(row, table), io)

@@ -5,7 +5,7 @@ import type { FaultClass } from '../draw/classes/index.ts'
 import type { ClassOverrides } from '../draw/draw.ts'
 import { partsOf } from '../explore/campaign.ts'
 import type { RunRange } from '../explore/campaign.ts'
-import type { MatrixRow } from '../explore/cells.ts'
+import type { Campaign, MatrixRow } from '../explore/cells.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { inOrder, LOST_MAX, sumOfPart } from './schedule.ts'
@@ -19,6 +19,8 @@ export interface MatrixRequest {
   readonly firstSeed: number
   readonly workers: number
   readonly overrides?: ClassOverrides
+  /** Seeds that are known to fail. They are run as well, and summed up separately. */
+  readonly recordedSeeds?: (algorithm: AnyAlgorithm, fault: FaultClass) => readonly number[]
   /** Called for each lock, in order, when its row is complete. */
   readonly row?: (row: MatrixRow) => void
   /** Called after each part of the runs, with the finished share. */
@@ -37,11 +39,20 @@ interface Part {
   readonly runs: RunRange
 }
 
-const rowOf = (algorithm: AnyAlgorithm, sums: ReadonlyMap<FaultClass, CampaignSum>): MatrixRow => ({
+/** The sum of some runs, and that of the recorded seeds that were run with them. */
+interface PartSums {
+  readonly sum: CampaignSum
+  readonly recorded: CampaignSum
+}
+
+const emptySums = (): PartSums => ({ sum: emptySum(), recorded: emptySum() })
+
+const rowOf = (algorithm: AnyAlgorithm, sums: ReadonlyMap<FaultClass, PartSums>): MatrixRow => ({
   algorithm,
-  campaigns: [...sums].map(([fault, sum]) => {
+  campaigns: [...sums].map(([fault, { sum, recorded }]): Campaign => {
     const { skip } = sum
-    return { fault, result: skip === undefined ? sum : undefined, skip }
+    const result = skip === undefined ? sum : undefined
+    return { fault, result, skip, ...(recorded.runs > 0 && { recorded }) }
   }),
 })
 
@@ -52,6 +63,7 @@ export const runMatrix = async ({
   seeds,
   firstSeed,
   overrides = {},
+  recordedSeeds = () => [],
   signal,
   ...request
 }: MatrixRequest): Promise<readonly MatrixRow[]> => {
@@ -62,7 +74,7 @@ export const runMatrix = async ({
   const ofOneLock = faultClasses.length * ranges.length
   const rows: MatrixRow[] = []
   const givenUp = new Set<AnyAlgorithm>()
-  let sums = new Map<FaultClass, CampaignSum>()
+  let sums = new Map<FaultClass, PartSums>()
   let done = 0
 
   const endRow = (algorithm: AnyAlgorithm): void => {
@@ -72,12 +84,13 @@ export const runMatrix = async ({
     rows.push(row)
     request.row?.(row)
   }
-  const take = (part: CampaignSum, { algorithm, fault }: Part): void => {
+  const take = (part: PartSums, { algorithm, fault }: Part): void => {
     // Parts that were running when a lock was given up are dropped, because they depend on the number of threads.
     if (!givenUp.has(algorithm)) {
-      const sum = sums.get(fault) ?? emptySum()
-      addSum(sum, part)
-      sums.set(fault, sum)
+      const { sum, recorded } = sums.get(fault) ?? emptySums()
+      addSum(sum, part.sum)
+      addSum(recorded, part.recorded)
+      sums.set(fault, { sum, recorded })
       if (sum.lost >= LOST_MAX) givenUp.add(algorithm)
     }
     if (++done % ofOneLock === 0) endRow(algorithm)
@@ -85,18 +98,24 @@ export const runMatrix = async ({
   }
 
   const workers = openWorkers(algorithms, request.workers)
+  const sumsOf = async ({ algorithm, fault, runs }: Part): Promise<PartSums> => {
+    if (givenUp.has(algorithm)) return emptySums()
+    const sumOf = (range: RunRange): Promise<CampaignSum> =>
+      sumOfPart(workers, algorithm, { ...range, source: { under: fault.name, ...overrides } })
+    const recorded = emptySum()
+    // With the first part of a class, so that an interrupted class has them too.
+    for (const seed of runs.from === firstSeed ? recordedSeeds(algorithm, fault) : []) {
+      if (seed >= runs.from && seed < runs.to) continue
+      addSum(recorded, await sumOf({ from: seed, to: seed + 1 }))
+    }
+    return { sum: await sumOf(runs), recorded }
+  }
   try {
-    await inOrder(
-      parts,
-      async ({ algorithm, fault, runs }) =>
-        givenUp.has(algorithm)
-          ? emptySum()
-          : sumOfPart(workers, algorithm, {
-              ...runs,
-              source: { under: fault.name, ...overrides },
-            }),
-      { lanes: workers.lanes, isOver: () => signal?.aborted === true, taken: take },
-    )
+    await inOrder(parts, sumsOf, {
+      lanes: workers.lanes,
+      isOver: () => signal?.aborted === true,
+      taken: take,
+    })
   } finally {
     await workers.close()
   }

@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { EXIT, exitCodeOf, weigh } from '../run/outcome.ts'
 import type { ExitCode, WeighedVerdicts } from '../run/outcome.ts'
-import { matrixGuarantees, verdictOfRuns } from './cells.ts'
+import { cellsOf, matrixGuarantees, verdictOfRuns } from './cells.ts'
 import type { MatrixRow } from './cells.ts'
 import { addSum, emptySum } from './sum.ts'
 import type { VerdictCounts } from './sum.ts'
@@ -40,11 +40,15 @@ export const campaignOutcome = (
 }
 
 /** Sums up the row of a lock. */
-export const rowOutcome = ({ algorithm, campaigns }: MatrixRow): CampaignOutcome => {
+export const rowOutcome = (row: MatrixRow): CampaignOutcome => {
+  const { algorithm, campaigns } = row
   const whole = emptySum()
   for (const { result } of campaigns) if (result !== undefined) addSum(whole, result)
   const counts = Object.fromEntries(
     Object.entries(whole.guarantees).map(([guarantee, sum]) => [guarantee, sum.counts]),
   )
+  for (const { guarantee, byRecordedSeed } of cellsOf(row)) {
+    if (byRecordedSeed) counts[guarantee] = { violated: 1 }
+  }
   return campaignOutcome(algorithm, counts, whole)
 }

@@ -13,6 +13,8 @@ export interface Campaign {
   /** Undefined if the class cannot affect the lock; `skip` gives the reason. */
   readonly result: CampaignSum | undefined
   readonly skip: string | undefined
+  /** Further runs, with seeds that fail in the recorded table. They are not a random sample, so only their violations count. */
+  readonly recorded?: CampaignSum
 }
 
 /** One lock under each class of faults. */
@@ -39,6 +41,8 @@ export interface Cell {
   readonly decides: boolean
   /** The smallest run that violated it. */
   readonly failing: FailingRun | undefined
+  /** Whether only a seed from the recorded table violated it. The numbers above leave such runs out. */
+  readonly byRecordedSeed: boolean
   /** A scenario or a sequence that violates it by faults of this class, if one was run. */
   readonly example: Example | undefined
 }
@@ -58,25 +62,28 @@ export const verdictOfRuns = (counts: VerdictCounts): VerdictName =>
 const cellOf = (
   { algorithm, examples = [] }: MatrixRow,
   guarantee: GuaranteeName,
-  { fault, result }: Campaign,
+  { fault, result, recorded }: Campaign,
 ): Cell => {
   const tally = result?.guarantees[guarantee]
   const counts = tally?.counts ?? {}
   const broken = counts.violated ?? 0
   const kept = counts.held ?? 0
   const example = examples.find((one) => one.fault === fault && one.guarantee === guarantee)
+  const failing = tally?.smallest ?? recorded?.guarantees[guarantee]?.smallest
+  const byRecordedSeed = broken === 0 && failing !== undefined
   const drawn = result === undefined ? 'untested' : verdictOfRuns(counts)
   return {
     algorithm: algorithm.name,
     guarantee,
     fault: fault.name,
-    verdict: example === undefined ? drawn : 'violated',
+    verdict: example !== undefined || byRecordedSeed ? 'violated' : drawn,
     runs: result?.runs ?? 0,
     tested: broken + kept,
     violated: broken,
     landed: result?.landed ?? 0,
     decides: decides(algorithm, guarantee),
-    failing: tally?.smallest,
+    failing,
+    byRecordedSeed,
     example,
   }
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faultClassNamed } from '../draw/classes/index.ts'
+import type { FaultClass } from '../draw/classes/index.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
 import type { Campaign, MatrixRow } from '../explore/cells.ts'
 import { emptySum } from '../explore/sum.ts'
@@ -77,6 +78,13 @@ export const recordedRow = (algorithm: AnyAlgorithm): MatrixRow | undefined => {
         : { skip: undefined, result: sumOf(campaign) }),
     })),
   }
+}
+
+/** The seeds of the smallest runs that violate the guarantees of a lock under one class, each seed once. */
+export const recordedSeeds = (algorithm: AnyAlgorithm, fault: FaultClass): readonly number[] => {
+  const campaign = recordedRow(algorithm)?.campaigns.find((one) => one.fault === fault)
+  const sums = Object.values(campaign?.result?.guarantees ?? {})
+  return [...new Set(sums.flatMap(({ smallest }) => smallest?.seed ?? []))]
 }
 
 /** One line per guarantee within each class, so that diffs are readable. */

@@ -29,6 +29,8 @@ export const matrixJsonSchema = v.object({
       tested: v.number(),
       /** Runs that violated it. */
       violated: v.number(),
+      /** Whether only a seed from the recorded table violated it. The numbers of runs and faults leave such runs out. */
+      byRecordedSeed: v.boolean(),
       /** Faults that took effect in these runs. */
       tookEffect: v.number(),
       /** Whether a violation decides the exit code. */

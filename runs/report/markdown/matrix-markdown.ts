@@ -5,7 +5,7 @@ import { cellsOf } from '../../explore/cells.ts'
 import type { Campaign, Cell, MatrixRow } from '../../explore/cells.ts'
 import { familiesOf } from '../families.ts'
 import { GUARANTEE_CODES } from '../text/codes.ts'
-import { examplesOf, runsOf } from '../text/matrix-text.ts'
+import { examplesOf, recordedNote, runsOf } from '../text/matrix-text.ts'
 import { plainStyle } from '../text/style.ts'
 import { signed, signLegend, signOf, signOfCell, signOfLock } from '../verdict-signs.ts'
 
@@ -44,7 +44,8 @@ const lineOf = (row: MatrixRow, linkOf: (lock: string) => string): readonly stri
 
 /** The sign of one guarantee, with the number of runs. */
 const evidenceOf = (campaign: Campaign, cell: Cell | undefined): string => {
-  const { verdict, violated, tested } = cell ?? {}
+  const { verdict, violated, tested, byRecordedSeed = false } = cell ?? {}
+  if (byRecordedSeed) return signed(signOfCell(campaign, cell), plainStyle, 'recorded seed')
   const runs = verdict === 'violated' ? violated : verdict === 'held' ? tested : undefined
   return signed(signOfCell(campaign, cell), plainStyle, runs === undefined ? '' : numeral(runs))
 }
@@ -99,7 +100,7 @@ export const matrixOverview = (
     .map(([guarantee, code]) => `${code} ${guarantee}`)
     .join(' · ')
   return [
-    `Each cell is ${runsOf(rows)} of one lock under one fault class, and lists the violated guarantees: ${signLegend(['unsafe', 'stuck'], plainStyle, { about: EVERYTHING }).join(', ')}. In **bold** are those that the lock documents, or that every user needs (exclusion/effect; for commit protocols, agreement). Otherwise: ${signLegend(['good', 'unsure', 'skipped'], plainStyle).join(', ')}.`,
+    `Each cell is ${runsOf(rows)} of one lock under one fault class${recordedNote(rows)}, and lists the violated guarantees: ${signLegend(['unsafe', 'stuck'], plainStyle, { about: EVERYTHING }).join(', ')}. In **bold** are those that the lock documents, or that every user needs (exclusion/effect; for commit protocols, agreement). Otherwise: ${signLegend(['good', 'unsure', 'skipped'], plainStyle).join(', ')}.`,
     codes,
     tableOf(
       ['', ...faults.map(({ name }) => name)],

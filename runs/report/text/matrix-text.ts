@@ -14,6 +14,7 @@ import {
   aboutOf,
   gapBehind,
   isShown,
+  SIGN_COLUMNS,
   signed,
   signLegend,
   signOfCell,
@@ -38,6 +39,12 @@ export const runsOf = (rows: readonly MatrixRow[]): string => {
   const most = Math.max(0, ...runs)
   return `${runs.some((count) => count < most) ? 'up to ' : ''}${countOf(most, 'run')}`
 }
+
+/** Follows the number of runs if seeds from the recorded table were run as well. */
+export const recordedNote = (rows: readonly MatrixRow[]): string =>
+  rows.some(({ campaigns }) => campaigns.some(({ recorded }) => recorded !== undefined))
+    ? ', plus the seeds that fail in the recorded table'
+    : ''
 
 /** The command that runs a lock once under a fault class. */
 const underLine = (
@@ -111,7 +118,7 @@ const failuresOf = (
 export const matrixLegend = (rows: readonly MatrixRow[], style: Style): string => {
   const signs = rows.flatMap((row) => signsOf(row))
   const about = aboutOf(rows.flatMap(cellsOf).filter(({ verdict }) => verdict === 'violated'))
-  const runs = `${runsOf(rows)} for each lock and fault class`
+  const runs = `${runsOf(rows)} for each lock and fault class${recordedNote(rows)}`
   const notes =
     rows.length === 0
       ? []
@@ -160,6 +167,9 @@ const harmsText = ({ campaigns }: MatrixRow, cells: readonly Cell[]): string => 
   return texts.join('; ')
 }
 
+/** With less room beside the names, each conclusion begins below its name. */
+const CONCLUSION_COLUMNS_MIN = 24
+
 /** One line per lock. Two clients at once and a lock that nobody gets are reported separately. */
 export const matrixConclusions = (rows: readonly MatrixRow[], style: Style): string => {
   const columns = Math.max(...rows.map(({ algorithm }) => algorithm.name.length)) + 2
@@ -172,9 +182,18 @@ export const matrixConclusions = (rows: readonly MatrixRow[], style: Style): str
         ? [signOfViolated(shown.map(({ guarantee }) => guarantee)), harmsText(row, shown)]
         : [signOfOutcome(outcome), conclusionText({ name: 'it', outcome, many: true })]
     const lead = `${signed(sign, style)}${gapBehind(sign)}${row.algorithm.name.padEnd(columns)}`
-    return hanging(lead, text, style)
+    return style.columns - SIGN_COLUMNS - columns < CONCLUSION_COLUMNS_MIN
+      ? [lead.trimEnd(), ...indented(SIGN_COLUMNS, text, style)]
+      : hanging(lead, text, style)
   })
   return pageOf(lines)
+}
+
+/** How many of the runs violated the guarantee; nothing if only a scenario did. */
+const frequencyOf = ({ violated, runs, byRecordedSeed }: Cell): string => {
+  const share = `, ${numeral(violated)} of ${countOf(runs, 'run')}`
+  if (byRecordedSeed) return `${share}, but a recorded seed`
+  return violated === 0 ? '' : share
 }
 
 /** One lock in full: each guarantee against each class, and the smallest run that violates it. */
@@ -208,15 +227,13 @@ export const matrixOfLock = (
   const notes = [
     listed(signLegend(signs, style, { about: aboutOf(cells), claims })),
     codesOf(campaigns),
-    `${runsOf([row])} for each fault class; more runs may find more. Faults that took effect: ${listed(landed)}`,
+    `${runsOf([row])} for each fault class${recordedNote([row])}; more runs may find more. Faults that took effect: ${listed(landed)}`,
   ]
   const skipped = campaigns.flatMap(({ fault, skip }) =>
     skip === undefined ? [] : indented(2, `${fault.name}: ${skip}`, style),
   )
   const examples = examplesOf(row, asked).flatMap(({ cell, line }) => [
-    cell.violated === 0
-      ? `${cell.fault}: ${cell.guarantee}`
-      : `${cell.fault}: ${cell.guarantee}, ${numeral(cell.violated)} of ${countOf(cell.runs, 'run')}`,
+    `${cell.fault}: ${cell.guarantee}${frequencyOf(cell)}`,
     `  ${line}`,
   ])
   return pageOf([
