@@ -13,6 +13,8 @@ const ALL = `{${FOLDERS.join()}}/**/*.test.ts`
 const ALONE = ['test/extending.test.ts', 'runs/sandbox/traps.test.ts']
 /** What takes long, or starts many processes: `npm run test:long`. */
 const LONG = '**/*.long.test.ts'
+/** Only `npm run test:long` needs them. */
+const FURTHER_PACKAGES = 'test/further-packages.ts'
 // Tests of users of a release: its check.mjs runs them in a project of their own.
 const OF_USERS = 'test/released/**'
 /** These have more cases than `npm test` tries: `npm run test:long` tries the others. */
@@ -98,13 +100,19 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'long', include: [LONG, ...ALONE], exclude: ['node_modules/**'] },
+        test: {
+          name: 'long',
+          include: [LONG, ...ALONE],
+          exclude: ['node_modules/**'],
+          globalSetup: [FURTHER_PACKAGES],
+        },
       },
       {
         extends: true,
         test: {
           name: 'others',
           include: SAMPLED,
+          globalSetup: [FURTHER_PACKAGES],
           isolate: false,
           env: { LOCKSIM_CASES: 'others' },
         },

@@ -41,6 +41,19 @@ describe.skipIf(notBuilt)('the package', () => {
     expect(code).toContain('dist/bundle/library.js')
   })
 
+  it('contains only the declarations that its exports lead to', () => {
+    const paths = project.packed.map(({ path }) => path)
+    expect(paths).toContain('dist/runs/plan/plan.d.ts')
+    expect(paths.filter((path) => path.startsWith('dist/bin/'))).toEqual([])
+  })
+
+  it('shows in a matrix what only a seed of its recorded table finds', () => {
+    const words = 'locksim matrix redlock --under server-loss --seeds 1'.split(' ')
+    const { status, out } = project.exec('npx', ...words)
+    expect(out).toContain('0 of 1 run, but a recorded seed')
+    expect(status).toBe(1)
+  })
+
   it('contains every file that its pages link to', () => {
     const home = join(project.folder, 'node_modules/locksim')
     const pages = project.packed.filter(({ path }) => path.endsWith('.md'))

@@ -1,0 +1,29 @@
+/** Adds the packages of this folder to the `node_modules` of locksim, unless these versions are there. */
+import { execSync } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const HERE = dirname(fileURLToPath(import.meta.url))
+const placeOf = (name) => join(HERE, '../../node_modules', name)
+
+const manifestIn = (folder) => {
+  const path = join(folder, 'package.json')
+  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {}
+}
+
+const missing = Object.entries(manifestIn(HERE).dependencies)
+  .filter(([name, version]) => manifestIn(placeOf(name)).version !== version)
+  .map(([name]) => name)
+
+if (missing.length > 0) {
+  console.error(`Installing ${missing.join(' and ')}, which ask for Node 22, for tests.`)
+  execSync('npm ci --ignore-scripts', { cwd: HERE, stdio: ['ignore', 2, 2] })
+  // There they use the same Redis client as all other packages under test.
+  for (const name of missing) {
+    rmSync(placeOf(name), { recursive: true, force: true })
+    mkdirSync(dirname(placeOf(name)), { recursive: true })
+    renameSync(join(HERE, 'node_modules', name), placeOf(name))
+  }
+  rmSync(join(HERE, 'node_modules'), { recursive: true, force: true })
+}
