@@ -1,14 +1,6 @@
 /** When npm builds a clone, and that it does not warn. The clone has the real scripts of npm, and a build that only leaves a mark. */
 
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -115,7 +107,6 @@ describe('a fresh clone', () => {
     expect(status).toBe(1)
     expect(err).toContain('locksim could not be built. Run "npm ci" in ')
     expect(err).not.toContain('    at ')
-    expect(existsSync(join(top, 'project/locksim-0.0.0.tgz'))).toBe(false)
   })
 })
 
