@@ -1,7 +1,7 @@
 /** The text of the module that runs the user's lock. Users read and change it. */
 
-import { argumentsFor, neededOf } from './arguments.ts'
-import { moduleHead, localName } from './module-head.ts'
+import { argumentsFor, neededOf, takesName } from './arguments.ts'
+import { creationOf, moduleHead, localName } from './module-head.ts'
 import type { AdapterOptions } from './module-head.ts'
 import { isShared, isValue } from './usages.ts'
 import type { Usage } from './usages.ts'
@@ -14,6 +14,10 @@ const HELD = `«type Held = Exclude<Awaited<ReturnType<typeof acquire>>, false |
 
 const NAME = 'name«: string»'
 
+const PER_JOB = `// The lock is created with its key, so each job has its own object. If your jobs
+// share one, move the line that creates it out of acquire.
+`
+
 /** The parameter of `acquire`, if this call uses it. */
 const nameFor = (call: string): string => (/\bname\b/.test(call) ? NAME : '')
 
@@ -21,10 +25,11 @@ const nameFor = (call: string): string => (/\bname\b/.test(call) ? NAME : '')
 const around = (
   call: string,
   name: string,
+  creation: string,
 ): string => `// ${name} runs a callback while it holds the lock. Here the callback ends when release is called.
 export const acquire = (${nameFor(call)}) =>
   new Promise«<(() => Promise<unknown>) | undefined>»((resolve, reject) => {
-    let leave = () => {}
+${creation === '' ? '' : `    ${creation}\n`}    let leave = () => {}
     const work = () => {
       resolve(() => {
         leave()
@@ -42,11 +47,18 @@ export const acquire = (${nameFor(call)}) =>
 export const release = (leave«: () => Promise<unknown>») => leave()
 `
 
-/** The data that `acquire` passes to `release`: the name of the lock, the result of the user's function, both or nothing. */
-const keptFor = (lock: FoundLock, { releasing }: Usage): readonly ('name' | 'value')[] => {
+/** An object that gets its key when it is created stands for one hold, so most programs create one for each job. */
+const isPerJob = ({ made, acquire }: FoundLock): boolean =>
+  takesName(made) && !takesName(acquire.parameters)
+
+/** The data that `acquire` passes to `release`: the object of this job, the name of the lock, the result of the user's function. */
+type Kept = readonly ('lock' | 'name' | 'value')[]
+
+const keptFor = (lock: FoundLock, { releasing }: Usage): Kept => {
   if (releasing !== undefined) return ['value']
   const parameters = neededOf(lock.release?.parameters ?? [])
   return [
+    ...(isPerJob(lock) ? (['lock'] as const) : []),
     ...(parameters.some((each) => isShared(each, lock)) ? (['name'] as const) : []),
     ...(parameters.some((each) => isValue(each, lock)) ? (['value'] as const) : []),
   ]
@@ -55,50 +67,57 @@ const keptFor = (lock: FoundLock, { releasing }: Usage): readonly ('name' | 'val
 const fieldOf = (value: string, field: string | undefined): string =>
   field === undefined ? value : `${value}.${field}`
 
-const acquiring = (call: string, kept: readonly string[], usage: Usage): string => {
+/** What `acquire` returns: its only part, or an object with all parts. */
+const resultOf = (kept: Kept, value: string): string => {
+  const [only = 'value', ...more] = kept
+  if (more.length === 0) return only === 'value' ? value : only
+  return `{ ${kept.map((part) => (part === 'value' && value !== part ? `value: ${value}` : part)).join(', ')} }`
+}
+
+const acquiring = (call: string, kept: Kept, usage: Usage, creation: string): string => {
   const { returns, flag, field } = usage
   const isNamed = kept.includes('name')
   const given = isNamed ? NAME : nameFor(call)
+  const head = `export const acquire = async (${given}) => {${creation === '' ? '' : `\n  ${creation}`}`
   if (returns === 'nothing') {
-    return `export const acquire = async (${given}) => {
+    return `${head}
   await ${call}
-  return ${isNamed ? 'name' : 'true'}
+  return ${resultOf(kept, 'true')}
 }`
   }
-  if (!isNamed && flag === undefined && field === undefined) {
+  if (creation === '' && !isNamed && flag === undefined && field === undefined) {
     return `export const acquire = (${given}) => ${call}`
   }
-  const value = fieldOf('value', field)
-  const pair = field === undefined ? '{ name, value }' : `{ name, value: ${value} }`
-  const result = !isNamed ? value : kept.includes('value') ? pair : 'name'
   // With `&&`, the type of the result would include '' and 0.
-  return `export const acquire = async (${given}) => {
+  return `${head}
   const value = await ${call}
-  return ${fieldOf('value', flag)} ? ${result} : undefined
+  return ${fieldOf('value', flag)} ? ${resultOf(kept, fieldOf('value', field))} : undefined
 }`
 }
 
-type Call = (method: Method, given: string) => string
-
-const callOf = ({ exportName, kind, callsBack }: FoundLock): Call => {
-  const owner = kind === 'object' ? localName(exportName, kind) : 'lock'
-  return ({ name }, given) => {
-    const called = kind === 'functions' ? localName(name, kind) : `${owner}.${name}`
-    if (!callsBack) return `${called}(${given})`
-    return kind === 'functions'
-      ? `promisify(${called})(${given})`
-      : `promisify(${called}).call(${given === '' ? owner : `${owner}, ${given}`})`
-  }
+/** The call of a method. `instance` is the object of a class or a factory. */
+const callOf = (
+  { exportName, kind, callsBack }: FoundLock,
+  { name }: Method,
+  given: string,
+  instance = 'lock',
+): string => {
+  const owner = kind === 'object' ? localName(exportName, kind) : instance
+  const called = kind === 'functions' ? localName(name, kind) : `${owner}.${name}`
+  if (!callsBack) return `${called}(${given})`
+  return kind === 'functions'
+    ? `promisify(${called})(${given})`
+    : `promisify(${called}).call(${given === '' ? owner : `${owner}, ${given}`})`
 }
 
-const releasing = (lock: FoundLock, kept: readonly string[], call: Call): string => {
+const releasing = (lock: FoundLock, kept: Kept): string => {
   const { release } = lock
   if (release === undefined) return ''
-  const [name, value] = kept.length === 2 ? ['held.name', 'held.value'] : ['held', 'held']
+  const held = (part: Kept[number]): string => (kept.length > 1 ? `held.${part}` : 'held')
   const given = neededOf(release.parameters).map((parameter) =>
-    isValue(parameter, lock) ? value : argumentsFor([parameter], name),
+    isValue(parameter, lock) ? held('value') : argumentsFor([parameter], held('name')),
   )
-  return call(release, given.join(', '))
+  return callOf(lock, release, given.join(', '), kept.includes('lock') ? held('lock') : 'lock')
 }
 
 /** All parameters that a lock takes. */
@@ -115,18 +134,19 @@ export const adapterText = (found: FoundLock, usage: Usage, options: AdapterOpti
   const { exportName, kind, acquire, release, isAround, callsBack } = lock
   const names =
     kind === 'functions' ? [acquire, release].flatMap((method) => method?.name ?? []) : [exportName]
-  const call = callOf(lock)
-  const taking = call(acquire, argumentsFor(acquire.parameters, 'name'))
+  const creation = isPerJob(lock) ? creationOf(lock, options) : ''
+  const taking = callOf(lock, acquire, argumentsFor(acquire.parameters, 'name'))
   const kept = keptFor(lock, usage)
   const functions = isAround
-    ? around(taking, localName(acquire.name, kind))
-    : `${acquiring(taking, kept, usage)}
+    ? around(taking, localName(acquire.name, kind), creation)
+    : `${acquiring(taking, kept, usage, creation)}
 
-${kept.length === 0 ? '' : HELD}export const release = (${kept.length === 0 ? '' : 'held«: Held»'}) => ${usage.releasing ?? releasing(lock, kept, call)}
+${kept.length === 0 ? '' : HELD}export const release = (${kept.length === 0 ? '' : 'held«: Held»'}) => ${usage.releasing ?? releasing(lock, kept)}
 `
   return [
     callsBack ? `import { promisify } from 'node:util'\n` : '',
-    moduleHead(lock, names, parametersIn(lock), options),
+    moduleHead(lock, names, parametersIn(lock), options, isPerJob(lock)),
+    isPerJob(lock) ? PER_JOB : '',
     functions,
   ].join('')
 }

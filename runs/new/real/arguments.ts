@@ -1,5 +1,6 @@
 /** Chooses an argument for each parameter of a lock, by the name of the parameter. */
 
+import { OPTIONS } from './function-signature.ts'
 import type { Parameter } from './function-signature.ts'
 
 /** The callback to run while the lock is held, as in `withLock(name, work)`. */
@@ -9,6 +10,9 @@ const CLIENTS = /(?:redises|clients|servers|nodes|instances|connections)$/i
 /** Does not match `redisUrl` or `clientOptions`, from which a client is created. */
 const CLIENT =
   /^(?!.*(?:ur[il]|string|host|port|options|opts|config|settings|password|prefix|key|name|id|ttl|ms|timeout)$).*(?:redis|client|conn|cache)/i
+
+const NAMES = /(?:names|keys|resources)$/i
+const NAME = /name|key|resource|lock|id$/i
 
 /** Arguments by the name of the parameter; `name` is the name of the lock. */
 const ROLES: readonly (readonly [pattern: RegExp, written: (name: string) => string])[] = [
@@ -21,9 +25,9 @@ const ROLES: readonly (readonly [pattern: RegExp, written: (name: string) => str
   [/sec(?:onds?|s)?$/i, () => '10'],
   [/ttl|lease|expir|timeout|duration|ms$/i, () => '10_000'],
   [/log(?:ger)?$/i, () => 'console'],
-  [/(?:names|keys|resources)$/i, (name) => `[${name}]`],
-  [/name|key|resource|lock|id$/i, (name) => name],
-  [/^(?:options|opts|config|settings|params)$/i, () => '{} /* TODO: options */'],
+  [NAMES, (name) => `[${name}]`],
+  [NAME, (name) => name],
+  [OPTIONS, () => '{} /* TODO: options */'],
 ]
 
 /** Whether this parameter is the callback that does the work. */
@@ -38,6 +42,13 @@ export const clientsWanted = (parameters: readonly Parameter[]): 'none' | 'one' 
   if (names.some((name) => CLIENTS.test(name))) return 'several'
   return names.some((name) => CLIENT.test(name)) ? 'one' : 'none'
 }
+
+/** Whether one of the parameters gets the name of the lock. A prefix is only a part of it. */
+export const takesName = (parameters: readonly Parameter[]): boolean =>
+  every(parameters).some(({ name }) => {
+    const [role] = ROLES.find(([pattern]) => pattern.test(name)) ?? []
+    return (role === NAME || role === NAMES) && !/prefix|namespace/i.test(name)
+  })
 
 /** Optional clients are passed as well: a lock that creates its own client would connect to another server. */
 const isNeeded = (parameter: Parameter): boolean =>

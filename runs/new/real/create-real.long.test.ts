@@ -71,6 +71,41 @@ export class MyLock {
 }`,
   ],
   [
+    'a class that is given its key among options, and returns a token',
+    `import type { Redis } from 'ioredis'
+export class MyLock {
+  constructor(private readonly options: { redis: Redis; key: string; ttlMs?: number }) {}
+  async acquire() {
+    const token = String(Math.random())
+    const { redis } = this.options
+    return (await redis.set(this.options.key, token, 'PX', this.options.ttlMs ?? 10_000, 'NX')) && token
+  }
+  async release(token: string) {
+    await this.options.redis.eval(\`${FIND_AND_DELETE}\`, 1, this.options.key, token)
+  }
+}`,
+  ],
+  [
+    'a class that is given its key as a name, and does the work itself',
+    `import type { Redis } from 'ioredis'
+export class MyLock {
+  private readonly redis: Redis
+  private readonly name: string
+  constructor({ redis, name }: { redis: Redis; name: string }) { this.redis = redis; this.name = name }
+  async withLock(fn: () => Promise<void>) {
+    if (!(await this.redis.set(this.name, '1', 'PX', 10_000, 'NX'))) return
+    try { await fn() } finally { await this.redis.del(this.name) }
+  }
+}`,
+  ],
+  [
+    'a function that is given its key, and makes a lock whose result releases it',
+    `import type { Redis } from 'ioredis'
+export const createLock = (redis: Redis, key: string) => ({
+  acquire: async () => (await redis.set(key, '1', 'PX', 10_000, 'NX')) && { release: () => redis.del(key) },
+})`,
+  ],
+  [
     'functions of which one takes apart what the other returned',
     `import { Redis } from 'ioredis'
 const redis = new Redis()
@@ -353,6 +388,16 @@ Lock.prototype.unlock = function (key, cb) { this.client.del(key, cb) }
 module.exports = Lock`,
   ],
   [
+    'a class that is given its key, and calls back',
+    'keyed.cjs',
+    `function Lock(client, key) { this.client = client; this.key = key }
+Lock.prototype.lock = function (cb) {
+  this.client.set(this.key, '1', 'PX', 10000, 'NX', function (error, stored) { cb(error, stored === 'OK') })
+}
+Lock.prototype.unlock = function (cb) { this.client.del(this.key, cb) }
+module.exports = Lock`,
+  ],
+  [
     'a class that has work of its own, and makes its client out of an address',
     'report.js',
     `const Redis = require('ioredis')
@@ -402,6 +447,51 @@ describe('createRealLock, for code of the user’s', () => {
 
   it.each(sampled(UNTYPED))('finds out how to use %s', async (_what, name, text) => {
     expect(seenOf(await adapterFor(text, name))).toEqual(WORKS)
+  })
+
+  const IN_ACQUIRE = /export const acquire[^]*^ +const lock = /m
+  const isGivenKey = ([what]: readonly string[]): boolean =>
+    what?.includes('given its key') === true
+
+  slow(
+    'creates an object for each job if the lock is given its key when it is created',
+    async () => {
+      const made = [
+        ...TYPED.filter(isGivenKey).map(([, text]) => [text, 'my-lock.ts'] as const),
+        ...UNTYPED.filter(isGivenKey).map(([, name, text]) => [text, name] as const),
+      ]
+      expect(made).toHaveLength(5)
+      for (const [text, name] of made) {
+        const adapter = await adapterFor(text, name)
+        expect(seenOf(adapter)).toEqual(WORKS)
+        expect(readFileSync(adapter.file, 'utf8')).toMatch(IN_ACQUIRE)
+      }
+    },
+  )
+
+  once('does so in JavaScript too, if that is asked for', async () => {
+    const what = join(project('ioredis'), 'my-lock.ts')
+    writeFileSync(what, TYPED.find(isGivenKey)?.[1] ?? '')
+    const adapter = await createRealLock({ what, javascript: true })
+    expect(seenOf(adapter)).toEqual(WORKS)
+    expect(readFileSync(adapter.file, 'utf8')).toMatch(IN_ACQUIRE)
+  })
+
+  once('shares one object if acquire takes the key, and says how to change that', async () => {
+    const { file } = await adapterFor(`${CLASS}module.exports = Locks`, 'locks.cjs')
+    expect(readFileSync(file, 'utf8')).toMatch(/^\/\/ create it in acquire.*\nconst lock = new/m)
+  })
+
+  once('names the lock in index.js after its package', async () => {
+    const folder = project('ioredis')
+    writeFileSync(join(folder, 'package.json'), '{ "name": "@acme/job-lock" }')
+    writeFileSync(join(folder, 'index.js'), `${CLASS}module.exports = Locks`)
+    const { file, lock } = await createRealLock({
+      what: join(folder, 'index.js'),
+      javascript: false,
+    })
+    expect(lock?.name).toBe('job-lock')
+    expect(file).toMatch(/job-lock\.sim\.mjs$/)
   })
 
   slow('writes what compiles in a strict project', async () => {

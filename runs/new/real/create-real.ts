@@ -9,6 +9,7 @@ import { InputError } from '../../plan/errors.ts'
 import { isPathReference } from '../../plan/reference.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { fileHint, refuseMissing } from '../../sandbox/load/load-locks.ts'
+import { nameOfIndex } from '../../sandbox/load/index-name.ts'
 import { exportsOf } from '../../sandbox/process/module.ts'
 import { resolveImport } from '../../sandbox/process/resolve-import.ts'
 import { adapterText, factoryText, parametersIn } from './adapter.ts'
@@ -153,6 +154,11 @@ const textsFor = (target: Target, path: string): readonly string[] => {
   return usagesOf(lock).map((usage) => adapterText(lock, usage, options))
 }
 
+const defaultName = ({ what, file }: Target): string => {
+  const name = basename(what).replace(SOURCE, '')
+  return name === 'index' ? nameOfIndex(file) : name
+}
+
 /**
  * Writes `<name>.sim.ts`, and nothing else.
  *
@@ -161,7 +167,7 @@ const textsFor = (target: Target, path: string): readonly string[] => {
 export const createRealLock = async (request: RealLockRequest): Promise<NewRealLock> => {
   const target = (isPathReference(request.what) ? fileTarget : packageTarget)(request)
   const { what, folder, typescript } = target
-  const name = request.name ?? basename(what).replace(SOURCE, '')
+  const name = request.name ?? defaultName(target)
   const path = join(folder, `${name}.sim.${typescript ? 'ts' : 'mjs'}`)
   if (existsSync(path)) {
     throw new InputError(

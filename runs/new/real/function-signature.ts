@@ -62,12 +62,38 @@ export const functionParameters = (method: Written | string): readonly Parameter
     : [{ name: single, isOptional: false, fields: [] }]
 }
 
+/** The name of a parameter that is an object with options. */
+export const OPTIONS = /^(?:options|opts|config|settings|params)$/i
+
+/** Adds the fields that a class reads of its required options: `options.key`, `this.options.ttl ?? 10`, `const { key } = options`. */
+const withUsedFields = (parameter: Parameter, source: string): Parameter => {
+  const { name, isOptional } = parameter
+  if (isOptional || parameter.fields.length > 0 || !OPTIONS.test(name)) return parameter
+  const read = source.matchAll(new RegExp(`\\b${name}\\.([\\w$]+)\\s*(\\?|\\|\\|)?`, 'g'))
+  const takenApart = source.matchAll(
+    new RegExp(`\\{[^{}]*\\}\\s*=\\s*(?:this\\.)?${name}\\b(?!\\.)`, 'g'),
+  )
+  const used = [
+    ...[...read].map(([, field = '', fallback]) => ({
+      name: field,
+      isOptional: fallback !== undefined,
+      fields: [],
+    })),
+    ...[...takenApart].flatMap(({ index }) => parametersFrom(source, index)),
+  ]
+  const fields = used.filter((field) => field === used.find((first) => first.name === field.name))
+  return { ...parameter, fields }
+}
+
 /** The parameters of the constructor of a class, which may be inherited. */
 export const constructorParametersOf = (constructed: Written): readonly Parameter[] => {
   const source = String(constructed)
   if (!source.startsWith('class')) return functionParameters(constructed)
   const found = /\bconstructor\s*\(/.exec(source)
-  if (found !== null) return parametersFrom(source, found.index + found[0].length - 1)
+  if (found !== null) {
+    const parameters = parametersFrom(source, found.index + found[0].length - 1)
+    return parameters.map((parameter) => withUsedFields(parameter, source))
+  }
   const parent = Object.getPrototypeOf(constructed) as Written
   return String(parent).startsWith('class') ? constructorParametersOf(parent) : []
 }

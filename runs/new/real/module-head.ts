@@ -41,27 +41,38 @@ const importOf = (names: readonly string[], kind: Source['kind'], from: string):
   return `import ${imported.join(', ')} from '${from}'`
 }
 
+/** The statement that creates the lock from a class or a factory. */
+export const creationOf = (
+  { exportName, kind, made }: Source,
+  { lockName }: AdapterOptions,
+): string =>
+  `const lock = ${kind === 'class' ? 'new ' : ''}${localName(exportName, kind)}(${argumentsFor(made, `'${lockName}'`)})`
+
 /**
  * Writes these lines.
  *
  * @param names the exports to import
  * @param parameters all their parameters
+ * @param isPerJob whether `acquire` creates the lock
  */
 export const moduleHead = (
-  { exportName, kind, made }: Source,
+  source: Source,
   names: readonly string[],
   parameters: readonly Parameter[],
-  { from, lockName, library }: AdapterOptions,
+  options: AdapterOptions,
+  isPerJob = false,
 ): string => {
+  const { kind } = source
+  const { from, library } = options
   const wanted = clientsWanted(parameters)
   const clients = wanted === 'none' ? undefined : clientsOf(library, wanted)
-  const make = `${kind === 'class' ? 'new ' : ''}${localName(exportName, kind)}`
   const lines = [
     ...(clients === undefined ? [] : ['// Every host is a simulated server.', clients.made]),
-    ...(kind === 'class' || kind === 'factory'
+    ...(!isPerJob && (kind === 'class' || kind === 'factory')
       ? [
-          '// One instance for the whole process, as in most services.',
-          `const lock = ${make}(${argumentsFor(made, `'${lockName}'`)})`,
+          '// All jobs of a process share this object. If each of your jobs has its own,',
+          '// create it in acquire, and return it so that release can use it.',
+          creationOf(source, options),
         ]
       : []),
   ]
