@@ -84,6 +84,24 @@ export interface Doorway<Needed extends Needs, Definitions extends ParameterDefi
   ): readonly Origin[]
 }
 
+/** What the `work` of real code did in a run of one client without faults. */
+export interface ObservedWork {
+  /** How long it took; Infinity if it did not end. */
+  readonly ms: number
+  /** Its requests that the store applied, in order. */
+  readonly requests: readonly {
+    readonly writes: boolean
+    /** Its position among the reads, or among the writes, of the run, from 1. */
+    readonly nth: number
+    /** The time from the grant to its arrival. */
+    readonly afterMs: number
+  }[]
+  /** Whether the client sent no request at all meanwhile. */
+  readonly isSilent: boolean
+  /** Whether it changed keys in Redis besides the lock. */
+  readonly changesRedis: boolean
+}
+
 /** A lock. At each `yield*` the simulated world may change: other clients act, and faults happen. */
 export interface Algorithm<
   Needed extends Needs,
@@ -135,6 +153,8 @@ export interface Algorithm<
    * way.
    */
   work?(me: Client<Needed, Session>, held: Held, parameters: ParameterValues<Definitions>): Process
+  /** For real code with its own `work`. Scenarios aim their faults by it. */
+  readonly observedWork?: ObservedWork | undefined
   release(
     me: Client<Needed, Session>,
     held: Held,

@@ -14,6 +14,7 @@ import { parametersOf } from '../plan/resolve.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { endsLike, observe } from './observe-run.ts'
+import { sharedStateRepair } from './shared-state.ts'
 import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
 import type { Examined } from './observe-run.ts'
 import { drawnDefects } from './drawn-defects.ts'
@@ -223,6 +224,14 @@ const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
   return false
 }
 
+/** The repair for a defect that needs jobs which share a process; undefined for any other ending. */
+export const sharingRepairOf = (
+  examined: Examined,
+  plan: Plan,
+  ending: Ending,
+): Repair | undefined =>
+  sharedStateRepair(examined, plan, ending, () => failingLike(examined, plan, SIMILAR))
+
 /**
  * The repair for the ending of a plan that violates the guarantee. Trying the settings of a lock takes some hundred runs, so
  * `isQuick` leaves them out. Other repairs are always tried: the named one is only right if they do not help.
@@ -235,6 +244,8 @@ export const repairOf = (
 ): Repair => {
   const { algorithm: lock } = examined
   if (!isLock(lock)) return namedRepair(ending)
+  const ofSharing = sharingRepairOf(examined, plan, ending)
+  if (ofSharing !== undefined) return ofSharing
   const failed = { lock, plan, ending, guarantee: examined.guarantee }
   const similar = isQuick ? FEW_SIMILAR : SIMILAR
   for (const source of CANDIDATES[ending.name] ?? [settings]) {

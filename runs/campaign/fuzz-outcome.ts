@@ -6,6 +6,7 @@ import { campaignOutcome } from '../explore/campaign-outcome.ts'
 import type { CampaignOutcome } from '../explore/campaign-outcome.ts'
 import { EXIT } from '../run/outcome.ts'
 import type { ExitCode } from '../run/outcome.ts'
+import { workWarnings } from '../run/unjudged-work.ts'
 import { parsePlan } from '../plan/plan.ts'
 import { signatureOf } from '../shrink/signature.ts'
 import type { FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
@@ -17,6 +18,13 @@ export const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =
     const isOffered = (counts.untested ?? 0) + (counts.inconclusive ?? 0) > 0
     return isOffered && (counts.held ?? 0) + (counts.violated ?? 0) === 0
   })
+
+/** What the verdicts of the campaign do not cover, a sentence each. */
+export const warningsIn = (result: FuzzResult): readonly string[] => {
+  const guarantee = 'exclusion/effect'
+  if (result.coverage.verdicts[guarantee] === undefined) return []
+  return workWarnings(result.algorithm, untestedIn(result).includes(guarantee))
+}
 
 /** The outcome of the runs. */
 export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {

@@ -1,5 +1,6 @@
 /** `calm` and `slow-holder`: no faults. */
 
+import { withSlowWork } from './own-work.ts'
 import { defineScenario } from './scenario.ts'
 
 /** Three clients take turns without faults. A lock that violates a guarantee here is broken. */
@@ -19,8 +20,11 @@ export const slowHolder = defineScenario({
   name: 'slow-holder',
   summary: 'no faults, but the holder works for longer than its lease',
   source: 'the basic limit of a lease without renewal',
-  plan: ({ leaseMs }) => ({
-    clients: 2,
-    workload: { startMs: [0, leaseMs / 100], workMs: leaseMs * 1.2, retryMs: leaseMs / 100 },
-  }),
+  plan(setup) {
+    const { leaseMs } = setup
+    return withSlowWork(setup, 'client-1', {
+      clients: 2,
+      workload: { startMs: [0, leaseMs / 100], workMs: leaseMs * 1.2, retryMs: leaseMs / 100 },
+    })
+  },
 })

@@ -1,5 +1,6 @@
 /** `clock-jump`: the wall clock of one server jumps ahead while the lock is held on a bare majority. */
 
+import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { ScenarioPlan } from './scenario.ts'
@@ -7,11 +8,11 @@ import type { ScenarioPlan } from './scenario.ts'
 const jump = (setup: LockSetup): ScenarioPlan | { readonly skip: string } => {
   const { leaseMs, servers } = setup
   if (servers.length === 0) return { skip: 'it has no servers' }
-  return {
+  return withSlowWork(setup, 'client-1', {
     clients: 2,
     workload: { startMs: [0, leaseMs * 0.21], workMs: leaseMs / 2, retryMs: leaseMs / 100 },
     faults: [{ kind: 'clock', node: pivot(setup), at: leaseMs / 5, jumpMs: leaseMs * 0.9 }],
-  }
+  })
 }
 
 /** C1 has three servers of five; the clock of one jumps past the lease; C2 gets this server and the other two. */

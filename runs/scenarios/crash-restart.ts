@@ -1,5 +1,6 @@
 /** `crash-restart`: a server of a bare majority crashes before the lock is on its disk, and restarts. */
 
+import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
 
 /** Repaired by fsync=always, or by delaying the restart for one TTL. */
@@ -10,13 +11,13 @@ export const crashRestart = defineScenario({
   plan(setup) {
     const { leaseMs, servers } = setup
     if (servers.length === 0) return { skip: 'it has no servers' }
-    return {
+    return withSlowWork(setup, 'client-1', {
       clients: 2,
       workload: { startMs: [0, leaseMs * 0.13], workMs: leaseMs / 2, retryMs: leaseMs / 100 },
       faults: [
         ...bareMajority(setup),
         { kind: 'crash', node: pivot(setup), at: leaseMs / 10, forMs: leaseMs / 50 },
       ],
-    }
+    })
   },
 })

@@ -1,13 +1,18 @@
 /** `failover`: the leader crashes before it has replicated the grant, and a replica is promoted. */
 
+import { withSlowWork } from './own-work.ts'
 import { defineScenario, ensembleOf, isQuorum, nodesOf } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { ScenarioPlan } from './scenario.ts'
 import { whyNoFailover } from './stated-servers.ts'
 
-const replicated = (setup: LockSetup, service: string, nodeName: string): ScenarioPlan => {
+const replicated = (
+  setup: LockSetup,
+  service: string,
+  nodeName: string,
+): ScenarioPlan | { readonly skip: string } => {
   const { leaseMs } = setup
-  return {
+  return withSlowWork(setup, 'client-1', {
     clients: 2,
     servers: 2,
     workload: { startMs: [0, leaseMs * 0.51], workMs: leaseMs * 0.99, retryMs: leaseMs / 100 },
@@ -28,7 +33,7 @@ const replicated = (setup: LockSetup, service: string, nodeName: string): Scenar
       },
       { kind: 'failover', to: `${nodeName}-2`, at: leaseMs / 2 },
     ],
-  }
+  })
 }
 
 /** The race for which Redlock was invented. It does not affect locks on a consensus service. */

@@ -1,5 +1,6 @@
 /** `gc-pause`: the holder is paused for longer than its lease, and then writes. */
 
+import { beforeLastWrite, ownWorkOf } from './own-work.ts'
 import { defineScenario } from './scenario.ts'
 
 /** C1 reads and is paused for one and a half leases; C2 gets the lock and writes; C1 resumes and writes at once. */
@@ -8,16 +9,23 @@ export const gcPause = defineScenario({
   summary:
     'the lock holder is paused for longer than its lease; another client takes over; then the first one resumes and writes',
   source: 'Kleppmann, How to do distributed locking (2016), first figure; also HBase',
-  plan: ({ leaseMs }) => ({
-    clients: 2,
-    workload: { startMs: [0, leaseMs * 1.1], workMs: leaseMs / 10, retryMs: leaseMs / 100 },
-    faults: [
-      {
-        kind: 'pause',
-        node: 'client-1',
-        at: { node: 'client-1', event: 'read-returned', afterMs: leaseMs / 20 },
-        forMs: leaseMs * 1.5,
-      },
-    ],
-  }),
+  plan(setup) {
+    const { leaseMs } = setup
+    const work = ownWorkOf(setup)
+    return {
+      clients: 2,
+      workload: { startMs: [0, leaseMs * 1.1], workMs: leaseMs / 10, retryMs: leaseMs / 100 },
+      faults: [
+        {
+          kind: 'pause',
+          node: 'client-1',
+          at:
+            work === undefined
+              ? { node: 'client-1', event: 'read-returned', afterMs: leaseMs / 20 }
+              : beforeLastWrite(work),
+          forMs: leaseMs * 1.5,
+        },
+      ],
+    }
+  },
 })

@@ -1,6 +1,8 @@
 /** `late-reply`: the replies that grant the lock arrive after its lease is over. */
 
+import { withSlowWork } from './own-work.ts'
 import { acquisitionOf, defineScenario, firstMajority, isQuorum, pivot } from './scenario.ts'
+import type { ScenarioPlan } from './scenario.ts'
 
 /** A client with a timeout does not wait for them. Without one, it must measure how long it waited. */
 export const lateReply = defineScenario({
@@ -11,7 +13,7 @@ export const lateReply = defineScenario({
     const { servers, leaseMs } = setup
     if (servers.length === 0) return { skip: 'it has no servers' }
     const late = isQuorum(setup) ? firstMajority(setup) : [pivot(setup)]
-    return {
+    const plan: ScenarioPlan = {
       clients: 2,
       rounds: 5,
       // The other client has the lock most of the time.
@@ -31,5 +33,7 @@ export const lateReply = defineScenario({
         byMs: leaseMs * 1.2,
       })),
     }
+    // Own work is slow in one round only, which must last until the late replies arrive.
+    return withSlowWork(setup, 'client-2', plan, leaseMs / 2)
   },
 })

@@ -1,6 +1,7 @@
 /** `pause-in-flight` and two variants: the client is paused while the servers' replies are in flight. */
 
 import { runsRealCode } from '#algorithms'
+import { ownWorkOf, withSlowWork } from './own-work.ts'
 import { acquisitionOf, defineScenario } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { ScenarioPlan } from './scenario.ts'
@@ -8,13 +9,21 @@ import type { ScenarioPlan } from './scenario.ts'
 // The requests are sent when the acquisition begins; no reply can arrive within half a ms.
 const inFlight = (setup: LockSetup) => ({ ...acquisitionOf(setup), afterMs: 0.5 })
 
-const shape = (setup: LockSetup): ScenarioPlan => {
+/** client-2 works when client-1 resumes. */
+const withClients = (setup: LockSetup, plan: ScenarioPlan) => {
   const { leaseMs } = setup
-  return {
+  // Own work is slow in one round only, so client-2 starts later by the first round of client-1.
+  const firstRoundMs = Math.min(Math.ceil(ownWorkOf(setup)?.ms ?? 0), leaseMs * 10)
+  return withSlowWork(setup, 'client-2', {
     clients: 2,
     ...(runsRealCode(setup.algorithm) ? { rounds: 3 } : {}),
-    workload: { startMs: [0, leaseMs * 1.1], workMs: leaseMs / 2, retryMs: leaseMs / 100 },
-  }
+    workload: {
+      startMs: [0, firstRoundMs + leaseMs * 1.1],
+      workMs: leaseMs / 2,
+      retryMs: leaseMs / 100,
+    },
+    ...plan,
+  })
 }
 
 const needsServers = { skip: 'it has no servers' } as const
@@ -26,12 +35,11 @@ export const pauseInFlight = defineScenario({
   source: 'Kleppmann (2016), the six-step list; antirez, Is Redlock safe? (2016)',
   plan(setup) {
     if (setup.servers.length === 0) return needsServers
-    return {
-      ...shape(setup),
+    return withClients(setup, {
       faults: [
         { kind: 'pause', node: 'client-1', at: inFlight(setup), forMs: setup.leaseMs * 1.5 },
       ],
-    }
+    })
   },
 })
 
@@ -43,8 +51,7 @@ export const clientClockBack = defineScenario({
   plan(setup) {
     if (setup.servers.length === 0) return needsServers
     const { leaseMs } = setup
-    return {
-      ...shape(setup),
+    return withClients(setup, {
       faults: [
         { kind: 'pause', node: 'client-1', at: inFlight(setup), forMs: leaseMs * 1.5 },
         {
@@ -54,7 +61,7 @@ export const clientClockBack = defineScenario({
           jumpMs: leaseMs * -0.6,
         },
       ],
-    }
+    })
   },
 })
 
@@ -65,13 +72,12 @@ export const vmSuspend = defineScenario({
   source: 'clock_gettime(2): CLOCK_MONOTONIC does not count time that the system is suspended',
   plan(setup) {
     if (setup.servers.length === 0) return needsServers
-    return {
-      ...shape(setup),
+    return withClients(setup, {
       // A monotonic clock repairs client-clock-back, but not this.
       ...('clock' in setup.algorithm.parameters ? { parameters: { clock: 'monotonic' } } : {}),
       faults: [
         { kind: 'suspend', node: 'client-1', at: inFlight(setup), forMs: setup.leaseMs * 1.5 },
       ],
-    }
+    })
   },
 })

@@ -1,5 +1,6 @@
 /** `rate-drift`: the servers' clocks run 2 % fast, which is more than the lock allows for. */
 
+import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, firstMajority } from './scenario.ts'
 
 const FAST_PPM = 20_000
@@ -13,11 +14,11 @@ export const rateDrift = defineScenario({
     const { leaseMs, servers } = setup
     if (servers.length === 0) return { skip: 'it has no servers' }
     const fast = firstMajority(setup)
-    return {
+    return withSlowWork(setup, 'client-1', {
       clients: 2,
       workload: { startMs: [0, leaseMs * 0.982], workMs: leaseMs * 0.99, retryMs: leaseMs / 1_000 },
       clocks: Object.fromEntries(fast.map((node) => [node, { driftPpm: FAST_PPM }])),
       faults: bareMajority(setup),
-    }
+    })
   },
 })

@@ -10,6 +10,7 @@ import type { Plan } from '../plan/plan.ts'
 import { longestWorkMs } from '../plan/work.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { sharingWords } from '../plan/shared-process.ts'
 import { briefFaultWords, faultWords, spokenDuration } from '../plan/fault-words.ts'
 import { verdictOn, weighedFaults } from './necessary.ts'
 
@@ -32,15 +33,22 @@ interface Limits {
   readonly leaseMs: number
   /** How long it may work: longer than that if the lock renews its lease. */
   readonly holdMaxMs: number
+  /** How long its own work takes, if it does not do that of the plan. */
+  readonly ownWorkMs?: number | undefined
 }
 
 /** Work that takes longer than the lease violates guarantees without any fault. */
-const workWords = ({ workload }: Plan, { leaseMs, holdMaxMs }: Limits): readonly string[] =>
-  longestWorkMs(workload) < holdMaxMs
+const workWords = (
+  { workload }: Plan,
+  { leaseMs, holdMaxMs, ownWorkMs }: Limits,
+): readonly string[] => {
+  const workMs = ownWorkMs ?? longestWorkMs(workload)
+  return workMs < holdMaxMs || workMs === Infinity
     ? []
     : [
-        `the work took ${spokenDuration(longestWorkMs(workload))}, longer than the lease of ${spokenDuration(Math.min(leaseMs, holdMaxMs))}`,
+        `the work took ${spokenDuration(workMs)}, longer than the lease of ${spokenDuration(Math.min(leaseMs, holdMaxMs))}`,
       ]
+}
 
 const serviceWords = ({ services }: Plan): readonly string[] =>
   Object.entries(services).flatMap(([service, options]) =>
@@ -71,7 +79,11 @@ const limitsOf = (algorithm: AnyAlgorithm, plan: Plan): Limits => {
   if (!isLock(algorithm)) return { leaseMs: Infinity, holdMaxMs: Infinity }
   const parameters = parametersOf(algorithm, plan.parameters) as never
   const leaseMs = algorithm.leaseMs(parameters)
-  return { leaseMs, holdMaxMs: algorithm.holdMaxMs?.(parameters) ?? leaseMs }
+  return {
+    leaseMs,
+    holdMaxMs: algorithm.holdMaxMs?.(parameters) ?? leaseMs,
+    ownWorkMs: algorithm.observedWork?.ms,
+  }
 }
 
 /** A violation in two clauses. */
@@ -127,6 +139,17 @@ const clausesOf = (
   harm: harmOf(verdict),
 })
 
+/** Adds that clients are jobs of one process: a fault then affects all of them, and they share objects. */
+const withSharing = (
+  { wrong, harm }: CauseAndHarm,
+  plan: Plan,
+  algorithm: AnyAlgorithm | undefined,
+): CauseAndHarm => {
+  const sharing = sharingWords(plan, algorithm)
+  const isCalm = sharing.length > 0 && wrong.length === 0
+  return { wrong: [...sharing, ...(isCalm ? ['there was no fault'] : wrong)], harm }
+}
+
 const sentenceOf = ({ wrong, harm }: CauseAndHarm): string => {
   const last = wrong.at(-1)
   if (last === undefined) return `without any fault, ${harm}`
@@ -153,7 +176,8 @@ export const causeOf = (
   if ('message' in verdict) return `the run fails: ${verdict.message}`
   if (verdict.verdict !== 'violated') return `this plan does not violate ${guarantee}`
   const faults = everyFault ? plan.faults : faultsNeeded(algorithm, plan, guarantee)
-  return sentenceOf(clausesOf(plan, limitsOf(algorithm, plan), faults, verdict))
+  const clauses = clausesOf(plan, limitsOf(algorithm, plan), faults, verdict)
+  return sentenceOf(withSharing(clauses, plan, algorithm))
 }
 
 /** With more faults than this, a plan is not run again without each of them. */
@@ -203,7 +227,8 @@ export const explainViolation = ({
   const lock = algorithm ?? algorithms.find(({ name }) => name === plan.algorithm)
   const limits =
     lock === undefined ? { leaseMs, holdMaxMs: leaseMs } : { ...limitsOf(lock, plan), leaseMs }
-  return clausesOf({ ...plan, services: {} }, limits, named, verdict, briefFaultWords)
+  const clauses = clausesOf({ ...plan, services: {} }, limits, named, verdict, briefFaultWords)
+  return withSharing(clauses, plan, algorithm)
 }
 
 /** The same as one sentence. */

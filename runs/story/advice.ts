@@ -7,7 +7,7 @@ import type { Repair } from '../answer/endings.ts'
 import type { GuaranteeName } from '#checkers'
 import { diagnose } from '../answer/diagnose.ts'
 import { isRegression, namedRepair } from '../answer/endings.ts'
-import { repairOf } from '../answer/repair.ts'
+import { repairOf, sharingRepairOf } from '../answer/repair.ts'
 import type { Plan } from '../plan/plan.ts'
 import { optionsForFencing } from '../plan/fencing.ts'
 import type { RunSetup } from '../run/setup.ts'
@@ -86,11 +86,13 @@ export const triedAdvice = (guarantee: string, run: AdvisedRun): Advice | undefi
     : repairOf(found.examined, found.plan, found.ending, { isQuick: true })
 }
 
-/** The same without trying it, for a page that follows each move of a fault. Where tokens help, the usual advice names their options. */
+/** The same with few runs, for a page that follows each move of a fault. Where tokens help, the usual advice names their options. */
 export const quickAdvice = (guarantee: string, run: AdvisedRun): Advice | undefined => {
-  const ending = diagnosisOf(guarantee, run)?.ending
-  return ending !== undefined && (isRegression(ending.name) || ending.name === 'stuck')
-    ? namedRepair(ending)
+  const found = diagnosisOf(guarantee, run)
+  if (found === undefined) return adviceOn(guarantee, run)
+  const { examined, plan, ending } = found
+  return isRegression(ending.name) || ending.name === 'stuck'
+    ? (sharingRepairOf(examined, plan, ending) ?? namedRepair(ending))
     : adviceOn(guarantee, run)
 }
 

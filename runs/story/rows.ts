@@ -70,7 +70,8 @@ const promptWritesOf = (events: readonly TraceEvent[]): ReadonlySet<string> => {
       (event.kind === 'store-refused' && event.operation === 'write')
     ) {
       const atMs = sentMs.get(event.hold)
-      if (atMs !== undefined && event.atMs - atMs < PROMPT_MS) prompt.add(event.hold)
+      // Own work does not state when it sends a write, so none is called delayed.
+      if (atMs === undefined || event.atMs - atMs < PROMPT_MS) prompt.add(event.hold)
     }
   }
   return prompt

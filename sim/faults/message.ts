@@ -1,6 +1,7 @@
 /** `message`: single messages on a link are lost, delayed, duplicated or reordered. */
 
 import * as v from 'valibot'
+import { HOST_OPERATION } from '../services/store.ts'
 import type { MessageAction, MessageRule, World } from '../world/index.ts'
 import {
   common,
@@ -56,8 +57,11 @@ const actionOf = ({ action, byMs }: Plan): MessageAction => {
   }
 }
 
+const operationWords = (operation: string): string =>
+  operation === HOST_OPERATION ? 'HTTP message' : `"${operation}"`
+
 const subjectWords = ({ operation, from, to }: Plan): string =>
-  `${operation === undefined ? 'a message' : `"${operation}"`} from ${from} to ${to}`
+  `${operation === undefined ? 'a message' : operationWords(operation)} from ${from} to ${to}`
 
 const effectWords = (
   { action, byMs }: Plan,
@@ -87,7 +91,7 @@ const NOUNS = {
 
 const past = (plan: Plan): string => {
   const { from, to, at, forMs, nth, count, operation } = plan
-  const what = operation === undefined ? 'message' : `"${operation}"`
+  const what = operation === undefined ? 'message' : operationWords(operation)
   const link = `from ${from} to ${to}`
   if (nth === undefined && forMs !== undefined && count === undefined) {
     return `every ${what} ${link}${lastingWords(plan)} ${effectWords(plan, 'was')}`

@@ -22,9 +22,12 @@ export type StoreRequest =
     }
   | HostRequest
 
+/** The operation of a `HostRequest`, for faults that affect it. */
+export const HOST_OPERATION = 'host'
+
 /** A request of real code to a host that this store represents, e.g. `POST /charges` to `payments`. */
 export interface HostRequest {
-  readonly op: 'host'
+  readonly op: typeof HOST_OPERATION
   readonly host: string
   readonly what: string
   /** Whether it is a write. */

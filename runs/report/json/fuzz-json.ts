@@ -1,11 +1,10 @@
 /** A campaign as one JSON value: the output of `fuzz --json`. */
 
 import * as v from 'valibot'
-import { fuzzExitCode } from '../../campaign/fuzz-outcome.ts'
+import { fuzzExitCode, warningsIn } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzRequest, FuzzResult } from '../../campaign/fuzz-request.ts'
-import { statedSchema } from '../../plan/plan.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
-import { planSchema } from '../../plan/plan.ts'
+import { planSchema, statedSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
 import { ANSWER_FIELDS, answerJson } from './answer-json.ts'
@@ -83,6 +82,8 @@ const coverage = v.object({
   unfinished: v.array(text),
   /** What was stated about its servers, with `--service` or in its module. The results hold only for such servers. */
   service: statedSchema,
+  /** What the verdicts do not cover, a sentence each; left out if there is nothing. */
+  warnings: v.exactOptional(v.array(text)),
   /** Why the campaign ended. */
   stopped: v.picklist(['runs', 'time', 'found', 'interrupted', 'failures']),
   exitCode,
@@ -109,6 +110,7 @@ type FuzzJson = ReadonlyDeep<v.InferInput<typeof fuzzJsonSchema>>
 
 const coverageJson = (result: FuzzResult): FuzzJson['coverage'][number] => {
   const { algorithm, coverage: seen, neverReleased, processEnded, stopped } = result
+  const warnings = warningsIn(result)
   const faults = Object.entries(seen.landed)
   return {
     algorithm: algorithm.name,
@@ -129,6 +131,7 @@ const coverageJson = (result: FuzzResult): FuzzJson['coverage'][number] => {
     unprobed: result.unprobed,
     unfinished: result.unfinished,
     service: result.service,
+    ...(warnings.length === 0 ? {} : { warnings }),
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
     exitCode: fuzzExitCode(result),
   }

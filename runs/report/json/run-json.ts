@@ -1,5 +1,6 @@
 /** A run as one JSON value: the output of `run --json`. */
 
+import type { AnyAlgorithm } from '#algorithms'
 import type { OrphanPhantom, Tally } from '#checkers'
 import type { Costs } from '#sim'
 import * as v from 'valibot'
@@ -10,6 +11,7 @@ import { decides, isClaimed, outcomeOf } from '../../run/outcome.ts'
 import type { EndedRun } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { factEvent } from '../../run/trace.ts'
+import { workWarningsOfRun } from '../../run/unjudged-work.ts'
 import { error, exitCode } from './error-json.ts'
 
 const text = v.string()
@@ -69,6 +71,8 @@ export const runJsonSchema = v.object({
       measures: v.record(text, v.number()),
     }),
   ),
+  /** What the verdicts do not cover, a sentence each; left out if there is nothing. */
+  warnings: v.exactOptional(v.array(text)),
   /** How long the servers and the clients disagreed about who had the lock. */
   measures: v.object({
     /** Total time in which the servers granted the lock while no client believed that it held it. */
@@ -141,6 +145,8 @@ export const runsJson = (
 /** The input for the JSON value of a run. */
 export interface RunJsonInput extends EndedRun {
   readonly setup: Pick<RunSetup, 'lock'>
+  /** The lock; a saved trace is shown without it. */
+  readonly algorithm?: AnyAlgorithm | undefined
   readonly hash: string
   readonly events: number
   readonly endedAtMs: number
@@ -151,11 +157,14 @@ export interface RunJsonInput extends EndedRun {
   readonly costs?: Costs
 }
 
+const warningsJson = (warnings: readonly string[]) => (warnings.length === 0 ? {} : { warnings })
+
 /** The JSON value of a run. `asked` is the guarantee that the user named, if any. */
 export const runJson = (
   {
     plan,
     setup: { lock },
+    algorithm,
     hash,
     events,
     endedAtMs,
@@ -189,6 +198,7 @@ export const runJson = (
     witness: witness ?? null,
     measures: measured,
   })),
+  ...warningsJson(workWarningsOfRun({ algorithm, verdicts })),
   measures,
   tally,
   costs: counted ?? null,

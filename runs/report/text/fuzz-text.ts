@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import { isDefect } from '../../answer/endings.ts'
-import { fuzzOutcome, untestedIn } from '../../campaign/fuzz-outcome.ts'
+import { fuzzOutcome, untestedIn, warningsIn } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee, FuzzResult } from '../../campaign/fuzz-request.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
@@ -164,10 +164,12 @@ export const endedText = ({ processEnded, runs }: FuzzResult): string | undefine
     ? undefined
     : `its own code ended a process in ${numeral(processEnded.runs)} of ${countOf(runs, 'run')}: ${processEnded.first.message}`
 
-/** What is missing from the answer: limits of the lock, or smallest counterexamples. Nothing if it is complete. */
-export const incompleteTexts = ({ unprobed, unfinished, found }: FuzzResult): readonly string[] => {
+/** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
+export const incompleteTexts = (result: FuzzResult): readonly string[] => {
+  const { unprobed, unfinished, found } = result
   const unshrunk = found.filter(({ counterexample }) => !counterexample.minimal).length
   return [
+    ...warningsIn(result),
     ...(unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]),
     ...(unfinished.length === 0 ? [] : [`no time was left to probe for ${listed(unfinished)}`]),
     ...(unshrunk === 0 ? [] : [`not fully shrunk: ${countOf(unshrunk, 'counterexample')}`]),

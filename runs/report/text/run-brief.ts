@@ -1,5 +1,7 @@
 /** One run on one screen: a sentence on what happened, the events that explain it, the verdicts, advice, and how to repeat it. */
 
+import { sharingWords } from '../../plan/shared-process.ts'
+import { workWarningsOfRun } from '../../run/unjudged-work.ts'
 import { headlineOf } from '../../shrink/cause.ts'
 import { triedAdvice } from '../../story/advice.ts'
 import type { Advised } from '../../story/advice.ts'
@@ -14,7 +16,7 @@ import { fixLines } from './answer-text.ts'
 import { conclusionText } from './conclusion.ts'
 import type { RunReportInput } from './run-report.ts'
 import { storyText } from './story-text.ts'
-import { fitsScreen, hanging, listed, pageOf } from './style.ts'
+import { fitsScreen, hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
 /** What the brief report needs beside the run. */
@@ -90,9 +92,14 @@ export const briefPage = (
       ...(main === undefined && story.nearMiss !== undefined
         ? statement('aside', nearMissText(story.nearMiss), style)
         : []),
+      // The headline of a violation has said it.
+      ...(main === undefined ? sharingWords(plan, algorithm) : []).flatMap((text) =>
+        indented(2, text, style),
+      ),
       '',
       show(highlightsOf(story, main?.guarantee, rowsMax), leftOut),
       ...verdictLines(input, outcome, style),
+      ...workWarningsOfRun(input).flatMap((text) => statement('unsure', text, style)),
       ...remarks.flatMap(({ kind, message }) =>
         kind === 'process-ended' ? statement('failed', message, style) : [],
       ),

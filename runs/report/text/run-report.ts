@@ -1,14 +1,18 @@
 /** The full report on one run: the setup, its story, the verdicts with their proofs, measurements, and the command that repeats it. */
 
+import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral, withNumerals } from '#checkers'
 import type { OrphanPhantom } from '#checkers'
 import { faults } from '#sim'
 import { withStatedText } from '../../plan/service-options.ts'
+import { sharingWords } from '../../plan/shared-process.ts'
 import { outcomeOf } from '../../run/outcome.ts'
 import type { EndedRun, Outcome } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
+import { workWarningsOfRun } from '../../run/unjudged-work.ts'
 import { scenarios } from '../../scenarios/index.ts'
 import type { Story } from '../../story/story.ts'
+import { statement } from '../verdict-signs.ts'
 import { conclusion } from './conclusion.ts'
 import { storyText } from './story-text.ts'
 import { indented, pageOf, printable } from './style.ts'
@@ -18,6 +22,8 @@ import { proofs, verdictTable } from './verdict-lines.ts'
 /** The input for a report: a run, or a saved trace. */
 export interface RunReportInput extends EndedRun {
   readonly setup: RunSetup
+  /** The lock, where it was loaded: a saved trace is shown without it. */
+  readonly algorithm?: AnyAlgorithm | undefined
   readonly story: Story
   readonly measures: OrphanPhantom
   readonly hash: string
@@ -48,7 +54,7 @@ const castText = ({ lock, nodes: { clients, servers: groups }, fencing }: RunSet
 
 /** The lock, its setup and its faults. */
 const runTitle = (
-  { plan, setup, landed, sequence }: Pick<RunReportInput, 'plan' | 'setup' | 'landed' | 'sequence'>,
+  { plan, setup, landed, sequence, algorithm }: RunReportInput,
   { cutOff }: Outcome,
   style: Style,
 ): string => {
@@ -64,7 +70,9 @@ const runTitle = (
   })
   const faultTexts = faultLines.length === 0 ? ['no faults'] : faultLines
   const notes = [
-    `${castText(setup)}${plan.statedOptions === undefined ? '' : `; servers${withStatedText(plan.statedOptions)}`}`,
+    castText(setup),
+    ...(plan.statedOptions === undefined ? [] : [`servers${withStatedText(plan.statedOptions)}`]),
+    ...sharingWords(plan, algorithm),
     ...(scenario === undefined ? [] : [scenario.summary]),
     ...(sequence === undefined ? [] : [sequence]),
     ...(scenario === undefined ? faultTexts : []),
@@ -113,6 +121,7 @@ export const runReport = (input: RunReportInput, style: Style): string => {
     runTitle(input, outcome, style),
     storyText(story, style, marked),
     verdictTable({ algorithm, verdicts, asked }, style),
+    ...workWarningsOfRun(input).map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),
     measured(input, style),
     `${conclusion({ name: algorithm.name, outcome }, style)}${style.paint.dim('again:')} ${repeat}\n`,

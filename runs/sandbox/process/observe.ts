@@ -8,6 +8,7 @@ import { parsePlan } from '../../plan/plan.ts'
 import { run } from '../../run/run-plan.ts'
 import { calmFailure } from './calm-failure.ts'
 import { observeShared } from './observe-shared.ts'
+import { workIn } from './observe-work.ts'
 import type { Declared } from './module.ts'
 import { isDirectory, realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
@@ -41,6 +42,8 @@ interface Calm {
   readonly held: readonly Key[]
   /** Keys that existed after the release, or in a long run after the work. */
   readonly left: readonly string[]
+  /** Keys whose value changed while the lock was held. */
+  readonly changed: readonly string[]
   readonly events: readonly TraceEvent[]
 }
 
@@ -54,6 +57,10 @@ const calmRun = (lock: RealLock, workMs: number, until: 'released' | 'releasing'
   let held: readonly Omit<Key, 'servers'>[] = []
   let left: readonly string[] = []
   const names = (): readonly string[] => [...new Set(views.flatMap(({ data }) => data.names()))]
+  let atGrant = new Map<string, string>()
+  let changed: readonly string[] = []
+  const valueOf = (name: string): string =>
+    JSON.stringify(views.map(({ data }) => data.peek(name)?.value))
   const watched = {
     ...realLock(lock, endpoints),
     needs: { redis: SERVERS_MAX },
@@ -88,17 +95,23 @@ const calmRun = (lock: RealLock, workMs: number, until: 'released' | 'releasing'
       nowMs = event.atMs
       events.push(event)
       if (event.kind === 'granted') {
+        atGrant = new Map(names().map((name) => [name, valueOf(name)]))
         held = names().map((name) => {
           const leases = made.get(name) ?? new Map<number, Lease>()
           const leaseMs = Math.max(...[...leases.values()].map((lease) => lease.leaseMs))
           return { name, leaseMs }
         })
       }
+      if (event.kind === 'releasing') {
+        changed = [...atGrant.keys(), ...names()].filter(
+          (name) => atGrant.get(name) !== valueOf(name),
+        )
+      }
       if (event.kind === until) left = names()
     },
   })
   const keys = held.map((key) => ({ ...key, servers: new Set(made.get(key.name)?.keys()) }))
-  return { endpoints, held: keys, left, events }
+  return { endpoints, held: keys, left, changed, events }
 }
 
 /** Adds what a run with several clients shows. */
@@ -178,7 +191,9 @@ export const observe = (
     : calm.endpoints.filter((_, index) => found.servers.has(index))
   const endpoints = [...new Set([...voters, ...calm.endpoints])]
   const seen = { ...unknown, endpoints, voters: voters.length, key: found.name, leaseMs }
-  const known = withSharing(seen, declared)
+  const changesRedis = calm.changed.some((name) => name !== found.name)
+  const observedWork = base.functions.has('work') ? workIn(calm.events, changesRedis) : undefined
+  const known = withSharing({ ...seen, observedWork }, declared)
   if (declared.renews !== undefined || leaseMs > LEASE_MAX_MS) return known
   // Works for one and a half leases: the key still exists only if the lease was renewed.
   const long = refusing(path, () => calmRun(known, Math.ceil(leaseMs * 1.5), 'releasing'))

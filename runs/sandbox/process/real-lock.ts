@@ -44,6 +44,7 @@ export interface RealLock {
   /** Whether clients on the same machine share a process. */
   readonly sharesProcess: boolean
   readonly claims: AnyLock['claims']
+  readonly observedWork?: AnyLock['observedWork']
 }
 
 interface Held extends Grant {
@@ -211,6 +212,7 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
     leaseMs: () => leaseMs,
     isRealCode: true,
     sharesProcess: lock.sharesProcess,
+    observedWork: lock.observedWork,
     ...(renews ? { holdMaxMs: () => Infinity } : {}),
 
     *open(me): Process<Session> {
@@ -218,7 +220,8 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       const losses = machine.mailbox<Loss>()
       yield* spawn('losses', tellLosses(me, losses))
       const session = { answers: machine.mailbox<Answer>(), losses }
-      const known = lock.sharesProcess
+      // A repair tries this lock with another `sharesProcess`.
+      const known = this.sharesProcess
         ? (machine.memory.get(PROGRAM) as Program | undefined)
         : undefined
       if (known !== undefined) return { ...session, program: known }

@@ -1,0 +1,51 @@
+/** The repair for a defect that real code has only because jobs of one process share something. */
+
+import { isLock } from '#algorithms'
+import type { AnyLock } from '#algorithms'
+import { changedLock } from '../plan/changed-lock.ts'
+import type { Plan } from '../plan/plan.ts'
+import { isProcessShared } from '../plan/shared-process.ts'
+import { planScenario } from '../scenarios/index.ts'
+import { isDefect } from './endings.ts'
+import type { Ending, Repair } from './endings.ts'
+import { observe } from './observe-run.ts'
+import type { Examined } from './observe-run.ts'
+import { PROBES } from './probe-plans.ts'
+
+/** The plans that aim at this defect, with a process for each client. */
+const aimedAt = (lock: AnyLock, { name }: Ending): readonly Plan[] =>
+  PROBES.flatMap(({ finds, aimed }) => {
+    if (finds !== name || aimed === undefined) return []
+    const plan = planScenario({ summary: '', source: '', ...aimed }, lock, 0)
+    return 'skip' in plan ? [] : [plan]
+  })
+
+const repairFor = ({ sources: [module] }: AnyLock): Repair => ({
+  text: `give each job its own state, such as owner value or connection. If your jobs have a lock object each, create it in acquire() in ${module}; if they never share a process, set sharesProcess: false`,
+  brief: 'separate state for each job',
+})
+
+/**
+ * The repair, if the defect needs a shared process. Separate processes also move requests and faults, so one run may hold by luck:
+ * `failing` gives similar plans with this ending, and none may keep it.
+ */
+export const sharedStateRepair = (
+  examined: Examined,
+  plan: Plan,
+  ending: Ending,
+  failing: () => readonly Plan[],
+): Repair | undefined => {
+  const { algorithm: lock } = examined
+  if (!isLock(lock) || !isDefect(ending.name) || !isProcessShared(plan, lock)) return undefined
+  // Its clients stay on one machine, so that a fault still affects all of them.
+  const apart = { ...examined, algorithm: changedLock(lock, { sharesProcess: false }) }
+  const isGone = (one: Plan): boolean => {
+    const seen = observe(apart, one)
+    return seen.verdict !== undefined && seen.ending?.name !== ending.name
+  }
+  const isGoneBothWays = (one: Plan): boolean =>
+    isGone(one) && isGone({ ...one, workload: { ...one.workload, clientsPerProcess: 1 } })
+  const needsSharing =
+    isGoneBothWays(plan) && aimedAt(lock, ending).every(isGone) && failing().every(isGoneBothWays)
+  return needsSharing ? repairFor(lock) : undefined
+}
