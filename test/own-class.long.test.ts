@@ -43,19 +43,6 @@ describe.skipIf(notBuilt)('a class of one’s own', () => {
   it('has a check that fails while a new bug is in the class', () => {
     const check = (...options: readonly string[]) =>
       project.shell(['npx locksim check counterexamples', ...options].join(' '))
-    // The bug of the README: two jobs share an instance. Here each has its own.
-    project.write(
-      'my-lock.sim.ts',
-      `import { Redis } from 'ioredis'
-import { RedisLock } from './my-lock.js'
-const redis = new Redis('redis://redis')
-export const acquire = async () => {
-  const lock = new RedisLock(redis, 'my-lock')
-  await lock.acquire()
-  return lock
-}
-export const release = (lock: RedisLock) => lock.release()`,
-    )
     // It is a lease, and the project accepts how leases fail.
     expect(check('--update')).toMatchObject({ status: 0, err: '' })
     expect(check()).toMatchObject({ status: 0, err: '' })
