@@ -6,8 +6,8 @@ import { defineConfig } from 'rolldown'
 
 const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
 const packages = Object.keys({ ...dependencies, ...peerDependencies })
-/** Loading all of it would take longer than a run. It is a dependency for its types; `devDependencies` are inlined anyway. */
-const INLINED = ['valibot']
+/** Packages of which a run needs a small part: the rest would take longer to load than the run. */
+const INLINED = ['valibot', 'seedrandom', 'chalk']
 const external = packages.filter((name) => !INLINED.includes(name))
 
 /** All that `locksim run` loads, except what only `--help` and `--version` need: in one file, because each further one takes time. */

@@ -8,6 +8,7 @@ import { oneOfWords } from '../../runs/draw/request.ts'
 import { plannedCells } from '../../runs/explore/witness.ts'
 import { recordedSeeds } from '../../runs/files/recorded-table.ts'
 import { parametersOf } from '../../runs/plan/resolve.ts'
+import { serviceFlags } from '../../runs/plan/service-options.ts'
 import { matrixExitCode, matrixJson } from '../../runs/report/json/matrix-json.ts'
 import { matrixMarkdown } from '../../runs/report/markdown/matrix-markdown.ts'
 import {
@@ -25,6 +26,7 @@ import { writeJson } from '../io.ts'
 import { collected, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
+import { SERVICE } from '../service-flag.ts'
 import { skippedText, withTokens } from '../with-tokens.ts'
 
 interface MatrixOptions {
@@ -34,6 +36,7 @@ interface MatrixOptions {
   readonly workers?: number
   readonly fencing?: string
   readonly set?: readonly string[]
+  readonly service?: readonly string[]
   readonly format?: string
   readonly json?: boolean
 }
@@ -68,6 +71,7 @@ export const command = defineCommand<MatrixOptions>({
       )
       .option('--fencing <what>', 'what the store checks: off, writes, all or compare')
       .option('--set <name=value>', 'a parameter of the lock; repeatable', collected)
+      .option(...SERVICE)
       .option('--format <format>', `one of ${FORMATS.join(', ')}`, 'text')
       .option('--json', 'the same as --format json')
   },
@@ -80,7 +84,7 @@ export const command = defineCommand<MatrixOptions>({
       options.under === undefined ? faultClasses : [...new Set(options.under)].map(faultClassNamed)
     const [lock] = asNamed
     const overrides = { parameters: {}, ...askPlanOptions(asNamed, options) }
-    const { parameters, fencing } = overrides
+    const { parameters, fencing, service } = overrides
     if (lock !== undefined) parametersOf(lock, parameters)
     const { able: locks, skipped } = withTokens(asNamed, { everyLock, ...overrides })
 
@@ -88,6 +92,7 @@ export const command = defineCommand<MatrixOptions>({
     const asked = [
       ...(fencing === undefined ? [] : ['--fencing', fencing]),
       ...(options.set ?? []).flatMap((setting) => ['--set', setting]),
+      ...serviceFlags(service),
     ]
     const isTable = format === 'text' && locks.length > 1
     const table = matrixTable(

@@ -10,7 +10,7 @@ import type { Picture } from '../../story/picture/picture.ts'
 import { capitalised } from '../../story/wording.ts'
 import { answerText, isAnswered } from '../text/answer-text.ts'
 import { conclusionText } from '../text/conclusion.ts'
-import { headlineOf, isMistake } from '../text/fuzz-answer.ts'
+import { headlineOf, isMistake, reassuranceOf } from '../text/fuzz-answer.ts'
 import {
   adviceFor,
   againLine,
@@ -91,6 +91,7 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
   const { name } = algorithm
   const [top] = found
   const conclusion = conclusionOf(input)
+  const reassurance = reassuranceOf(input.result)
   const isConcluded =
     top === undefined || (top.decides && fuzzOutcome(input.result).exitCode === EXIT.broken)
   const headline =
@@ -104,10 +105,10 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
       : withSign(signOfFound(top), headlineOf(input, top)[0] ?? '')
   return {
     name,
-    headline,
+    headline: reassurance === undefined ? headline : withSign('good', reassurance),
     caveats: [...(isConcluded ? [] : [conclusion]), ...caveatsOf(input)],
-    worst: top && listedViolation(input, top),
-    picture,
+    worst: reassurance === undefined ? top && listedViolation(input, top) : undefined,
+    picture: reassurance === undefined ? picture : undefined,
     groups: GROUPS.map(([title, belongs]) => ({
       title,
       violations: found.filter(belongs).map((one) => listedViolation(input, one)),

@@ -1,15 +1,15 @@
 /** A campaign on one screen: is the lock safe, what is the worst that happens, and what should change. Each further defect adds its story. */
 
-import { fuzzOutcome } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines, isAnswered, limitLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
-import { coverageText, headlineOf, isMistake } from './fuzz-answer.ts'
+import { coverageText, headlineOf, isMistake, reassuranceOf } from './fuzz-answer.ts'
 import {
   adviceFor,
   againLine,
+  concluded,
   endedText,
   GUARANTEE_COLUMNS,
   indexLines,
@@ -21,19 +21,26 @@ import { eventTable, storyText } from './story-text.ts'
 import { fitsScreen, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
-/** How much of a story is shown. */
+/** How much of a report is shown. */
 interface Room {
   readonly rows: number
   readonly hasLegend: boolean
+  /** What else is left out. Hints go first, because `--help` has them too. */
+  readonly without?: readonly ('hints' | 'gaps')[]
 }
 
-/** From the most to the least. Fewer rows explain nothing: a narrow terminal has to scroll. */
+/** For a terminal that has to scroll anyway. Fewer rows explain nothing. */
+const SMALL: Room = { rows: 5, hasLegend: false }
+
+/** From the most to the least. */
 const ROOMS: readonly Room[] = [
   { rows: 9, hasLegend: true },
   { rows: 7, hasLegend: true },
   { rows: 7, hasLegend: false },
   { rows: 6, hasLegend: false },
-  { rows: 5, hasLegend: false },
+  SMALL,
+  { ...SMALL, without: ['hints'] },
+  { ...SMALL, without: ['hints', 'gaps'] },
 ]
 
 /** A violation with its story and its repair. */
@@ -55,6 +62,13 @@ const storyLines = (
   ]
 }
 
+const guaranteeLines = (one: ViolatedGuarantee, style: Style): readonly string[] =>
+  statement(
+    signOfFound(one),
+    `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${one.counterexample.sentence}`,
+    style,
+  )
+
 /** The limits that have no story here, and the guarantees that decide and that no ending explains. */
 const otherLines = (
   { algorithm }: FuzzResult,
@@ -73,62 +87,84 @@ const otherLines = (
           ...limitLines(algorithm, limits, style),
         ]),
     ...(unexplained.length === 0 ? [] : [dim('Also violated:')]),
-    ...unexplained.flatMap((one) =>
-      statement(
-        signOfFound(one),
-        `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${one.counterexample.sentence}`,
-        style,
-      ),
-    ),
+    ...unexplained.flatMap((one) => guaranteeLines(one, style)),
   ]
 }
 
-const footerLines = (input: FuzzReportInput, style: Style): readonly string[] => {
-  const { result, reference } = input
-  const { algorithm, found, guarantee, stopped } = result
-  const { dim } = style.paint
-  const [top] = found
+const coverageLines = ({ result }: FuzzReportInput, style: Style): readonly string[] => {
   const ended = endedText(result)
-  const outcome = fuzzOutcome(result)
-  const isAnswer = top !== undefined && isAnswered(top)
-  const isCutShort = isAnswer && stopped === 'found' && !isMistake(top)
   return [
-    ...indented(0, coverageText(result), style, dim),
+    ...indented(0, coverageText(result), style, style.paint.dim),
     ...(ended === undefined ? [] : statement('failed', ended, style)),
-    // The first line has said it, unless the violation does not decide the exit code.
-    ...(isAnswer && top.decides
-      ? []
-      : [conclusion({ name: algorithm.name, outcome, many: true, guarantee }, style).trimEnd()]),
-    // The command with a whole plan takes several lines.
-    ...(top === undefined || (isAnswer && top.file === undefined)
-      ? []
-      : [`${dim('show:')}  ${showLine(top, reference)}`]),
+  ]
+}
+
+/** The lines that lead to more: the page, the next option, and the command itself. */
+const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): readonly string[] => {
+  const { dim } = style.paint
+  const [top] = input.result.found
+  const isCutShort =
+    top !== undefined && isAnswered(top) && input.result.stopped === 'found' && !isMistake(top)
+  const more = isCutShort
+    ? 'more:  --until defect goes on until it finds a mistake of this lock'
+    : 'more:  --full shows each counterexample with its command, and the coverage'
+  return [
     ...indexLines(input.index, style),
-    ...indented(
-      0,
-      isCutShort
-        ? 'more:  --until defect goes on until it finds a mistake of this lock'
-        : 'more:  --full shows each counterexample with its command, and the coverage',
-      style,
-      dim,
-    ),
+    ...(hasHints || isCutShort ? indented(0, more, style, dim) : []),
     `${dim('again:')} ${againLine(input)}`,
   ]
 }
 
+const footerLines = (
+  input: FuzzReportInput,
+  { without }: Room,
+  style: Style,
+): readonly string[] => {
+  const { result, reference, index } = input
+  const [top] = result.found
+  const isAnswer = top !== undefined && isAnswered(top)
+  const hasHints = without?.includes('hints') !== true
+  // The command with a whole plan takes several lines, and the page leads to the same run.
+  const isShown =
+    top !== undefined && (!isAnswer || top.file !== undefined) && (hasHints || index === undefined)
+  return [
+    ...coverageLines(input, style),
+    // The first line has said it, unless the violation does not decide the exit code.
+    ...(isAnswer && top.decides ? [] : [conclusion(concluded(result), style).trimEnd()]),
+    ...(isShown ? [`${style.paint.dim('show:')}  ${showLine(top, reference)}`] : []),
+    ...lastLines(input, hasHints, style),
+  ]
+}
+
+/** The report of a lock that protected the data: what else it violated needs no story. */
+const reassuringPage = (input: FuzzReportInput, headline: string, style: Style): string =>
+  pageOf([
+    ...statement('good', headline, style),
+    '',
+    style.paint.dim(`Violated, but not guaranteed by ${input.result.algorithm.name}:`),
+    ...input.result.found.flatMap((one) => guaranteeLines(one, style)),
+    ...coverageLines(input, style),
+    ...lastLines(input, true, style),
+  ])
+
 /** The brief report of one lock. */
 export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
-  const { found } = input.result
-  const [top, ...rest] = found
-  const footer = footerLines(input, style)
-  if (top === undefined) return pageOf(footer)
+  const [top, ...rest] = input.result.found
+  if (top === undefined) return pageOf(footerLines(input, SMALL, style))
+  const reassurance = reassuranceOf(input.result)
+  if (reassurance !== undefined) return reassuringPage(input, reassurance, style)
   const others = rest.filter((one) => !isMistake(one))
-  const below = [
-    ...otherLines(input.result, others, isAnswered(top) && !isMistake(top), style),
-    ...footer,
-  ]
-  const page = (told: readonly ViolatedGuarantee[], room: Room): string =>
-    pageOf([...told.flatMap((one) => storyLines(input, one, room, style)), ...below])
-  const room = ROOMS.find((one) => fitsScreen(page([top], one), style)) ?? (ROOMS.at(-1) as Room)
-  return page([top, ...rest.filter(isMistake)], room)
+  const page = (told: readonly ViolatedGuarantee[], room: Room): string => {
+    const text = pageOf([
+      ...told.flatMap((one) => storyLines(input, one, room, style)),
+      ...otherLines(input.result, others, isAnswered(top) && !isMistake(top), style),
+      ...footerLines(input, room, style),
+    ])
+    return room.without?.includes('gaps') === true ? text.replaceAll(/\n+/g, '\n') : text
+  }
+  const room = ROOMS.find((one) => fitsScreen(page([top], one), style)) ?? SMALL
+  const mistakes = rest.filter(isMistake)
+  // Several stories need more than a screen anyway.
+  const isLong = mistakes.length > 0 && room.without !== undefined
+  return page([top, ...mistakes], isLong ? SMALL : room)
 }

@@ -1,0 +1,153 @@
+/** The questions of somebody with a class of their own. Each is answered by one command of the README, on one screen. */
+
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { blocksOf } from './helpers/markdown.ts'
+import { notBuilt, outsideProject } from './helpers/outside-project.ts'
+import type { OutsideProject } from './helpers/outside-project.ts'
+
+const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8')
+
+/** The commands of the README by their questions. */
+const COMMANDS = new Map(
+  blocksOf(read(import.meta.dirname, '../README.md'))
+    .filter(({ marks }) => marks.has('questions'))
+    .flatMap(({ text }) => text.trimEnd().split('\n'))
+    .map((line) => line.split(/\s+# /).toReversed() as [string, string]),
+)
+
+const CLASS = read(import.meta.dirname, 'service/redis-lock.ts')
+/** Deletes the key, whichever client has the lock. */
+const BLIND = CLASS.replace(
+  /await this\.redis\.eval\(`\$\{IF_MINE\} return redis\.call\('del'.*/,
+  'await this.redis.del(this.key)',
+)
+const FACTS = "export const locksim = { service: { persistence: 'always', replication: 'none' } }\n"
+
+/** The lines that a text takes in a terminal of 80 columns. */
+const heightOf = (text: string): number =>
+  text
+    .trimEnd()
+    .split('\n')
+    .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0)
+
+describe.skipIf(notBuilt)('with a class of one’s own', () => {
+  let project: OutsideProject
+  const commit = (): void => {
+    const line = 'git add . && git -c user.name=a -c user.email=a@example.com commit -qm change'
+    expect(project.shell(line).status).toBe(0)
+  }
+  /** Runs a command whose answer must fit on one screen. */
+  const screenOf = (command: string) => {
+    const { status, out, err } = project.shell(command)
+    expect(err).toBe('')
+    expect(heightOf(out), out).toBeLessThanOrEqual(24)
+    return { status, text: out.replaceAll(/\s+/g, ' ') }
+  }
+  const ask = (question: string, more = '') => {
+    expect([...COMMANDS.keys()]).toContain(question)
+    return screenOf(`${COMMANDS.get(question)} ${more}`)
+  }
+  beforeAll(() => {
+    project = outsideProject(['ioredis'])
+    project.write('my-lock.ts', BLIND)
+    project.write('.gitignore', 'node_modules\n')
+    project.shell('git init -q && npx locksim new --real ./my-lock.ts')
+    commit()
+  })
+  afterAll(() => project.remove())
+
+  it('is it safe?', () => {
+    const { status, text } = ask('is it safe?')
+    expect(text).toMatch(/^✗ my-lock has a mistake: client-\d removes the lock of client-\d/)
+    expect(text).toContain('Limits of its kind:')
+    expect(status).toBe(1)
+  })
+
+  it('what do I change?', () => {
+    const { text } = ask('what do I change?')
+    expect(text).toMatch(/del → redis: 1 \(my-lock\.ts:37\)/i)
+    expect(text).toContain('fix: compare the owner and delete in one step')
+  })
+
+  it('did it help?', () => {
+    project.write('my-lock.ts', CLASS)
+    const { status, text } = ask('did it help?', '--runs 200')
+    expect(text).toMatch(/^✓ my-lock is no worse than HEAD .* no longer has the mistake ends-other/)
+    expect(status).toBe(0)
+    commit()
+  })
+
+  it('how do I keep it?', () => {
+    const { status, text } = ask('how do I keep it?')
+    expect(text).toMatch(/^\.\/my-lock\.sim\.ts is recorded: .* ✓ held in 200 runs: .*ownership/)
+    expect(text).not.toContain('better fix')
+    expect(status).toBe(0)
+    commit()
+  })
+
+  it('has a workflow whose check passes, and fails when the mistake is back', () => {
+    const workflow = read(project.folder, '.github/workflows/locks.yml')
+    const [check = ''] = /npx locksim check .*/.exec(workflow) ?? []
+    expect(project.shell(check).status).toBe(0)
+    project.write('my-lock.ts', BLIND)
+    const { status, out } = project.shell(check)
+    expect(out).toMatch(/^::error file=my-lock\.ts,line=37/m)
+    expect(status).toBe(1)
+  })
+
+  it('does not accept that mistake by being set up again', () => {
+    const { status, err } = project.shell(COMMANDS.get('how do I keep it?') ?? '')
+    expect(err).toContain('is recorded in counterexamples already; nothing was written')
+    expect(status).toBe(2)
+  })
+
+  it('is told on one screen that the change made it worse', () => {
+    const { status, text } = ask('did it help?', '--runs 200')
+    expect(text).toMatch(/^✗ my-lock is worse than HEAD: it has the mistake ends-other/)
+    expect(status).toBe(1)
+    project.write('my-lock.ts', CLASS)
+  })
+
+  it('what do I show my team?', () => {
+    const { text } = ask('what do I show my team?', '--runs 100 --out found')
+    const answer = 'my-lock: no mistake found, but it does not protect your data on its own.'
+    expect(text).toMatch(new RegExp(`^✗ ${answer} .* html: report/index.html `))
+    expect(read(project.folder, 'report/index.html')).toContain(answer)
+  })
+
+  it('sees that facts in the module remove the limits that they rule out', () => {
+    project.write('my-lock.sim.ts', read(project.folder, 'my-lock.sim.ts') + FACTS)
+    const { status, text } = ask('did it help?', '--runs 150')
+    expect(text).toMatch(
+      /^✓ .* no longer has the limits (forgets and failover|failover and forgets)/,
+    )
+    expect(status).toBe(0)
+  })
+
+  it('is told that a lock with tokens on such servers protects the data', () => {
+    project.write('fenced-lock.ts', read(import.meta.dirname, 'examples/fenced-lock.ts'))
+    const module = read(import.meta.dirname, 'examples/fenced-lock.sim.ts')
+    project.write('fenced-lock.sim.ts', module + FACTS)
+    const command = 'npx locksim fuzz ./fenced-lock.sim.ts --runs 150 --fencing all'
+    const { status, text } = screenOf(`${command} --html fenced`)
+    const answer = 'fenced-lock: no mistake found, and it protected your data in these runs'
+    expect(text.startsWith(`✓ ${answer}`), text).toBe(true)
+    expect(text).toContain('150 runs with persistence=always, replication=none')
+    expect(read(project.folder, 'fenced/index.html')).toContain(answer)
+    expect(status).toBe(0)
+    const forgetful = project.shell(`${command} --service persistence=none`)
+    expect(forgetful.out).toMatch(/^✗ .*restarts/s)
+    expect(forgetful.status).toBe(1)
+  })
+
+  it('is told which fact in the module is misspelled', () => {
+    const module = read(project.folder, 'my-lock.sim.ts')
+    project.write('my-lock.sim.ts', module.replace('persistence', 'persistance'))
+    const { status, err } = project.shell('npx locksim new --ci ./my-lock.sim.ts --dir other')
+    expect(err).toMatch(/my-lock\.sim\.ts: locksim\.service .*did you mean "persistence"/)
+    expect(status).toBe(2)
+    expect(existsSync(join(project.folder, 'other'))).toBe(false)
+  })
+})
