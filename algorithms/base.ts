@@ -68,6 +68,8 @@ export type Views<Needed extends Needs> = {
 /** Name, sources, claims, services and parameters of a lock or commit protocol. */
 export interface AlgorithmBase<Needed extends Needs, Definitions extends ParameterDefinitions> {
   readonly name: string
+  /** Its earlier name, from which its random plans are still drawn, so that seeds and recorded verdicts stay valid. */
+  readonly drawnAs?: string
   /** One line for lists. */
   readonly summary: string
   /** The documentation, source code or articles that the steps follow, each with its version or date, e.g. `ShedLock 7.9 README`. */

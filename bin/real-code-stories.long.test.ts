@@ -1,6 +1,14 @@
 /** What the command line says about real code whose jobs share a process, or that has its own `work`. */
 
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -189,5 +197,33 @@ describe('work that exclusion/effect cannot judge', () => {
   it.each(['slow-holder', 'late-write'])('skips %s, and says what it needs', async (scenario) => {
     const { text } = await said('run', inRedis, '--scenario', scenario)
     expect(text).toMatch(/does not apply to in-redis: its work would have to .* with fetch or http/)
+  })
+})
+
+describe('a lock in index.sim.ts', () => {
+  const named = (name: string, more = ''): string => {
+    mkdirSync(join(folder, name))
+    return moduleOf(`${name}/index`, keyLock(more))
+  }
+  const before = named('before', "export const locksim = { name: 'index' }")
+  const now = named('jobs')
+
+  it('has the name of its folder, and the runs that it had under the name "index"', async () => {
+    const runOf = async (lock: string) => {
+      const { out } = await locksim(['run', lock, '--seed', '7', '--json'])
+      const { algorithm, hash } = JSON.parse(out) as { algorithm: string; hash: string }
+      return { algorithm, hash }
+    }
+    expect(await runOf(now)).toEqual({ ...(await runOf(before)), algorithm: 'jobs' })
+  })
+
+  it('matches what was recorded under that name', async () => {
+    const saved = join(folder, 'before/saved')
+    mkdirSync(saved)
+    await said('check', saved, '--update', '--only', before, '--runs', '20', '--workers', '1')
+    cpSync(saved, join(folder, 'jobs/saved'), { recursive: true })
+    const { code, text } = await said('check', join(folder, 'jobs/saved'), '--workers', '1')
+    expect(code).toBe(0)
+    expect(text).toContain('jobs/index.sim.ts')
   })
 })

@@ -147,7 +147,7 @@ export const planDrawer = (
   // A fault class is drawn for the lock with its default number of servers.
   const setups = menu.isOneClass ? [usual] : setupsOf(algorithm, usual)
   return (seed) => {
-    const stream = randomChoice(seed).stream(`plan/${algorithm.name}`)
+    const stream = randomChoice(seed).stream(`plan/${algorithm.drawnAs ?? algorithm.name}`)
     const setup = pickOne(stream, setups)
     const { shape, drawn } = drawSwarm(stream, setup, menu)
     const plan = filledPlan({

@@ -12,7 +12,7 @@ export const installCommands = (others: readonly string[] = []): readonly string
   const install = (locksim: string) => ['npm install -D', locksim, ...others].join(' ')
   return IS_PUBLISHED
     ? [install('locksim')]
-    : ['npm pack ../locksim', install(`./locksim-${VERSION}.tgz`)]
+    : ['npm pack --quiet ../locksim', install(`./locksim-${VERSION}.tgz`)]
 }
 
 /** The tarball from which a project has installed locksim, which CI needs too; undefined if it has it from elsewhere. */

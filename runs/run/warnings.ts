@@ -93,6 +93,10 @@ const processEnded = (plan: Plan, facts: readonly FactEvent[]): readonly Remark[
   return [{ kind: 'process-ended', node, atMs, message }]
 }
 
+/** The kind of error in such a warning, or the whole reason if it is no error: `MaxRetriesPerRequestError`. */
+export const reasonOfEnd = (message: string): string =>
+  message.replace(/^.*? ended itself at [\d.]+ ms: /, '').replace(/^(\w*Error): .*/s, '$1')
+
 /** The warnings about a run, from its facts and its end. */
 export const remarksOf = (
   plan: Plan,

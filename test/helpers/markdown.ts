@@ -6,7 +6,7 @@ import { join } from 'node:path'
 /** A fenced block. A comment on the line above it says how to test it: `<!-- exit 1 -->`. */
 export interface Block {
   readonly language: string
-  /** Its marks, by name: `exit`, `file`, `output`, `faults`, `source`, `table`, `outside`, `install`, `edit`. */
+  /** Its marks, by name: `exit`, `file`, `output`, `faults`, `source`, `table`, `outside`, `questions`, `install`, `edit`. */
   readonly marks: ReadonlyMap<string, string>
   readonly text: string
   /** The position of `text` in the page. */

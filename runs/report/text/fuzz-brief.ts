@@ -25,9 +25,15 @@ import type { Style } from './style.ts'
 interface Room {
   readonly rows: number
   readonly hasLegend: boolean
-  /** What else is left out. Hints go first, because `--help` has them too. */
-  readonly without?: readonly ('hints' | 'gaps')[]
+  /** How many of `SAVINGS` are used. */
+  readonly savings?: number
 }
+
+/** What is left out if the shortest story does not fit, in this order. `--full` has it all. */
+const SAVINGS = ['details', 'hints', 'gaps', 'limits'] as const
+
+const isWithout = ({ savings = 0 }: Room, what: (typeof SAVINGS)[number]): boolean =>
+  SAVINGS.indexOf(what) < savings
 
 /** For a terminal that has to scroll anyway. Fewer rows explain nothing. */
 const SMALL: Room = { rows: 5, hasLegend: false }
@@ -39,17 +45,17 @@ const ROOMS: readonly Room[] = [
   { rows: 7, hasLegend: false },
   { rows: 6, hasLegend: false },
   SMALL,
-  { ...SMALL, without: ['hints'] },
-  { ...SMALL, without: ['hints', 'gaps'] },
+  ...SAVINGS.map((_saving, index) => ({ ...SMALL, savings: index + 1 })),
 ]
 
 /** A violation with its story and its repair. */
 const storyLines = (
   input: FuzzReportInput,
   one: ViolatedGuarantee,
-  { rows, hasLegend }: Room,
+  room: Room,
   style: Style,
 ): readonly string[] => {
+  const { rows, hasLegend } = room
   const [headline = '', cause] = headlineOf(input, one)
   const story = highlightsOf(input.storyOf(one), one.guarantee, rows)
   return [
@@ -57,7 +63,7 @@ const storyLines = (
     ...(cause === undefined ? [] : indented(2, cause, style)),
     '',
     (hasLegend ? storyText : eventTable)(story, style),
-    ...fixLines(adviceFor(input, one), input.docs, style),
+    ...fixLines(adviceFor(input, one), input.docs, style, { isBrief: isWithout(room, 'details') }),
     '',
   ]
 }
@@ -73,26 +79,27 @@ const guaranteeLines = (one: ViolatedGuarantee, style: Style): readonly string[]
 const otherLines = (
   { algorithm }: FuzzResult,
   others: readonly ViolatedGuarantee[],
-  isAfterLimit: boolean,
+  { isAfterLimit, room }: { readonly isAfterLimit: boolean; readonly room: Room },
   style: Style,
 ): readonly string[] => {
   const { dim } = style.paint
   const limits = others.filter(isAnswered).map((one) => ({ ...one, sign: signOfFound(one) }))
+  const names = [...new Set(limits.map(({ ending }) => ending.name))]
+  const title = `${isAfterLimit ? 'Other limits' : 'Limits'} of its kind:`
   const unexplained = others.filter(({ decides, ending }) => decides && ending === undefined)
   return [
     ...(limits.length === 0
       ? []
-      : [
-          dim(`${isAfterLimit ? 'Other limits' : 'Limits'} of its kind:`),
-          ...limitLines(algorithm, limits, style),
-        ]),
+      : isWithout(room, 'limits')
+        ? indented(0, `${title} ${names.join(', ')} (see --full)`, style)
+        : [dim(title), ...limitLines(algorithm, limits, style)]),
     ...(unexplained.length === 0 ? [] : [dim('Also violated:')]),
     ...unexplained.flatMap((one) => guaranteeLines(one, style)),
   ]
 }
 
-const coverageLines = ({ result }: FuzzReportInput, style: Style): readonly string[] => {
-  const ended = endedText(result)
+const coverageLines = ({ result }: FuzzReportInput, room: Room, style: Style): readonly string[] => {
+  const ended = endedText(result, { isBrief: isWithout(room, 'details') })
   return [
     ...indented(0, coverageText(result), style, style.paint.dim),
     ...(ended === undefined ? [] : statement('failed', ended, style)),
@@ -117,18 +124,18 @@ const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): rea
 
 const footerLines = (
   input: FuzzReportInput,
-  { without }: Room,
+  room: Room,
   style: Style,
 ): readonly string[] => {
   const { result, reference, index } = input
   const [top] = result.found
   const isAnswer = top !== undefined && isAnswered(top)
-  const hasHints = without?.includes('hints') !== true
+  const hasHints = !isWithout(room, 'hints')
   // The command with a whole plan takes several lines, and the page leads to the same run.
   const isShown =
     top !== undefined && (!isAnswer || top.file !== undefined) && (hasHints || index === undefined)
   return [
-    ...coverageLines(input, style),
+    ...coverageLines(input, room, style),
     // The first line has said it, unless the violation does not decide the exit code.
     ...(isAnswer && top.decides ? [] : [conclusion(concluded(result), style).trimEnd()]),
     ...(isShown ? [`${style.paint.dim('show:')}  ${showLine(top, reference)}`] : []),
@@ -143,7 +150,7 @@ const reassuringPage = (input: FuzzReportInput, headline: string, style: Style):
     '',
     style.paint.dim(`Violated, but not guaranteed by ${input.result.algorithm.name}:`),
     ...input.result.found.flatMap((one) => guaranteeLines(one, style)),
-    ...coverageLines(input, style),
+    ...coverageLines(input, SMALL, style),
     ...lastLines(input, true, style),
   ])
 
@@ -157,14 +164,14 @@ export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
   const page = (told: readonly ViolatedGuarantee[], room: Room): string => {
     const text = pageOf([
       ...told.flatMap((one) => storyLines(input, one, room, style)),
-      ...otherLines(input.result, others, isAnswered(top) && !isMistake(top), style),
+      ...otherLines(input.result, others, { isAfterLimit: isAnswered(top) && !isMistake(top), room }, style),
       ...footerLines(input, room, style),
     ])
-    return room.without?.includes('gaps') === true ? text.replaceAll(/\n+/g, '\n') : text
+    return isWithout(room, 'gaps') ? text.replaceAll(/\n+/g, '\n') : text
   }
   const room = ROOMS.find((one) => fitsScreen(page([top], one), style)) ?? SMALL
   const mistakes = rest.filter(isMistake)
   // Several stories need more than a screen anyway.
-  const isLong = mistakes.length > 0 && room.without !== undefined
+  const isLong = mistakes.length > 0 && room.savings !== undefined
   return page([top, ...mistakes], isLong ? SMALL : room)
 }

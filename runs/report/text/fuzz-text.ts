@@ -9,6 +9,7 @@ import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { withStatedText } from '../../plan/service-options.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
+import { reasonOfEnd } from '../../run/warnings.ts'
 import { adviceOn } from '../../story/advice.ts'
 import type { Advice } from '../../story/advice.ts'
 import type { Story } from '../../story/story.ts'
@@ -159,10 +160,12 @@ export const runsText = ({ runs, service, coverage: { contended }, stopped }: Fu
   `${countOf(runs, 'run')}${withStatedText(service)}${STOPPED[stopped]}; clients competed in ${share(contended, runs)} of them`
 
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
-export const endedText = ({ processEnded, runs }: FuzzResult): string | undefined =>
-  processEnded.first === undefined
-    ? undefined
-    : `its own code ended a process in ${numeral(processEnded.runs)} of ${countOf(runs, 'run')}: ${processEnded.first.message}`
+export const endedText = (
+  { processEnded: { first, runs: ended }, runs }: FuzzResult,
+  { isBrief = false } = {},
+): string | undefined =>
+  first &&
+  `its own code ended a process in ${numeral(ended)} of ${countOf(runs, 'run')}: ${isBrief ? reasonOfEnd(first.message) : first.message}`
 
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
 export const incompleteTexts = (result: FuzzResult): readonly string[] => {

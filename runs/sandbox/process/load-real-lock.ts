@@ -3,8 +3,10 @@
 import { basename } from 'node:path'
 import { algorithms } from '#algorithms'
 import type { AnyLock } from '#algorithms'
+import { given } from '../../plan/defaults.ts'
 import { checkStated } from '../../plan/service-options.ts'
 import { checkAlgorithm } from '../load/check-shape.ts'
+import { nameOfIndex } from '../load/index-name.ts'
 import { inspectModule } from './module.ts'
 import { observe } from './observe.ts'
 import { realLock } from './real-lock.ts'
@@ -16,9 +18,11 @@ interface LoadedRealLock {
   readonly files: readonly string[]
 }
 
-/** The default name: `my-lock` for `my-lock.sim.ts`; `redlock.sim` if there is a built-in lock `redlock`. */
+const stemOf = (file: string): string => basename(file).replace(/(?:\.sim)?\.\w+$/, '')
+
+/** The default name: `my-lock` for `my-lock.sim.ts`; its package for `index.sim.ts`; `redlock.sim` if there is a built-in lock `redlock`. */
 const nameFrom = (file: string): string => {
-  const name = basename(file).replace(/(?:\.sim)?\.\w+$/, '')
+  const name = stemOf(file) === 'index' ? nameOfIndex(file) : stemOf(file)
   return algorithms.some((known) => known.name === name) ? `${name}.sim` : name
 }
 
@@ -35,7 +39,8 @@ export const loadRealLock = (path: string, file: string, exportName?: string): L
     const observed = realLock(observe(path, file, declared, { name, functions, exportName }))
     const { service: statedOptions } = declared
     checkStated(`${path}: locksim.service`, [observed], statedOptions)
-    return statedOptions === undefined ? observed : { ...observed, statedOptions }
+    const drawnAs = declared.name === undefined && stemOf(file) === 'index' ? 'index' : undefined
+    return { ...observed, ...given({ statedOptions, drawnAs }) }
   })
   return { lock: checkAlgorithm(lock, path) as AnyLock, files }
 }
