@@ -259,7 +259,7 @@ describe.skipIf(chromium === undefined)(
       const page = await open(await addressOf({ lesson: 4, played: { plan } }))
       await showsRun(page, run(parsePlan(plan)).hash)
       await page.getByRole('switch', { name: 'Fencing' }).check()
-      await page.getByText('✓ Step 4 of 5').waitFor()
+      expect(await page.locator('.lesson.done').innerText()).toContain('✓ Step 4 of 5')
     })
 
     it('had no errors in all of this', () => {

@@ -25,7 +25,7 @@ export interface ListedViolation extends SignedText {
 }
 
 /** The violations of one kind: mistakes, limits or others. */
-export interface ViolationGroup {
+interface ViolationGroup {
   readonly title: string
   readonly violations: readonly ListedViolation[]
 }

@@ -12,7 +12,7 @@ import type { FuzzReportInput } from '../text/fuzz-text.ts'
 import { lockSection, untestedSection, withSign } from './lock-section.ts'
 
 /** The campaign of one lock, with the picture of its first counterexample. */
-export interface PicturedCampaign {
+interface PicturedCampaign {
   readonly input: FuzzReportInput
   readonly picture: Picture | undefined
 }

@@ -102,8 +102,8 @@ export const fuzzJsonSchema = v.object({
   found: v.array(found),
   /** One for each lock. */
   coverage: v.array(coverage),
-  /** The page with the answer that `--html` wrote, or null. */
-  html: v.nullable(text),
+  /** The page with the answer that `--html` wrote, or null. Missing in the output of earlier versions. */
+  html: v.optional(v.nullable(text)),
 })
 
 type FuzzJson = ReadonlyDeep<v.InferInput<typeof fuzzJsonSchema>>
