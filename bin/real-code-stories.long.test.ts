@@ -67,7 +67,7 @@ describe('jobs of one process', () => {
     expect(text).toContain(`shared: ${JOBS}; `)
     expect(text).toContain('create it in acquire() in shared.sim.ts')
     expect(readFileSync(page, 'utf8')).toContain('are jobs of one process')
-    expect(readFileSync(page, 'utf8')).toContain('sharesProcess: false')
+    expect(readFileSync(page, 'utf8')).toContain('jobs share an object or other state')
   })
 
   it('are named by fuzz, with the same fix', async () => {
@@ -104,6 +104,13 @@ const PAYMENTS = `export const services = { payments: (request, data) => {
 const CHARGE = `await fetch('http://payments/charge', { method: 'POST' })`
 const withWork = (name: string, body: string): string =>
   moduleOf(name, keyLock(`export const work = async () => { ${body} }\n${PAYMENTS}`))
+
+describe('a lock that does not renew its lease', () => {
+  it('is not taken for one that does because its own work is short', async () => {
+    const { text } = await said('describe', withWork('short', CHARGE), '--seeds', '1')
+    expect(text).toContain('It is not renewed while the lock is held.')
+  })
+})
 
 describe('a module whose work reads an invoice and charges it', () => {
   const invoice = withWork(

@@ -239,7 +239,8 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
       // The steps for a separate project are tested in test/outside.long.test.ts.
       const isInstall = marks.has('install')
       if (isInstall) generated(block, `${installCommands().join('\n')}\n`)
-      if (language === 'sh' && !isInstall && !marks.has('outside') && !marks.has('questions')) await doShell(block)
+      if (language === 'sh' && !isInstall && !marks.has('outside') && !marks.has('questions'))
+        await doShell(block)
       if (language === 'json') doJson(block)
       if (language === 'diff') edit(marks.get('edit') ?? '', block.text)
       if (output !== undefined) generated(block, excerpt(lastOutput, output))

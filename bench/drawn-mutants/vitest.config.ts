@@ -4,10 +4,13 @@ import { defineConfig } from 'vitest/config'
 
 import base from '../../vitest.config.ts'
 
+// Projects would bring their own lists of files.
+const { projects: _projects, ...settings } = base.test ?? {}
+
 export default defineConfig({
   ...base,
   test: {
-    ...base.test,
+    ...settings,
     include: [
       'checkers/*.test.ts',
       'runs/report/**/*.test.ts',

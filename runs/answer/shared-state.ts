@@ -21,7 +21,7 @@ const aimedAt = (lock: AnyLock, { name }: Ending): readonly Plan[] =>
   })
 
 const repairFor = ({ sources: [module] }: AnyLock): Repair => ({
-  text: `give each job its own state, such as owner value or connection. If your jobs have a lock object each, create it in acquire() in ${module}; if they never share a process, set sharesProcess: false`,
+  text: `the jobs share an object or other state: give each its own. If yours have a lock each, create it in acquire() in ${module}`,
   brief: 'separate state for each job',
 })
 

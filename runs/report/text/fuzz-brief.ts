@@ -25,15 +25,13 @@ import type { Style } from './style.ts'
 interface Room {
   readonly rows: number
   readonly hasLegend: boolean
-  /** How many of `SAVINGS` are used. */
-  readonly savings?: number
+  /** What else is left out. `--full` has it all. */
+  readonly without?: readonly Part[]
 }
 
-/** What is left out if the shortest story does not fit, in this order. `--full` has it all. */
-const SAVINGS = ['details', 'hints', 'gaps', 'limits'] as const
+type Part = 'details' | 'hints' | 'gaps' | 'limits'
 
-const isWithout = ({ savings = 0 }: Room, what: (typeof SAVINGS)[number]): boolean =>
-  SAVINGS.indexOf(what) < savings
+const isWithout = ({ without = [] }: Room, part: Part): boolean => without.includes(part)
 
 /** For a terminal that has to scroll anyway. Fewer rows explain nothing. */
 const SMALL: Room = { rows: 5, hasLegend: false }
@@ -45,7 +43,11 @@ const ROOMS: readonly Room[] = [
   { rows: 7, hasLegend: false },
   { rows: 6, hasLegend: false },
   SMALL,
-  ...SAVINGS.map((_saving, index) => ({ ...SMALL, savings: index + 1 })),
+  { ...SMALL, without: ['details'] },
+  { ...SMALL, without: ['details', 'hints'] },
+  { ...SMALL, without: ['details', 'hints', 'gaps'] },
+  { ...SMALL, without: ['details', 'hints', 'limits'] },
+  { ...SMALL, without: ['details', 'hints', 'limits', 'gaps'] },
 ]
 
 /** A violation with its story and its repair. */
@@ -98,7 +100,11 @@ const otherLines = (
   ]
 }
 
-const coverageLines = ({ result }: FuzzReportInput, room: Room, style: Style): readonly string[] => {
+const coverageLines = (
+  { result }: FuzzReportInput,
+  room: Room,
+  style: Style,
+): readonly string[] => {
   const ended = endedText(result, { isBrief: isWithout(room, 'details') })
   return [
     ...indented(0, coverageText(result), style, style.paint.dim),
@@ -122,11 +128,7 @@ const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): rea
   ]
 }
 
-const footerLines = (
-  input: FuzzReportInput,
-  room: Room,
-  style: Style,
-): readonly string[] => {
+const footerLines = (input: FuzzReportInput, room: Room, style: Style): readonly string[] => {
   const { result, reference, index } = input
   const [top] = result.found
   const isAnswer = top !== undefined && isAnswered(top)
@@ -164,7 +166,12 @@ export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
   const page = (told: readonly ViolatedGuarantee[], room: Room): string => {
     const text = pageOf([
       ...told.flatMap((one) => storyLines(input, one, room, style)),
-      ...otherLines(input.result, others, { isAfterLimit: isAnswered(top) && !isMistake(top), room }, style),
+      ...otherLines(
+        input.result,
+        others,
+        { isAfterLimit: isAnswered(top) && !isMistake(top), room },
+        style,
+      ),
       ...footerLines(input, room, style),
     ])
     return isWithout(room, 'gaps') ? text.replaceAll(/\n+/g, '\n') : text
@@ -172,6 +179,6 @@ export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
   const room = ROOMS.find((one) => fitsScreen(page([top], one), style)) ?? SMALL
   const mistakes = rest.filter(isMistake)
   // Several stories need more than a screen anyway.
-  const isLong = mistakes.length > 0 && room.savings !== undefined
+  const isLong = mistakes.length > 0 && room.without !== undefined
   return page([top, ...mistakes], isLong ? SMALL : room)
 }

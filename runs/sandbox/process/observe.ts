@@ -195,7 +195,10 @@ export const observe = (
   const observedWork = base.functions.has('work') ? workIn(calm.events, changesRedis) : undefined
   const known = withSharing({ ...seen, observedWork }, declared)
   if (declared.renews !== undefined || leaseMs > LEASE_MAX_MS) return known
-  // Works for one and a half leases: the key still exists only if the lease was renewed.
-  const long = refusing(path, () => calmRun(known, Math.ceil(leaseMs * 1.5), 'releasing'))
+  // Works for one and a half leases: the key still exists only if the lease was renewed. Its own work may be shorter.
+  const functions = new Set([...known.functions].filter((name) => name !== 'work'))
+  const long = refusing(path, () =>
+    calmRun({ ...known, functions }, Math.ceil(leaseMs * 1.5), 'releasing'),
+  )
   return { ...known, renews: long.left.includes(found.name) }
 }
