@@ -2,9 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { INDEX_FILE } from '../runs/explore/campaign-page.ts'
 import { fileError, makeWritable, writeWhole } from '../runs/files/text-file.ts'
-import { InputError } from '../runs/plan/errors.ts'
 import { campaignPageOf } from '../runs/report/html/campaign-summary.ts'
 import type { CampaignPageInput } from '../runs/report/html/campaign-summary.ts'
 import { CAMPAIGN_BEGINS, loadCampaignText } from '../runs/report/html/campaign-text.ts'
@@ -28,18 +26,14 @@ const isForeign = (path: string): boolean => {
 }
 
 /**
- * Prepares the folder before the campaign runs.
+ * Prepares the folder before the campaign runs. If it has an `index.html` that no campaign wrote, the page gets another name.
  *
- * @throws InputError if it cannot be written, or has an index that no campaign wrote
+ * @throws InputError if it cannot be written
  */
 export const openIndex = async (folder: string): Promise<CampaignIndex> => {
   makeWritable(folder)
-  const path = join(folder, INDEX_FILE)
-  if (isForeign(path)) {
-    throw new InputError(
-      `${path} exists and was not written by locksim fuzz; move it, or choose another folder for --html`,
-    )
-  }
+  let path = join(folder, 'index.html')
+  for (let number = 2; isForeign(path); number++) path = join(folder, `index-${number}.html`)
   const textOf = await loadCampaignText()
   return { path, write: (input) => writeWhole(path, textOf(campaignPageOf(input))) }
 }

@@ -1,6 +1,6 @@
 /** `fuzz --html`, `check --html` and `diff --html`: a page for each counterexample, so that CI can keep them. */
 
-import { basename, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import { causeNameOf } from '../runs/campaign/fuzz-outcome.ts'
 import type { FoundDifference } from '../runs/campaign/diff-jobs.ts'
@@ -9,7 +9,6 @@ import type { LockCheck } from '../runs/check/check-lock.ts'
 import type { CheckResult } from '../runs/check/check-folder.ts'
 import type { CheckDifference } from '../runs/check/differences.ts'
 import { planToShow } from '../runs/check/plan-to-show.ts'
-import { INDEX_FILE } from '../runs/explore/campaign-page.ts'
 import { asFileName, fileNameOf } from '../runs/files/counterexample-file.ts'
 import { writeWhole } from '../runs/files/text-file.ts'
 import { pageDataOf, writeHtmlReport } from '../runs/html-report.ts'
@@ -41,9 +40,9 @@ const writePage = (
   return writeHtmlReport(folder, name, result, options)
 }
 
-/** Writes a page for each counterexample, named as its file would be. Returns the result with their paths, and the picture of the first. */
+/** Writes a page for each counterexample beside the index, named as its file would be. Returns the result with their paths, and the picture of the first. */
 export const withPages = (
-  folder: string,
+  index: string,
   result: FuzzResult,
 ): { readonly result: FuzzResult; readonly picture: Picture | undefined } => {
   let picture: Picture | undefined
@@ -52,8 +51,8 @@ export const withPages = (
     const name = basename(fileNameOf(counterexample, causeNameOf(one, result.found)), '.json')
     const { result: run, events } = recordedRun(parsePlan(counterexample.plan), result.algorithm)
     const page = pageDataOf(run, { events, guarantee })
-    const html = join(folder, `${name}.html`)
-    writeWhole(html, pageText({ ...page, index: INDEX_FILE }))
+    const html = join(dirname(index), `${name}.html`)
+    writeWhole(html, pageText({ ...page, index: basename(index) }))
     picture ??= page.picture
     return { ...one, html }
   })

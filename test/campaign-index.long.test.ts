@@ -57,15 +57,15 @@ describe('fuzz --html', () => {
     expect(readFileSync(indexOf('twice'), 'utf8')).toBe(first)
   })
 
-  it('refuses a folder with an index that it did not write, before it runs', async () => {
+  it('leaves an index alone that it did not write, and names its own', async () => {
     const mine = '<!doctype html>\n<title>My site</title>'
     mkdirSync(join(root, 'site'))
     writeFileSync(indexOf('site'), mine)
-    const { code, out, err } = await fuzz(ONE, 'site')
-    expect([code, out]).toEqual([2, ''])
-    expect(err).toContain('index.html exists and was not written by locksim fuzz')
-    expect(readdirSync(join(root, 'site'))).toEqual(['index.html'])
+    const { out } = await fuzz(ONE, 'site')
+    expect(out).toMatch(/^html: .*index-2\.html$/m)
     expect(readFileSync(indexOf('site'), 'utf8')).toBe(mine)
+    const page = readdirSync(join(root, 'site')).find((name) => !name.startsWith('index')) ?? ''
+    expect(readFileSync(join(root, 'site', page), 'utf8')).toContain('index-2.html')
   })
 })
 

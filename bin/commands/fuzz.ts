@@ -128,16 +128,16 @@ export const command = defineCommand<FuzzOptions>({
       request.timeMs === undefined
         ? commandLine(['fuzz', ...names, ...words, ...fuzzOptions(request)])
         : undefined
-    if (html !== undefined) {
+    if (index !== undefined) {
       const { withPages } = await import('../counterexample-pages.ts')
-      const written = results.map((result) => withPages(html, result))
+      const written = results.map((result) => withPages(index.path, result))
       results = written.map(({ result }) => result)
       const campaigns = written.map(({ result, picture }) => ({
         input: pageOf(result, request),
         picture,
       }))
       const unreached = locks.filter((lock) => !results.some(({ algorithm }) => algorithm === lock))
-      index?.write({ campaigns, unreached, skipped, everyLock, again })
+      index.write({ campaigns, unreached, skipped, everyLock, again })
     }
     // If every lock was run, those that are wrong on purpose do not count.
     const counted = results.filter(({ algorithm }) => !everyLock || algorithm.canary !== true)

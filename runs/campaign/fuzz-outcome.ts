@@ -2,6 +2,8 @@
 
 import type { GuaranteeName } from '#checkers'
 import { ENDING_NAMES, isDefect } from '../answer/endings.ts'
+import { HARMFUL } from '../answer/hold-failures.ts'
+import { explainedBy } from '../answer/how-it-ended.ts'
 import { campaignOutcome } from '../explore/campaign-outcome.ts'
 import type { CampaignOutcome } from '../explore/campaign-outcome.ts'
 import { EXIT } from '../run/outcome.ts'
@@ -72,6 +74,20 @@ export const hasOwnTrouble = ({
   found,
 }: FuzzResult): boolean =>
   mishapCount + nondeterminism.length > 0 || (neverReleased.runs > 0 && found.length === 0)
+
+/** Whether a campaign has run to its end, has tested the data in the store, and has found nothing that does harm. */
+export const hasProtectedData = (result: FuzzResult): boolean => {
+  const { found, coverage, stopped } = result
+  const isHarmless = ({ guarantee, repair }: ViolatedGuarantee): boolean =>
+    repair === undefined && !HARMFUL.includes(explainedBy(guarantee))
+  return (
+    (coverage.verdicts['exclusion/effect']?.held ?? 0) > 0 &&
+    (stopped === 'runs' || stopped === 'time') &&
+    fuzzExitCode(result) === EXIT.held &&
+    warningsIn(result).length === 0 &&
+    found.every(isHarmless)
+  )
+}
 
 type Caused = Pick<ViolatedGuarantee, 'guarantee' | 'counterexample' | 'anyLease' | 'ending'>
 

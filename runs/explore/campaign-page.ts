@@ -2,9 +2,6 @@
 
 import type { Picture } from '../story/picture/picture.ts'
 
-/** The name of the page, in the folder with the pages of its counterexamples. */
-export const INDEX_FILE = 'index.html'
-
 /** A sentence with the sign that the terminal gives it. */
 export interface SignedText {
   readonly sign: string

@@ -2,11 +2,8 @@
 
 import { countOf } from '#checkers'
 import { isDefect, TOKENS } from '../../answer/endings.ts'
-import { HARMFUL } from '../../answer/hold-failures.ts'
-import { explainedBy } from '../../answer/how-it-ended.ts'
-import { fuzzExitCode, untestedIn, warningsIn } from '../../campaign/fuzz-outcome.ts'
+import { hasProtectedData, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
-import { EXIT } from '../../run/outcome.ts'
 import { answerText, isAnswered } from './answer-text.ts'
 import { incompleteTexts, runsText } from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
@@ -37,19 +34,10 @@ export const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): read
  * The first line for a lock that protected the data, although it violated guarantees that it does not document: their stories would read
  * as the answer. Undefined for any other result.
  */
-export const reassuranceOf = (result: FuzzResult): string | undefined => {
-  const { algorithm, found, coverage, stopped } = result
-  const isHarmless = ({ guarantee, repair }: ViolatedGuarantee): boolean =>
-    repair === undefined && !HARMFUL.includes(explainedBy(guarantee))
-  const isProtected =
-    (coverage.verdicts['exclusion/effect']?.held ?? 0) > 0 &&
-    (stopped === 'runs' || stopped === 'time') &&
-    fuzzExitCode(result) === EXIT.held &&
-    warningsIn(result).length === 0
-  return isProtected && found.length > 0 && found.every(isHarmless)
-    ? `${algorithm.name}: no mistake found, and it protected your data in these runs (evidence, not proof).`
+export const reassuranceOf = (result: FuzzResult): string | undefined =>
+  result.found.length > 0 && hasProtectedData(result)
+    ? `${result.algorithm.name}: no mistake found, and it protected your data in these runs (evidence, not proof).`
     : undefined
-}
 
 /** The coverage in one sentence. */
 export const coverageText = (result: FuzzResult): string => {

@@ -18,7 +18,7 @@ import {
 } from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
 import { eventTable, storyText } from './story-text.ts'
-import { fitsScreen, indented, pageOf } from './style.ts'
+import { fitsScreen, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
 /** How much of a report is shown. */
@@ -70,13 +70,6 @@ const storyLines = (
   ]
 }
 
-const guaranteeLines = (one: ViolatedGuarantee, style: Style): readonly string[] =>
-  statement(
-    signOfFound(one),
-    `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${one.counterexample.sentence}`,
-    style,
-  )
-
 /** The limits that have no story here, and the guarantees that decide and that no ending explains. */
 const otherLines = (
   { algorithm }: FuzzResult,
@@ -96,7 +89,13 @@ const otherLines = (
         ? indented(0, `${title} ${names.join(', ')} (see --full)`, style)
         : [dim(title), ...limitLines(algorithm, limits, style)]),
     ...(unexplained.length === 0 ? [] : [dim('Also violated:')]),
-    ...unexplained.flatMap((one) => guaranteeLines(one, style)),
+    ...unexplained.flatMap((one) =>
+      statement(
+        signOfFound(one),
+        `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${one.counterexample.sentence}`,
+        style,
+      ),
+    ),
   ]
 }
 
@@ -150,8 +149,10 @@ const reassuringPage = (input: FuzzReportInput, headline: string, style: Style):
   pageOf([
     ...statement('good', headline, style),
     '',
-    style.paint.dim(`Violated, but not guaranteed by ${input.result.algorithm.name}:`),
-    ...input.result.found.flatMap((one) => guaranteeLines(one, style)),
+    conclusion(concluded(input.result), style).trimEnd(),
+    ...input.result.found.flatMap(({ guarantee, counterexample }) =>
+      hanging(`  ${guarantee.padEnd(GUARANTEE_COLUMNS)}`, counterexample.sentence, style),
+    ),
     ...coverageLines(input, SMALL, style),
     ...lastLines(input, true, style),
   ])
