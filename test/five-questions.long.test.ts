@@ -26,11 +26,11 @@ const BLIND = CLASS.replace(
 const FACTS = "export const locksim = { service: { persistence: 'always', replication: 'none' } }\n"
 
 /** The lines that a text takes in a terminal of 80 columns. */
-const heightOf = (text: string): number =>
+const rowsOf = (text: string): readonly string[] =>
   text
     .trimEnd()
     .split('\n')
-    .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0)
+    .flatMap((line) => line.match(/.{1,80}/g) ?? [''])
 
 describe.skipIf(notBuilt)('with a class of one’s own', () => {
   let project: OutsideProject
@@ -42,7 +42,7 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
   const screenOf = (command: string) => {
     const { status, out, err } = project.shell(command)
     expect(err).toBe('')
-    expect(heightOf(out), out).toBeLessThanOrEqual(24)
+    expect(rowsOf(out).slice(24)).toEqual([])
     return { status, text: out.replaceAll(/\s+/g, ' ') }
   }
   const ask = (question: string, more = '') => {
@@ -133,7 +133,7 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     const command = 'npx locksim fuzz ./fenced-lock.sim.ts --runs 150 --fencing all'
     const { status, text } = screenOf(`${command} --html fenced`)
     const answer = 'fenced-lock: no mistake found, and it protected your data in these runs'
-    expect(text.startsWith(`✓ ${answer}`), text).toBe(true)
+    expect(text).toMatch(new RegExp(`^✓ ${answer}`))
     expect(text).toContain('150 runs with persistence=always, replication=none')
     expect(read(project.folder, 'fenced/index.html')).toContain(answer)
     expect(status).toBe(0)
