@@ -14,8 +14,8 @@ export interface SignedText {
 export interface ListedViolation extends SignedText {
   /** What happened in the counterexample. */
   readonly cause: string
-  /** The guarantee, and how often it was violated. */
-  readonly often: string
+  /** The guarantee of a defect or limit, or else how often the guarantee was violated. */
+  readonly note: string
   readonly fix: string | undefined
   /** The name of its page, in the same folder. */
   readonly file: string | undefined

@@ -10,14 +10,9 @@ import type { ScenarioPlan } from './scenario.ts'
 
 type Work = Pick<ObservedWork, 'ms' | 'requests'>
 
-/** The work of a model is not observed. */
-const UNKNOWN: Work = { ms: 0, requests: [] }
-
-/** The lock's own work; undefined if its clients do the usual read, work and write. */
+/** The own work of real code; undefined if its clients do the usual read, work and write, and for a model, whose work is not observed. */
 export const ownWorkOf = ({ algorithm }: LockSetup): Work | undefined =>
-  isLock(algorithm) && algorithm.work !== undefined
-    ? (algorithm.observedWork ?? UNKNOWN)
-    : undefined
+  isLock(algorithm) ? algorithm.observedWork : undefined
 
 /** The index of the last write among the requests; -1 if there is none. */
 export const lastWriteOf = ({ requests }: Work): number =>

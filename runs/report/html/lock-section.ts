@@ -45,7 +45,10 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
       isAnswered(one) ? capitalised(answerText(algorithm, one)) : one.guarantee,
     ),
     cause: one.counterexample.sentence,
-    often: `${one.guarantee} was violated ${oftenText(one, runs)}${aside}`,
+    // Runs are counted by guarantee, so a number would be the same for all causes.
+    note: isAnswered(one)
+      ? `violates ${one.guarantee}${aside}`
+      : `violated ${oftenText(one, runs)}${aside}`,
     // The page is read on other machines too, so it does not name the folder of this installation.
     fix: advice && `${adviceText(advice, 'locksim’s docs/')}${isUntried ? ' (not tried)' : ''}`,
     file: one.html === undefined ? undefined : basename(one.html),

@@ -50,7 +50,7 @@ const Violation = ({ one }: { readonly one: ListedViolation }) => (
     </b>
     <p>{pageSentence(one.cause)}.</p>
     <Fix of={one} />
-    <p class="note">{one.often}</p>
+    <p class="note">{one.note}</p>
   </li>
 )
 
