@@ -22,7 +22,9 @@ const mistakesIn = (truth: Truth, answer: ReturnType<typeof answerOf>): readonly
   const isCorrect = truth.defects === undefined
   const isFound = defects.some((name) => wordsOf(truth.defects).includes(name))
   const firstLine = isCorrect ? /^✗ \S+: no mistake found, but / : /^[✗⊘] \S+ has a mistake: /
-  const fixes = [...screen.matchAll(/^fix: ([^]*?)\n\n/gm)].map(([, fix = '']) => unwrapped(fix))
+  const fixes = [...screen.matchAll(/^fix: (.*(?:\n {7}.*)*)/gm)].map(([, fix = '']) =>
+    unwrapped(fix),
+  )
   const mistakes = [
     ...(isCorrect || isFound ? [] : [`no defect ${truth.defects}`]),
     ...without(defects, wordsOf(truth.defects, truth.also)).map((name) => `the defect ${name}`),
