@@ -58,7 +58,7 @@ describe('a store that checks tokens, for a lock that gives none', () => {
 
   it.each([
     'matrix --fencing all --under none --seeds 2 --workers 1',
-    'fuzz --fencing all --faults pause --runs 2 --workers 1',
+    'fuzz --fencing all --faults pause --runs 2 --until found --workers 1',
   ])('%s: leaves those locks out, and names them', async (line) => {
     const { out } = await locksim(line)
     const [tested = '', skipped = ''] = out.split('skipped, because they give no fencing tokens')

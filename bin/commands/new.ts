@@ -98,12 +98,12 @@ export const command = defineCommand<NewOptions>({
       )
       .option(
         '--ci <lock>',
-        'record what a lock does today, and write a workflow for GitHub Actions that checks it',
+        `record what a lock does today in the folder ${CI_FOLDER} or in --dir, and write a workflow for GitHub Actions that checks it`,
       )
       .option(...SERVICE)
       .option(
         '--dir <folder>',
-        `where to write it (default: the current folder, or that of the file; with --ci: ${CI_FOLDER})`,
+        'where to write it (default: the current folder, or that of the file)',
       )
       .option('--js', 'write JavaScript instead of TypeScript')
       .option('--json', 'print the result as JSON')
