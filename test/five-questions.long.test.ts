@@ -103,6 +103,14 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     expect(status).toBe(2)
   })
 
+  it('is warned if a second lock is recorded with a mistake, and keeps its workflow', () => {
+    project.write('.github/workflows/locks.yml', '# mine\n')
+    const { text } = screenOf('npx locksim new --ci redis-blind-delete --dir more')
+    expect(text).toContain('accepted, but better fix this mistake: ends-other')
+    expect(text).toContain('locks.yml was there already')
+    expect(read(project.folder, '.github/workflows/locks.yml')).toBe('# mine\n')
+  })
+
   it('is told on one screen that the change made it worse', () => {
     const { status, text } = ask('did it help?', '--runs 200')
     expect(text).toMatch(/^✗ my-lock is worse than HEAD: it has the mistake ends-other/)

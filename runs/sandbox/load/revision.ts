@@ -86,9 +86,16 @@ const attempt = (folder: string, words: readonly string[]): string | undefined =
 /** What may be meant by a revision that does not exist. */
 const NAMES = algorithms.map(({ name }) => name)
 
+const NAME_A_COPY = 'name a file with the old version'
+
 const commitOf = (root: string, revision: string): string => {
   const found = attempt(root, ['rev-parse', '--verify', '--quiet', `${revision}^{commit}`])
   if (found !== undefined) return found.trim()
+  if (attempt(root, ['rev-list', '--all', '--max-count=1']) === '') {
+    throw new InputError(
+      `there is no commit in this repository yet; commit the lock before you change it, or ${NAME_A_COPY}`,
+    )
+  }
   const isShallow = attempt(root, ['rev-parse', '--is-shallow-repository'])?.trim() === 'true'
   throw new InputError(
     `there is no Git revision "${revision}"${didYouMean(revision, NAMES)}${
@@ -187,7 +194,9 @@ const rootOf = (folder: string, revision: string): string => {
     return realpathSync(git(folder, ['rev-parse', '--show-toplevel']).replace(/\r?\n$/, ''))
   } catch (error) {
     const why = (error as Error).message
-    throw new InputError(`cannot open "${revision}" as a Git revision: ${why}`)
+    throw new InputError(
+      `cannot open "${revision}" as a Git revision: ${why}; without Git, ${NAME_A_COPY}`,
+    )
   }
 }
 
@@ -216,7 +225,7 @@ export const checkOut = (revision: string, reference: string): OldVersion => {
     const earlier = earlierName(root, commit, inGit)
     const hint =
       earlier === undefined
-        ? ''
+        ? `; commit it before you change the lock, or ${NAME_A_COPY}`
         : `; it was ${relativeReference(join(root, earlier))}, so write \`${revision}:${relativeReference(join(root, earlier))}\``
     throw new InputError(`${path} does not exist in ${revision}${hint}`)
   }

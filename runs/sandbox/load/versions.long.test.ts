@@ -176,7 +176,7 @@ describe('openVersions', () => {
     const repository = repositoryOf({ 'old-lock.ts': 'the text of a lock that was renamed\n' })
     const { root } = repository
     const untracked = repository.write({ 'new.ts': 'new' })
-    expect(refusal('main', untracked)).toBe(`${untracked} does not exist in main`)
+    expect(refusal('main', untracked)).toContain(`${untracked} does not exist in main; commit it`)
     expect(refusal('main', join(root, 'lock.ts'))).toMatch(/there is no such file$/)
     expect(refusal('mian', untracked)).toBe('there is no Git revision "mian"')
     repository.git('mv', 'old-lock.ts', 'lock.ts')
@@ -190,8 +190,10 @@ describe('openVersions', () => {
     expect(refusal(untracked, untracked)).toMatch(/^both versions are .*; name an older one first/)
     rmSync(join(root, '.git'), { recursive: true })
     expect(refusal('main', untracked)).toMatch(
-      /^cannot open "main" as a Git revision: not a git repository/,
+      /^cannot open "main" as a Git revision: not a git repository.*name a file with the old/s,
     )
+    repository.git('init')
+    expect(refusal('HEAD', untracked)).toMatch(/^there is no commit in this repository yet; commit/)
   })
 
   it('says how to get the history of a clone that has only a part of it', () => {
