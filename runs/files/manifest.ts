@@ -1,6 +1,7 @@
-/** Reads `package.json` files, which may have a byte order mark: Node and npm ignore it. */
+/** Finds and reads `package.json` files, which may have a byte order mark: Node and npm ignore it. */
 
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
 import { parseJson } from './parse-json.ts'
 import { readCode } from './read-text.ts'
 
@@ -10,6 +11,9 @@ export interface Manifest {
   readonly version?: string
   /** The module type of its `.js` files. */
   readonly type?: string
+  readonly main?: unknown
+  readonly module?: unknown
+  readonly exports?: unknown
   readonly workspaces?: unknown
   readonly dependencies?: Readonly<Record<string, string>>
   readonly devDependencies?: Readonly<Record<string, string>>
@@ -23,6 +27,23 @@ export interface Manifest {
 export const readManifest = (file: string): Manifest => {
   const value = parseJson(readCode(file), file)
   return typeof value === 'object' && value !== null ? value : {}
+}
+
+/** The folder of the nearest package.json, or this folder if there is none. */
+export const projectOf = (folder: string): string => {
+  for (let at = resolve(folder); ; at = dirname(at)) {
+    if (existsSync(join(at, 'package.json'))) return at
+    if (dirname(at) === at) return resolve(folder)
+  }
+}
+
+/** The `package.json` of a project, for hints and names: empty if there is none, or if it is not JSON. */
+export const manifestOfProject = (project: string): Manifest => {
+  try {
+    return readManifest(join(project, 'package.json'))
+  } catch {
+    return {}
+  }
 }
 
 /** Whether a file has a byte order mark. Some libraries cannot read it then. */

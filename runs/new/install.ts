@@ -1,7 +1,7 @@
 /** How to install locksim into a project. All that is printed and documented about it follows from here. */
 
 import { resolve } from 'node:path'
-import { readManifest } from '../files/manifest.ts'
+import { manifestOfProject } from '../files/manifest.ts'
 import { VERSION } from '../files/version.ts'
 
 /** Whether the npm registry has locksim. Until then `npm install locksim` fails, or installs a package of somebody else. */
@@ -17,13 +17,8 @@ export const installCommands = (others: readonly string[] = []): readonly string
 
 /** The tarball from which a project has installed locksim, which CI needs too; undefined if it has it from elsewhere. */
 export const tarballOf = (project: string): string | undefined => {
-  try {
-    const { dependencies, devDependencies } = readManifest(resolve(project, 'package.json'))
-    const [, path] =
-      /^file:(.+\.tgz)$/.exec({ ...dependencies, ...devDependencies }['locksim'] ?? '') ?? []
-    return path === undefined ? undefined : resolve(project, path)
-  } catch {
-    // There is no package.json, or it is no JSON.
-    return undefined
-  }
+  const { dependencies, devDependencies } = manifestOfProject(project)
+  const wanted = { ...dependencies, ...devDependencies }['locksim'] ?? ''
+  const [, path] = /^file:(.+\.tgz)$/.exec(wanted) ?? []
+  return path === undefined ? undefined : resolve(project, path)
 }

@@ -1,8 +1,8 @@
-/** Finds the project of a folder and the packages that are installed there. */
+/** Finds the packages that are installed in a project. */
 
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { readManifest } from '../../files/manifest.ts'
+import { manifestOfProject, readManifest } from '../../files/manifest.ts'
 import type { ClientLibrary, LibraryName } from './text.ts'
 
 /** The version of a package that modules in this folder import; undefined if it is not installed. */
@@ -16,27 +16,11 @@ export const installedVersion = (name: string, folder: string): string | undefin
   }
 }
 
-/** The folder of the nearest package.json, or this folder if there is none. */
-export const projectOf = (folder: string): string => {
-  for (let at = resolve(folder); ; at = dirname(at)) {
-    if (existsSync(join(at, 'package.json'))) return at
-    if (dirname(at) === at) return resolve(folder)
-  }
-}
-
 /** Whether the code of a project can import a package, or can after `npm install`. */
 export const isInstalled = (name: string, project: string): boolean => {
   if (installedVersion(name, project) !== undefined) return true
-  try {
-    const manifest = readManifest(join(project, 'package.json'))
-    return (
-      manifest.name === name ||
-      Object.hasOwn({ ...manifest.dependencies, ...manifest.devDependencies }, name)
-    )
-  } catch {
-    // There is none, or it is no JSON.
-    return false
-  }
+  const { name: own, dependencies, devDependencies } = manifestOfProject(project)
+  return own === name || Object.hasOwn({ ...dependencies, ...devDependencies }, name)
 }
 
 /** The first of these client libraries that is installed. */

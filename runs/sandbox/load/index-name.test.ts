@@ -25,6 +25,10 @@ describe('a lock in a file called index', () => {
     expect(nameOf('build/esm/index.js', `{ "name": "job-lock", ${entry} }`)).toBe('job-lock'),
   )
 
+  it('has the name of its package if package.json has a byte order mark', () => {
+    expect(nameOf('index.js', '\uFEFF{ "name": "job-lock" }')).toBe('job-lock')
+  })
+
   it('has the name of its folder elsewhere', () => {
     const manifest = '{ "name": "shop", "exports": { "./locks": "./locks/index.js" } }'
     expect(nameOf('locks/index.js', manifest)).toBe('locks')

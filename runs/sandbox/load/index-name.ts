@@ -1,27 +1,10 @@
 /** The name of a lock whose file is called `index`: that of its package, or of its folder. */
 
-import { existsSync, readFileSync } from 'node:fs'
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, relative, resolve } from 'node:path'
+import { manifestOfProject, projectOf } from '../../files/manifest.ts'
 
 /** Folders of a package whose names say nothing about the lock. */
 const GENERAL = ['', 'src', 'lib', 'dist']
-
-type Manifest = Readonly<Partial<Record<'name' | 'main' | 'module' | 'exports', unknown>>>
-
-/** The nearest folder with a `package.json`. */
-const packageAbove = (folder: string): string | undefined => {
-  if (existsSync(join(folder, 'package.json'))) return folder
-  return dirname(folder) === folder ? undefined : packageAbove(dirname(folder))
-}
-
-const manifestIn = (folder: string): Manifest => {
-  try {
-    return (JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) ?? {}) as Manifest
-  } catch {
-    // The folder still gives a name.
-    return {}
-  }
-}
 
 /** The paths in a field of a manifest, under every condition, without those of subpaths such as `./locks`. */
 const entriesIn = (field: unknown): readonly string[] =>
@@ -32,9 +15,8 @@ const entriesIn = (field: unknown): readonly string[] =>
       )
 
 const packageOrFolder = (folder: string): string => {
-  const root = packageAbove(folder)
-  if (root === undefined) return basename(folder)
-  const { name, main, module, exports } = manifestIn(root)
+  const root = projectOf(folder)
+  const { name, main, module, exports } = manifestOfProject(root)
   const isEntry = entriesIn([main, module, exports]).some(
     (entry) => dirname(resolve(root, entry)) === folder && basename(entry).startsWith('index.'),
   )
