@@ -32,7 +32,7 @@ const rowsOf = (text: string): readonly string[] =>
     .split('\n')
     .flatMap((line) => line.match(/.{1,80}/g) ?? [''])
 
-describe.skipIf(notBuilt)('with a class of one’s own', () => {
+describe.skipIf(notBuilt)('locksim in a project with a lock class', () => {
   let project: OutsideProject
   const commit = (): void => {
     const line = 'git add . && git -c user.name=a -c user.email=a@example.com commit -qm change'
@@ -87,7 +87,7 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     commit()
   })
 
-  it('has a workflow whose check passes, and fails when the mistake is back', () => {
+  it('writes a workflow whose check passes, and fails when the mistake is back', () => {
     const workflow = read(project.folder, '.github/workflows/locks.yml')
     const [check = ''] = /npx locksim check .*/.exec(workflow) ?? []
     expect(project.shell(check).status).toBe(0)
@@ -97,13 +97,13 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     expect(status).toBe(1)
   })
 
-  it('does not accept that mistake by being set up again', () => {
+  it('refuses a second new --ci, which would accept that mistake', () => {
     const { status, err } = project.shell(COMMANDS.get('how do I keep it?') ?? '')
     expect(err).toContain('is recorded in counterexamples already; nothing was written')
     expect(status).toBe(2)
   })
 
-  it('is warned if a second lock is recorded with a mistake, and keeps its workflow', () => {
+  it('warns when it records a lock with a mistake, and keeps an existing workflow', () => {
     project.write('.github/workflows/locks.yml', '# mine\n')
     const { text } = screenOf('npx locksim new --ci redis-blind-delete --dir more')
     expect(text).toContain('accepted, but better fix this mistake: ends-other')
@@ -111,7 +111,7 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     expect(read(project.folder, '.github/workflows/locks.yml')).toBe('# mine\n')
   })
 
-  it('is told on one screen that the change made it worse', () => {
+  it('reports on one screen that a change made the lock worse', () => {
     const { status, text } = ask('did it help?', '--runs 200')
     expect(text).toMatch(/^✗ my-lock is worse than HEAD: it has the mistake ends-other/)
     expect(status).toBe(1)
@@ -125,7 +125,7 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     expect(read(project.folder, 'report/index.html')).toContain(answer)
   })
 
-  it('sees that facts in the module remove the limits that they rule out', () => {
+  it('reports that facts in the module have removed two limits', () => {
     project.write('my-lock.sim.ts', read(project.folder, 'my-lock.sim.ts') + FACTS)
     const { status, text } = ask('did it help?', '--runs 150')
     expect(text).toMatch(
@@ -134,7 +134,7 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     expect(status).toBe(0)
   })
 
-  it('is told that a lock with tokens on such servers protects the data', () => {
+  it('reports that a lock with tokens on such servers protects the data', () => {
     project.write('fenced-lock.ts', read(import.meta.dirname, 'examples/fenced-lock.ts'))
     const module = read(import.meta.dirname, 'examples/fenced-lock.sim.ts')
     project.write('fenced-lock.sim.ts', module + FACTS)
@@ -150,7 +150,7 @@ describe.skipIf(notBuilt)('with a class of one’s own', () => {
     expect(forgetful.status).toBe(1)
   })
 
-  it('is told which fact in the module is misspelled', () => {
+  it('names a misspelled fact in the module', () => {
     const module = read(project.folder, 'my-lock.sim.ts')
     project.write('my-lock.sim.ts', module.replace('persistence', 'persistance'))
     const { status, err } = project.shell('npx locksim new --ci ./my-lock.sim.ts --dir other')
