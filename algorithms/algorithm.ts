@@ -102,6 +102,17 @@ export interface ObservedWork {
   readonly changesRedis: boolean
 }
 
+/** The parameter that is the TTL of a lock. */
+export interface TtlParameter {
+  readonly name: string
+  /** How many ms one unit of it is: 1,000 if it counts seconds; default 1. */
+  readonly unitMs?: number
+  /** The shortest TTL that the lock or its servers accept, in ms. */
+  readonly leastMs?: number
+  /** The parameter that says how often the lease is renewed, in ms, if that does not follow from the TTL. */
+  readonly renewal?: string
+}
+
 /** A lock. At each `yield*` the simulated world may change: other clients act, and faults happen. */
 export interface Algorithm<
   Needed extends Needs,
@@ -116,6 +127,11 @@ export interface Algorithm<
    * Infinity if there is none. Scenarios scale their times by it.
    */
   leaseMs(parameters: ParameterValues<Definitions>): number
+  /**
+   * The parameter that sets this time, for `--ttl` and `limit --pause`. It may be left out if it is named `ttlMs`, `leaseMs` or
+   * `sessionTimeoutMs`.
+   */
+  ttlParameter?(parameters: ParameterValues<Definitions>): TtlParameter
   /**
    * How long a holder can work if no fault occurs, in ms, if that is not `leaseMs`: Infinity for a lock that renews
    * its lease. Work in randomly drawn plans takes no longer.

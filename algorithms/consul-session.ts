@@ -177,6 +177,7 @@ export const consulSession = defineAlgorithm({
   parameters,
   gives: () => ({ token: true, validity: false }),
   leaseMs: ({ ttlMs, lockDelayMs }) => (ttlMs > 0 ? 2 * ttlMs + lockDelayMs : Infinity),
+  ttlParameter: () => ({ name: 'ttlMs', leastMs: 10_000 }),
   holdMaxMs: () => Infinity,
 
   *open(me, { requestTimeoutMs }): Process<ConsulClient> {

@@ -22,7 +22,7 @@ import {
   SEQUENTIAL_NODE,
 } from './zk-holders.ts'
 import type { Order } from './zk-holders.ts'
-import { sessionTimeout } from './zk-sessions.ts'
+import { SESSION_TTL, sessionTimeout } from './zk-sessions.ts'
 import type { Watcher } from './zk-sessions.ts'
 
 const CURATOR = 'Apache Curator 5.9.0 InterProcessMutex.java, LockInternals.java'
@@ -148,6 +148,7 @@ export const curatorMutex = defineAlgorithm({
   },
   gives: ({ token }) => ({ token, validity: false, reentry: true }),
   leaseMs: ({ sessionTimeoutMs }) => sessionTimeoutMs,
+  ttlParameter: () => SESSION_TTL,
   holdMaxMs: () => Infinity,
   doorway: {
     name: SEQUENTIAL_NODE,

@@ -60,6 +60,7 @@ export const dbInsertReentrant = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false, reentry: true }),
   leaseMs: ({ leaseMs, periodMs }) => (leaseMs === 0 ? Infinity : leaseMs + periodMs),
+  ttlParameter: () => ({ name: 'leaseMs' }),
   jobs: [
     {
       name: SWEEPER,

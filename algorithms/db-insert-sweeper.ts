@@ -56,6 +56,7 @@ export const dbInsertSweeper = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ leaseMs, periodMs }) => leaseMs + periodMs,
+  ttlParameter: () => ({ name: 'leaseMs' }),
   holdMaxMs: ({ leaseMs, renew }) => (renew ? Infinity : leaseMs),
   jobs: [{ name: SWEEPER, run: sweepForEver }],
 

@@ -78,6 +78,7 @@ export const dbQueue = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ removeAfterMs }) => (removeAfterMs === 0 ? Infinity : removeAfterMs),
+  ttlParameter: () => ({ name: 'removeAfterMs' }),
   doorway: {
     name: 'its row in the queue is committed',
     waiting: ({ sql }, lock) => queueOf(sql, lock).map(({ origin }) => origin),

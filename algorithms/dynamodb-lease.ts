@@ -192,6 +192,7 @@ export const dynamodbLease = defineAlgorithm({
   parameters,
   gives: () => ({ token: false, validity: true }),
   leaseMs: ({ leaseMs }) => leaseMs,
+  ttlParameter: () => ({ name: 'leaseMs', renewal: 'heartbeatMs' }),
   holdMaxMs: () => Infinity,
 
   *open(me, values): Process<Session> {

@@ -152,6 +152,7 @@ export const etcdMutex = defineAlgorithm({
   },
   gives: () => ({ token: true, validity: false, reentry: true }),
   leaseMs: ({ sessionTtlMs }) => sessionTtlMs,
+  ttlParameter: () => ({ name: 'sessionTtlMs', leastMs: 2_000 }),
   holdMaxMs: () => Infinity,
   doorway: {
     name: 'the transaction that creates the key is committed',

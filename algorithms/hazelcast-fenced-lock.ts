@@ -99,6 +99,7 @@ export const hazelcastFencedLock = defineAlgorithm({
     reentry: lockAcquireLimit !== 1,
   }),
   leaseMs: ({ sessionTtlMs }) => sessionTtlMs,
+  ttlParameter: () => ({ name: 'sessionTtlMs', renewal: 'heartbeatMs' }),
   holdMaxMs: () => Infinity,
   doorway: {
     name: 'the lock call is committed',

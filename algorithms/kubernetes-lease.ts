@@ -177,6 +177,10 @@ export const kubernetesLease = defineAlgorithm({
   gives: ({ useTransitions }) => ({ token: useTransitions, validity: false }),
   leaseMs: ({ leaseDurationMs, observerUses }) =>
     observerUses === 'own' ? leaseDurationMs : recordedSeconds(leaseDurationMs) * 1_000,
+  ttlParameter: ({ renewDeadlineMs }) => ({
+    name: 'leaseDurationMs',
+    leastMs: renewDeadlineMs + 1,
+  }),
   holdMaxMs: () => Infinity,
 
   *open(me): Process<Elector> {

@@ -53,6 +53,7 @@ export const memcachedAdd = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ exptimeSeconds }) => (exptimeSeconds === 0 ? Infinity : exptimeSeconds * 1_000),
+  ttlParameter: () => ({ name: 'exptimeSeconds', unitMs: 1_000 }),
 
   *open(me, { ejectsFailed, failuresMax, deadMs }): Process<MemcachedRing> {
     return me.services.memcached.ring({ ejectsFailed, failuresMax, deadMs })

@@ -227,6 +227,7 @@ export const nodeRedlock = defineAlgorithm({
   parameters: PARAMETERS,
   gives: () => ({ token: false, validity: true }),
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs' }),
 
   *open(me, { commandTimeoutMs }) {
     return me.services.redis.servers.map(

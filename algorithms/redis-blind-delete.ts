@@ -29,6 +29,7 @@ export const redisBlindDelete = defineAlgorithm({
   parameters: { ttlMs: duration(10_000, 'TTL of the key') },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs' }),
 
   *acquire(me, { ttlMs }) {
     const stored = yield* me.services.redis.primary.setIfAbsent(me.lock, me.name, ttlMs)

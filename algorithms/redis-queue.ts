@@ -87,6 +87,7 @@ export const redisQueue = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ staleAfterMs }) => (staleAfterMs === 0 ? Infinity : staleAfterMs),
+  ttlParameter: () => ({ name: 'staleAfterMs' }),
 
   *open(me): Process<Listening> {
     const listener = me.services.redis.primary.connect()

@@ -163,6 +163,7 @@ export const redisSemaphore = defineAlgorithm({
   parameters: PARAMETERS,
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs', renewal: 'refreshMs' }),
   holdMaxMs: ({ refreshMs, ttlMs }) => (refreshMs > 0 ? Infinity : ttlMs),
 
   *open(me, { commandTimeoutMs }): Process<Connections> {

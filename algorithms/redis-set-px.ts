@@ -46,6 +46,7 @@ export const redisSetPx = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs' }),
 
   *acquire(me, { ttlMs, onUnknown }): Process<KeyGrant | undefined> {
     const value = me.token()

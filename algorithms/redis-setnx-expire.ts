@@ -55,6 +55,7 @@ export const redisSetnxExpire = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ expireSeconds }) => expireSeconds * 1_000,
+  ttlParameter: () => ({ name: 'expireSeconds', unitMs: 1_000 }),
 
   *acquire(me, parameters): Process<KeyGrant | undefined> {
     const { expireSeconds, onExpireFailure } = parameters

@@ -72,6 +72,7 @@ export const redisSetnxGetsetPublished = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ expire, unitMs }) => expire * unitMs,
+  ttlParameter: ({ unitMs }) => ({ name: 'expire', unitMs }),
 
   *acquire(me, parameters): Process<UtilGrant | undefined> {
     const { expire, unitMs, takeover, absentIsExpired } = parameters

@@ -44,6 +44,7 @@ export const redisSetnxGetset = defineAlgorithm({
   gives: () => ({ token: false, validity: false }),
   // After that others may take the lock over, by their own clocks; until then it stays granted.
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs' }),
 
   *acquire(me, { ttlMs, takeover }) {
     return yield* lockWithStamp(me, { leaseMs: ttlMs, takeover, absentIsExpired: false })

@@ -47,6 +47,7 @@ export const redisSetnxPublished = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ expire }) => expire * 1_000,
+  ttlParameter: () => ({ name: 'expire', unitMs: 1_000 }),
 
   *acquire(me, { expire, firstValue }): Process<Grant | undefined> {
     if (isFirstScheme(me.name)) {

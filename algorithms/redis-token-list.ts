@@ -66,6 +66,7 @@ export const redisTokenList = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ repushAfterMs }) => (repushAfterMs === 0 ? Infinity : repushAfterMs),
+  ttlParameter: () => ({ name: 'repushAfterMs' }),
 
   *acquire(me, { patienceMs, repushAfterMs, release }): Process<TokenGrant | undefined> {
     const { primary } = me.services.redis

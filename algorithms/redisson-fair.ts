@@ -9,7 +9,13 @@ import { ownersOf } from './redis-holders.ts'
 import { channelOf, failed, redissonOn, tryOrWait } from './redisson-client.ts'
 import type { Redisson, Tried } from './redisson-client.ts'
 import { confirmGrant, untilConfirmed } from './redisson-grant.ts'
-import { holdMaxOf, leaseOf, REDISSON, redissonParameters } from './redisson-parameters.ts'
+import {
+  holdMaxOf,
+  leaseOf,
+  REDISSON,
+  redissonParameters,
+  ttlParameterOf,
+} from './redisson-parameters.ts'
 import type { RedissonValues } from './redisson-parameters.ts'
 import { unlocking } from './redisson-release.ts'
 import type { Unlocking } from './redisson-release.ts'
@@ -111,6 +117,7 @@ export const redissonFair = defineAlgorithm({
   services: () => ({ redis: { replication: 'asynchronous' } }),
   gives: () => ({ token: false, validity: false, reentry: true }),
   leaseMs: leaseOf,
+  ttlParameter: ttlParameterOf,
   holdMaxMs: holdMaxOf,
   doorway: {
     name: 'the script has added it to the queue, or has granted it the lock at once',

@@ -9,7 +9,13 @@ import { ownersOf } from './redis-holders.ts'
 import { channelOf, failed, redissonOn, tokenKeyOf, tryOrWait } from './redisson-client.ts'
 import type { Redisson, Tried } from './redisson-client.ts'
 import { confirmGrant } from './redisson-grant.ts'
-import { holdMaxOf, leaseOf, REDISSON, redissonParameters } from './redisson-parameters.ts'
+import {
+  holdMaxOf,
+  leaseOf,
+  REDISSON,
+  redissonParameters,
+  ttlParameterOf,
+} from './redisson-parameters.ts'
 import type { RedissonValues } from './redisson-parameters.ts'
 import { unlockHash } from './redisson-release.ts'
 import { sending } from './redisson-retries.ts'
@@ -84,6 +90,7 @@ export const redissonFenced = defineAlgorithm({
   // The service should reject any operation whose token is less than one that it has seen.
   fencing: () => 'all',
   leaseMs: realLeaseOf,
+  ttlParameter: (parameters) => ttlParameterOf({ leaseMs: askedLeaseOf(parameters) }),
   holdMaxMs: (parameters) => holdMaxOf({ leaseMs: askedLeaseOf(parameters) }),
   steps: [
     'Acquire: if the hash is absent or ours, a script increments the token counter and our hold count, sets the lease and returns the token. Otherwise it returns the rest of the lease.',

@@ -9,7 +9,13 @@ import { ownersOf } from './redis-holders.ts'
 import { channelOf, failed, latchMsOf, redissonOn, tryOrWait } from './redisson-client.ts'
 import type { Redisson, Tried } from './redisson-client.ts'
 import { confirmGrant, untilConfirmed } from './redisson-grant.ts'
-import { holdMaxOf, leaseOf, REDISSON, redissonParameters } from './redisson-parameters.ts'
+import {
+  holdMaxOf,
+  leaseOf,
+  REDISSON,
+  redissonParameters,
+  ttlParameterOf,
+} from './redisson-parameters.ts'
 import type { RedissonValues } from './redisson-parameters.ts'
 import { unlockHash } from './redisson-release.ts'
 import { sending } from './redisson-retries.ts'
@@ -73,6 +79,7 @@ export const redissonLock = defineAlgorithm({
   services: () => ({ redis: { replication: 'asynchronous' } }),
   gives: () => ({ token: false, validity: false, reentry: true }),
   leaseMs: leaseOf,
+  ttlParameter: ttlParameterOf,
   holdMaxMs: holdMaxOf,
   steps: [
     'Acquire: if the hash is absent or ours, a script increments our hold count and sets the lease. Otherwise it returns the rest of the lease.',

@@ -9,7 +9,13 @@ import type { ParameterValues } from './parameters.ts'
 import { quorumOwners } from './redis-holders.ts'
 import { channelOf, failed, redissonOn, SPIN_MS, tryOrWait } from './redisson-client.ts'
 import type { Redisson, Tried } from './redisson-client.ts'
-import { leaseOf, REDISSON, retryParameters, watchdogParameters } from './redisson-parameters.ts'
+import {
+  leaseOf,
+  REDISSON,
+  retryParameters,
+  watchdogParameters,
+  ttlParameterOf,
+} from './redisson-parameters.ts'
 import { unlockHash } from './redisson-release.ts'
 import { beginWatch } from './redisson-watchdog.ts'
 
@@ -187,6 +193,7 @@ export const redissonMultilock = defineAlgorithm({
   parameters,
   gives: () => ({ token: false, validity: false, reentry: true }),
   leaseMs: leaseOf,
+  ttlParameter: ttlParameterOf,
   steps: [
     'Acquire: acquire the RLock on one server after the other, each with a lease of twice the waiting time. Wait for each one for at most a share of that time.',
     'With enough of them (a majority, or all), we have the lock. After too many failures, unlock the acquired ones and start again, until the waiting time has passed.',

@@ -1,5 +1,6 @@
 /** Parameters of Redisson's locks: options of its API, and behaviour that changed between versions. */
 
+import type { TtlParameter } from './algorithm.ts'
 import { count, duration, flag, oneOf } from './parameters.ts'
 import type { ParameterValues } from './parameters.ts'
 
@@ -86,6 +87,11 @@ export const leaseOf = ({
   leaseMs,
   watchdogMs,
 }: Pick<RedissonValues, 'leaseMs' | 'watchdogMs'>): number => (leaseMs === 0 ? watchdogMs : leaseMs)
+
+/** The parameter that sets this lease. */
+export const ttlParameterOf = ({ leaseMs }: Pick<RedissonValues, 'leaseMs'>): TtlParameter => ({
+  name: leaseMs === 0 ? 'watchdogMs' : 'leaseMs',
+})
 
 /** How long a holder can work: the watchdog renews the lease unless the caller set one. */
 export const holdMaxOf = ({ leaseMs }: Pick<RedissonValues, 'leaseMs'>): number =>

@@ -73,6 +73,7 @@ export const redlockPublished = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: true }),
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs' }),
 
   *open(me, { serverTimeoutMs }) {
     return me.services.redis.servers.map((server) => server.within(serverTimeoutMs))

@@ -109,6 +109,7 @@ export const redlock = defineAlgorithm({
     delayedRestart ? { redis: { delayedRestartMs: ttlMs + 1 } } : {},
   gives: ({ tokenCounter }) => ({ token: tokenCounter, validity: true }),
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs' }),
 
   *open(me, { serverTimeoutMs }) {
     return me.services.redis.servers.map((server) => server.within(serverTimeoutMs))

@@ -79,6 +79,7 @@ export const shedlock = defineAlgorithm({
   services: () => ({ sql: { expiryColumn: 'lock_until' } }),
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ lockAtMostForMs }) => lockAtMostForMs,
+  ttlParameter: () => ({ name: 'lockAtMostForMs' }),
 
   *open(me, { poolSize }): Process<ShedSession> {
     return { pool: me.services.sql.pool(poolSize), recordExists: false }

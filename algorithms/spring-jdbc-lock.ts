@@ -61,6 +61,7 @@ export const springJdbcLock = defineAlgorithm({
   services: () => ({ sql: { expiryColumn: 'expired_after' } }),
   gives: () => ({ token: false, validity: false, reentry: true }),
   leaseMs: ({ ttlMs }) => ttlMs,
+  ttlParameter: () => ({ name: 'ttlMs', renewal: 'renewEveryMs' }),
 
   *open(me, { poolSize }): Process<RegistrySession> {
     return { pool: me.services.sql.pool(poolSize), depth: 0, renewal: undefined }

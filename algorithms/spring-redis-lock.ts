@@ -99,6 +99,7 @@ export const springRedisLock = defineAlgorithm({
   services: () => ({ redis: { replication: 'asynchronous' } }),
   gives: () => ({ token: false, validity: false, reentry: true }),
   leaseMs: ({ expireAfterMs }) => expireAfterMs,
+  ttlParameter: () => ({ name: 'expireAfterMs' }),
   steps: [
     'Acquire: lock the process’s own ReentrantLock, then run a script. It sets the key if it is absent, and resets its TTL if it has our registry’s id.',
     'If another registry has the key, sleep 100 ms and try again.',

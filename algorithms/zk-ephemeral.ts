@@ -6,7 +6,7 @@ import { defineAlgorithm } from './algorithm.ts'
 import type { Grant, ReleaseOutcome } from './algorithm.ts'
 import { flag } from './parameters.ts'
 import { directoryOf, everyNode, lowestOwner } from './zk-holders.ts'
-import { connect, isOver, livingSession, sessionTimeout } from './zk-sessions.ts'
+import { connect, isOver, livingSession, SESSION_TTL, sessionTimeout } from './zk-sessions.ts'
 import type { Connected, Session } from './zk-sessions.ts'
 
 const ARTICLE = '分布式锁看这篇就够了 (zhisheng, 2018), the ephemeral node of ZooKeeper'
@@ -71,6 +71,7 @@ export const zkEphemeral = defineAlgorithm({
   },
   gives: ({ token }) => ({ token, validity: false }),
   leaseMs: ({ sessionTimeoutMs }) => sessionTimeoutMs,
+  ttlParameter: () => SESSION_TTL,
   holdMaxMs: () => Infinity,
 
   *open(me, { sessionTimeoutMs, stopOnDisconnect }): Process<Connected> {

@@ -8,6 +8,7 @@ import { duration, flag, oneOf } from './parameters.ts'
 import { belongsTo, construct, ROOT, take } from './zk-distributed-lock.ts'
 import type { DistributedLock } from './zk-distributed-lock.ts'
 import { byText, lowestOwner, ownersOf, SEQUENTIAL_NODE } from './zk-holders.ts'
+import { SESSION_TTL } from './zk-sessions.ts'
 
 const ARTICLE = '分布式锁看这篇就够了 (zhisheng, 2018), DistributedLock'
 
@@ -96,6 +97,7 @@ export const zkSequentialPublished = defineAlgorithm({
   },
   gives: ({ token }) => ({ token, validity: false, reentry: true }),
   leaseMs: ({ sessionTimeoutMs }) => sessionTimeoutMs,
+  ttlParameter: () => SESSION_TTL,
   doorway: {
     name: SEQUENTIAL_NODE,
     waiting: ({ zookeeper }, lock, { nameEndsInLock }) =>

@@ -14,7 +14,15 @@ import {
   ownersOf,
   SEQUENTIAL_NODE,
 } from './zk-holders.ts'
-import { connect, isOver, livingSession, remove, removeAll, sessionTimeout } from './zk-sessions.ts'
+import {
+  connect,
+  isOver,
+  livingSession,
+  remove,
+  removeAll,
+  SESSION_TTL,
+  sessionTimeout,
+} from './zk-sessions.ts'
 import type { Connected } from './zk-sessions.ts'
 
 const RECIPE = 'ZooKeeper 3.9 recipes.md, "Locks" and "Recoverable Errors and the GUID"'
@@ -74,6 +82,7 @@ export const zkSequential = defineAlgorithm({
   },
   gives: () => ({ token: true, validity: false }),
   leaseMs: ({ sessionTimeoutMs }) => sessionTimeoutMs,
+  ttlParameter: () => SESSION_TTL,
   holdMaxMs: () => Infinity,
 
   *open(me, { sessionTimeoutMs, stopOnDisconnect }): Process<Connected> {

@@ -2,6 +2,7 @@
 
 import { receive, spawn } from '#sim'
 import type { Process, Reply, ServiceClients } from '#sim'
+import type { TtlParameter } from './algorithm.ts'
 import { duration } from './parameters.ts'
 
 /** The client of an ensemble. */
@@ -26,6 +27,9 @@ export const sessionTimeout = duration(
   30_000,
   'session timeout requested from the servers, which limit it to 2 to 20 ticks',
 )
+
+/** It is their TTL. The servers grant at least 2 ticks of 2 s. */
+export const SESSION_TTL: TtlParameter = { name: 'sessionTimeoutMs', leastMs: 4_000 }
 
 interface SessionValues {
   readonly sessionTimeoutMs: number

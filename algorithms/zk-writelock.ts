@@ -15,7 +15,7 @@ import {
   SEQUENTIAL_NODE,
 } from './zk-holders.ts'
 import type { Order } from './zk-holders.ts'
-import { connect, isOver, sessionTimeout } from './zk-sessions.ts'
+import { connect, isOver, SESSION_TTL, sessionTimeout } from './zk-sessions.ts'
 import type { Session, Watcher } from './zk-sessions.ts'
 
 const RECIPE = 'ZooKeeper 3.6.4 WriteLock.java, ProtocolSupport.java, ZNodeName.java'
@@ -192,6 +192,7 @@ export const zkWriteLock = defineAlgorithm({
   },
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ sessionTimeoutMs }) => sessionTimeoutMs,
+  ttlParameter: () => SESSION_TTL,
   holdMaxMs: () => Infinity,
   doorway: {
     name: SEQUENTIAL_NODE,

@@ -5,7 +5,7 @@ import type { AnyAlgorithm, AnyGrant, AnyLock, Client, Needs } from '#algorithms
 import { checkers } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
-import { LEASE_PARAMETERS } from '../draw/request.ts'
+import { ttlOf } from '../plan/ttl-parameter.ts'
 import { changedLock } from '../plan/changed-lock.ts'
 import { spokenDuration } from '../plan/fault-words.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
@@ -130,13 +130,14 @@ const LONGER_TIMES = 10
 
 /** Only without faults: a pause can always be longer than the lease. */
 const longerLease: Candidates = ({ lock, plan, ending }) => {
-  const name = LEASE_PARAMETERS.find((one) => Object.hasOwn(lock.parameters, one))
-  if (name === undefined || plan.faults.length > 0) return []
-  const ms = LONGER_TIMES * Number(parametersOf(lock, plan.parameters)[name])
-  const brief = `a TTL of ${spokenDuration(ms)}`
+  const ttl = ttlOf(lock, plan.parameters)
+  if (ttl === undefined || plan.faults.length > 0) return []
+  const { name, unitMs, ms } = ttl
+  const value = (LONGER_TIMES * ms) / unitMs
+  const brief = `a TTL of ${spokenDuration(LONGER_TIMES * ms)}`
   const text = `${namedRepair(ending).text}; or use a TTL that is longer than the longest work`
-  const options = `--set ${name}=${ms}`
-  return [{ text, brief, options, plan: (one) => withParameters(one, { [name]: ms }) }]
+  const options = `--set ${name}=${value}`
+  return [{ text, brief, options, plan: (one) => withParameters(one, { [name]: value }) }]
 }
 
 /** What to try, in this order. Other defects try the settings of the lock; for `not-renewed` a setting may only delay the next client. */

@@ -5,7 +5,7 @@ import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { CLIENT_AIMS, faults, whenWords } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { commitAims } from '../../draw/aims.ts'
-import { LEASE_PARAMETERS } from '../../draw/request.ts'
+import { ttlOf } from '../../plan/ttl-parameter.ts'
 import { inSeconds } from '../../plan/fault-words.ts'
 import { settingsForFencing } from '../../plan/fencing.ts'
 import type { Parameters } from '../../plan/fencing.ts'
@@ -51,8 +51,8 @@ const leaseOf = (lock: AnyLock, parameters: Parameters): Controls['lease'] => {
   const leaseWith = (changed: Parameters): number =>
     lock.leaseMs({ ...parameters, ...changed } as never)
   const ms = leaseWith({})
-  const known = Object.keys(lock.parameters)
-  const names = [...LEASE_PARAMETERS.filter((name) => known.includes(name)), ...known]
+  const ttl = ttlOf(lock, parameters)
+  const names = ttl === undefined ? Object.keys(lock.parameters) : [ttl.name]
   // A lock may round its lease to whole seconds.
   const isNear = (value: unknown): boolean =>
     value === ms || (typeof value === 'number' && value > 0 && Math.abs(value - ms) < STEP_MS)

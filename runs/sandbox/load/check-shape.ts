@@ -80,6 +80,7 @@ const lockSchema = v.looseObject({
   ...base,
   gives: plain,
   leaseMs: plain,
+  ttlParameter: v.optional(plain),
   answerTimeoutMs: v.optional(plain),
   fencing: v.optional(plain),
   doorway: v.optional(
