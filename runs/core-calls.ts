@@ -15,6 +15,7 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
   record: true,
   lines: true,
   fact: true,
+  step: true,
   checkers: true,
   algorithm: true,
   extraRequest: true,

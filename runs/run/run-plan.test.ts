@@ -1,11 +1,12 @@
 /** One run: when it ends, what it reports, and whose mistake it is if it cannot continue. */
 
 import { describe, expect, it } from 'vitest'
-import { defineAlgorithm } from '#algorithms'
+import { algorithms, defineAlgorithm } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { checkers, lockCheckers } from '#checkers'
 import { randomChoice, recordingChoice, replayingChoice, SimulationError, sleep } from '#sim'
 import type { FactEvent, Process, TraceEvent } from '#sim'
+import { drawPlan } from '../draw/draw.ts'
 import { InputError } from '../plan/errors.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { parsePlan } from '../plan/plan.ts'
@@ -330,5 +331,32 @@ describe('a run that cannot go on', () => {
     })
     complaint(() => ran({ algorithm: 'own-lock' }, { algorithm: own }))
     expect(ran().hash).toBe(hash)
+  })
+})
+
+describe('the option step', () => {
+  it('reports the steps of each client in order, and leaves the hash as it is', () => {
+    for (const algorithm of algorithms) {
+      const plan = drawPlan(algorithm, 1)
+      const steps: number[] = []
+      const step = (node: string, number: number) => node === 'client-1' && steps.push(number)
+      expect(run(plan, { step }).hash).toBe(run(plan).hash)
+      expect(steps.length).toBeGreaterThan(0)
+      expect(steps).toEqual(steps.map((_step, index) => index + 1))
+    }
+  })
+
+  it('reports a step when a fault that is aimed at it begins', () => {
+    const seen: string[] = []
+    const faults = [
+      { kind: 'pause' as const, node: 'client-1', at: { node: 'client-1', step: 4 }, forMs: 50 },
+    ]
+    ran(
+      { clients: 1, faults },
+      { step: (_node, step) => seen.push(`step ${step}`), fact: ({ kind }) => seen.push(kind) },
+    )
+    expect(seen.slice(0, seen.indexOf('resumed')).findLast((one) => one.startsWith('step'))).toBe(
+      'step 4',
+    )
   })
 })

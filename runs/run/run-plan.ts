@@ -49,6 +49,8 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly lines?: boolean | 'none'
   /** Receives every fact. */
   readonly fact?: (event: FactEvent) => void
+  /** Receives each step of a client right before it is taken: the moments at which `at: { node, step }` begins a fault. */
+  readonly step?: (node: string, step: number) => void
   /** The checkers; all if left out. The list may contain your own. */
   readonly checkers?: readonly Checker<Guarantee>[]
   /** The lock itself, if it is not built-in. */
@@ -173,6 +175,8 @@ export const run = <Guarantee extends string = GuaranteeName>(
     if (found === undefined) throw new LocksimBug(`the schema let the fault ${kind} pass`)
     return found
   })
+  const { step } = options
+  if (step !== undefined) for (const node of clients) reportSteps(world, node, 1, step)
   workload.begin()
 
   const stopped = runWorld(world, plan, algorithm.name)
@@ -205,6 +209,18 @@ export const run = <Guarantee extends string = GuaranteeName>(
     ),
   }
 }
+
+/** Reports this step of a node, and each later one. */
+const reportSteps = (
+  world: World,
+  node: string,
+  step: number,
+  report: NonNullable<RunOptions['step']>,
+): void =>
+  world.when({ node, step }, () => {
+    report(node, step)
+    reportSteps(world, node, step + 1, report)
+  })
 
 /** Finds the running line of a model. Real code finds its lines itself. */
 const lineFinder = (
