@@ -3,9 +3,10 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { PlanOptions } from '../runs/draw/draw.ts'
 import { faultKindsNamed } from '../runs/draw/kinds.ts'
-import { oneOfWords, parametersFor } from '../runs/draw/request.ts'
+import { parametersFor } from '../runs/draw/request.ts'
+import { given } from '../runs/plan/defaults.ts'
 import { InputError } from '../runs/plan/errors.ts'
-import { FENCING } from '../runs/plan/plan.ts'
+import { askFencing } from './lock-flags.ts'
 import { askService } from './service-flag.ts'
 
 /** The options of `fuzz` and `diff` as they were typed. */
@@ -42,7 +43,7 @@ export const askPlanOptions = (
       ? {}
       : { parameters: parametersFor(lock, { settings }) }),
     ...(faults === undefined ? {} : { faults: faultKindsNamed(faults.split(',')) }),
-    ...(fencing === undefined ? {} : { fencing: oneOfWords('--fencing', fencing, FENCING) }),
+    ...given({ fencing: askFencing(fencing) }),
     ...askService(service, locks),
   }
 }

@@ -30,6 +30,7 @@ import type { DiffOptions } from '../ask-diff.ts'
 import { defineCommand } from '../command.ts'
 import { DOCS } from '../docs.ts'
 import { RUNS_MAX } from '../fuzz-budget.ts'
+import { FENCING_FLAG } from '../lock-flags.ts'
 import { collected, duration, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { INTERRUPTED, writeJson } from '../io.ts'
@@ -144,7 +145,7 @@ export const command = defineCommand<DiffOptions>({
         'only these faults, e.g. pause,clock (see `npx locksim list faults`)',
       )
       .option('--guarantee <name>', 'compare this guarantee only')
-      .option('--fencing <what>', 'what the store checks: off, writes, all or compare')
+      .option(...FENCING_FLAG)
       .option('--set <name=value>', 'a parameter of both versions; repeatable', collected)
       .option(...SERVICE)
       .option('--full', 'each difference with its events and its command')

@@ -25,7 +25,8 @@ import type { FuzzOptions } from '../ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../fuzz-budget.ts'
-import { collected, duration, wholeNumber } from '../option-values.ts'
+import { FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
+import { duration, wholeNumber } from '../option-values.ts'
 import { SERVICE } from '../service-flag.ts'
 import { TRUST } from '../trust.ts'
 import { DOCS } from '../docs.ts'
@@ -91,8 +92,8 @@ export const command = defineCommand<FuzzOptions>({
       )
       .option('--fresh', 'ignore the results of an earlier campaign in the folder')
       .option(...TRUST)
-      .option('--fencing <what>', 'what the store checks: off, writes, all or compare')
-      .option('--set <name=value>', 'a parameter of the lock; repeatable', collected)
+      .option(...FENCING_FLAG)
+      .option(...SET_FLAG)
       .option(...SERVICE)
       .option('--full', 'each counterexample with its command, and the coverage')
       .option('--json', 'print the result as JSON')

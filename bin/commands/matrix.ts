@@ -23,6 +23,7 @@ import { loadWarily } from '../../runs/sandbox/threads/load-warily.ts'
 import { askPlanOptions } from '../ask-campaign.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
+import { FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
 import { collected, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
@@ -69,8 +70,8 @@ export const command = defineCommand<MatrixOptions>({
         'number of threads; does not affect the results',
         wholeNumber(1, 256),
       )
-      .option('--fencing <what>', 'what the store checks: off, writes, all or compare')
-      .option('--set <name=value>', 'a parameter of the lock; repeatable', collected)
+      .option(...FENCING_FLAG)
+      .option(...SET_FLAG)
       .option(...SERVICE)
       .option('--format <format>', `one of ${FORMATS.join(', ')}`, 'text')
       .option('--json', 'the same as --format json')
