@@ -102,6 +102,7 @@ const node = defineConfig({
     thread: 'dist/runs/sandbox/threads/thread.js',
     'plans-task': 'dist/runs/sandbox/threads/plans-task.js',
     'play-task': 'dist/runs/sandbox/threads/play-task.js',
+    'limit-task': 'dist/runs/sandbox/threads/limit-task.js',
     workers: 'dist/runs/campaign/workers.js',
     schedule: 'dist/runs/campaign/schedule.js',
     'diff-jobs': 'dist/runs/campaign/diff-jobs.js',

@@ -41,7 +41,9 @@ export const refuseFaultAsOption = (
     meant.flag === '--scenario' && (isFollowed || attached !== undefined)
       ? '\nfor another length, add --save plan.json, change "forMs" there, and use --plan'
       : ''
+  const shortest =
+    name === 'pause' ? '\nthe command limit finds the shortest pause that breaks a lock' : ''
   throw new InputError(
-    `--${name} is not an option, but ${meant.what}:\n  ${commandLine(right)}${length}`,
+    `--${name} is not an option, but ${meant.what}:\n  ${commandLine(right)}${length}${shortest}`,
   )
 }

@@ -60,7 +60,9 @@ describe('locksim fuzz', () => {
     const { out } = await locksim(`fuzz redis-set-px ${small}`)
     expect(out).toMatch(/^✗ redis-set-px: \S/)
     expect(out.split('\n').length).toBeLessThanOrEqual(24)
-    expect(out).toMatch(/\nmore: {2}--full shows each counterexample with its command/)
+    expect(out).toMatch(
+      /\nmore: {2}--full shows each counterexample; `limit` finds the shortest pause\n/,
+    )
     expect(out.trimEnd().split('\n').at(-1)).toMatch(/^again: npx locksim fuzz /)
   })
 

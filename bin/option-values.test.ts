@@ -54,6 +54,10 @@ describe('a fault that is typed as an option', () => {
     expect((await locksim('run redlock --pause 5s')).err).toContain('change "forMs"')
   })
 
+  it('names the command that finds the shortest pause', async () => {
+    expect((await locksim('fuzz redlock --pause 5s')).err).toContain('the command limit finds')
+  })
+
   it('leaves other unknown options to the usual hint', async () => {
     expect((await locksim('run redlock --scenaro pause')).err).toContain('Did you mean --scenario?')
   })

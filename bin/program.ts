@@ -21,6 +21,10 @@ const commands: Readonly<
     summary: 'Runs a lock once and shows what happens',
     load: () => import('./commands/run.ts'),
   },
+  limit: {
+    summary: 'Finds the shortest pause that breaks a lock, or the TTL you need',
+    load: () => import('./commands/limit.ts'),
+  },
   play: {
     summary: 'Opens a page on which you can change a run and see what happens',
     load: () => import('./commands/play.ts'),

@@ -106,3 +106,17 @@ export const liveCampaign = async ({
     },
   }
 }
+
+/** Shows a word on a terminal during work whose end is not known. Ctrl-C ends the process. */
+export const whileShowing = async <Result>(
+  word: string,
+  { live }: Io,
+  work: () => Promise<Result>,
+): Promise<Result> => {
+  live?.write(`${word}...\r`)
+  try {
+    return await work()
+  } finally {
+    live?.clearLine(0)
+  }
+}

@@ -22,6 +22,7 @@ const COMMANDS: readonly (readonly string[])[] = [
   ['check', '--runs', '1', '--workers', '1'],
   ['fuzz', '--runs', '2', '--workers', '1'],
   ['matrix', '--seeds', '1', '--workers', '1', '--under', 'none'],
+  ['limit'],
   ['describe', '--workers', '1'],
   ['new', '--dir', join(folder, 'missing')],
   ['list'],
@@ -34,7 +35,7 @@ const PATHS = [folder, join(folder, 'missing.json'), '/dev/null', '/dev/full', '
 const NUMBERS = '0 1 3 -1 1.5 1e9 NaN 0x10 99999999999999999999 ٣'.split(' ')
 const OPTIONS = `
   --scenario --sequence --under --plan --seed --clients --servers --rounds --per-process --ttl --fencing --guarantee --set
-  --format --faults --until --predicate --only --compare --full --json --trust --fresh --help -- --real --js -v --no-color -`
+  --work --pause --longest --of --careful --format --faults --until --predicate --only --compare --full --json --trust --fresh --help -- --real --js -v --no-color -`
   .trim()
   .split(/\s+/)
 

@@ -22,6 +22,7 @@ const LAYERS = [
   'runs/shrink',
   'runs/answer',
   'runs/story',
+  'runs/limit',
   'runs/explore',
   'runs/core-calls.ts',
   'runs/core.ts',

@@ -195,7 +195,7 @@ export const outputPage = (): string =>
 object.`,
     [
       runSection(),
-      ...['fuzz', 'matrix', 'check', 'diff'].map(commandSection),
+      ...['fuzz', 'limit', 'matrix', 'check', 'diff'].map(commandSection),
       [
         '## Counterexample files',
         linkTo('counterexample'),

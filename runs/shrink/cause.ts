@@ -56,7 +56,7 @@ const serviceWords = ({ services }: Plan): readonly string[] =>
   )
 
 /** The harm: the last sentence of the proof, as a clause. */
-const harmOf = ({ witness }: Verdict<string>): string =>
+export const harmOf = ({ witness }: Verdict<string>): string =>
   (witness?.proof.at(-1) ?? 'the guarantee was violated')
     .replace(/^(?:The|No) /, (word) => word.toLowerCase())
     .replace(/\.$/, '')

@@ -45,6 +45,12 @@ const operationOf = (body: Readonly<Record<string, unknown>>): string => {
   return typeof name === 'string' ? shorten(name) : 'request'
 }
 
+/** The name of a request in a sentence: `"write"`. */
+export const operationText = (body: unknown): string => {
+  const operation = isObject(body) ? operationOf(body) : 'request'
+  return operation === 'request' ? 'a request' : `"${operation}"`
+}
+
 /** Requests that keep a session alive. They are not shown while they succeed. */
 export const isUpkeep = (body: unknown): boolean =>
   isObject(body) && ['ping', 'info', 'session', 'line'].includes(operationOf(body))

@@ -11,6 +11,7 @@ import { checkJsonSchema } from '../../runs/report/json/check-json.ts'
 import { diffJsonSchema } from '../../runs/report/json/diff-json.ts'
 import { errorJsonSchema } from '../../runs/report/json/error-json.ts'
 import { fuzzJsonSchema } from '../../runs/report/json/fuzz-json.ts'
+import { limitJsonSchema } from '../../runs/report/json/limit-json.ts'
 import { matrixJsonSchema } from '../../runs/report/json/matrix-json.ts'
 import { runJsonSchema, runOutputSchema } from '../../runs/report/json/run-json.ts'
 import { factEvent, traceEnd, traceEvent, traceHeader } from '../../runs/run/trace.ts'
@@ -51,6 +52,7 @@ const DOCUMENTS: Readonly<Record<string, Document>> = {
   },
   run: output('run', 'run-json.ts', runOutputSchema),
   fuzz: output('fuzz', 'fuzz-json.ts', fuzzJsonSchema),
+  limit: output('limit', 'limit-json.ts', limitJsonSchema),
   matrix: output('matrix', 'matrix-json.ts', matrixJsonSchema),
   check: output('check', 'check-json.ts', checkJsonSchema),
   diff: output('diff', 'diff-json.ts', diffJsonSchema),

@@ -111,6 +111,11 @@ const coverageLines = (
   ]
 }
 
+/** People take the pause of such a story for the shortest. */
+const isOverwriteAfterPause = ({ guarantee, counterexample }: ViolatedGuarantee): boolean =>
+  guarantee === 'exclusion/effect' &&
+  (counterexample.plan.faults ?? []).some(({ kind }) => kind === 'pause')
+
 /** The lines that lead to more: the page, the next option, and the command itself. */
 const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): readonly string[] => {
   const { dim } = style.paint
@@ -119,7 +124,9 @@ const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): rea
     top !== undefined && isAnswered(top) && input.result.stopped === 'found' && !isMistake(top)
   const more = isCutShort
     ? 'more:  --until defect goes on until it finds a mistake of this lock'
-    : 'more:  --full shows each counterexample with its command, and the coverage'
+    : top !== undefined && isOverwriteAfterPause(top)
+      ? 'more:  --full shows each counterexample; `limit` finds the shortest pause'
+      : 'more:  --full shows each counterexample with its command, and the coverage'
   return [
     ...indexLines(input.index, style),
     ...(hasHints || isCutShort ? indented(0, more, style, dim) : []),

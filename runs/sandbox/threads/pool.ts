@@ -18,6 +18,12 @@ export interface Mishap {
   readonly message: string
 }
 
+/** The error for a module that ended its thread while it was loaded. */
+export const loadingError = (reference: string, { kind, message }: Mishap): InputError => {
+  const hint = kind === 'stalled' ? '; does it contain an endless loop?' : ''
+  return new InputError(`${reference}: its module ${message}${hint}`)
+}
+
 /** How a task ended. */
 export type TaskEnd<Answer> = { readonly answer: Answer } | { readonly mishap: Mishap }
 

@@ -6,7 +6,7 @@ import { InputError } from '../../plan/errors.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { openPlansPool } from './plans-pool.ts'
 import type { PlansPool } from './plans-pool.ts'
-import { canGuard } from './pool.ts'
+import { canGuard, loadingError } from './pool.ts'
 import type { PlanToShrink, SimilarFound, SimilarPlans } from './similar-runs.ts'
 import type { Limits } from './watch.ts'
 
@@ -39,10 +39,7 @@ export const rehearseLoading = async (
   stage = openPlansPool(limits)
   for (const reference of references) {
     const ended = await stage.run({ reference, plans: [], traced: [] })
-    if (!('mishap' in ended)) continue
-    const { kind, message } = ended.mishap
-    const hint = kind === 'stalled' ? '; does it contain an endless loop?' : ''
-    throw new InputError(`${reference}: its module ${message}${hint}`)
+    if ('mishap' in ended) throw loadingError(reference, ended.mishap)
   }
   const [only, ...others] = references
   if (only !== undefined && others.length === 0) unused = absoluteReference(only)

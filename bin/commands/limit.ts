@@ -1,0 +1,90 @@
+/** `limit`: the shortest pause that breaks a lock, or the TTL that pauses of some length need. */
+
+import { InvalidArgumentError } from 'commander'
+import { oneOfWords } from '../../runs/draw/request.ts'
+import { PAUSE_KINDS, pauseExitCode } from '../../runs/limit/pause-answer.ts'
+import { InputError } from '../../runs/plan/errors.ts'
+import { limitJson } from '../../runs/report/json/limit-json.ts'
+import { limitText } from '../../runs/report/text/limit-text.ts'
+import { limitWords } from '../../runs/report/text/ttl-words.ts'
+import { askLimit } from '../../runs/sandbox/threads/ask-limit.ts'
+import { defineCommand } from '../command.ts'
+import { writeJson } from '../io.ts'
+import { askFencing, FENCING_FLAG, SET_FLAG, TTL_FLAG } from '../lock-flags.ts'
+import { duration } from '../option-values.ts'
+import { styleOf, writePage } from '../paint.ts'
+import { whileShowing } from '../progress.ts'
+import { askService, SERVICE } from '../service-flag.ts'
+
+interface LimitOptions {
+  readonly pause?: number
+  readonly work?: number
+  readonly careful?: boolean
+  readonly longest?: number
+  readonly of?: string
+  readonly ttl?: number
+  readonly fencing?: string
+  readonly set?: readonly string[]
+  readonly service?: readonly string[]
+  readonly json?: boolean
+}
+
+const DAY_MS = 86_400_000
+
+/** Reads a time with its unit, in whole ms. */
+const wholeTime = (text: string): number => {
+  const ms = Math.ceil(duration(text))
+  if (ms <= DAY_MS) return ms
+  throw new InvalidArgumentError('Expected at most 24h.')
+}
+
+export const command = defineCommand<LimitOptions>({
+  example: 'npx locksim limit redlock --work 5s\nnpx locksim limit redis-semaphore --pause 20s',
+  declare(command) {
+    command
+      .argument('<lock>', 'the name of a lock, or a path to your own')
+      .option('--pause <time>', 'find the TTL for pauses of this length instead', wholeTime)
+      .option(
+        '--work <time>',
+        'the time from read to write (default: 100ms; two leases if the lock renews)',
+        wholeTime,
+      )
+      .option('--careful', 'check the lease before writing; --work is the longest work')
+      .option(
+        '--longest <time>',
+        'the longest pause that counts (default: 60s, and at least two leases)',
+        wholeTime,
+      )
+      .option('--of <fault>', 'pause, or suspend for a machine that sleeps')
+      .option(...TTL_FLAG)
+      .option(...FENCING_FLAG)
+      .option(...SET_FLAG)
+      .option(...SERVICE)
+      .option('--trust', 'as in run; a path that you type does not need it')
+      .option('--json', 'print the result as JSON')
+  },
+  async run([reference = ''], options, io) {
+    const { pause, longest } = options
+    if (pause !== undefined && longest !== undefined) {
+      throw new InputError(
+        'use only one of --pause, which finds a TTL, and --longest, which checks the TTL that the lock has',
+      )
+    }
+    const task = {
+      reference,
+      wantsTtl: pause !== undefined,
+      longestMs: pause ?? longest,
+      workMs: options.work,
+      careful: options.careful,
+      kind: oneOfWords('--of', options.of ?? 'pause', PAUSE_KINDS),
+      fencing: askFencing(options.fencing),
+      ttlMs: options.ttl,
+      settings: options.set,
+      ...askService(options.service),
+    }
+    const answer = await whileShowing('searching', io, () => askLimit(task))
+    if (options.json === true) writeJson(limitJson(answer), io)
+    else writePage(limitText(limitWords(answer), answer.warnings, styleOf(io)), io)
+    return pauseExitCode(answer)
+  },
+})

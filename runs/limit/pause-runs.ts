@@ -1,0 +1,178 @@
+/** The runs of a search for the shortest pause, and the times that it reads from them. */
+
+import { lockCheckers } from '#checkers'
+import type { Verdict } from '#checkers'
+import type { FactEvent, FactKind } from '#sim'
+import { STORE } from '../plan/lock-setup.ts'
+import type { Plan } from '../plan/plan.ts'
+import type { RunOptions, RunResult } from '../run/run-plan.ts'
+import { collectMoments } from './pause-moments.ts'
+import type { PauseMoment } from './pause-moments.ts'
+import { crowdOf, planOfPause } from './pause-placement.ts'
+import type { Placement, Timing } from './pause-placement.ts'
+import type { PauseSetup } from './pause-setup.ts'
+import { runOfSearch } from './search-plan.ts'
+
+const CHECKERS = lockCheckers.filter(({ guarantee }) => guarantee === 'exclusion/effect')
+
+/** A run without a pause, of the first client alone or in a crowd. */
+interface CalmRun {
+  readonly moments: readonly PauseMoment[]
+  readonly facts: readonly FactEvent[]
+}
+
+/** How long the second client has worked when the pause ends, unless that is more than half of its work. */
+const WORKED_MS = 200
+/** The limit of a search: some minutes for real code. With their defaults, the built-in locks need a tenth of it. */
+const EVENTS_MAX = 50_000_000
+
+const isToServer = ({ to = STORE }: PauseMoment): boolean => to !== STORE
+
+const remembered = <Value>(
+  known: Map<string, Value>,
+  key: readonly unknown[],
+  find: () => Value,
+) => {
+  const text = key.join()
+  if (!known.has(text)) known.set(text, find())
+  return known.get(text) as Value
+}
+
+/** Runs the plans of one search, and counts them. */
+export class PauseRuns {
+  readonly setup: PauseSetup
+  count = 0
+  /** Whether a run with a pause has tested the guarantee, and it held. */
+  hasHeld = false
+  /** The most clients that got the lock in one run. */
+  holdersMax = 0
+  /** Whether a run or the search has reached its limit of events. */
+  isCutOff = false
+  /** Events of all runs. */
+  events = 0
+  private readonly violated = new Map<string, boolean>()
+  private readonly calms = new Map<string, CalmRun>()
+  private readonly losses = new Map<string, number | undefined>()
+
+  constructor(setup: PauseSetup) {
+    this.setup = setup
+  }
+
+  /** How many moments the first client has. */
+  get moments(): number {
+    return this.calm({ beginMs: 0, workMs: this.setup.workMs }).moments.length
+  }
+
+  /** The longest time between the grant and a renewal, or between two renewals, without a pause; 0 if there is no renewal. */
+  get renewalMs(): number {
+    const { facts, moments } = this.calm({ beginMs: 0, workMs: this.setup.workMs })
+    const timesOf = (wanted: FactKind) =>
+      facts.filter(({ kind }) => kind === wanted).map(({ atMs }) => atMs)
+    const [[fromMs = 0], [toMs = Infinity]] = [timesOf('service-granted'), timesOf('releasing')]
+    const renewed = timesOf('service-renewed')
+    // The heartbeats of a session do not change the data of the lock.
+    const sent = moments.filter(isToServer).map(({ atMs }) => atMs)
+    const times = (renewed.length > 0 ? renewed : sent).filter((ms) => ms > fromMs && ms < toMs)
+    return Math.max(0, ...times.map((ms, index) => ms - (times[index - 1] ?? fromMs)))
+  }
+
+  /** The plan with a pause of this length. */
+  planAt(placement: Placement, pauseMs: number): Plan {
+    if (placement.isCrowded === true) {
+      return planOfPause(this.setup, placement, pauseMs, crowdOf(placement.beginMs))
+    }
+    const secondMs = Math.max(0, this.anchorMs(placement, pauseMs) + placement.laterMs)
+    return planOfPause(this.setup, placement, pauseMs, [placement.beginMs, secondMs])
+  }
+
+  /** The verdict on `exclusion/effect` in that plan. */
+  verdictAt(placement: Placement, pauseMs: number, see?: RunOptions['fact']): Verdict {
+    const plan = this.planAt(placement, pauseMs)
+    const holders = new Set<string>()
+    const fact = (event: FactEvent): void => {
+      if (event.kind === 'granted') holders.add(event.node)
+      see?.(event)
+    }
+    const { verdicts, landed } = this.run(plan, { fact, checkers: CHECKERS })
+    this.holdersMax = Math.max(this.holdersMax, holders.size)
+    const verdict = verdicts[0] as Verdict
+    this.hasHeld ||= verdict.verdict === 'held' && landed.length > 0
+    return verdict
+  }
+
+  /** Whether that verdict is a violation. No plan is run twice for this. */
+  isViolated(placement: Placement, pauseMs: number): boolean {
+    const { workload, faults } = this.planAt(placement, pauseMs)
+    const key = JSON.stringify([workload, faults])
+    return remembered(
+      this.violated,
+      [key],
+      () => this.verdictAt(placement, pauseMs).verdict === 'violated',
+    )
+  }
+
+  /** Whether the servers by themselves take the lock from a holder that is paused at its last request to the store. */
+  expiresBy(timing: Timing): boolean {
+    const moment = this.calm(timing).moments.findLast(({ to }) => to === STORE)
+    return moment !== undefined && this.lossMs({ ...timing, moment }) !== undefined
+  }
+
+  /** The run with this timing and no pause. */
+  calm({ beginMs, workMs, isCrowded = false }: Timing): CalmRun {
+    return remembered(this.calms, [beginMs, workMs, isCrowded], () => {
+      const { options, moments } = collectMoments()
+      const facts: FactEvent[] = []
+      const startMs = isCrowded ? crowdOf(beginMs) : [beginMs]
+      const plan = planOfPause(this.setup, { workMs, moment: undefined }, 0, startMs)
+      this.run(plan, { ...options, fact: (fact) => facts.push(fact) })
+      return { moments: moments.filter(({ atMs }) => atMs >= (startMs[0] ?? 0)), facts }
+    })
+  }
+
+  private run(plan: Plan, options: RunOptions): RunResult {
+    this.count++
+    const result = runOfSearch(this.setup.lock, plan, options)
+    this.events += result.events
+    this.isCutOff ||= result.why === 'event-budget' || this.events > EVENTS_MAX
+    return result
+  }
+
+  /** The time that the start of the second client is counted from. */
+  private anchorMs(placement: Placement, pauseMs: number): number {
+    const { anchor, beginMs, workMs, moment } = placement
+    if (anchor === 'begin') return beginMs
+    const { facts } = this.calm(placement)
+    const untilMs = (wanted: FactKind): number =>
+      (facts.find(({ kind }) => kind === wanted)?.atMs ?? beginMs) - beginMs
+    if (anchor === 'resume') {
+      const resumeMs = (moment?.atMs ?? beginMs) + pauseMs
+      return Math.floor(resumeMs - untilMs('store-read') - Math.min(workMs / 2, WORKED_MS))
+    }
+    // Some servers leave it to other clients to end a lease. Then one lease is the guess.
+    const { leaseMs } = this.setup
+    const freeMs = this.lossMs(placement) ?? beginMs + (leaseMs === Infinity ? 0 : leaseMs)
+    return Math.floor(freeMs - untilMs('service-granted'))
+  }
+
+  /** When the servers take the lock from a client that does not resume; undefined if they do not. */
+  private lossMs(placement: Timing & Pick<Placement, 'moment'>): number | undefined {
+    const { beginMs, workMs, moment } = placement
+    const { leaseMs, reachMs } = this.setup
+    const { moments, facts } = this.calm(placement)
+    const revokedMs = (events: readonly FactEvent[]) =>
+      events.find(({ kind }) => kind === 'service-revoked')?.atMs
+    if (moment === undefined) return revokedMs(facts)
+    if (leaseMs === Infinity) return undefined
+    // It depends only on the requests that the servers have got.
+    const sent = moments.filter((one) => one.step < moment.step && isToServer(one))
+    return remembered(this.losses, [beginMs, workMs, sent.length], () => {
+      const plan = planOfPause(this.setup, placement, reachMs, [beginMs])
+      const paused: FactEvent[] = []
+      this.run(
+        { ...plan, horizonMs: moment.atMs + 2 * leaseMs - 1 },
+        { fact: (fact) => paused.push(fact) },
+      )
+      return revokedMs(paused)
+    })
+  }
+}

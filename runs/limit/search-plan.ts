@@ -1,0 +1,64 @@
+/** The plans of `limit`, in which every message takes the same time, and how they are run. */
+
+import type { AnyLock, Fencing } from '#algorithms'
+import { SimulationError } from '#sim'
+import { filledPlan } from '../plan/defaults.ts'
+import type { Parameters } from '../plan/fencing.ts'
+import { referenceOf } from '../plan/loaded.ts'
+import { PLAN_FORMAT } from '../plan/plan.ts'
+import type { Plan, PlanInput } from '../plan/plan.ts'
+import { planCommand } from '../plan/repeat.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
+import { run } from '../run/run-plan.ts'
+import type { RunOptions, RunResult } from '../run/run-plan.ts'
+import { withStated } from '../scenarios/stated-servers.ts'
+import { LATENCY_MS } from './pause-answer.ts'
+
+/** What all runs of a search have in common. */
+export interface PlanBasis {
+  readonly lock: AnyLock
+  readonly careful: boolean
+  /** Those that the user has set. */
+  readonly parameters: Parameters
+  /** Undefined if the lock decides. */
+  readonly fencing: Fencing | undefined
+  readonly stated: StatedOptions
+}
+
+/** Time for the clients to connect and to get the lock, besides their work and the pause. */
+const SPARE_MS = 60_000
+
+/** A plan with time for `afterMs`, and some to spare. */
+export const planWith = (
+  { lock, careful, parameters, fencing, stated }: PlanBasis,
+  { clients, workload, faults }: Pick<PlanInput, 'clients' | 'workload' | 'faults'>,
+  afterMs: number,
+): Plan =>
+  withStated(
+    filledPlan({
+      format: PLAN_FORMAT,
+      algorithm: referenceOf(lock),
+      parameters,
+      clients,
+      workload: { ...workload, careful },
+      network: { latencyMs: { minMs: LATENCY_MS, maxMs: LATENCY_MS } },
+      store: fencing === undefined ? {} : { fencing },
+      faults,
+      horizonMs: Math.ceil(afterMs + SPARE_MS),
+    }),
+    stated,
+  )
+
+/**
+ * Runs such a plan, without checkers unless the options name some.
+ *
+ * @throws SimulationError with the command that repeats it, if the lock's own code fails
+ */
+export const runOfSearch = (lock: AnyLock, plan: Plan, options: RunOptions): RunResult => {
+  try {
+    return run(plan, { algorithm: lock, checkers: [], ...options })
+  } catch (error) {
+    if (error instanceof SimulationError) error.message += `\nthis run: ${planCommand(plan)}`
+    throw error
+  }
+}

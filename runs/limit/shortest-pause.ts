@@ -1,0 +1,234 @@
+/** The search for the shortest pause that violates `exclusion/effect`. */
+
+import { randomChoice } from '#sim'
+import { distinctMoments } from './pause-moments.ts'
+import type { PauseMoment } from './pause-moments.ts'
+import type { Arrival, Placement, Timing } from './pause-placement.ts'
+import type { PauseRuns } from './pause-runs.ts'
+
+/** A pause that violates the guarantee. */
+export interface HarmfulPause extends Placement {
+  /** 0 if it is violated without a pause. */
+  readonly pauseMs: number
+}
+
+/**
+ * `full` finds the shortest pause. `decisive` ends at the first one that is no longer than asked. `quick` tries only that length at each
+ * moment, and may miss it.
+ */
+export type Effort = 'full' | 'decisive' | 'quick'
+
+/** Servers look at their timers every 500 ms, 1 s or 2 s. So another start time gains at most so much. */
+const TIMERS_MS = 2_048
+/** Further start times at which the moments are tried, on servers with timers. */
+const BEGINS_MS = [250, 750, 1_250, 1_750]
+/** The shortest work of a careful client that is tried before the first violation. */
+const WORK_MIN_MS = 100
+/** The search ends when so many random placements in a row were no better. */
+const RANDOM_TRIES = 60
+const RANDOM_MS = 4_000
+/** A crowd often saves a round trip. That is less than a real network varies, and hard to check by hand, so it must gain more. */
+const CROWD_GAIN_MS = 100
+/** Random placements and the crowd only check the result. Each may add this share of the events so far, and always the minimum. */
+const CHECK_SHARE = 0.25
+const CHECK_EVENTS_MIN = 50_000
+
+const AT_ONCE: Arrival = { anchor: 'begin', laterMs: 0 }
+const punctual = (laterMs: number): Arrival => ({ anchor: 'free', laterMs })
+/** The second client may be faster than the first, for example if the servers know its script already. */
+const PUNCTUAL = [0, 1, 2, 4].map(punctual)
+/** For locks with a queue, and those in which the next client watches the holder. */
+const WAITING: Arrival = { anchor: 'begin', laterMs: 50 }
+/** For pauses that harm only while the other client works, as with a store that checks the tokens of writes only. */
+const WORKING: Arrival = { anchor: 'resume', laterMs: 0 }
+
+/**
+ * A pause harms most if it begins right before an action of its client, and if the other client asks just when the lock becomes free. Runs
+ * show both times, so only the length is left, and is found by halving.
+ */
+class PauseSearch {
+  best: HarmfulPause | undefined
+  private readonly runs: PauseRuns
+  private readonly effort: Effort
+  /** Whether the servers have timers of their own, so that it matters when a client begins. */
+  private readonly hasTimers: boolean
+  private readonly stream = randomChoice(0).stream('limit')
+
+  constructor(runs: PauseRuns, effort: Effort) {
+    this.runs = runs
+    this.effort = effort
+    this.hasTimers = Object.keys(runs.setup.lock.needs).some((service) => service !== 'redis')
+  }
+
+  search(): void {
+    const { workMs, careful } = this.runs.setup
+    const timing = { beginMs: 0, workMs }
+    for (const arrival of [AT_ONCE, ...PUNCTUAL, WAITING]) {
+      this.attempt({ ...timing, moment: undefined, ...arrival })
+    }
+    if (this.runs.holdersMax === 0) return
+    let promising = this.survey(timing)
+    // A careful client does not write after its lease, so the longest work may be harmless.
+    for (let ms = workMs / 2; careful && this.best === undefined && ms >= WORK_MIN_MS; ms /= 2) {
+      promising = this.survey({ ...timing, workMs: Math.floor(ms) })
+    }
+    if (this.effort === 'quick') return
+    do this.descend(promising)
+    while (this.triesAtRandom())
+    this.surveyCrowd()
+  }
+
+  private get isOver(): boolean {
+    const enoughMs = this.effort === 'full' ? 0 : this.runs.setup.longestMs
+    return this.runs.isCutOff || (this.best !== undefined && this.best.pauseMs <= enoughMs)
+  }
+
+  private get workMs(): number {
+    return this.best?.workMs ?? this.runs.setup.workMs
+  }
+
+  private isHarmful(placement: Placement, pauseMs: number): boolean {
+    return !this.isOver && this.runs.isViolated(placement, pauseMs)
+  }
+
+  /** Whether a pause that is shorter than the best one by `gainMs` harms here. Then the shortest becomes the best. */
+  private attempt(placement: Placement, gainMs = 1): boolean {
+    const { longestMs, reachMs } = this.runs.setup
+    const firstMs = this.effort === 'quick' ? longestMs : reachMs
+    const shorterMs = this.best === undefined ? firstMs : Math.max(0, this.best.pauseMs - gainMs)
+    let harmfulMs = placement.moment === undefined ? 0 : shorterMs
+    if (!this.isHarmful(placement, harmfulMs)) return false
+    let harmlessMs = -1
+    while (harmfulMs - harmlessMs > 1) {
+      const ms = Math.floor((harmlessMs + harmfulMs) / 2)
+      if (this.isHarmful(placement, ms)) harmfulMs = ms
+      else harmlessMs = ms
+    }
+    this.best = { ...placement, pauseMs: harmfulMs }
+    return true
+  }
+
+  /** The arrivals of the second client that may be the worst. One that waits and polls makes runs slow. */
+  private arrivalsWith(timing: Timing): readonly Arrival[] {
+    const { best, hasTimers } = this
+    if (this.runs.setup.leaseMs === Infinity) return [WAITING, WORKING]
+    if (best !== undefined && timing.beginMs > 0) return [best, punctual(0)]
+    const onTime = best?.anchor === 'free' ? [best, ...(hasTimers ? [punctual(0)] : [])] : PUNCTUAL
+    return [...onTime, ...(hasTimers || !this.runs.expiresBy(timing) ? [WAITING] : []), WORKING]
+  }
+
+  private placementsAt(timing: Timing, moment: PauseMoment | undefined): readonly Placement[] {
+    if (moment === undefined || this.isOver) return []
+    const { beginMs, workMs } = timing
+    return this.arrivalsWith(timing).map(({ anchor, laterMs }) => ({
+      beginMs,
+      workMs,
+      moment,
+      anchor,
+      laterMs,
+    }))
+  }
+
+  /** The same moment with another timing, if the client still has it. */
+  private momentWith(timing: Timing, moment: PauseMoment | undefined): PauseMoment | undefined {
+    if (this.isOver || moment === undefined) return undefined
+    const { moments } = this.runs.calm(timing)
+    return moments.find((one) => one.action === moment.action && one.repeats === moment.repeats)
+  }
+
+  /** Attempts each moment with this timing, and returns whether one was better. */
+  private attemptMoments(timing: Timing, moments: readonly PauseMoment[]): boolean {
+    const before = this.best
+    for (const moment of moments) {
+      for (const one of this.placementsAt(timing, this.momentWith(timing, moment)))
+        this.attempt(one)
+    }
+    return this.best !== before
+  }
+
+  /** Attempts the distinct moments, and returns those that may be better with another timing. */
+  private survey(timing: Timing): readonly PauseMoment[] {
+    const hasTimers = this.hasTimers && this.effort !== 'quick'
+    const promising = distinctMoments(this.runs.calm(timing).moments).filter((moment) => {
+      const nearMs =
+        hasTimers && this.best !== undefined ? this.best.pauseMs + TIMERS_MS : undefined
+      const isNear =
+        nearMs === undefined ||
+        this.placementsAt(timing, moment).some((one) => this.isHarmful(one, nearMs))
+      if (isNear) this.attemptMoments(timing, [moment])
+      return isNear
+    })
+    for (const beginMs of hasTimers ? BEGINS_MS : []) {
+      this.attemptMoments({ ...timing, beginMs }, promising)
+    }
+    return promising
+  }
+
+  /** Shifts the best placement, and attempts the other moments there, for as long as that helps. */
+  private descend(promising: readonly PauseMoment[]): void {
+    for (let before; this.best !== undefined && this.best !== before;) {
+      before = this.best
+      // Code that rounds its clock to seconds gains from the first ms on.
+      const fields = [
+        'laterMs' as const,
+        ...(this.hasTimers || this.shift('beginMs', 1) ? (['beginMs'] as const) : []),
+        ...(this.runs.setup.careful ? (['workMs'] as const) : []),
+      ]
+      for (let byMs = TIMERS_MS; byMs >= 1; byMs /= 2) {
+        for (const field of fields) if (!this.shift(field, byMs)) this.shift(field, -byMs)
+      }
+      if (this.best === before) this.attemptMoments(this.best, promising)
+    }
+  }
+
+  /** Attempts the best placement with a later or earlier second client, start, or end of the work. */
+  private shift(field: 'laterMs' | 'beginMs' | 'workMs', byMs: number): boolean {
+    if (this.best === undefined) return false
+    const moved = { ...this.best, [field]: this.best[field] + byMs }
+    if (moved.beginMs < 0 || moved.workMs < 0 || moved.workMs > this.runs.setup.workMs) return false
+    const moment = this.momentWith(moved, moved.moment)
+    return moment !== undefined && this.attempt({ ...moved, moment })
+  }
+
+  /** Says whether a check that begins now may go on. */
+  private budget(): () => boolean {
+    const { events } = this.runs
+    const most = events + Math.max(CHECK_EVENTS_MIN, CHECK_SHARE * events)
+    return () => !this.isOver && this.runs.events < most
+  }
+
+  /** Whether a random placement is better. Shifting can end in a local minimum. */
+  private triesAtRandom(): boolean {
+    const { stream } = this
+    const goesOn = this.budget()
+    for (let tries = 0; tries < RANDOM_TRIES && goesOn(); tries++) {
+      const timing = { beginMs: this.hasTimers ? stream.pick(RANDOM_MS) : 0, workMs: this.workMs }
+      const { moments } = this.runs.calm(timing)
+      if (moments.length === 0) return false
+      const moment = moments[stream.pick(moments.length)]
+      const placements = [
+        ...(this.hasTimers ? this.placementsAt(timing, moment) : []),
+        { ...timing, moment, ...WAITING, laterMs: stream.pick(RANDOM_MS) },
+      ]
+      if (this.attempt(placements[stream.pick(placements.length)] as Placement)) return true
+    }
+    return false
+  }
+
+  /** Some defects take a third client, or a pause of one that waits. */
+  private surveyCrowd(): void {
+    if (this.isOver) return
+    const goesOn = this.budget()
+    const timing = { beginMs: 0, workMs: this.workMs, isCrowded: true }
+    for (const moment of [undefined, ...distinctMoments(this.runs.calm(timing).moments)]) {
+      if (goesOn()) this.attempt({ ...timing, moment, ...AT_ONCE }, CROWD_GAIN_MS)
+    }
+  }
+}
+
+/** The shortest harmful pause that was found, if any. */
+export const shortestPause = (runs: PauseRuns, effort: Effort): HarmfulPause | undefined => {
+  const search = new PauseSearch(runs, effort)
+  search.search()
+  return search.best
+}
