@@ -3,9 +3,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect } from 'vitest'
 import { lockSource } from '../test/helpers/lock-source.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
+import { once, slow } from '../test/helpers/sample.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-exit-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -43,7 +44,7 @@ const concluded = (out: string): string => {
 describe('a store that checks tokens, for a lock that gives none', () => {
   const plan = '{"format":"locksim-plan/1","algorithm":"redlock","store":{"fencing":"all"}}'
 
-  it.each([
+  once.each([
     [['run', 'redlock', '--scenario', 'calm', '--fencing', 'writes']],
     [['run', '--plan', plan]],
     [['matrix', 'redlock', '--fencing', 'writes']],
@@ -56,7 +57,7 @@ describe('a store that checks tokens, for a lock that gives none', () => {
     expect(err).toContain('--set tokenCounter=true')
   })
 
-  it.each([
+  slow.each([
     'matrix --fencing all --under none --seeds 2 --workers 1',
     'fuzz --fencing all --faults pause --runs 2 --until found --workers 1',
   ])('%s: leaves those locks out, and names them', async (line) => {
@@ -70,7 +71,7 @@ describe('a store that checks tokens, for a lock that gives none', () => {
     expect(json.out).not.toContain('redis-set-px')
   })
 
-  it('is skipped in a run of every lock', async () => {
+  once('is skipped in a run of every lock', async () => {
     const { out } = await locksim('run --scenario calm --fencing all')
     expect(out).toMatch(/^redis-set-px +skipped: it gives no fencing tokens$/m)
     expect(out).toMatch(/^etcd-mutex .* held$/m)
@@ -78,7 +79,7 @@ describe('a store that checks tokens, for a lock that gives none', () => {
 })
 
 describe('a lock that documents nothing and never frees its key', () => {
-  it.each([
+  once.each([
     ['run', KEEPS_ITS_KEY, '--scenario', 'calm'],
     ['matrix', KEEPS_ITS_KEY, '--under', 'none', '--seeds', '20', '--workers', '1'],
   ])('fails %s: nobody gets in', async (...words) => {
@@ -87,7 +88,7 @@ describe('a lock that documents nothing and never frees its key', () => {
     expect(concluded(out)).toMatch(/^⊘ .*(violated:? deadlock-freedom|nobody gets in)/)
   })
 
-  it('fails fuzz, whose first line says so', async () => {
+  slow('fails fuzz, whose first line says so', async () => {
     const { code, out } = await locksim(['fuzz', KEEPS_ITS_KEY, '--runs', '20', '--workers', '1'])
     expect(code).toBe(1)
     expect(out).toMatch(/^⊘ \S+ has a mistake: /)
@@ -95,7 +96,7 @@ describe('a lock that documents nothing and never frees its key', () => {
 })
 
 describe('a lock that documents what its model does not offer', () => {
-  it.each([
+  once.each([
     ['run', SAYS_FAIR, '--scenario', 'calm'],
     ['fuzz', SAYS_FAIR, '--runs', '20', '--faults', 'partition', '--workers', '1'],
     ['matrix', SAYS_FAIR, '--under', 'none', '--seeds', '20', '--workers', '1'],
@@ -110,20 +111,23 @@ describe('a lock that documents what its model does not offer', () => {
 describe('a violation of what a lock does not document', () => {
   const paused = 'run etcd-mutex --scenario gc-pause --fencing all'
 
-  it('leaves the exit code at 0, and is named by the last line, which is no success', async () => {
-    const { code, out } = await locksim(paused)
-    expect(code).toBe(0)
-    expect(out).toMatch(/^~ etcd-mutex: /)
-    expect(concluded(out)).toBe('~ violated, but not guaranteed by etcd-mutex: exclusion/belief')
-    const full = await locksim(`${paused} --full`)
-    expect(full.code).toBe(0)
-    expect(full.out).toMatch(/^✗ exclusion\/belief +violated/m)
-    expect(concluded(full.out)).toBe(
-      '~ exclusion/belief was violated, which etcd-mutex does not document',
-    )
-  })
+  once(
+    'leaves the exit code at 0, and is named by the last line, which is no success',
+    async () => {
+      const { code, out } = await locksim(paused)
+      expect(code).toBe(0)
+      expect(out).toMatch(/^~ etcd-mutex: /)
+      expect(concluded(out)).toBe('~ violated, but not guaranteed by etcd-mutex: exclusion/belief')
+      const full = await locksim(`${paused} --full`)
+      expect(full.code).toBe(0)
+      expect(full.out).toMatch(/^✗ exclusion\/belief +violated/m)
+      expect(concluded(full.out)).toBe(
+        '~ exclusion/belief was violated, which etcd-mutex does not document',
+      )
+    },
+  )
 
-  it.each([
+  slow.each([
     'fuzz etcd-mutex --fencing all --faults pause --runs 100 --workers 1',
     'matrix etcd-mutex --fencing all --under client-pause --seeds 20 --workers 1',
   ])('%s: the same of many runs', async (line) => {
@@ -132,7 +136,7 @@ describe('a violation of what a lock does not document', () => {
     expect(concluded(out)).toMatch(/^~ .*exclusion\/belief was violated, which/)
   })
 
-  it('decides where it was asked for', async () => {
+  once('decides where it was asked for', async () => {
     const { code, out } = await locksim(`${paused} --guarantee exclusion/belief`)
     expect(code).toBe(1)
     expect(concluded(out)).toBe('✗ violated: exclusion/belief')
@@ -151,7 +155,7 @@ describe('a violation of what a lock does not document', () => {
     expect((await locksim(`${paused} --guarantee fairnes`)).err).toContain('did you mean fairness?')
   })
 
-  it('is no success either where it was asked for and never tested', async () => {
+  once('is no success either where it was asked for and never tested', async () => {
     const calm = 'run redis-set-px --scenario calm'
     expect((await locksim(calm)).code).toBe(0)
     expect((await locksim(`${calm} --guarantee availability`)).code).toBe(4)

@@ -163,12 +163,16 @@ describe('the schema of what --json prints', () => {
     ['run', 'run redlock --scenario failover'],
     ['run', 'run two-phase-commit --seed 1'],
     ['run', 'run redlok'],
-    ['fuzz', 'fuzz redlock two-phase-commit --runs 200 --workers 1'],
     ['limit', 'limit redis-set-px --work 20s'],
     ['limit', 'limit redis-set-px --pause 20s'],
     ['matrix', 'matrix redlock --seeds 10 --workers 1'],
   ])('%s describes `%s` in full', async (name, line) => {
     expect(await mistakesIn(name, line)).toEqual([])
+  })
+
+  slow('fuzz describes a lock and a commit protocol in full', async () => {
+    const line = 'fuzz redlock two-phase-commit --runs 200 --workers 1'
+    expect(await mistakesIn('fuzz', line)).toEqual([])
   })
 
   slow('diff describes two versions of which one is worse', async () => {
