@@ -157,7 +157,11 @@ describe('limit --pause', () => {
 
   slow.each([
     ['etcd-mutex --pause 20s', /after a pause of 5,001 ms, client-1 gives up renewing its lease/],
-    ['zk-sequential --pause 1m', /the lease ends earlier than sessionTimeoutMs says: .* 20 ticks/],
+    ['zk-sequential --pause 1m', /the servers end its lease before the TTL is over/],
+    ['node-redlock --set autoExtend=true --pause 20s', /it renews its lease too late/],
+    ['redis-setnx-published --pause 20s', /a client gets the lock while another one has it/],
+    ['zk-ephemeral --pause 20s', /a client gets the lock while another one has it/],
+    ['zk-sequential-published --pause 20s', /a client gets the lock while another one has it/],
     ['no-lock --pause 20s', /it has no lease/],
   ])('says that no TTL helps %s, and why', async (line, why) => {
     const { code, lines } = await limit(line)

@@ -12,9 +12,12 @@ const MESSAGES_OF_HOLD = 4
 export const calculatedTtl = (runs: PauseRuns, { ms, how }: BreakingPause): TtlAnswer => {
   const { leaseMs, renews, workMs, longestMs, careful } = runs.setup
   if (how === 'other') return { outcome: ms <= longestMs ? 'none-helps' : 'nothing-to-set' }
-  if (how === 'given-up' || (renews && ms === 0)) {
+  if (how !== 'expired' || (renews && ms === 0)) {
     return ms <= longestMs
-      ? { outcome: 'untested', why: 'it stops renewing its lease, and its TTL may not change that' }
+      ? {
+          outcome: 'untested',
+          why: 'it loses the lock for another reason than the length of its TTL',
+        }
       : { outcome: 'nothing-to-set' }
   }
   // The shortest pause shows that time, unless the lease is too short for the work.

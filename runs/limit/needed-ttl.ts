@@ -50,7 +50,7 @@ const settingsFor = ({ lock, parameters }: PauseSetup, ttl: Ttl, ms: number): Pa
 
 /** Runs the lock with other values of its TTL. A quick search says where to look, and a full one decides. */
 export const neededTtl = (setup: PauseSetup, ttl: Ttl, search: SearchWith): TtlAnswer => {
-  const { lock, longestMs, workMs, renews } = setup
+  const { longestMs, workMs, renews } = setup
   const stepMs = Math.max(SECOND_MS, ttl.unitMs)
   const stepsOf = (ms: number): number => Math.max(1, Math.ceil(ms / stepMs))
   const tried = new Map<number, TriedTtl>()
@@ -76,5 +76,5 @@ export const neededTtl = (setup: PauseSetup, ttl: Ttl, search: SearchWith): TtlA
   const { untested } = longest.finding
   return untested !== undefined && pauseVerdict(longest.finding) === 'untested'
     ? { outcome: 'untested', why: untested }
-    : { outcome: 'none-helps', longest, about: lock.parameters[ttl.name]?.about ?? '' }
+    : { outcome: 'none-helps', longest }
 }

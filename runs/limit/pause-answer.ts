@@ -23,13 +23,12 @@ export interface BreakingPause {
   /** What happened to the data. */
   readonly harm: string
   /**
-   * How another client got the lock. `expired`: the lease was over. `given-up`: the holder stopped renewing it after a pause that it
-   * would have outlasted.
-   * `other`: the lease played no part.
+   * How another client got the lock. `expired`: the holder was too late for its lease. `given-up`: it was in time, but stopped renewing.
+   * `cut-short`: the servers ended the lease before its TTL was over. `other`: the lease played no part.
    */
-  readonly how: 'expired' | 'given-up' | 'other'
+  readonly how: 'expired' | 'given-up' | 'cut-short' | 'other'
   /** The reason that the holder was told, if it gave up. */
-  readonly told: string | undefined
+  readonly told?: string | undefined
   readonly plan: Plan
 }
 
@@ -66,8 +65,8 @@ export type TtlAnswer =
       readonly ttlMs: number
       readonly renewalMs: number | undefined
     }
-  /** `longest` is the longest TTL that was run, with the description of its parameter. */
-  | { readonly outcome: 'none-helps'; readonly longest?: TriedTtl; readonly about?: string }
+  /** `longest` is the longest TTL that was run. */
+  | { readonly outcome: 'none-helps'; readonly longest?: TriedTtl }
   /** The lock has no lease, or no pause breaks it. */
   | { readonly outcome: 'nothing-to-set' }
   | { readonly outcome: 'untested'; readonly why: string }

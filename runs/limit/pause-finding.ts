@@ -1,13 +1,12 @@
 /** Turns a search into its result: the harmful pause in words, or why the runs show nothing. */
 
 import type { Verdict } from '#checkers'
-import type { FactEvent, RevokeCause } from '#sim'
+import type { FactEvent } from '#sim'
 import { harmOf } from '../shrink/cause.ts'
 import type { BreakingPause, PauseFinding } from './pause-answer.ts'
 import type { PauseRuns } from './pause-runs.ts'
 import type { HarmfulPause } from './shortest-pause.ts'
 
-const EXPIRY: readonly RevokeCause[] = ['expired', 'session-ended']
 /** The share of a lease that does not count when times are compared with it: servers round, and messages take time. */
 const SLACK = 0.1
 
@@ -27,19 +26,18 @@ const handOver = (
   { ofFirst, nextMs }: ReturnType<typeof grantsIn>,
 ): Pick<BreakingPause, 'how' | 'told'> => {
   const { leaseMs, renews } = runs.setup
+  const { pauseMs, workMs, moment } = harmful
   const grantedMs = ofFirst.find(({ kind }) => kind.endsWith('granted'))?.atMs ?? nextMs
   const revoked = ofFirst.find((fact) => fact.kind === 'service-revoked')
-  const endedMs = Math.min(revoked?.atMs ?? nextMs, nextMs)
-  const isExpired = revoked?.atMs === endedMs && EXPIRY.includes(revoked.cause)
+  if (revoked === undefined || revoked.atMs > nextMs) return { how: 'other' }
+  const mostOfLeaseMs = (1 - SLACK) * leaseMs
   // Some locks let another client end a lease.
-  if (!isExpired && endedMs - grantedMs < (1 - SLACK) * leaseMs)
-    return { how: 'other', told: undefined }
-  // The pause was too short for the lease, and yet the lease ran its full time after the last renewal before it.
-  const leftMs = (1 - SLACK) * leaseMs - runs.renewalMs
-  const { pauseMs, moment } = harmful
-  return renews && pauseMs > 0 && pauseMs < leftMs && nextMs - (moment?.atMs ?? 0) >= leftMs
-    ? { how: 'given-up', told: ofFirst.find((fact) => fact.kind === 'lost')?.why }
-    : { how: 'expired', told: undefined }
+  if (revoked.cause !== 'expired' && nextMs - grantedMs < mostOfLeaseMs) return { how: 'other' }
+  const usedMs = renews ? runs.renewalMs : workMs
+  if (pauseMs === 0 || usedMs + pauseMs >= mostOfLeaseMs) return { how: 'expired' }
+  const hasRunOut = renews && usedMs + nextMs - (moment?.atMs ?? 0) >= mostOfLeaseMs
+  const told = ofFirst.find((fact) => fact.kind === 'lost')?.why
+  return hasRunOut ? { how: 'given-up', told } : { how: 'cut-short' }
 }
 
 const explained = (runs: PauseRuns, harmful: HarmfulPause): BreakingPause => {

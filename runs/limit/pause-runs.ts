@@ -23,10 +23,25 @@ interface CalmRun {
 
 /** How long the second client has worked when the pause ends, unless that is more than half of its work. */
 const WORKED_MS = 200
+/** Enough for the messages of a write and a release. */
+const BEFORE_RENEWAL_MS = 20
 /** The limit of a search: some minutes for real code. With their defaults, the built-in locks need a tenth of it. */
 const EVENTS_MAX = 50_000_000
 
 const isToServer = ({ to = STORE }: PauseMoment): boolean => to !== STORE
+
+/** When the hold in a run of one client begins, is renewed, and is released. */
+const holdIn = ({ facts, moments }: CalmRun) => {
+  const timesOf = (wanted: FactKind) =>
+    facts.filter(({ kind }) => kind === wanted).map(({ atMs }) => atMs)
+  const [grantedMs = 0] = timesOf('granted')
+  const [releasingMs = Infinity] = timesOf('releasing')
+  const renewed = timesOf('service-renewed')
+  // The heartbeats of a session do not change the data of the lock.
+  const times = renewed.length > 0 ? renewed : moments.filter(isToServer).map(({ atMs }) => atMs)
+  const renewalsMs = times.filter((ms) => ms > grantedMs && ms < releasingMs)
+  return { grantedMs, renewalsMs, releasingMs }
+}
 
 const remembered = <Value>(
   known: Map<string, Value>,
@@ -60,20 +75,27 @@ export class PauseRuns {
 
   /** How many moments the first client has. */
   get moments(): number {
-    return this.calm({ beginMs: 0, workMs: this.setup.workMs }).moments.length
+    return this.usual.moments.length
   }
 
-  /** The longest time between the grant and a renewal, or between two renewals, without a pause; 0 if there is no renewal. */
+  /** The longest time between the grant and a renewal, or between two renewals; 0 if there is no renewal. */
   get renewalMs(): number {
-    const { facts, moments } = this.calm({ beginMs: 0, workMs: this.setup.workMs })
-    const timesOf = (wanted: FactKind) =>
-      facts.filter(({ kind }) => kind === wanted).map(({ atMs }) => atMs)
-    const [[fromMs = 0], [toMs = Infinity]] = [timesOf('service-granted'), timesOf('releasing')]
-    const renewed = timesOf('service-renewed')
-    // The heartbeats of a session do not change the data of the lock.
-    const sent = moments.filter(isToServer).map(({ atMs }) => atMs)
-    const times = (renewed.length > 0 ? renewed : sent).filter((ms) => ms > fromMs && ms < toMs)
-    return Math.max(0, ...times.map((ms, index) => ms - (times[index - 1] ?? fromMs)))
+    const { grantedMs, renewalsMs } = holdIn(this.usual)
+    return Math.max(0, ...renewalsMs.map((ms, index) => ms - (renewalsMs[index - 1] ?? grantedMs)))
+  }
+
+  /** The work that ends shortly before the last renewal. */
+  get workUntilRenewalMs(): number {
+    const { renewalsMs, releasingMs } = holdIn(this.usual)
+    const lastMs = renewalsMs.at(-1)
+    const { workMs } = this.setup
+    if (lastMs === undefined || releasingMs === Infinity) return workMs
+    return Math.max(1, Math.floor(workMs - (releasingMs - lastMs) - BEFORE_RENEWAL_MS))
+  }
+
+  /** The calm run with the work that was asked for. */
+  private get usual(): CalmRun {
+    return this.calm({ beginMs: 0, workMs: this.setup.workMs })
   }
 
   /** The plan with a pause of this length. */

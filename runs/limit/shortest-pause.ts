@@ -219,7 +219,11 @@ class PauseSearch {
   private surveyCrowd(): void {
     if (this.isOver) return
     const goesOn = this.budget()
-    const timing = { beginMs: 0, workMs: this.workMs, isCrowded: true }
+    const { renews, careful, lock } = this.runs.setup
+    const isFixed = !renews || careful || lock.work !== undefined
+    // A release that falls right before a renewal has the least time left.
+    const workMs = isFixed ? this.workMs : this.runs.workUntilRenewalMs
+    const timing = { beginMs: 0, workMs, isCrowded: true }
     for (const moment of [undefined, ...distinctMoments(this.runs.calm(timing).moments)]) {
       if (goesOn()) this.attempt({ ...timing, moment, ...AT_ONCE }, CROWD_GAIN_MS)
     }

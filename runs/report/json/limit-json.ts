@@ -123,7 +123,7 @@ export const limitJson = (answer: PauseAnswer): LimitJson => {
     format: 'locksim-limit/1',
     algorithm: reference,
     exitCode: pauseExitCode(answer),
-    answer: limitWords(answer).headline.replaceAll('\u00A0', ' '),
+    answer: limitWords(answer).headline,
     of: kind,
     careful,
     fencing,

@@ -56,11 +56,9 @@ export const givenUpText = (
     : undefined
 
 /** When the pause begins, and its harm. */
-export const whenText = (
-  { careful }: PauseAnswer,
-  { action, harm, plan }: BreakingPause,
-): string => {
-  const work = careful ? `with ${inMs(plan.workload.workMs)} of work, ` : ''
+export const whenText = (finding: PauseFinding, { action, harm, plan }: BreakingPause): string => {
+  const { workMs } = plan.workload
+  const work = workMs === finding.workMs ? '' : `with ${inMs(workMs)} of work, `
   return `${work}right before client-1 ${action}; then ${harm}`
 }
 
@@ -105,7 +103,7 @@ const violatedWords = (answer: PauseAnswer, shortest: BreakingPause): LimitWords
     sign: 'unsafe',
     headline: `a ${noun} of ${inMs(shortest.ms)} breaks ${name} ${setting}`,
     lines: {
-      when: whenText(answer, shortest),
+      when: whenText(finding, shortest),
       why: givenUpText(answer, shortest),
       store,
       less:
@@ -142,6 +140,10 @@ export const pauseWords = (answer: PauseAnswer): LimitWords => {
 
 const LABEL_COLUMNS = 7
 
+/** Keeps each time with its unit, and each option with its value, in one line. */
+const unbroken = (text: string): string =>
+  text.replaceAll(/(?<=\d) (?=m?s\b)|(?<=--set|--fencing) /g, '\u00A0')
+
 /** The page for an answer. */
 export const limitText = (
   { sign, headline, lines, shown }: LimitWords,
@@ -150,9 +152,9 @@ export const limitText = (
 ): string => {
   const label = (name: string): string => style.paint.dim(`${name}:`.padEnd(LABEL_COLUMNS))
   return pageOf([
-    ...statement(sign, headline, style),
+    ...statement(sign, unbroken(headline), style),
     ...Object.entries(lines).flatMap(([name, text]) =>
-      text === undefined ? [] : hanging(label(name), text, style),
+      text === undefined ? [] : hanging(label(name), unbroken(text), style),
     ),
     ...warnings.flatMap((text) => statement('unsure', text, style)),
     ...(shown === undefined ? [] : [`${label('again')}${printable(planCommand(shown.plan))}`]),

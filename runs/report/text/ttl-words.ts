@@ -57,7 +57,7 @@ const lessText = (answer: PauseAnswer, less: TriedTtl | undefined): string => {
 const foundWords = (answer: PauseAnswer, { enough, less }: Outcome<'found'>): LimitWords => ({
   sign: 'good',
   headline: `${askedText(answer)}: ${settingsOf(enough)
-    .map((setting) => `--set\u00A0${setting}`)
+    .map((setting) => `--set ${setting}`)
     .join(' ')}`,
   lines: {
     less: lessText(answer, less),
@@ -94,18 +94,16 @@ const calculatedWords = (
   }
 }
 
-const whyNoneHelps = (answer: PauseAnswer, { longest, about }: Outcome<'none-helps'>) => {
-  const finding = longest?.finding ?? answer.finding
-  const { shortest, leaseMs } = finding
+const whyNoneHelps = (answer: PauseAnswer, finding: PauseFinding): string | undefined => {
+  const { shortest, leaseMs, renews } = finding
   if (leaseMs === Infinity) return 'it has no lease'
   if (shortest === undefined) return undefined
-  if (shortest.how === 'other') return calmReason(finding, shortest)
-  const [name] = Object.keys(longest?.settings ?? {})
-  return givenUpText(answer, shortest) ?? `the lease ends earlier than ${name} says: ${about}`
+  if (shortest.how === 'other' || shortest.ms === 0) return calmReason(finding, shortest)
+  if (shortest.how === 'cut-short') return 'the servers end its lease before the TTL is over'
+  return givenUpText(answer, shortest) ?? (renews ? 'it renews its lease too late' : undefined)
 }
 
-const noneHelpsWords = (answer: PauseAnswer, ttl: Outcome<'none-helps'>): LimitWords => {
-  const { longest } = ttl
+const noneHelpsWords = (answer: PauseAnswer, { longest }: Outcome<'none-helps'>): LimitWords => {
   const finding = longest?.finding ?? answer.finding
   const { shortest } = finding
   const setting = longest === undefined ? '' : `with ${settingsOf(longest).join(', ')} `
@@ -113,9 +111,9 @@ const noneHelpsWords = (answer: PauseAnswer, ttl: Outcome<'none-helps'>): LimitW
     sign: 'unsafe',
     headline: `${askedText(answer)}: no TTL helps ${answer.name}`,
     lines: {
-      why: whyNoneHelps(answer, ttl),
+      why: whyNoneHelps(answer, finding),
       still: `${setting}${breaksText(answer, finding)}`,
-      when: shortest?.action && whenText(answer, shortest),
+      when: shortest?.action && whenText(finding, shortest),
       store: storeText(answer),
     },
     shown: shortest,
