@@ -69,7 +69,7 @@ export const collectMoments = (): {
   return { options, moments }
 }
 
-/** Of the repetitions of a renewal, so many of the first are kept, and the last. */
+/** Of the repetitions of a renewal, so many of the first are kept. */
 const FIRST_KEPT = 2
 
 const isRequest = ({ to }: PauseMoment): boolean => to !== undefined
@@ -77,8 +77,13 @@ const isRequest = ({ to }: PauseMoment): boolean => to !== undefined
 /**
  * The moments without most of those that repeat earlier ones; the actions of one instant are compared together. Requests come first, because
  * they explain a violation best, and late ones before early ones: a pause before the write cannot be noticed, so it gives a first bound.
+ *
+ * @param keepsLast whether the last repetition matters, as for a client that notices a loss unless its pause reaches the end of its work
  */
-export const distinctMoments = (moments: readonly PauseMoment[]): readonly PauseMoment[] => {
+export const distinctMoments = (
+  moments: readonly PauseMoment[],
+  keepsLast: boolean,
+): readonly PauseMoment[] => {
   const instants = new Map<number, PauseMoment[]>()
   for (const moment of moments) {
     instants.set(moment.atMs, [...(instants.get(moment.atMs) ?? []), moment])
@@ -86,7 +91,8 @@ export const distinctMoments = (moments: readonly PauseMoment[]): readonly Pause
   const kept = new Map<string, readonly PauseMoment[][]>()
   for (const instant of instants.values()) {
     const actions = instant.map(({ action }) => action.replace(/-\d+$/, '')).join()
-    kept.set(actions, [...(kept.get(actions) ?? []).slice(0, FIRST_KEPT), instant])
+    const first = (kept.get(actions) ?? []).slice(0, FIRST_KEPT)
+    kept.set(actions, keepsLast || first.length < FIRST_KEPT ? [...first, instant] : first)
   }
   return [...kept.values()]
     .flat(2)

@@ -34,6 +34,8 @@ export interface Placement extends Timing, Arrival {
 const RETRY_MS = 100
 /** A client that waits through hours of work asks less often, so that it needs no more attempts than this. */
 const RETRIES_MAX = 1_000
+/** A client that was refused at the moment chosen for it tries so often during the work, in case the holder gives up later. */
+const TIMED_RETRIES = 10
 
 /** The time between two clients of a crowd. */
 const CROWD_MS = 20
@@ -45,7 +47,7 @@ export const crowdOf = (beginMs: number): number[] =>
 /** The plan in which the clients begin at these times. With a pause of 0 ms it has no fault. */
 export const planOfPause = (
   setup: PauseSetup,
-  { workMs, moment }: Pick<Placement, 'workMs' | 'moment'>,
+  { workMs, moment, anchor = 'begin' }: Pick<Placement, 'workMs' | 'moment'> & Partial<Arrival>,
   forMs: number,
   startMs: number[],
 ): Plan => {
@@ -54,7 +56,9 @@ export const planOfPause = (
     moment === undefined || forMs === 0
       ? []
       : [{ kind, node: PAUSED, at: { node: PAUSED, step: moment.step }, forMs }]
-  const retryMs = Math.max(RETRY_MS, Math.ceil((setup.workMs + reachMs) / RETRIES_MAX))
+  const waitingMs = (setup.workMs + reachMs) / RETRIES_MAX
+  const timedMs = setup.renews && anchor !== 'begin' ? workMs / TIMED_RETRIES : 0
+  const retryMs = Math.ceil(Math.max(RETRY_MS, waitingMs, timedMs))
   // Each client may have to wait until a lease has expired.
   const clientMs = forMs + workMs + (leaseMs === Infinity ? 0 : leaseMs)
   return planWith(

@@ -6,7 +6,7 @@ import type { FactEvent, FactKind } from '#sim'
 import { STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { RunOptions, RunResult } from '../run/run-plan.ts'
-import { collectMoments } from './pause-moments.ts'
+import { collectMoments, PAUSED } from './pause-moments.ts'
 import type { PauseMoment } from './pause-moments.ts'
 import { crowdOf, planOfPause } from './pause-placement.ts'
 import type { Placement, Timing } from './pause-placement.ts'
@@ -23,9 +23,11 @@ interface CalmRun {
 
 /** How long the second client has worked when the pause ends, unless that is more than half of its work. */
 const WORKED_MS = 200
+/** How much more than its length a pause usually delays the write. */
+const LATE_MS = 100
 /** Enough for the messages of a write and a release. */
 const BEFORE_RENEWAL_MS = 20
-/** The limit of a search: some minutes for real code. With their defaults, the built-in locks need a tenth of it. */
+/** The limit of a search: some minutes for real code. With their defaults, the built-in locks need less than a tenth of it. */
 const EVENTS_MAX = 50_000_000
 
 const isToServer = ({ to = STORE }: PauseMoment): boolean => to !== STORE
@@ -129,7 +131,9 @@ export class PauseRuns {
     return remembered(
       this.violated,
       [key],
-      () => this.verdictAt(placement, pauseMs).verdict === 'violated',
+      () =>
+        !this.endsUndisturbed(placement, pauseMs) &&
+        this.verdictAt(placement, pauseMs).verdict === 'violated',
     )
   }
 
@@ -149,6 +153,30 @@ export class PauseRuns {
       this.run(plan, { ...options, fact: (fact) => facts.push(fact) })
       return { moments: moments.filter(({ atMs }) => atMs >= (startMs[0] ?? 0)), facts }
     })
+  }
+
+  /**
+   * Whether the first client has its write acknowledged before the second one has touched the store. Then nothing can be violated, which a
+   * run shows without the long work of the second client. False if that saves little, or if no run has tested the guarantee yet.
+   */
+  private endsUndisturbed(placement: Placement, pauseMs: number): boolean {
+    const { renews, lock } = this.setup
+    if (!renews || lock.work !== undefined || placement.isCrowded === true || !this.hasHeld)
+      return false
+    const written = this.calm(placement).facts.find(({ kind }) => kind === 'write-acknowledged')
+    if (written === undefined) return false
+    const horizonMs = written.atMs + pauseMs + LATE_MS
+    let first: FactEvent | undefined
+    this.run(
+      { ...this.planAt(placement, pauseMs), horizonMs },
+      {
+        fact(event) {
+          const isOfOther = event.node === STORE && 'client' in event && event.client !== PAUSED
+          if (isOfOther || event.kind === 'write-acknowledged') first ??= event
+        },
+      },
+    )
+    return first?.node === PAUSED
   }
 
   private run(plan: Plan, options: RunOptions): RunResult {

@@ -30,7 +30,7 @@ const RANDOM_MS = 4_000
 /** A crowd often saves a round trip. That is less than a real network varies, and hard to check by hand, so it must gain more. */
 const CROWD_GAIN_MS = 100
 /** Random placements and the crowd only check the result. Each may add this share of the events so far, and always the minimum. */
-const CHECK_SHARE = 0.25
+const CHECK_SHARE = 0.125
 const CHECK_EVENTS_MIN = 50_000
 
 const AT_ONCE: Arrival = { anchor: 'begin', laterMs: 0 }
@@ -113,8 +113,10 @@ class PauseSearch {
     const { best, hasTimers } = this
     if (this.runs.setup.leaseMs === Infinity) return [WAITING, WORKING]
     if (best !== undefined && timing.beginMs > 0) return [best, punctual(0)]
-    const onTime = best?.anchor === 'free' ? [best, ...(hasTimers ? [punctual(0)] : [])] : PUNCTUAL
-    return [...onTime, ...(hasTimers || !this.runs.expiresBy(timing) ? [WAITING] : []), WORKING]
+    const expires = this.runs.expiresBy(timing)
+    const others = hasTimers || !expires ? [WAITING, WORKING] : [WORKING]
+    if (best?.anchor === 'free') return [best, ...(hasTimers ? [punctual(0)] : []), ...others]
+    return [...(best === undefined || expires ? PUNCTUAL : [punctual(0)]), ...others]
   }
 
   private placementsAt(timing: Timing, moment: PauseMoment | undefined): readonly Placement[] {
@@ -127,6 +129,10 @@ class PauseSearch {
       anchor,
       laterMs,
     }))
+  }
+
+  private momentsToTry(timing: Timing): readonly PauseMoment[] {
+    return distinctMoments(this.runs.calm(timing).moments, this.runs.setup.careful)
   }
 
   /** The same moment with another timing, if the client still has it. */
@@ -149,7 +155,7 @@ class PauseSearch {
   /** Attempts the distinct moments, and returns those that may be better with another timing. */
   private survey(timing: Timing): readonly PauseMoment[] {
     const hasTimers = this.hasTimers && this.effort !== 'quick'
-    const promising = distinctMoments(this.runs.calm(timing).moments).filter((moment) => {
+    const promising = this.momentsToTry(timing).filter((moment) => {
       const nearMs =
         hasTimers && this.best !== undefined ? this.best.pauseMs + TIMERS_MS : undefined
       const isNear =
@@ -168,10 +174,10 @@ class PauseSearch {
   private descend(promising: readonly PauseMoment[]): void {
     for (let before; this.best !== undefined && this.best !== before;) {
       before = this.best
-      // Code that rounds its clock to seconds gains from the first ms on.
+      // If a timer or a rounded clock ends the lease, each ms of a later start brings that nearer.
       const fields = [
         'laterMs' as const,
-        ...(this.hasTimers || this.shift('beginMs', 1) ? (['beginMs'] as const) : []),
+        ...(this.shift('beginMs', 1) ? (['beginMs'] as const) : []),
         ...(this.runs.setup.careful ? (['workMs'] as const) : []),
       ]
       for (let byMs = TIMERS_MS; byMs >= 1; byMs /= 2) {
@@ -224,7 +230,7 @@ class PauseSearch {
     // A release that falls right before a renewal has the least time left.
     const workMs = isFixed ? this.workMs : this.runs.workUntilRenewalMs
     const timing = { beginMs: 0, workMs, isCrowded: true }
-    for (const moment of [undefined, ...distinctMoments(this.runs.calm(timing).moments)]) {
+    for (const moment of [undefined, ...this.momentsToTry(timing)]) {
       if (goesOn()) this.attempt({ ...timing, moment, ...AT_ONCE }, CROWD_GAIN_MS)
     }
   }
