@@ -6,7 +6,8 @@ import { fileURLToPath } from 'node:url'
 import { measure } from './measure.ts'
 import type { Rate } from './measure.ts'
 
-const PROGRAM = fileURLToPath(new URL('../../bin/locksim.js', import.meta.url))
+/** The command line of locksim. */
+export const PROGRAM = fileURLToPath(new URL('../../bin/locksim.js', import.meta.url))
 const COMPILED = fileURLToPath(new URL('../bundle/main.js', import.meta.url))
 const ROUNDS = 9
 /** The exit code of a command that found a violation is 1. */
