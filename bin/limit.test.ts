@@ -141,7 +141,7 @@ describe('limit --pause', () => {
     ['shedlock --work 5s', '--set lockAtMostForMs=26000'],
     ['memcached-add --work 5s', '--set exptimeSeconds=27'],
     ['redlock --work 10s --careful', '--set ttlMs=31000'],
-    ['zk-sequential', '--set sessionTimeoutMs=29000'],
+    ['zk-sequential', '--set sessionTimeoutMs=30000'],
   ])('answers %s with %s, which then holds', async (line, settings) => {
     expect(await firstLine(`${line} --pause 20s`)).toEqual([0, `✓ for pauses of 20 s: ${settings}`])
     expect((await limit(`${line} ${settings} --longest 20s`)).code).toBe(0)

@@ -12,6 +12,8 @@ export interface Timing {
   readonly workMs: number
   /** Whether there are four clients instead of two: one begins before the first client, and two after it. */
   readonly isCrowded?: boolean
+  /** The seed for the random delays of the lock; 0 if left out. */
+  readonly seed?: number
 }
 
 /** When the second client begins. */
@@ -47,7 +49,12 @@ export const crowdOf = (beginMs: number): number[] =>
 /** The plan in which the clients begin at these times. With a pause of 0 ms it has no fault. */
 export const planOfPause = (
   setup: PauseSetup,
-  { workMs, moment, anchor = 'begin' }: Pick<Placement, 'workMs' | 'moment'> & Partial<Arrival>,
+  {
+    workMs,
+    seed,
+    moment,
+    anchor = 'begin',
+  }: Pick<Placement, 'workMs' | 'seed' | 'moment'> & Partial<Arrival>,
   forMs: number,
   startMs: number[],
 ): Plan => {
@@ -63,7 +70,7 @@ export const planOfPause = (
   const clientMs = forMs + workMs + (leaseMs === Infinity ? 0 : leaseMs)
   return planWith(
     setup,
-    { clients: startMs.length, workload: { startMs, workMs, retryMs }, faults },
+    { seed, clients: startMs.length, workload: { startMs, workMs, retryMs }, faults },
     Math.max(...startMs) + (startMs.length + 1) * clientMs,
   )
 }

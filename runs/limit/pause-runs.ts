@@ -126,8 +126,8 @@ export class PauseRuns {
 
   /** Whether that verdict is a violation. No plan is run twice for this. */
   isViolated(placement: Placement, pauseMs: number): boolean {
-    const { workload, faults } = this.planAt(placement, pauseMs)
-    const key = JSON.stringify([workload, faults])
+    const { seed, workload, faults } = this.planAt(placement, pauseMs)
+    const key = JSON.stringify([seed, workload, faults])
     return remembered(
       this.violated,
       [key],
@@ -144,12 +144,12 @@ export class PauseRuns {
   }
 
   /** The run with this timing and no pause. */
-  calm({ beginMs, workMs, isCrowded = false }: Timing): CalmRun {
-    return remembered(this.calms, [beginMs, workMs, isCrowded], () => {
+  calm({ beginMs, workMs, isCrowded = false, seed = 0 }: Timing): CalmRun {
+    return remembered(this.calms, [beginMs, workMs, isCrowded, seed], () => {
       const { options, moments } = collectMoments()
       const facts: FactEvent[] = []
       const startMs = isCrowded ? crowdOf(beginMs) : [beginMs]
-      const plan = planOfPause(this.setup, { workMs, moment: undefined }, 0, startMs)
+      const plan = planOfPause(this.setup, { workMs, seed, moment: undefined }, 0, startMs)
       this.run(plan, { ...options, fact: (fact) => facts.push(fact) })
       return { moments: moments.filter(({ atMs }) => atMs >= (startMs[0] ?? 0)), facts }
     })
@@ -206,7 +206,7 @@ export class PauseRuns {
 
   /** When the servers take the lock from a client that does not resume; undefined if they do not. */
   private lossMs(placement: Timing & Pick<Placement, 'moment'>): number | undefined {
-    const { beginMs, workMs, moment } = placement
+    const { beginMs, workMs, seed = 0, moment } = placement
     const { leaseMs, reachMs } = this.setup
     const { moments, facts } = this.calm(placement)
     const revokedMs = (events: readonly FactEvent[]) =>
@@ -215,7 +215,7 @@ export class PauseRuns {
     if (leaseMs === Infinity) return undefined
     // It depends only on the requests that the servers have got.
     const sent = moments.filter((one) => one.step < moment.step && isToServer(one))
-    return remembered(this.losses, [beginMs, workMs, sent.length], () => {
+    return remembered(this.losses, [beginMs, workMs, seed, sent.length], () => {
       const plan = planOfPause(this.setup, placement, reachMs, [beginMs])
       const paused: FactEvent[] = []
       this.run(

@@ -31,7 +31,7 @@ const SPARE_MS = 60_000
 /** A plan with time for `afterMs`, and some to spare. */
 export const planWith = (
   { lock, careful, parameters, fencing, stated }: PlanBasis,
-  { clients, workload, faults }: Pick<PlanInput, 'clients' | 'workload' | 'faults'>,
+  { seed, clients, workload, faults }: Pick<PlanInput, 'seed' | 'clients' | 'workload' | 'faults'>,
   afterMs: number,
 ): Plan =>
   withStated(
@@ -39,6 +39,7 @@ export const planWith = (
       format: PLAN_FORMAT,
       algorithm: referenceOf(lock),
       parameters,
+      seed,
       clients,
       workload: { ...workload, careful },
       network: { latencyMs: { minMs: LATENCY_MS, maxMs: LATENCY_MS } },

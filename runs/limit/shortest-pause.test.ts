@@ -52,6 +52,12 @@ describe('the shortest pause', () => {
     expect(shortest.ms).toBeLessThan(10_000)
   })
 
+  slow('is tried with other random delays before a narrow result counts as held', () => {
+    const { ms, plan } = shortestOf('zk-sequential', { longestMs: 20_900 })
+    expect(ms).toBeLessThan(20_900)
+    expect(plan.seed).toBeGreaterThan(0)
+  })
+
   slow('is found if it takes more than two clients', () => {
     const shortest = shortestOf('zk-sequential-published')
     expect(shortest.plan.clients).toBe(4)

@@ -27,6 +27,8 @@ const WORK_MIN_MS = 100
 /** The search ends when so many random placements in a row were no better. */
 const RANDOM_TRIES = 60
 const RANDOM_MS = 4_000
+/** Further seeds that are tried before a narrow result counts as held. */
+const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8]
 /** A crowd often saves a round trip. That is less than a real network varies, and hard to check by hand, so it must gain more. */
 const CROWD_GAIN_MS = 100
 /** Random placements and the crowd only check the result. Each may add this share of the events so far, and always the minimum. */
@@ -75,6 +77,7 @@ class PauseSearch {
     if (this.effort === 'quick') return
     do this.descend(promising)
     while (this.triesAtRandom())
+    this.surveySeeds(promising)
     this.surveyCrowd()
   }
 
@@ -121,10 +124,11 @@ class PauseSearch {
 
   private placementsAt(timing: Timing, moment: PauseMoment | undefined): readonly Placement[] {
     if (moment === undefined || this.isOver) return []
-    const { beginMs, workMs } = timing
+    const { beginMs, workMs, seed = 0 } = timing
     return this.arrivalsWith(timing).map(({ anchor, laterMs }) => ({
       beginMs,
       workMs,
+      seed,
       moment,
       anchor,
       laterMs,
@@ -219,6 +223,29 @@ class PauseSearch {
       if (this.attempt(placements[stream.pick(placements.length)] as Placement)) return true
     }
     return false
+  }
+
+  /** Other random delays, such as that before a reconnect, may turn a pause that is nearly too long into one that is. */
+  private surveySeeds(promising: readonly PauseMoment[]): void {
+    const { best, runs, workMs } = this
+    const isNarrow = () => {
+      const spareMs = (this.best?.pauseMs ?? Infinity) - runs.setup.longestMs
+      return spareMs > 0 && spareMs <= TIMERS_MS
+    }
+    const timesWith = (seed: number): string =>
+      runs
+        .calm({ beginMs: 0, workMs, seed })
+        .moments.map(({ atMs }) => atMs)
+        .join()
+    for (const seed of SEEDS) {
+      if (!isNarrow()) break
+      // Sessions draw their delays only after a pause, so a run without one does not show them.
+      if (!this.hasTimers && timesWith(seed) === timesWith(0)) continue
+      for (const beginMs of [0, ...(this.hasTimers ? BEGINS_MS : [])]) {
+        this.attemptMoments({ beginMs, workMs, seed }, promising)
+      }
+    }
+    if (this.best !== best) this.descend(promising)
   }
 
   /** Some defects take a third client, or a pause of one that waits. */

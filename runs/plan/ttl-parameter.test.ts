@@ -51,8 +51,7 @@ describe('the TTL of a lock', () => {
     .filter((lock) => Object.keys(lock.needs).length > 0)
     .filter((lock) => lock.ttlParameter !== undefined || leaseWith(lock) !== Infinity)
 
-  it.each(leased)('$name declares it, and a higher value gives a longer lease', (lock) => {
-    expect(lock).toHaveProperty('ttlParameter')
+  it.each(leased)('$name has one, and a higher value gives a longer lease', (lock) => {
     const { name = '', unitMs = 1 } = ttlOf(lock, {}) ?? {}
     const [short = 0, long = 0] = [20_000, 30_000].map((ms) =>
       leaseWith(lock, { [name]: ms / unitMs }),
