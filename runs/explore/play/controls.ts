@@ -52,7 +52,7 @@ const leaseOf = (lock: AnyLock, parameters: Parameters): Controls['lease'] => {
     lock.leaseMs({ ...parameters, ...changed } as never)
   const ms = leaseWith({})
   const ttl = ttlOf(lock, parameters)
-  const names = ttl === undefined ? Object.keys(lock.parameters) : [ttl.name]
+  const names = [...(ttl === undefined ? [] : [ttl.name]), ...Object.keys(lock.parameters)]
   // A lock may round its lease to whole seconds.
   const isNear = (value: unknown): boolean =>
     value === ms || (typeof value === 'number' && value > 0 && Math.abs(value - ms) < STEP_MS)

@@ -41,6 +41,12 @@ describe('checkAlgorithm', () => {
     }
   })
 
+  it('refuses a TTL that is declared with a name that is no parameter', () => {
+    expect(refusal({ ttlParameter: () => ({ name: 'ttl' }) })).toMatch(
+      /^ttlParameter\(\) of mine: found "ttl", .*its parameters are: ttlMs$/,
+    )
+  })
+
   it('returns the lock itself', () => {
     expect(checkAlgorithm(lock, './x.ts')).toBe(lock)
   })

@@ -8,6 +8,7 @@ import { didYouMean, InputError } from '../../plan/errors.ts'
 import { describeValue, explainIssue } from '../../plan/issues.ts'
 import { withClaimNames } from '../../plan/old-names.ts'
 import { statedSchema } from '../../plan/plan.ts'
+import { ttlOf } from '../../plan/ttl-parameter.ts'
 import { fieldsIn, generator, plain, text } from './lock-fields.ts'
 import { mistakeInServices, needs } from './service-shape.ts'
 
@@ -146,5 +147,7 @@ export const checkAlgorithm = (value: unknown, where: string): AnyAlgorithm => {
       `${where}: scales: found "${algorithm.scales}", expected a service that it needs: one of ${Object.keys(algorithm.needs).join(', ')}`,
     )
   }
+  // Refuses a wrong declaration now, not at the end of a campaign.
+  ttlOf(algorithm, {})
   return algorithm
 }
