@@ -102,11 +102,9 @@ describe.runIf(BUILT)('limit for a module', () => {
     const answerFor = (more: string) =>
       limit(realModule({ 'my.sim.ts': source + more }), '--pause', '20s').text
     expect(answerFor('')).toMatch(
-      /^\? .*no TTL of my was tested, because its key has none.*leaseMs: …, renews: …/,
+      /^\? .*no TTL of my was tested, because its key has none.*leaseMs/,
     )
-    expect(answerFor('export const locksim = { leaseMs: 10_000, renews: false }')).toContain(
-      'a TTL of 21 s',
-    )
+    expect(answerFor('export const locksim = { leaseMs: 10_000 }')).toContain('a TTL of 21 s')
   })
 
   const withWork = (body: string) =>

@@ -28,10 +28,9 @@ const ttlAnswer = (runs: PauseRuns, finding: PauseFinding, search: SearchWith): 
   const { lock, parameters, leaseMs } = runs.setup
   const { shortest, untested } = finding
   if (untested !== undefined) return { outcome: 'untested', why: untested }
-  // Real code may keep the end of its lease in the value of its key. Such a key never expires, so renewal cannot be observed either.
+  // Real code may keep the end of its lease in the value of its key.
   if (leaseMs === Infinity && runsRealCode(lock) && (shortest?.ms ?? 0) > 0) {
-    const why =
-      'its key has none; if it has a lease, add `export const locksim = { leaseMs: …, renews: … }`'
+    const why = 'its key has none; if it has a lease, add `export const locksim = { leaseMs: … }`'
     return { outcome: 'untested', why }
   }
   if (shortest === undefined || leaseMs === Infinity) {

@@ -1,6 +1,6 @@
 /** What a search for the shortest pause works with: the user's options, and the defaults that follow from the lock. */
 
-import { isLock } from '#algorithms'
+import { isLock, runsRealCode } from '#algorithms'
 import type { AnyAlgorithm, AnyLock, Fencing } from '#algorithms'
 import type { FactKind } from '#sim'
 import { InputError } from '../plan/errors.ts'
@@ -43,12 +43,18 @@ const WORK_MS = 100
 const LONGEST_MS = 60_000
 const OWN_WORK_MAX_MS = 3_600_000
 
-/** Many locks renew only if a parameter says so, and do not declare it. So a client works for two leases while another one waits. */
+/**
+ * Whether a client can work for two leases while another one waits, unless a model declares that. Many renew only if a parameter says so, and
+ * real code counts as renewing whenever its key stays, also if the lease is in its value.
+ */
 const isRenewed = (basis: PlanBasis, leaseMs: number): boolean => {
+  const { lock, parameters } = basis
+  const isDeclared = lock.holdMaxMs?.(parametersOf(lock, parameters) as never) === Infinity
+  if (lock.work !== undefined || (isDeclared && !runsRealCode(lock))) return isDeclared
   const workMs = Math.ceil(2 * leaseMs)
   const workload = { startMs: [0, Math.ceil(leaseMs / 2)], workMs, retryMs: leaseMs / 10 }
   const order: string[] = []
-  runOfSearch(basis.lock, planWith(basis, { clients: 2, workload }, 3 * workMs), {
+  runOfSearch(lock, planWith(basis, { clients: 2, workload }, 3 * workMs), {
     fact({ kind }) {
       if (kind === 'granted' || kind === 'releasing') order.push(kind)
     },
@@ -95,10 +101,7 @@ export const pauseSetupOf = (lock: AnyAlgorithm, options: PauseOptions): PauseSe
   // A lock without servers declares a lease only as a scale for scenarios.
   const leaseMs = Object.keys(lock.needs).length === 0 ? Infinity : lock.leaseMs(values as never)
   const leasesMs = leaseMs === Infinity ? 0 : Math.ceil(2 * leaseMs)
-  const renews =
-    leasesMs > 0 &&
-    (lock.holdMaxMs?.(values as never) === Infinity ||
-      (lock.work === undefined && isRenewed(basis, leaseMs)))
+  const renews = leasesMs > 0 && isRenewed(basis, leaseMs)
   const workMs = options.workMs ?? ownWorkMs(basis) ?? (renews ? leasesMs : WORK_MS)
   const usualMs = Math.max(LONGEST_MS, leasesMs)
   const { longestMs = usualMs } = options
