@@ -137,9 +137,9 @@ export class PauseRuns {
     )
   }
 
-  /** Whether the servers by themselves take the lock from a holder that is paused at its last request to the store. */
-  expiresBy(timing: Timing): boolean {
-    const moment = this.calm(timing).moments.findLast(({ to }) => to === STORE)
+  /** Whether the servers by themselves take the lock from a client that is paused at this moment, or else at its last request to the store. */
+  expiresBy(timing: Timing, at?: PauseMoment): boolean {
+    const moment = at ?? this.calm(timing).moments.findLast(({ to }) => to === STORE)
     return moment !== undefined && this.lossMs({ ...timing, moment }) !== undefined
   }
 

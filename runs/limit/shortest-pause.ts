@@ -65,7 +65,7 @@ class PauseSearch {
   search(): void {
     const { workMs, careful } = this.runs.setup
     const timing = { beginMs: 0, workMs }
-    for (const arrival of [AT_ONCE, ...PUNCTUAL, WAITING]) {
+    for (const arrival of [AT_ONCE, punctual(0), WAITING]) {
       this.attempt({ ...timing, moment: undefined, ...arrival })
     }
     if (this.runs.holdersMax === 0) return
@@ -125,7 +125,13 @@ class PauseSearch {
   private placementsAt(timing: Timing, moment: PauseMoment | undefined): readonly Placement[] {
     if (moment === undefined || this.isOver) return []
     const { beginMs, workMs, seed = 0 } = timing
-    return this.arrivalsWith(timing).map(({ anchor, laterMs }) => ({
+    // Before the grant there is no end of a lease to aim at.
+    const isOutside =
+      this.runs.expiresBy({ beginMs: 0, workMs }) && !this.runs.expiresBy(timing, moment)
+    const arrivals = this.arrivalsWith(timing).filter(
+      ({ anchor }) => !isOutside || anchor !== 'free',
+    )
+    return arrivals.map(({ anchor, laterMs }) => ({
       beginMs,
       workMs,
       seed,
