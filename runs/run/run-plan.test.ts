@@ -218,6 +218,12 @@ describe('a run', () => {
     })
   })
 
+  it('ends after the first fact that the option until accepts, as at a horizon', () => {
+    const { why, endedAtMs, of } = ran({ rounds: 5 }, { until: ({ kind }) => kind === 'granted' })
+    expect(why).toBe('horizon')
+    expect(of('granted').map(({ atMs }) => atMs)).toEqual([endedAtMs])
+  })
+
   it('is checked by the given checkers only', () => {
     const few = checkers.slice(0, 2)
     expect(ran({}, { checkers: few }).verdicts.map(({ guarantee }) => guarantee)).toEqual(

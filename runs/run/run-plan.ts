@@ -41,7 +41,7 @@ import type { RunSetup } from './setup.ts'
 import { resolvePlan } from '../plan/resolve.ts'
 import { optionsInRun } from '../plan/service-options.ts'
 
-/** Options of a run besides its plan. Only the last two affect what happens in it. */
+/** Options of a run besides its plan. Only the last three affect what happens in it. */
 export interface RunOptions<Guarantee extends string = GuaranteeName> {
   /** Receives every event of the full trace, facts and traffic, in order. */
   readonly record?: (event: TraceEvent) => void
@@ -55,6 +55,8 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly checkers?: readonly Checker<Guarantee>[]
   /** The lock itself, if it is not built-in. */
   readonly algorithm?: AnyAlgorithm
+  /** Ends the run after the first fact for which it returns true, as if the horizon were there. */
+  readonly until?: (event: FactEvent) => boolean
   readonly extraRequest?: ExtraRequest
   /** The source of random choices; by default the plan's seed. */
   readonly choice?: Choice
@@ -125,6 +127,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
         heartbeat()
         facts.push(event)
         options.fact?.(event)
+        if (options.until?.(event) === true) world.kernel.halt()
         if (event.kind === 'fault-began') revives = hasEnd(plan.faults[event.fault])
         if (event.kind === 'finished' || event.kind === 'crashed') departed(event)
         workload.saw?.(event)
@@ -239,7 +242,6 @@ const hasEnd = (fault: FaultPlan | undefined): boolean => fault?.forMs !== undef
 const reasonOf = (stopped: StopReason, living: number): RunEnd['why'] => {
   switch (stopped) {
     case 'halted':
-      return 'finished'
     case 'idle':
       return living > 0 ? 'horizon' : 'finished'
     default:
