@@ -43,13 +43,14 @@ const handOver = (
 const explained = (runs: PauseRuns, harmful: HarmfulPause): BreakingPause => {
   const { pauseMs, moment } = harmful
   const facts: FactEvent[] = []
-  const verdict = runs.verdictAt(harmful, pauseMs, (fact) => facts.push(fact))
+  const plan = runs.planAt(harmful, pauseMs)
+  const verdict = runs.verdictOf(plan, { fact: (fact) => facts.push(fact) })
   return {
     ms: pauseMs,
     action: pauseMs === 0 ? undefined : moment?.action,
     harm: harmOf(verdict),
     ...handOver(runs, harmful, grantsIn(verdict, facts)),
-    plan: runs.planAt(harmful, pauseMs),
+    plan,
   }
 }
 

@@ -6,7 +6,8 @@ import type { FactEvent, FactKind } from '#sim'
 import { STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { RunOptions, RunResult } from '../run/run-plan.ts'
-import { collectMoments, PAUSED } from './pause-moments.ts'
+import { untilDecided } from './decided-run.ts'
+import { collectMoments } from './pause-moments.ts'
 import type { PauseMoment } from './pause-moments.ts'
 import { crowdOf, planOfPause } from './pause-placement.ts'
 import type { Placement, Timing } from './pause-placement.ts'
@@ -23,8 +24,6 @@ interface CalmRun {
 
 /** How long the second client has worked when the pause ends, unless that is more than half of its work. */
 const WORKED_MS = 200
-/** How much more than its length a pause usually delays the write. */
-const LATE_MS = 100
 /** Enough for the messages of a write and a release. */
 const BEFORE_RENEWAL_MS = 20
 /** The limit of a search: some minutes for real code. With their defaults, the built-in locks need less than a tenth of it. */
@@ -44,6 +43,9 @@ const holdIn = ({ facts, moments }: CalmRun) => {
   const renewalsMs = times.filter((ms) => ms > grantedMs && ms < releasingMs)
   return { grantedMs, renewalsMs, releasingMs }
 }
+
+/** What differs between the plans of a search. */
+const keyOf = ({ seed, workload, faults }: Plan): string => JSON.stringify([seed, workload, faults])
 
 const remembered = <Value>(
   known: Map<string, Value>,
@@ -67,6 +69,8 @@ export class PauseRuns {
   isCutOff = false
   /** Events of all runs. */
   events = 0
+  /** Events of the latest run. */
+  latestEvents = 0
   private readonly violated = new Map<string, boolean>()
   private readonly calms = new Map<string, CalmRun>()
   private readonly losses = new Map<string, number | undefined>()
@@ -86,18 +90,18 @@ export class PauseRuns {
     return Math.max(0, ...renewalsMs.map((ms, index) => ms - (renewalsMs[index - 1] ?? grantedMs)))
   }
 
-  /** The work that ends shortly before the last renewal. */
-  get workUntilRenewalMs(): number {
-    const { renewalsMs, releasingMs } = holdIn(this.usual)
-    const lastMs = renewalsMs.at(-1)
-    const { workMs } = this.setup
-    if (lastMs === undefined || releasingMs === Infinity) return workMs
-    return Math.max(1, Math.floor(workMs - (releasingMs - lastMs) - BEFORE_RENEWAL_MS))
-  }
-
   /** The calm run with the work that was asked for. */
   private get usual(): CalmRun {
     return this.calm({ beginMs: 0, workMs: this.setup.workMs })
+  }
+
+  /** The work that ends shortly before the first or the last renewal. */
+  workUntilRenewalMs(which: 'first' | 'last'): number {
+    const { renewalsMs, releasingMs } = holdIn(this.usual)
+    const renewalMs = renewalsMs.at(which === 'first' ? 0 : -1)
+    const { workMs } = this.setup
+    if (renewalMs === undefined || releasingMs === Infinity) return workMs
+    return Math.max(1, Math.floor(workMs - (releasingMs - renewalMs) - BEFORE_RENEWAL_MS))
   }
 
   /** The plan with a pause of this length. */
@@ -110,31 +114,33 @@ export class PauseRuns {
   }
 
   /** The verdict on `exclusion/effect` in that plan. */
-  verdictAt(placement: Placement, pauseMs: number, see?: RunOptions['fact']): Verdict {
-    const plan = this.planAt(placement, pauseMs)
+  verdictOf(plan: Plan, options: Omit<RunOptions, 'checkers'>): Verdict {
     const holders = new Set<string>()
     const fact = (event: FactEvent): void => {
       if (event.kind === 'granted') holders.add(event.node)
-      see?.(event)
+      options.fact?.(event)
     }
-    const { verdicts, landed } = this.run(plan, { fact, checkers: CHECKERS })
+    const { verdicts, landed } = this.run(plan, { ...options, fact, checkers: CHECKERS })
     this.holdersMax = Math.max(this.holdersMax, holders.size)
     const verdict = verdicts[0] as Verdict
     this.hasHeld ||= verdict.verdict === 'held' && landed.length > 0
     return verdict
   }
 
-  /** Whether that verdict is a violation. No plan is run twice for this. */
+  /** Whether that verdict is a violation. No plan is run twice for this, and once the guarantee has been tested, none for longer than needed. */
   isViolated(placement: Placement, pauseMs: number): boolean {
-    const { seed, workload, faults } = this.planAt(placement, pauseMs)
-    const key = JSON.stringify([seed, workload, faults])
-    return remembered(
-      this.violated,
-      [key],
-      () =>
-        !this.endsUndisturbed(placement, pauseMs) &&
-        this.verdictAt(placement, pauseMs).verdict === 'violated',
-    )
+    const plan = this.planAt(placement, pauseMs)
+    return remembered(this.violated, [keyOf(plan)], () => {
+      const endsEarly = this.hasHeld && this.setup.lock.work === undefined
+      const options = endsEarly ? { until: untilDecided(plan.clients) } : {}
+      return this.verdictOf(plan, options).verdict === 'violated'
+    })
+  }
+
+  /** How long a pause at this moment takes until the servers by themselves take the lock away; undefined if they do not. */
+  untilLossMs(placement: Placement): number | undefined {
+    const lossMs = this.lossMs(placement)
+    return lossMs === undefined ? undefined : Math.floor(lossMs - (placement.moment?.atMs ?? 0))
   }
 
   /** Whether the servers by themselves take the lock from a client that is paused at this moment, or else at its last request to the store. */
@@ -150,38 +156,16 @@ export class PauseRuns {
       const facts: FactEvent[] = []
       const startMs = isCrowded ? crowdOf(beginMs) : [beginMs]
       const plan = planOfPause(this.setup, { workMs, seed, moment: undefined }, 0, startMs)
-      this.run(plan, { ...options, fact: (fact) => facts.push(fact) })
+      const { verdict } = this.verdictOf(plan, { ...options, fact: (fact) => facts.push(fact) })
+      this.violated.set(keyOf(plan), verdict === 'violated')
       return { moments: moments.filter(({ atMs }) => atMs >= (startMs[0] ?? 0)), facts }
     })
-  }
-
-  /**
-   * Whether the first client has its write acknowledged before the second one has touched the store. Then nothing can be violated, which a
-   * run shows without the long work of the second client. False if that saves little, or if no run has tested the guarantee yet.
-   */
-  private endsUndisturbed(placement: Placement, pauseMs: number): boolean {
-    const { renews, lock } = this.setup
-    if (!renews || lock.work !== undefined || placement.isCrowded === true || !this.hasHeld)
-      return false
-    const written = this.calm(placement).facts.find(({ kind }) => kind === 'write-acknowledged')
-    if (written === undefined) return false
-    const horizonMs = written.atMs + pauseMs + LATE_MS
-    let first: FactEvent | undefined
-    this.run(
-      { ...this.planAt(placement, pauseMs), horizonMs },
-      {
-        fact(event) {
-          const isOfOther = event.node === STORE && 'client' in event && event.client !== PAUSED
-          if (isOfOther || event.kind === 'write-acknowledged') first ??= event
-        },
-      },
-    )
-    return first?.node === PAUSED
   }
 
   private run(plan: Plan, options: RunOptions): RunResult {
     this.count++
     const result = runOfSearch(this.setup.lock, plan, options)
+    this.latestEvents = result.events
     this.events += result.events
     this.isCutOff ||= result.why === 'event-budget' || this.events > EVENTS_MAX
     return result

@@ -58,6 +58,16 @@ describe('the shortest pause', () => {
     expect(plan.seed).toBeGreaterThan(0)
   })
 
+  slow('of a careful client is found with work that ends before the first renewal', () => {
+    const { ms, plan } = shortestOf('dynamodb-lease', { careful: true })
+    expect(ms).toBeLessThanOrEqual(15_048)
+    expect(plan.workload.workMs).toBeLessThan(5_000)
+  })
+
+  slow('is found if it depends on when the second client looks at the holder', () => {
+    expect(shortestOf('kubernetes-lease', { careful: true }).ms).toBeLessThanOrEqual(13_092)
+  })
+
   slow('is found if it takes more than two clients', () => {
     const shortest = shortestOf('zk-sequential-published')
     expect(shortest.plan.clients).toBe(4)

@@ -22,11 +22,17 @@ export type Effort = 'full' | 'decisive' | 'quick'
 const TIMERS_MS = 2_048
 /** Further start times at which the moments are tried, on servers with timers. */
 const BEGINS_MS = [250, 750, 1_250, 1_750]
+/** Further start times of a second client that watches the holder. */
+const WATCHERS_MS = Array.from({ length: 16 }, (_, index) => 250 * (index + 1))
+/** A few messages. */
+const GUESS_MS = 8
 /** The shortest work of a careful client that is tried before the first violation. */
 const WORK_MIN_MS = 100
 /** The search ends when so many random placements in a row were no better. */
 const RANDOM_TRIES = 60
 const RANDOM_MS = 4_000
+/** A new start time needs a recorded run, which costs as much as several tries. */
+const TRIES_PER_BEGIN = 3
 /** Further seeds that are tried before a narrow result counts as held. */
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8]
 /** A crowd often saves a round trip. That is less than a real network varies, and hard to check by hand, so it must gain more. */
@@ -75,6 +81,8 @@ class PauseSearch {
       promising = this.survey({ ...timing, workMs: Math.floor(ms) })
     }
     if (this.effort === 'quick') return
+    promising = this.surveyShortWork() ?? promising
+    this.surveyWatcher()
     do this.descend(promising)
     while (this.triesAtRandom())
     this.surveySeeds(promising)
@@ -102,13 +110,22 @@ class PauseSearch {
     let harmfulMs = placement.moment === undefined ? 0 : shorterMs
     if (!this.isHarmful(placement, harmfulMs)) return false
     let harmlessMs = -1
+    const guessesMs = this.guessesMs(placement)
     while (harmfulMs - harmlessMs > 1) {
-      const ms = Math.floor((harmlessMs + harmfulMs) / 2)
+      const ms =
+        guessesMs.find((guessMs) => guessMs > harmlessMs && guessMs < harmfulMs) ??
+        Math.floor((harmlessMs + harmfulMs) / 2)
       if (this.isHarmful(placement, ms)) harmfulMs = ms
       else harmlessMs = ms
     }
     this.best = { ...placement, pauseMs: harmfulMs }
     return true
+  }
+
+  /** Two lengths that often enclose the shortest harmful one: the pause usually has to last about until the lock is lost. */
+  private guessesMs(placement: Placement): readonly number[] {
+    const ms = placement.anchor === 'free' ? this.runs.untilLossMs(placement) : undefined
+    return ms === undefined ? [] : [ms + GUESS_MS, ms - GUESS_MS]
   }
 
   /** The arrivals of the second client that may be the worst. One that waits and polls makes runs slow. */
@@ -117,7 +134,9 @@ class PauseSearch {
     if (this.runs.setup.leaseMs === Infinity) return [WAITING, WORKING]
     if (best !== undefined && timing.beginMs > 0) return [best, punctual(0)]
     const expires = this.runs.expiresBy(timing)
-    const others = hasTimers || !expires ? [WAITING, WORKING] : [WORKING]
+    // If the work is longer than the pause, a client that has waited is at work too when the pause ends.
+    const outlasts = best !== undefined && timing.workMs > best.pauseMs + TIMERS_MS
+    const others = hasTimers || !expires ? [WAITING, ...(outlasts ? [] : [WORKING])] : [WORKING]
     if (best?.anchor === 'free') return [best, ...(hasTimers ? [punctual(0)] : []), ...others]
     return [...(best === undefined || expires ? PUNCTUAL : [punctual(0)]), ...others]
   }
@@ -142,7 +161,12 @@ class PauseSearch {
   }
 
   private momentsToTry(timing: Timing): readonly PauseMoment[] {
-    return distinctMoments(this.runs.calm(timing).moments, this.runs.setup.careful)
+    const { moments, facts } = this.runs.calm(timing)
+    const written = facts.find(({ kind }) => kind === 'write-acknowledged')
+    // After its write, a client can only make two others collide.
+    const endMs = timing.isCrowded === true ? Infinity : (written?.atMs ?? Infinity)
+    const early = moments.filter(({ atMs }) => atMs < endMs)
+    return distinctMoments(early, this.runs.setup.careful)
   }
 
   /** The same moment with another timing, if the client still has it. */
@@ -180,6 +204,22 @@ class PauseSearch {
     return promising
   }
 
+  /** A careful client has the least time left right before a renewal. Returns the promising moments if work until the first one is worse. */
+  private surveyShortWork(): readonly PauseMoment[] | undefined {
+    const { best, runs } = this
+    if (!runs.setup.careful || !runs.setup.renews || this.isOver) return undefined
+    const promising = this.survey({ beginMs: 0, workMs: runs.workUntilRenewalMs('first') })
+    return this.best === best ? undefined : promising
+  }
+
+  /** If the next client ends the lease, the times at which it looks at the holder matter, and no run shows the worst ones. */
+  private surveyWatcher(): void {
+    const { best, runs } = this
+    if (best === undefined || runs.setup.leaseMs === Infinity || this.isOver) return
+    if (runs.expiresBy({ beginMs: 0, workMs: best.workMs })) return
+    for (const laterMs of WATCHERS_MS) this.attempt({ ...best, ...WAITING, laterMs })
+  }
+
   /** Shifts the best placement, and attempts the other moments there, for as long as that helps. */
   private descend(promising: readonly PauseMoment[]): void {
     for (let before; this.best !== undefined && this.best !== before;) {
@@ -206,19 +246,21 @@ class PauseSearch {
     return moment !== undefined && this.attempt({ ...moved, moment })
   }
 
-  /** Says whether a check that begins now may go on. */
+  /** Says whether a check that begins now can afford another run like the latest. */
   private budget(): () => boolean {
     const { events } = this.runs
     const most = events + Math.max(CHECK_EVENTS_MIN, CHECK_SHARE * events)
-    return () => !this.isOver && this.runs.events < most
+    return () => !this.isOver && this.runs.events + this.runs.latestEvents < most
   }
 
   /** Whether a random placement is better. Shifting can end in a local minimum. */
   private triesAtRandom(): boolean {
     const { stream } = this
     const goesOn = this.budget()
+    let beginMs = 0
     for (let tries = 0; tries < RANDOM_TRIES && goesOn(); tries++) {
-      const timing = { beginMs: this.hasTimers ? stream.pick(RANDOM_MS) : 0, workMs: this.workMs }
+      if (this.hasTimers && tries % TRIES_PER_BEGIN === 0) beginMs = stream.pick(RANDOM_MS)
+      const timing = { beginMs, workMs: this.workMs }
       const { moments } = this.runs.calm(timing)
       if (moments.length === 0) return false
       const moment = moments[stream.pick(moments.length)]
@@ -261,10 +303,12 @@ class PauseSearch {
     const { renews, careful, lock } = this.runs.setup
     const isFixed = !renews || careful || lock.work !== undefined
     // A release that falls right before a renewal has the least time left.
-    const workMs = isFixed ? this.workMs : this.runs.workUntilRenewalMs
+    const workMs = isFixed ? this.workMs : this.runs.workUntilRenewalMs('last')
     const timing = { beginMs: 0, workMs, isCrowded: true }
     for (const moment of [undefined, ...this.momentsToTry(timing)]) {
-      if (goesOn()) this.attempt({ ...timing, moment, ...AT_ONCE }, CROWD_GAIN_MS)
+      // The run without a pause has been made for its moments.
+      if (moment === undefined || goesOn())
+        this.attempt({ ...timing, moment, ...AT_ONCE }, CROWD_GAIN_MS)
     }
   }
 }
