@@ -113,7 +113,7 @@ export class PauseRuns {
     return planOfPause(this.setup, placement, pauseMs, [placement.beginMs, secondMs])
   }
 
-  /** The verdict on `exclusion/effect` in that plan. */
+  /** The verdict on `exclusion/effect` in a plan. */
   verdictOf(plan: Plan, options: Omit<RunOptions, 'checkers'>): Verdict {
     const holders = new Set<string>()
     const fact = (event: FactEvent): void => {
@@ -127,10 +127,11 @@ export class PauseRuns {
     return verdict
   }
 
-  /** Whether that verdict is a violation. No plan is run twice for this, and once the guarantee has been tested, none for longer than needed. */
+  /** Whether a pause of this length violates the guarantee. No plan is run twice for this. */
   isViolated(placement: Placement, pauseMs: number): boolean {
     const plan = this.planAt(placement, pauseMs)
     return remembered(this.violated, [keyOf(plan)], () => {
+      // It takes a whole run to show that the guarantee was tested. And the own work of real code may write more than once.
       const endsEarly = this.hasHeld && this.setup.lock.work === undefined
       const options = endsEarly ? { until: untilDecided(plan.clients) } : {}
       return this.verdictOf(plan, options).verdict === 'violated'
