@@ -5,6 +5,6 @@ import { join } from 'node:path'
 
 /** Vitest calls this before the first test. If it fails, no test runs. */
 export const setup = (): void => {
-  const script = join(import.meta.dirname, '../.ci/node-22/install.mjs')
+  const script = join(import.meta.dirname, '../.ci/packages/install.mjs')
   execFileSync(process.execPath, [script], { stdio: 'inherit' })
 }

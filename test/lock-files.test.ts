@@ -13,7 +13,7 @@ interface LockedPackage {
 const jsonOf = (...path: readonly string[]): unknown =>
   JSON.parse(readFileSync(join(import.meta.dirname, '..', ...path), 'utf8'))
 
-describe.each(['.', '.ci/node-22', '.ci/stryker'])('the lock file in %s', (folder) => {
+describe.each(['.', '.ci/packages', '.ci/stryker'])('the lock file in %s', (folder) => {
   const namesOf = (matches: (locked: LockedPackage) => boolean): readonly string[] => {
     const { packages } = jsonOf(folder, 'package-lock.json') as {
       packages: Record<string, LockedPackage>

@@ -116,28 +116,32 @@ it('every package that `npm ci` installs accepts this version of Node', () => {
   expect({ status, err }).toEqual({ status: 0, err: '' })
 })
 
-describe('the packages that ask for Node 22', () => {
+describe('the packages that npm ci leaves out', () => {
   const install = () =>
-    execute(join(top, 'clone'), process.execPath, ['.ci/node-22/install.mjs'], false)
+    execute(join(top, 'clone'), process.execPath, ['.ci/packages/install.mjs'], false)
 
-  it('are installed for the long tests, in the versions that the findings name', () => {
+  it('are installed for the long tests, in the versions of their list', () => {
     const read = (path: string) => readFileSync(join(ROOT, path), 'utf8')
-    const { dependencies } = JSON.parse(read('.ci/node-22/package.json')) as {
+    const { dependencies } = JSON.parse(read('.ci/packages/package.json')) as {
       dependencies: Record<string, string>
     }
     for (const [name, version] of Object.entries(dependencies)) {
       expect(JSON.parse(read(`node_modules/${name}/package.json`))).toMatchObject({ version })
-      expect(read('docs/findings.md')).toContain(`\`${name}\` ${version}`)
+      // Pages name a package with its version, as in "`redlock` 5.0.0".
+      const named = ['docs/findings.md', 'docs/real-code.md']
+        .flatMap((page) => read(page).split(`\`${name}\` `).slice(1))
+        .flatMap((after) => /^\d+\.\d+\.\d+/.exec(after) ?? [])
+      expect(named.filter((other) => other !== version)).toEqual([])
     }
   })
 
   it('are installed once, and again if another version is there', () => {
-    copy('.ci/node-22/install.mjs')
+    copy('.ci/packages/install.mjs')
     const dependencies = { some: '2.0.0' }
-    write('clone/.ci/node-22/package.json', { dependencies })
+    write('clone/.ci/packages/package.json', { dependencies })
     write('project/package.json', { name: 'some', version: '2.0.0' })
-    npm('project', 'pack', '--pack-destination', '../clone/.ci/node-22')
-    write('clone/.ci/node-22/package-lock.json', {
+    npm('project', 'pack', '--pack-destination', '../clone/.ci/packages')
+    write('clone/.ci/packages/package-lock.json', {
       lockfileVersion: 3,
       packages: {
         '': { dependencies },

@@ -17,9 +17,9 @@ const missing = Object.entries(manifestIn(HERE).dependencies)
   .map(([name]) => name)
 
 if (missing.length > 0) {
-  console.error(`Installing ${missing.join(' and ')}, which ask for Node 22, for tests.`)
+  console.error(`Installing ${missing.join(', ')} for tests.`)
   execSync('npm ci --ignore-scripts', { cwd: HERE, stdio: ['ignore', 2, 2] })
-  // There they use the same Redis client as all other packages under test.
+  // There the modules in test/packages find them, and they find their peers.
   for (const name of missing) {
     rmSync(placeOf(name), { recursive: true, force: true })
     mkdirSync(dirname(placeOf(name)), { recursive: true })
