@@ -1,4 +1,4 @@
-/** Commands that block on the server: BLPOP and its relatives, and WAIT. */
+/** Commands that block on the server: BLPOP and its relatives, XREAD with BLOCK, and WAIT. */
 
 import { ok } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
@@ -12,6 +12,8 @@ import { NEGATIVE_TIMEOUT, NIL, UNBLOCKED } from './refusals.ts'
 import { acknowledgedBy } from './replicas.ts'
 import type { BlockingRequest, Popped, RedisRequest, WaitRequest } from './requests.ts'
 import type { Blocked, RedisState } from './state.ts'
+import type { BlockingXreadRequest } from './streams/stream-requests.ts'
+import { positionIn, readAfterWaiting, xread } from './streams/streams.ts'
 
 /** The equivalent command for one of the keys that does not block. */
 const atOnce = (body: BlockingRequest, key: string): CommandRequest => {
@@ -52,6 +54,15 @@ export const takeFirst = (
   return key === undefined ? undefined : takeFrom(state, body, key, origin, out)
 }
 
+/** XREAD with BLOCK; undefined if no stream has new entries. */
+export const readFirst = (
+  state: RedisState,
+  body: BlockingXreadRequest,
+): Reply<unknown> | undefined => {
+  const reply = xread(state, body)
+  return reply.ok && reply.value === null ? undefined : reply
+}
+
 /** The replication offset after the calling connection's last command, for which WAIT waits. */
 const offsetOf = ({ replication }: RedisState, connection: Connection): number =>
   replication?.lastOffset.get(connection) ?? 0
@@ -73,6 +84,11 @@ export const block = (state: RedisState, request: RequestInput<RedisRequest>): v
   if (!('timeoutMs' in body)) return
   const deadlineMs = body.timeoutMs === 0 ? Infinity : state.clockMs + body.timeoutMs
   const blocked = { request, deadlineMs, deferred: [] }
+  if (body.op === 'xread-block') {
+    const ids = body.keys.map((key, index) => positionIn(state, key, body.ids[index]) as string)
+    state.blocked.push({ ...blocked, body: { ...body, ids } })
+    return
+  }
   if (body.op !== 'wait') {
     state.blocked.push({ ...blocked, body })
     return
@@ -111,6 +127,13 @@ export const serveReady = (
       if (body.op === 'wait' || !body.keys.includes(key)) continue
       const entry = lookUp(state, key)
       if (entry === undefined) break
+      if (body.op === 'xread-block') {
+        const reply = readAfterWaiting(state, body, key)
+        if (reply === undefined) continue
+        out.reply(request, reply)
+        resumed.push(...unblock(state, blocked))
+        continue
+      }
       if (typeIn(entry) !== (body.op === 'bzpopmin' ? 'zset' : 'list')) continue
       out.reply(request, takeFrom(state, body, key, request.origin, out))
       out.changed('request', request.origin)

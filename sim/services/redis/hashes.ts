@@ -3,6 +3,7 @@
 import { ok } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { Origin } from '../../kernel/trace.ts'
+import { matcherOf } from './glob.ts'
 import { isWhole, sumOf } from './integers.ts'
 import { lookUp, store, write } from './keys.ts'
 import { HASH_NOT_AN_INTEGER, NIL, NOT_AN_INTEGER, ONE, WRONG_TYPE, ZERO } from './refusals.ts'
@@ -149,4 +150,16 @@ export const hmget = (
 ): Reply<readonly (string | null)[]> => {
   const fields = fieldsAt(state, key)
   return fields === undefined ? WRONG_TYPE : ok(names.map((name) => valueOf(fields, name) ?? null))
+}
+
+/** HSCAN: one call returns all fields that match, as for a small hash in Redis. */
+export const hscan = (
+  state: RedisState,
+  key: string,
+  pattern: string,
+): Reply<readonly [cursor: string, found: readonly string[]]> => {
+  const fields = fieldsAt(state, key)
+  if (fields === undefined) return WRONG_TYPE
+  const matches = matcherOf(pattern)
+  return ok(['0', fields.flatMap(({ field, value }) => (matches(field) ? [field, value] : []))])
 }

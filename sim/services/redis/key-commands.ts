@@ -168,6 +168,7 @@ const TYPES = {
   hash: new StatusReply('hash'),
   set: new StatusReply('set'),
   zset: new StatusReply('zset'),
+  stream: new StatusReply('stream'),
 } as const
 
 export const typeIn = ({ value }: Entry): keyof typeof TYPES => {

@@ -1,11 +1,11 @@
 /** Commands on lists, except the blocking ones. */
 
-import { ok } from '../../kernel/reply.ts'
+import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { Origin } from '../../kernel/trace.ts'
 import { lookUp, ownerAfter, store, write } from './keys.ts'
-import { NIL, OK, WRONG_TYPE, ZERO } from './refusals.ts'
-import type { End, LmoveRequest } from './requests.ts'
+import { NIL, NO_SUCH_KEY, OK, WRONG_TYPE, ZERO } from './refusals.ts'
+import type { End, LinsertRequest, LmoveRequest, LposRequest } from './requests.ts'
 import type { RedisState, Value } from './state.ts'
 
 const EMPTY: readonly string[] = []
@@ -204,4 +204,52 @@ export const lrange = (
   const list = listAt(state, key)
   if (list === undefined) return WRONG_TYPE
   return ok(list.slice(first, last === -1 ? undefined : last + 1))
+}
+
+/** LPOS: the index of a match or null; with `count`, the indexes of several. */
+export const lpos = (
+  state: RedisState,
+  { key, element, rank = 1, count, maxLength = 0 }: LposRequest,
+): Reply<number | null | readonly number[]> => {
+  const list = listAt(state, key)
+  if (list === undefined) return WRONG_TYPE
+  const indexes = [...list.keys()]
+  const found = (rank < 0 ? indexes.toReversed() : indexes)
+    .slice(0, maxLength || Infinity)
+    .filter((index) => list[index] === element)
+    .slice(Math.abs(rank) - 1)
+  return ok(count === undefined ? (found[0] ?? null) : found.slice(0, count || Infinity))
+}
+
+/** LSET: negative indexes count from the end. */
+export const lset = (
+  state: RedisState,
+  key: string,
+  index: number,
+  element: string,
+  origin: Origin,
+): Reply<string> => {
+  const list = listAt(state, key)
+  if (list === undefined) return WRONG_TYPE
+  if (list.length === 0) return NO_SUCH_KEY
+  if (list.at(index) === undefined) return refused('ERR index out of range')
+  const pushers = pushersAt(state, key).toSpliced(index, 1, origin)
+  replaceList(state, key, list.with(index, element), pushers, origin)
+  return OK
+}
+
+/** LINSERT: the new length, -1 without the pivot, 0 without the key. */
+export const linsert = (
+  state: RedisState,
+  { key, side, pivot, element }: LinsertRequest,
+  origin: Origin,
+): Reply<number> => {
+  const list = listAt(state, key)
+  if (list === undefined) return WRONG_TYPE
+  if (!list.includes(pivot)) return list.length === 0 ? ZERO : ok(-1)
+  const index = list.indexOf(pivot) + (side === 'after' ? 1 : 0)
+  const pushers = pushersAt(state, key).toSpliced(index, 0, origin)
+  replaceList(state, key, list.toSpliced(index, 0, element), pushers, origin)
+  bringBack(state, key, origin)
+  return ok(list.length + 1)
 }

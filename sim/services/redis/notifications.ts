@@ -34,10 +34,11 @@ const GIVEN_TIME: KeyEvent = ['g', 'expire']
 /** The events of commands by the flag of their class: `command`, or `command:event` where the names differ. */
 const CLASSES = {
   $: 'set setnx:set getset:set mset:set msetnx:set incrby incr:incrby',
-  l: 'rpush lpush rpop lpop lrem ltrim',
+  l: 'rpush lpush rpop lpop lrem ltrim lset linsert',
   s: 'sadd srem',
   h: 'hset hsetnx:hset hdel hincrby',
-  z: 'zadd zincrby:zincr zrem zremrangebyscore zpopmin zpopmax',
+  z: 'zadd zincrby:zincr zrem zremrangebyscore zremrangebyrank zpopmin zpopmax',
+  t: 'xadd xtrim xdel',
   g: 'persist copy:copy_to',
 }
 

@@ -4,9 +4,10 @@ import type { Outbox } from '../service.ts'
 import { KeySpace } from './key-space.ts'
 import { assign } from './keys.ts'
 import { rewriteJournal } from './persistence.ts'
+import { wake } from './lists.ts'
 import { deliver } from './publish.ts'
 import { isThere, newFollowers } from './replicas.ts'
-import type { RedisState } from './state.ts'
+import type { Change, RedisState } from './state.ts'
 import { append, GET_ACKNOWLEDGEMENT, itemsAfter } from './stream.ts'
 import type { PeerMessage, Replication, StreamItem } from './stream.ts'
 
@@ -141,6 +142,12 @@ const receiveAcknowledgement = (
   if (resumes || !isWhole) resynchronise(state, replication, from, history, offset, out)
 }
 
+/** Takes over a key from the master. Clients of a replica can wait for it with XREAD. */
+const copyKey = (state: RedisState, { key, entry }: Change): void => {
+  assign(state, key, entry)
+  wake(state, key)
+}
+
 const receiveItem = (
   state: RedisState,
   replication: Replication,
@@ -149,7 +156,7 @@ const receiveItem = (
 ): void => {
   if (item === GET_ACKNOWLEDGEMENT) acknowledge(replication, false, out)
   else if ('channel' in item) deliver(state, item.channel, item.message, out)
-  else assign(state, item.key, item.entry)
+  else copyKey(state, item)
   append(replication, item)
 }
 
@@ -168,7 +175,7 @@ const receiveCopy = (
 ): void => {
   state.keys = new KeySpace()
   state.firstExpiryMs = Infinity
-  for (const { key, entry } of entries) assign(state, key, entry)
+  for (const change of entries) copyKey(state, change)
   rewriteJournal(state)
   state.changes++
   changeHistory(state, replication, history)

@@ -3,6 +3,7 @@
 import { ok } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { Origin } from '../../kernel/trace.ts'
+import { matcherOf } from './glob.ts'
 import { lookUp, store, write } from './keys.ts'
 import { ONE, WRONG_TYPE, ZERO } from './refusals.ts'
 import type { RedisState } from './state.ts'
@@ -69,4 +70,14 @@ export const smembers = (state: RedisState, key: string): Reply<Members> => {
 export const scard = (state: RedisState, key: string): Reply<number> => {
   const members = membersAt(state, key)
   return members === undefined ? WRONG_TYPE : ok(members.length)
+}
+
+/** SSCAN: one call returns all members that match. In Redis the order is undefined. */
+export const sscan = (
+  state: RedisState,
+  key: string,
+  pattern: string,
+): Reply<readonly [cursor: string, found: Members]> => {
+  const members = membersAt(state, key)
+  return members === undefined ? WRONG_TYPE : ok(['0', members.filter(matcherOf(pattern))])
 }

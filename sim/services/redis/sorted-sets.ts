@@ -1,6 +1,6 @@
 /** Commands on sorted sets. */
 
-import { ok } from '../../kernel/reply.ts'
+import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { Origin } from '../../kernel/trace.ts'
 import { lookUp, store, write } from './keys.ts'
@@ -8,7 +8,15 @@ import { wake } from './lists.ts'
 import { toBytes } from './lua/bytes.ts'
 import { numberText } from './lua/numbers.ts'
 import { NIL, NOT_A_SCORE, ONE, WRONG_TYPE, ZERO } from './refusals.ts'
-import type { ScoreRange, ZaddRequest, ZpopRequest, ZrangeRequest } from './requests.ts'
+import type {
+  MemberRange,
+  NameRangeRequest,
+  RangeOptions,
+  ScoreRangeRequest,
+  ZaddRequest,
+  ZpopRequest,
+  ZrangeRequest,
+} from './requests.ts'
 import type { RedisState, SortedSet } from './state.ts'
 
 type Members = SortedSet['members']
@@ -127,15 +135,28 @@ export const zrem = (state: RedisState, key: string, member: string): Reply<numb
 const scored = (members: Members): readonly string[] =>
   members.flatMap(({ member, score }) => [member, numberText(score, 17)])
 
+/** The answer to ZRANGE or one of its relatives, for the members in its range. */
+const listed = (
+  found: Members,
+  { withScores, reverses, limit: [offset, count] = [0, -1] }: RangeOptions,
+): Reply<readonly string[]> => {
+  const ordered = reverses === true ? found.toReversed() : found
+  const shown = offset < 0 ? NONE : ordered.slice(offset, count < 0 ? undefined : offset + count)
+  return ok(withScores === true ? scored(shown) : shown.map(({ member }) => member))
+}
+
+/** The members between two positions, both included; negative ones count from the end. */
+const ranked = (members: Members, first: number, last: number): Members =>
+  members.slice(first, last === -1 ? undefined : last + 1)
+
 /** ZRANGE by position, lowest score first; all members by default. */
 export const zrange = (
   state: RedisState,
-  { key, first = 0, last = -1, withScores }: Omit<ZrangeRequest, 'op'>,
+  { key, first = 0, last = -1, reverses, ...options }: Omit<ZrangeRequest, 'op'>,
 ): Reply<readonly string[]> => {
   const members = membersAt(state, key)
   if (members === undefined) return WRONG_TYPE
-  const found = members.slice(first, last === -1 ? undefined : last + 1)
-  return ok(withScores === true ? scored(found) : found.map(({ member }) => member))
+  return listed(ranked(reverses === true ? members.toReversed() : members, first, last), options)
 }
 
 /** ZPOPMIN and ZPOPMAX: the members with their scores, lowest or highest first. */
@@ -173,7 +194,7 @@ const boundOf = (text: string): readonly [score: number, isOpen: boolean] => {
 }
 
 /** The members between two scores; an error if a bound is invalid. */
-const membersBetween = (state: RedisState, range: ScoreRange): Members | Reply<never> => {
+const membersBetween = (state: RedisState, range: MemberRange): Members | Reply<never> => {
   const [[from, isAfter], [to, isBefore]] = [boundOf(range.min), boundOf(range.max)]
   if (Number.isNaN(from) || Number.isNaN(to)) return NOT_A_SCORE
   const members = membersAt(state, range.key)
@@ -184,24 +205,76 @@ const membersBetween = (state: RedisState, range: ScoreRange): Members | Reply<n
   )
 }
 
-export const zcount = (state: RedisState, range: ScoreRange): Reply<number> => {
+export const zcount = (state: RedisState, range: MemberRange): Reply<number> => {
   const found = membersBetween(state, range)
   return 'ok' in found ? found : ok(found.length)
 }
 
-/** ZRANGEBYSCORE, lowest score first. */
-export const zrangebyscore = (state: RedisState, range: ScoreRange): Reply<readonly string[]> => {
+/** ZRANGEBYSCORE and ZREVRANGEBYSCORE. */
+export const zrangebyscore = (
+  state: RedisState,
+  range: ScoreRangeRequest,
+): Reply<readonly string[]> => {
   const found = membersBetween(state, range)
-  if ('ok' in found) return found
-  const [offset, count] = range.limit ?? [0, -1]
-  const members = found.map(({ member }) => member)
-  return ok(offset < 0 ? [] : members.slice(offset, count < 0 ? undefined : offset + count))
+  return 'ok' in found ? found : listed(found, range)
+}
+
+const removeAll = (state: RedisState, key: string, found: Members): Reply<number> => {
+  for (const { member } of found) zrem(state, key, member)
+  return ok(found.length)
 }
 
 /** ZREMRANGEBYSCORE: the number of removed members. */
-export const zremrangebyscore = (state: RedisState, range: ScoreRange): Reply<number> => {
+export const zremrangebyscore = (state: RedisState, range: MemberRange): Reply<number> => {
   const found = membersBetween(state, range)
-  if ('ok' in found) return found
-  for (const { member } of found) zrem(state, range.key, member)
-  return ok(found.length)
+  return 'ok' in found ? found : removeAll(state, range.key, found)
+}
+
+/** ZREMRANGEBYRANK: the number of removed members. */
+export const zremrangebyrank = (
+  state: RedisState,
+  key: string,
+  first: number,
+  last: number,
+): Reply<number> => {
+  const members = membersAt(state, key)
+  return members === undefined ? WRONG_TYPE : removeAll(state, key, ranked(members, first, last))
+}
+
+const NAME_BOUND = /^(?:[-+]$|[[(])/
+
+/** Whether a name is on the inner side of a bound: `[a`, `(a` without `a` itself, `-` before all names, `+` after all. */
+const isWithin = (name: string, bound: string, side: 'min' | 'max'): boolean => {
+  if (bound === '-' || bound === '+') return (bound === '-') === (side === 'min')
+  const [bytes, limit] = [toBytes(name), toBytes(bound.slice(1))]
+  return bytes === limit ? bound.startsWith('[') : bytes > limit === (side === 'min')
+}
+
+/** The members between two names. If their scores differ, the answer of Redis is unspecified (commands/zrangebylex.md). */
+const membersNamed = (
+  state: RedisState,
+  { key, min, max }: MemberRange,
+): Members | Reply<never> => {
+  if (!NAME_BOUND.test(min) || !NAME_BOUND.test(max)) {
+    return refused('ERR min or max not valid string range item')
+  }
+  const members = membersAt(state, key)
+  if (members === undefined) return WRONG_TYPE
+  return members.filter(
+    ({ member }) => isWithin(member, min, 'min') && isWithin(member, max, 'max'),
+  )
+}
+
+/** ZRANGEBYLEX and ZREVRANGEBYLEX. */
+export const zrangebylex = (
+  state: RedisState,
+  range: NameRangeRequest,
+): Reply<readonly string[]> => {
+  const found = membersNamed(state, range)
+  return 'ok' in found ? found : listed(found, range)
+}
+
+export const zlexcount = (state: RedisState, range: MemberRange): Reply<number> => {
+  const found = membersNamed(state, range)
+  return 'ok' in found ? found : ok(found.length)
 }

@@ -23,6 +23,7 @@ interface Fields {
   'last#': [last: number]
   'keys…': [...keys: string[]]
   'fields…': [...fields: string[]]
+  'ids…': [...ids: string[]]
   'elements…': [...elements: string[]]
 }
 

@@ -23,6 +23,13 @@ const WHOLE = /^(?:0|-?[1-9]\d{0,18})$/
 
 const at = (words: Words, index: number): string => words[index] ?? ''
 
+/** The error of a command that fails when it is executed. */
+export const refuse = (error: string): never => {
+  throw new ScriptError(refused(error))
+}
+
+export const isWholeWord = (word: string): boolean => WHOLE.test(word)
+
 export const whole = (word: string): number => {
   if (!WHOLE.test(word)) throw new ScriptError(NOT_AN_INTEGER)
   return Number(word)
@@ -55,7 +62,7 @@ export const pairs = (name: string, words: Words): Pairs => {
   ])
 }
 
-type Writable<Request> = { -readonly [Name in keyof Request]: Request[Name] }
+export type Writable<Request> = { -readonly [Name in keyof Request]: Request[Name] }
 
 export const set = (words: Words): SetRequest => {
   const request: Writable<SetRequest> = { op: 'set', key: at(words, 0), value: at(words, 1) }
@@ -128,7 +135,7 @@ export const expireAt = (words: Words, unitMs: number): ExpireAtRequest => ({
 })
 
 /** SCAN: the server has so few keys that one call returns all of them. */
-export const scan = ([cursor = '', ...options]: Words): CommandRequest => {
+export const scan = ([cursor = '', ...options]: Words): ScanRequest => {
   if (!/^\d+$/.test(cursor)) throw new ScriptError(refused('ERR invalid cursor'))
   const request: Writable<ScanRequest> = { op: 'scan', pattern: '*' }
   for (let index = 0; index < options.length; index += 2) {
@@ -153,7 +160,7 @@ export const delex = (words: Words): CommandRequest => {
   return /^IFDN?EQ?$/.test(name) ? notModelled(`DELEX with ${name}`) : refuseSyntax()
 }
 
-const refuseSyntax = (): never => {
+export const refuseSyntax = (): never => {
   throw new ScriptError(SYNTAX_ERROR)
 }
 
@@ -199,12 +206,3 @@ export const zpop =
     if (!WHOLE.test(word) || Number(word) < 0) throw new ScriptError(NOT_A_COUNT)
     return { op, key, count: Number(word) }
   }
-
-export const rangeWithLimit = (words: Words): CommandRequest => {
-  const [key = '', min = '', max = '', option, offset = '', count = ''] = words
-  const request = { op: 'zrangebyscore', key, min, max } as const
-  if (option === undefined) return request
-  if (option.toUpperCase() !== 'LIMIT') return notModelled(`ZRANGEBYSCORE with ${option}`)
-  if (words.length !== 6) return refuseSyntax()
-  return { ...request, limit: [whole(offset), whole(count)] }
-}

@@ -32,6 +32,8 @@ const foundIn = (key: string, { value, expiresAtMs }: Entry): Found => {
     return [key, 'hash', stamp, value.fields.map(({ field, value: text }) => [field, text])]
   }
   if (value.type === 'set') return [key, 'set', stamp, value.members]
+  if (value.type === 'stream')
+    throw new Error('streams are compared byte by byte, in redis-protocol')
   return [key, 'zset', stamp, value.members.map(({ member, score }) => [member, score])]
 }
 

@@ -3,8 +3,10 @@
 import { functions, notModelled } from './arguments.ts'
 import type { Arguments } from './arguments.ts'
 import { basics, maths, tables } from './basics.ts'
+import { bits } from './bits.ts'
 import { fromBytes } from './bytes.ts'
 import { json } from './json.ts'
+import { messagePack } from './message-pack.ts'
 import { numberText } from './numbers.ts'
 import { sha1 } from './sha1.ts'
 import { strings } from './strings.ts'
@@ -88,9 +90,9 @@ export const GLOBALS: ReadonlyMap<string, LuaValue> = new Map<string, LuaValue>(
   ['table', tables],
   ['math', maths],
   ['redis', redis],
-  ['bit', missing('bit', 'arshift band bnot bor bswap bxor lshift rol ror rshift tobit tohex')],
+  ['bit', bits],
   ['cjson', json],
-  ['cmsgpack', missing('cmsgpack', 'pack unpack unpack_limit unpack_one')],
+  ['cmsgpack', messagePack],
   ['coroutine', missing('coroutine', 'create resume running status wrap yield')],
   ['struct', missing('struct', 'pack size unpack')],
 ])

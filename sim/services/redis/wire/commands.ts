@@ -1,13 +1,22 @@
 /** Converts the commands of clients to requests of the model, and the answers of the model to the protocol. */
 
-import { refused } from '../../../kernel/reply.ts'
 import { formNamed, requestIn } from '../forms.ts'
 import { knownName, mistakeIn, wrongNumber } from '../known-commands.ts'
 import type { RedisRequest } from '../requests.ts'
-import { ScriptError } from '../script.ts'
-import { end, notModelled, whole } from '../words.ts'
+import { xreadIn } from '../streams/stream-words.ts'
+import { end, notModelled, refuse, whole } from '../words.ts'
 import type { Words } from './reader.ts'
-import { double, fields, list, plain, scores, unordered, verbatim, withScore } from './resp.ts'
+import {
+  byKey,
+  double,
+  fields,
+  list,
+  plain,
+  scores,
+  unordered,
+  verbatim,
+  withScore,
+} from './resp.ts'
 import type { Write } from './resp.ts'
 
 /** The request for a command. */
@@ -21,11 +30,6 @@ export const wrong = (name: string, error: string, isRejected: boolean): Asked =
   request: { op: 'wrong', name, error, isRejected },
   write: plain,
 })
-
-/** The error of a command that fails when it is executed. */
-export const refuse = (error: string): never => {
-  throw new ScriptError(refused(error))
-}
 
 /** The keys and arguments of a script, which follow its text or name. */
 const script = ([, count = '', ...words]: Words): {
@@ -74,7 +78,7 @@ const evaluatesKnown =
   (options?: { readonly isReadOnly: true }): Direct['read'] =>
   (words) => ({ op: 'evalsha', sha: words[0] ?? '', ...script(words), ...options })
 
-/** Commands that only clients can send, not scripts, by their full names. */
+/** Commands that scripts cannot send, or not with all options, by their full names. */
 const DIRECT: ReadonlyMap<string, Direct> = new Map<string, Direct>([
   ['eval', { read: evaluates() }],
   ['eval_ro', { read: evaluates({ isReadOnly: true }) }],
@@ -132,6 +136,7 @@ const DIRECT: ReadonlyMap<string, Direct> = new Map<string, Direct>([
       write: withScore,
     },
   ],
+  ['xread', { read: xreadIn, write: byKey }],
   ['pubsub|numsub', { read: ([, ...channels]) => ({ op: 'pubsub', channels }) }],
   [
     'wait',
@@ -155,10 +160,11 @@ const WRITES: Readonly<Partial<Record<RedisRequest['op'], Write>>> = {
   smembers: unordered,
   zscore: double,
   zincrby: double,
+  xrange: list(plain),
 }
 
 const writeOf = (request: RedisRequest): Write => {
-  if (request.op === 'zrange' && request.withScores === true) return scores
+  if ('withScores' in request) return scores
   if (request.op === 'zpopmin' || request.op === 'zpopmax') {
     return request.count === undefined ? withScore : scores
   }
@@ -172,7 +178,7 @@ const writeOf = (request: RedisRequest): Write => {
  * @throws SimulationError for a command that the real server has and the model lacks
  */
 export const askedBy = (name: string, [word = '', ...words]: Words): Asked => {
-  const form = formNamed(name)
+  const form = DIRECT.has(name) ? undefined : formNamed(name)
   if (form !== undefined) {
     if (words.length < form.least || words.length > form.most)
       return wrong(name, wrongNumber(name), true)

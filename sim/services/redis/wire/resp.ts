@@ -67,6 +67,12 @@ export const fields: Write = (value, version) => {
   return version === 3 ? items('%', parts.length / 2, parts) : items('*', parts.length, parts)
 }
 
+/** Pairs of a key and a value, or null: a map in RESP3. */
+export const byKey: Write = (value, version) =>
+  value === null || version === 2
+    ? list(plain)(value, version)
+    : fields((value as readonly unknown[]).flat(), version)
+
 /** A set. */
 export const unordered: Write = (value, version) => {
   const parts = (value as readonly unknown[]).map((each) => plain(each, version))
