@@ -100,8 +100,13 @@ describe('a script in Lua', () => {
   it.each([
     ['loops without end', 'while true do end', 'did not end within 1000000 steps'],
     ['does so in pcall', 'pcall(function() while true do end end)', 'did not end within'],
-    ['calls a command that locksim lacks', "redis.call('xadd', 'a')", 'uses XADD'],
-    ['calls a function that locksim lacks', 'return cmsgpack.pack({})', 'calls cmsgpack.pack'],
+    ['calls a command that locksim lacks', "redis.call('xack', 'a')", 'uses XACK'],
+    ['calls a function that locksim lacks', 'return struct.pack("b", 1)', 'calls struct.pack'],
+    [
+      'unpacks tables that are nested too deeply',
+      'cmsgpack.unpack(string.rep("\\145", 2000))',
+      'nested tables',
+    ],
   ])('ends the run where it %s', (_, source, message) => {
     expect(() => redisOnATable().ask(text(source))).toThrow(message)
   })

@@ -55,7 +55,10 @@ describe('commands', () => {
   })
 
   it.each([
-    [['hscan', 'h1', '0'], 'HSCAN'],
+    [['zscan', 'z1', '0'], 'ZSCAN'],
+    [['xgroup', 'create', 'x1', 'g', '$'], 'XGROUP CREATE'],
+    [['xreadgroup', 'group', 'g', 'c', 'streams', 'x1', '>'], 'XREADGROUP'],
+    [['cluster', 'slots'], 'CLUSTER SLOTS'],
     [['config', 'set', 'a', 'b'], 'CONFIG SET'],
     [['client', 'kill', 'a'], 'CLIENT KILL'],
     [['zadd', 'z1', 'INCR', '1', 'a'], 'ZADD with INCR'],
