@@ -34,7 +34,7 @@ export const writeRecorded = (comparison: AnyComparison, recorded: readonly Reco
 /** How often a command must be recorded in one situation. */
 const OFTEN_ENOUGH = 6
 
-/** Selects recordings: first those that show a command in a situation that was not recorded often enough. */
+/** Selects recordings: first those that show a subject, or a command in a situation, that was not recorded often enough. */
 export class Selection {
   private readonly needed: Recorded[] = []
   private readonly others: Recorded[] = []
@@ -57,6 +57,8 @@ export class Selection {
     const covered = new Set(
       [...this.comparison.covers(recorded.recording)].map((pair) => pair.join(' ')),
     )
+    // A subject may have no commands of its own.
+    covered.add(recorded.title)
     const isNeeded = [...covered].some((each) => (this.counts.get(each) ?? 0) < OFTEN_ENOUGH)
     if (!recorded.isExample && (!isNeeded || needed.length >= max)) {
       if (others.length < max) others.push(recorded)
