@@ -115,14 +115,9 @@ export class Model {
     redis.step(this.state, input, this.ms + 1 - ++this.inputs * EARLIER_MS, this.out)
   }
 
+  /** The clock jumps, as that of the real server does. So a command behind one that times out runs at the end of the step. */
   private pass(ms: number): void {
-    const untilMs = this.ms + ms
-    for (;;) {
-      const wakeMs = Math.ceil(redis.wakeAtMs(this.state))
-      if (wakeMs > untilMs) break
-      this.ms = Math.max(wakeMs, this.ms)
-      this.feed({ kind: 'tick' })
-    }
-    this.ms = untilMs
+    this.ms += ms
+    if (Math.ceil(redis.wakeAtMs(this.state)) <= this.ms) this.feed({ kind: 'tick' })
   }
 }
