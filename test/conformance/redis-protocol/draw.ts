@@ -1,10 +1,10 @@
 /** Drawn commands, as client libraries send them: few keys, and some mistakes. */
 
 import fc from 'fast-check'
+import { binaryScripts, nodes, ranges, readers, streams } from './draw-for-queues.ts'
+import { command } from './notation.ts'
+import type { DrawnCommand } from './notation.ts'
 import type { Step } from './steps.ts'
-
-type Words = readonly string[]
-type Command = fc.Arbitrary<Words>
 
 const { constantFrom: pick } = fc
 
@@ -34,9 +34,6 @@ const DATE = pick('1', '4000000000')
 const WHOLE = pick('0', '1', '-1', '2')
 const END = pick('LEFT', 'RIGHT', 'left', 'right')
 const SCORE = pick('1', '2', '0.1', '-inf', '1e100', 'x')
-
-const command = (...words: readonly (string | fc.Arbitrary<string>)[]): Command =>
-  fc.tuple(...words.map((word) => (typeof word === 'string' ? fc.constant(word) : word)))
 
 const condition = pick('NX', 'XX', 'GT', 'LT', 'FOO')
 
@@ -222,7 +219,7 @@ const line = pick(
 const CLIENTS = 2
 const client = fc.nat(CLIENTS - 1)
 
-const steps = (...commands: readonly Command[]): fc.Arbitrary<readonly Step[]> => {
+const steps = (...commands: readonly DrawnCommand[]): fc.Arbitrary<readonly Step[]> => {
   const sent = fc.array(fc.oneof(...commands), { minLength: 1, maxLength: 3 })
   const step: fc.Arbitrary<Step> = fc.oneof(
     { weight: 9, arbitrary: fc.record({ client, commands: sent }) },
@@ -239,6 +236,11 @@ export const subjects: Readonly<Record<string, fc.Arbitrary<readonly Step[]>>> =
   keys: steps(hello, strings, collections, keys, keys, keys),
   collections: steps(hello, collections, collections, collections, collections, keys),
   'scripts in Lua': steps(hello, scripts, scripts, scripts, strings),
+  streams: steps(hello, streams, streams, streams, streams, streams, streams),
+  'readers of streams': steps(hello, readers, streams, streams, streams, streams),
+  'nodes of streams': nodes.map((words) => [{ client: 0, commands: [words] }]),
+  ranges: steps(hello, ranges, ranges, ranges, ranges, ranges, ranges),
+  'cmsgpack and bit': steps(binaryScripts),
   transactions: steps(
     hello,
     transactions,

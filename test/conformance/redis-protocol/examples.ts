@@ -1,17 +1,8 @@
 /** Sequences that are always compared: how client libraries connect, and what locks send. */
 
+import { queueExamples } from './examples-for-queues.ts'
+import { LISTENS, other, send, STOPS_LISTENING, typed, typedByOther } from './notation.ts'
 import type { Step } from './steps.ts'
-
-const send = (...commands: readonly (readonly string[])[]): Step => ({ client: 0, commands })
-const other = (...commands: readonly (readonly string[])[]): Step => ({ client: 1, commands })
-
-/** Commands as a user would type them. */
-const typed = (...lines: readonly string[]): Step => send(...lines.map((line) => line.split(' ')))
-const typedByOther = (...lines: readonly string[]): Step =>
-  other(...lines.map((line) => line.split(' ')))
-
-const LISTENS = ['config set notify-keyspace-events KEA', 'psubscribe __key*@0__:*']
-const STOPS_LISTENING = ['punsubscribe', 'config set notify-keyspace-events ']
 
 /** Commands whose answers differ between the versions of the protocol. */
 const inVersion = (version: string): Readonly<Record<string, readonly Step[]>> => ({
@@ -121,6 +112,7 @@ const inVersion = (version: string): Readonly<Record<string, readonly Step[]>> =
 export const examples: Readonly<Record<string, readonly Step[]>> = {
   ...inVersion('2'),
   ...inVersion('3'),
+  ...queueExamples,
   'a client hears of keys that move': [
     typedByOther(...LISTENS),
     typed('rpush l 1 2 3', 'lmove l l left right', 'lmove l m left right', 'rpoplpush m n'),

@@ -47,6 +47,12 @@ export const redisProtocol = defineComparison<readonly Step[], Recording>({
       find: 'transaction.isBroken = true',
       replace: 'transaction.isBroken = false',
     },
+    {
+      fault: 'the nodes of a stream have no limit in bytes',
+      file: 'sim/services/redis/streams/stream-nodes.ts',
+      find: 'const NODE_BYTES_MAX = 4_096',
+      replace: 'const NODE_BYTES_MAX = Infinity',
+    },
   ],
   start,
   replay,
