@@ -63,8 +63,8 @@ export const release = (client) => client.release()`,
     ],
     [
       'unmodelled.sim.ts',
-      `${REDIS}${RELEASE}export const acquire = (name) => redis.hscan(name, 0)`,
-      'unmodelled.sim.ts: the Redis client uses HSCAN, which locksim does not model',
+      `${REDIS}${RELEASE}export const acquire = (name) => redis.zscan(name, 0)`,
+      'unmodelled.sim.ts: the Redis client uses ZSCAN, which locksim does not model',
     ],
     [
       'never.sim.ts',
