@@ -1,7 +1,7 @@
 /** Finds out which installed packages others need, to copy them to another folder. */
 
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 
 interface Manifest {
@@ -11,15 +11,26 @@ interface Manifest {
 const manifestIn = (folder: string): Manifest =>
   JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest
 
+const SHARED = join(PACKAGE_FOLDER, 'node_modules')
+
+/** The copy of a package inside of the package in `folder`, or of one that contains it. */
+const nestedCopy = (folder: string, name: string): string | undefined => {
+  if (!folder.startsWith(SHARED + sep)) return undefined
+  const own = join(folder, 'node_modules', name)
+  return existsSync(own) ? own : nestedCopy(dirname(folder), name)
+}
+
 /** The packages that a package needs, directly or indirectly, from the `node_modules` of this repository. */
-export const neededBy = (folder: string, known = new Set<string>()): ReadonlySet<string> => {
-  for (const name of Object.keys(manifestIn(folder).dependencies ?? {})) {
-    // A second version of a package is inside the folder of the package that needs it, and is copied with it.
-    const own = join(folder, 'node_modules', name)
-    const isShared = folder === PACKAGE_FOLDER || !existsSync(own)
-    if (isShared && known.has(name)) continue
-    if (isShared) known.add(name)
-    neededBy(isShared ? join(PACKAGE_FOLDER, 'node_modules', name) : own, known)
+export const neededBy = (top: string): ReadonlySet<string> => {
+  const shared = new Set<string>()
+  const folders = new Set([top])
+  for (const folder of folders) {
+    for (const name of Object.keys(manifestIn(folder).dependencies ?? {})) {
+      // A nested package is copied with the package that contains it.
+      const nested = nestedCopy(folder, name)
+      if (nested === undefined) shared.add(name)
+      folders.add(nested ?? join(SHARED, name))
+    }
   }
-  return known
+  return shared
 }
