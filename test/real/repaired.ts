@@ -3,16 +3,19 @@
 import {
   copyFileSync,
   cpSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { Finding } from './findings.ts'
 
-const CODE = /\.[cm]?[jt]s$/
+/** With JSON, in which a package may keep its Lua scripts. */
+const CODE = /\.(?:[cm]?[jt]s|json)$/
 
 const codeIn = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -34,9 +37,11 @@ export const repairedCopy = (
   copyFileSync(module, copy)
   const isPackage = !CODE.test(where)
   const changed = isPackage ? join(folder, 'node_modules', where) : folder
+  // The dependencies inside of a package are linked, after the repair: they can have thousands of files.
+  const nested = join(packages, where, 'node_modules')
   if (isPackage) {
     mkdirSync(dirname(changed), { recursive: true })
-    cpSync(join(packages, where), changed, { recursive: true })
+    cpSync(join(packages, where), changed, { recursive: true, filter: (path) => path !== nested })
   }
   const files = codeIn(changed)
   for (const [before, after] of repair) {
@@ -46,5 +51,6 @@ export const repairedCopy = (
       writeFileSync(file, readFileSync(file, 'utf8').replaceAll(before, after))
     }
   }
+  if (existsSync(nested)) symlinkSync(nested, join(changed, 'node_modules'), 'junction')
   return copy
 }
