@@ -1,4 +1,4 @@
-/** One client in a separate Node process. It runs the unmodified module of a lock, and uses it like a simulated client. */
+/** A separate Node process. It runs the unmodified module of a lock, and its clients use it like simulated ones. */
 
 import { promises as dns } from 'node:dns'
 import { Socket } from 'node:net'
@@ -14,6 +14,7 @@ interface LockModule {
   acquire(name: string, lost: (why?: unknown) => void): unknown
   release(held: unknown): unknown
   token?(held: unknown): number
+  validUntil?(held: unknown): number
 }
 
 const job = JSON.parse(process.argv[2] ?? '') as Job
@@ -41,18 +42,22 @@ const redirectConnections = (hosts: Job['hosts']): void => {
   } as typeof Socket.prototype.connect
 }
 
+/** Shifts `Date.now`, but not `new Date()`: the clock of the machine is shared with all other processes. */
+const shiftClock = (offsetMs: number): void => {
+  const { now } = Date
+  Date.now = () => now() + offsetMs
+}
+
 const waiting = new Map<number, (value: number) => void>()
 let lastNumber = 0
 
 /** Sends a message and waits for the answer, so that all processes see everything in the same order. */
-const say = (saying: Saying): Promise<number> =>
+const say = (client: string, saying: Saying): Promise<number> =>
   new Promise((resolve) => {
     const number = ++lastNumber
     waiting.set(number, resolve)
-    process.send?.({ ...saying, number })
+    process.send?.({ ...saying, client, number })
   })
-
-const state = (fact: Fact): Promise<number> => say({ fact })
 
 const grantedFact = (lock: LockModule, hold: string, held: unknown): Fact => ({
   kind: 'granted',
@@ -61,18 +66,22 @@ const grantedFact = (lock: LockModule, hold: string, held: unknown): Fact => ({
 })
 
 /** Takes the lock, works and releases it. Returns whether it got the lock. */
-const takeTurn = async (lock: LockModule, hold: string): Promise<boolean> => {
+const takeTurn = async (lock: LockModule, client: string, hold: string): Promise<boolean> => {
+  const state = (fact: Fact): Promise<number> => say(client, { fact })
   await state({ kind: 'acquiring', hold })
   const lost = (why?: unknown): void => void state({ kind: 'lost', hold, why: String(why) })
   const held = await (async () => lock.acquire(LOCK, lost))().catch(() => undefined)
-  if (held === undefined || held === null || held === false) {
+  if (!held) {
     await state({ kind: 'denied', hold })
     return false
   }
   await state(grantedFact(lock, hold, held))
-  const value = await say({ read: hold })
+  const expire = (): void => void state({ kind: 'validity-ended', hold })
+  const validity = lock.validUntil && setTimeout(expire, lock.validUntil(held) - Date.now())
+  const value = await say(client, { read: hold })
   await sleep(job.workload.workMs)
-  await say({ write: hold, value: value + 1 })
+  await say(client, { write: hold, value: value + 1 })
+  clearTimeout(validity)
   await state({ kind: 'releasing', hold })
   const outcome = await (async () => lock.release(held))().then(
     () => 'ok' as const,
@@ -82,6 +91,17 @@ const takeTurn = async (lock: LockModule, hold: string): Promise<boolean> => {
   return true
 }
 
+const runClient = async (lock: LockModule, client: string, startMs: number): Promise<void> => {
+  await sleep(startMs)
+  for (let round = 0, attempt = 1; round < job.rounds; attempt++) {
+    if (await takeTurn(lock, client, `${client}#${attempt}`)) {
+      round++
+      await sleep(job.workload.thinkMs)
+    } else await sleep(job.workload.retryMs)
+  }
+  await say(client, { fact: { kind: 'finished' } })
+}
+
 answerLookups(job.hosts)
 redirectConnections(job.hosts)
 process.on('message', ({ number, value }: Answer) => {
@@ -89,12 +109,7 @@ process.on('message', ({ number, value }: Answer) => {
   waiting.delete(number)
 })
 const lock = await createJiti(import.meta.url).import<LockModule>(job.file)
-await say({ ready: true })
-await sleep(job.startMs)
-for (let round = 0, attempt = 1; round < job.rounds; attempt++) {
-  if (await takeTurn(lock, `${job.name}#${attempt}`)) {
-    round++
-    await sleep(job.workload.thinkMs)
-  } else await sleep(job.workload.retryMs)
-}
-await state({ kind: 'finished' })
+await Promise.all(job.clients.map(({ name }) => say(name, { ready: true })))
+// Only now, so that the wait for other processes, which a simulated run does not have, has no effect on the lock.
+shiftClock(job.offsetMs)
+await Promise.all(job.clients.map(({ name, startMs }) => runClient(lock, name, startMs)))

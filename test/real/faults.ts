@@ -1,4 +1,4 @@
-/** Faults for real processes: signals, cut and slow connections, killed servers. */
+/** Faults for real processes: signals, cut, slow and broken connections, killed servers. */
 
 import type { ChildProcess } from 'node:child_process'
 import type { Fact } from '#sim'
@@ -43,13 +43,21 @@ const partition = (scene: Scene, { groups }: FaultOf<'partition'>): (() => void)
   }
 }
 
-const delay = (scene: Scene, fault: FaultOf<'message'>): void => {
+const message = (scene: Scene, fault: FaultOf<'message'>): void => {
   const { from, to, operation, action, byMs = 0, nth = 1, count = 1 } = fault
-  if (action !== 'delay') throw new Error(`messages of real processes cannot ${action}`)
+  const isLost = action === 'lose'
+  if (action !== 'delay' && !isLost) throw new Error(`messages of real processes cannot ${action}`)
   const isRequest = scene.clients.has(from)
   const link = isRequest ? scene.linkBetween(from, to) : scene.linkBetween(to, from)
   const direction = isRequest ? 'request' : 'reply'
-  link?.late.push({ direction, operation, byMs, passing: nth - 1, left: count })
+  link?.rules.push({
+    direction,
+    operation,
+    byMs: isLost ? 0 : byMs,
+    isLost,
+    passing: nth - 1,
+    left: count,
+  })
 }
 
 const crash = (scene: Scene, { node }: FaultOf<'crash'>): (() => void) => {
@@ -66,7 +74,7 @@ export const beginFault = (scene: Scene, fault: Fault): (() => void) | undefined
     case 'partition':
       return partition(scene, fault)
     case 'message':
-      delay(scene, fault)
+      message(scene, fault)
       return undefined
     case 'crash':
       return crash(scene, fault)

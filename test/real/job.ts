@@ -3,14 +3,15 @@
 import type { Fact } from '#sim'
 import type { Plan } from '../../runs/plan/plan.ts'
 
-/** The job of one client. */
+/** The job of one process. */
 export interface Job {
-  readonly name: string
+  readonly clients: readonly { readonly name: string; readonly startMs: number }[]
   /** The module that exports the lock. */
   readonly file: string
   /** For each host that the module may connect to, the port on this machine that replaces it. */
   readonly hosts: Readonly<Record<string, number>>
-  readonly startMs: number
+  /** How far its wall clock is ahead. */
+  readonly offsetMs: number
   readonly rounds: number
   readonly workload: Plan['workload']
 }
@@ -22,8 +23,8 @@ export type Saying =
   | { readonly read: string }
   | { readonly write: string; readonly value: number }
 
-/** With a number that identifies its answer. */
-export type Numbered = Saying & { readonly number: number }
+/** With its client, and a number that identifies its answer. */
+export type Numbered = Saying & { readonly client: string; readonly number: number }
 
 /** An answer. For a read, it contains the counter. */
 export interface Answer {

@@ -1,4 +1,4 @@
-/** A connection from one client to one server. It records every command, and can delay what is sent on it. */
+/** A connection from one client to one server. It records every command, and can delay or lose what is sent on it. */
 
 import { createConnection, createServer } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
@@ -9,15 +9,16 @@ import { parse } from '../conformance/redis/resp.ts'
 /** The commands that a server received on one connection. */
 export type Conversation = readonly (readonly string[])[]
 
-/** Some messages are late, and delay everything that is sent after them. */
-export interface Late {
+/** A fault of some messages. A late one delays everything that is sent after it, and a lost one breaks its connection. */
+export interface Rule {
   readonly direction: 'request' | 'reply'
   /** Only messages of this command. */
   readonly operation: string | undefined
   readonly byMs: number
-  /** How many messages pass before the first late one. */
+  readonly isLost: boolean
+  /** How many messages pass before the first affected one. */
   passing: number
-  /** How many messages are late. */
+  /** How many messages are affected. */
   left: number
 }
 
@@ -45,10 +46,7 @@ class Connection {
     this.link = link
     this.client = client
     this.server = createConnection({ host: '127.0.0.1', port, noDelay: true })
-    const end = (): void => {
-      this.client.destroy()
-      this.server.destroy()
-    }
+    const end = (): void => this.end()
     for (const socket of [this.client, this.server]) socket.on('error', end).on('close', end)
     this.client.on('data', (bytes: Buffer) => this.takeCommands(bytes))
     this.server.on('data', (bytes: Buffer) => this.takeReplies(bytes))
@@ -58,14 +56,25 @@ class Connection {
     return this.client.destroyed || this.asked.length === 0
   }
 
+  private end(): void {
+    this.client.destroy()
+    this.server.destroy()
+  }
+
+  /** Passes a message on after the previous one, unless it is lost. */
+  private pass(previous: Promise<void>, rules: readonly Rule[], write: () => void): Promise<void> {
+    const delayMs = rules.reduce((sum, { byMs }) => sum + byMs, 0)
+    return previous
+      .then(() => this.link.open(delayMs))
+      .then(() => (rules.some(({ isLost }) => isLost) ? this.end() : write()))
+  }
+
   private takeCommands(bytes: Buffer): void {
     for (const words of this.reader.read(bytes.toString('latin1'))) {
       this.commands.push(words)
       this.asked.push(words)
-      const delay = this.link.delayOf('request', words)
-      this.outward = this.outward
-        .then(() => this.link.open(delay))
-        .then(() => void this.server.write(encode(words)))
+      const rules = this.link.rulesFor('request', words)
+      this.outward = this.pass(this.outward, rules, () => void this.server.write(encode(words)))
     }
   }
 
@@ -76,17 +85,15 @@ class Connection {
       this.rest = this.rest.subarray(found.next)
       const words = found.isPush === true ? [] : (this.asked.shift() ?? [])
       this.link.answered(words, found.value)
-      const delay = this.link.delayOf('reply', words)
-      this.homeward = this.homeward
-        .then(() => this.link.open(delay))
-        .then(() => void this.client.write(reply))
+      const rules = this.link.rulesFor('reply', words)
+      this.homeward = this.pass(this.homeward, rules, () => void this.client.write(reply))
     }
   }
 }
 
 /** The link from a client to a server, with all connections that the client opens on it. */
 export class Link {
-  readonly late: Late[] = []
+  readonly rules: Rule[] = []
   readonly answered: (words: readonly string[], reply: unknown) => void
   private readonly connections: Connection[] = []
   private readonly listener: Server
@@ -135,19 +142,19 @@ export class Link {
     await this.closed
   }
 
-  /** The delay of a message. */
-  delayOf(direction: Late['direction'], [word = '']: readonly string[]): number {
+  /** Counts a message, and returns the rules that affect it. */
+  rulesFor(direction: Rule['direction'], [word = '']: readonly string[]): readonly Rule[] {
     const name = word.toLowerCase()
-    let delayMs = 0
-    for (const rule of this.late) {
+    const found: Rule[] = []
+    for (const rule of this.rules) {
       if (rule.direction !== direction || (rule.operation ?? name) !== name) continue
       if (rule.passing > 0) rule.passing--
       else if (rule.left > 0) {
         rule.left--
-        delayMs += rule.byMs
+        found.push(rule)
       }
     }
-    return delayMs
+    return found
   }
 
   end(): void {

@@ -45,12 +45,14 @@ export class RealRun implements Scene {
   private readonly facts: FactEvent[] = []
   private readonly processes = new Map<string, RedisProcess>()
   readonly clients = new Map<string, ChildProcess>()
-  /** By client and server. */
+  /** By server and the first client of a process. */
   private readonly links = new Map<string, Link>()
   private readonly holds = new Map<string, string>()
   private readonly aimed: { readonly node: string; readonly event: string; run: () => void }[] = []
   private readonly timers = new Set<NodeJS.Timeout>()
   private readonly starts: (() => void)[] = []
+  /** The last grant of a single server. */
+  private grant: { key: string | undefined; client: string; hold: string } | undefined
   private living: number
   private counter = 0
   private startedMs = 0
@@ -67,7 +69,15 @@ export class RealRun implements Scene {
     const run = new RealRun(plan)
     const names = nodes.servers.flatMap((group) => group.nodes)
     for (const name of names) run.processes.set(name, await startServer())
-    await Promise.all(nodes.clients.map((name, index) => run.startClient(name, index)))
+    const { startMs, clientsPerProcess } = plan.workload
+    const clients = nodes.clients.map((name, index) => ({
+      name,
+      startMs: startMs[index] ?? startMs.at(-1) ?? 0,
+    }))
+    const jobs = clients.flatMap((_, index) =>
+      index % clientsPerProcess === 0 ? [clients.slice(index, index + clientsPerProcess)] : [],
+    )
+    await Promise.all(jobs.map((ofProcess) => run.startProcess(ofProcess)))
     return run
   }
 
@@ -95,7 +105,7 @@ export class RealRun implements Scene {
     for (const timer of this.timers) clearTimeout(timer)
     for (const link of this.links.values()) link.end()
     const programs = [
-      ...this.clients.values(),
+      ...new Set(this.clients.values()),
       ...[...this.processes.values()].map((one) => one.child),
     ]
     await Promise.all(programs.map((program) => endProgram(program)))
@@ -106,7 +116,9 @@ export class RealRun implements Scene {
   }
 
   linkBetween(client: string, server: string): Link | undefined {
-    return this.links.get(`${client} ${server}`)
+    const child = this.clients.get(client)
+    const [first] = [...this.clients].find(([, other]) => other === child) ?? []
+    return this.links.get(`${first} ${server}`)
   }
 
   stopServer(name: string): void {
@@ -144,7 +156,8 @@ export class RealRun implements Scene {
     return server
   }
 
-  private async startClient(name: string, index: number): Promise<void> {
+  private async startProcess(clients: Job['clients']): Promise<void> {
+    const name = clients[0]?.name ?? ''
     const hosts: Record<string, number> = {}
     for (const host of this.servers) {
       const target = (): number => this.server(host).port
@@ -152,29 +165,31 @@ export class RealRun implements Scene {
       this.links.set(`${name} ${host}`, link)
       hosts[host] = await link.listen()
     }
-    const { algorithm, workload, rounds } = this.plan
+    const { algorithm, workload, rounds, clocks } = this.plan
     const file = resolve(algorithm)
-    const startMs = workload.startMs[index] ?? workload.startMs.at(-1) ?? 0
-    const job: Job = { name, file, hosts, startMs, rounds, workload }
+    const { offsetMs = 0, driftPpm = 0 } = clocks[name] ?? {}
+    if (driftPpm !== 0) throw new Error('the clocks of real processes cannot drift')
+    const job: Job = { clients, file, hosts, offsetMs, rounds, workload }
     const child = fork(CLIENT, [JSON.stringify(job)], {
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })
-    this.clients.set(name, child)
+    for (const client of clients) this.clients.set(client.name, child)
     let said = ''
+    let ready = 0
     child.stderr?.on('data', (text: Buffer) => (said += text.toString()))
     await new Promise<void>((begun, failed) => {
       child.once('exit', () => {
         failed(new Error(`${name} ended before it began: ${said}`))
-        this.leave(name, said)
+        for (const client of clients) this.leave(client.name, said)
       })
       child.on('message', (saying: Numbered) => {
         const answer = (): void => {
-          const reply: Answer = { number: saying.number, value: this.hear(name, saying) }
+          const reply: Answer = { number: saying.number, value: this.hear(saying.client, saying) }
           if (child.connected) child.send(reply)
         }
         if (!('ready' in saying)) return answer()
         this.starts.push(answer)
-        return begun()
+        return ++ready === clients.length ? begun() : undefined
       })
     })
   }
@@ -211,13 +226,22 @@ export class RealRun implements Scene {
     if (fact.kind === 'finished') this.isDone()
   }
 
-  /** With a single server, its replies show which client has the lock. */
+  /** With a single server and one client per process, its replies to `SET NX` and `DEL` show which client has the lock. */
   private answered(client: string, words: readonly string[], reply: unknown): void {
     const hold = this.holds.get(client)
     const [server = '', ...others] = this.servers
-    if (others.length > 0 || hold === undefined || reply !== 'OK') return
-    const isGrant = /^set$/i.test(words[0] ?? '') && words.some((word) => /^nx$/i.test(word))
-    if (isGrant) this.state(server, { kind: 'service-granted', client, hold })
+    if (others.length > 0 || this.plan.workload.clientsPerProcess > 1 || hold === undefined) return
+    const [command = '', key] = words
+    if (/^set$/i.test(command) && words.some((word) => /^nx$/i.test(word)) && reply === 'OK') {
+      this.grant = { key, client, hold }
+      this.state(server, { kind: 'service-granted', client, hold })
+    } else if (/^del$/i.test(command) && reply === 1 && this.grant !== undefined) {
+      const { key: grantedKey, ...owner } = this.grant
+      if (key !== grantedKey) return
+      const isReleasing = this.facts.some((fact) => fact.kind === 'releasing' && fact.hold === hold)
+      const by = { client, hold, activity: isReleasing ? 'releasing' : 'acquiring' } as const
+      this.state(server, { kind: 'service-revoked', ...owner, cause: 'request', by })
+    }
   }
 
   /** Waits for the moment of a fault and begins it. */
