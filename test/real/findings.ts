@@ -47,6 +47,21 @@ const isReleasedForEver = ({ facts }: Outcome): boolean =>
 
 /** By the name of the plan in `test/packages/plans`. */
 export const findings: Readonly<Record<string, Finding>> = {
+  'bottleneck-clock': {
+    in: 'bottleneck',
+    repair: [
+      [
+        'local now = tonumber(ARGV[1])',
+        "local time = redis.call('time') local now = time[1] * 1000 + math.floor(time[2] / 1000)",
+      ],
+    ],
+    isShownBy: violates('exclusion/effect'),
+  },
+  'bottleneck-paused': {
+    in: 'bottleneck',
+    repair: [['e.message === "UNKNOWN_CLIENT"', 'e.message.endsWith("UNKNOWN_CLIENT")']],
+    isShownBy: violates('deadlock-freedom'),
+  },
   'redlock-5-late': {
     in: 'redlock',
     repair: [
@@ -178,5 +193,81 @@ export const findings: Readonly<Record<string, Finding>> = {
       ],
     ],
     isShownBy: violates('fencing'),
+  },
+  'nestjs-simple-redis-lock-timeout': {
+    in: '@huangang/nestjs-simple-redis-lock',
+    repair: [
+      [
+        'try {\n                    yield lockService.lock(name, expire, retryInterval, maxRetryTimes);',
+        'yield lockService.lock(name, expire, retryInterval, maxRetryTimes);\n                try {',
+      ],
+    ],
+    isShownBy: violates('exclusion/effect'),
+  },
+  'ts-safe-redis-leader-renewal': {
+    in: 'ts-safe-redis-leader',
+    repair: [
+      [
+        'this.emitter.emit(EmitterEnum.ERROR, err_1);',
+        'this.wasLeading = false;\n' +
+          'this.electTimeoutId = setTimeout(this.runElection.bind(this), this.wait);\n' +
+          'this.emitter.emit(EmitterEnum.DEMOTED);\n' +
+          'this.emitter.emit(EmitterEnum.ERROR, err_1);',
+      ],
+    ],
+    isShownBy: violates('exclusion/belief'),
+  },
+  'redis-promise-lock-expire': {
+    in: 'redis-promise-lock',
+    repair: [
+      [
+        'await this.client.setNX(key, payload);',
+        'await this.client.set(key, payload, ttl === 0 ? { NX: true } : { NX: true, EX: ttl }) !== null;',
+      ],
+      ['await this.client.expire(key, ttl);', ''],
+    ],
+    isShownBy: violates('deadlock-freedom'),
+  },
+  'node-redisson-outage': {
+    in: 'node-redisson',
+    repair: [
+      [
+        'new Promise(async (resolve) => {\n            const handler',
+        'new Promise(async (resolve, reject) => {\n            const handler',
+      ],
+      [
+        'await this.unsubscribe(eventName, handler);',
+        'await this.unsubscribe(eventName, handler).catch(reject);',
+      ],
+      [
+        'await this.subscribeOnce(eventName, handler);',
+        'await this.subscribeOnce(eventName, handler).catch(reject);',
+      ],
+    ],
+    isShownBy: endsProcess,
+  },
+  'node-resque-late-release': {
+    in: 'node-resque',
+    repair: [
+      [
+        'const deleted = await this.connection.redis.del(this.queue.leaderKey());',
+        'const { redis } = this.connection, key = this.queue.leaderKey();\n' +
+          'await redis.watch(key);\n' +
+          'const replies = (await redis.get(key)) === this.options.name && (await redis.multi().del(key).exec());\n' +
+          'const deleted = replies ? replies[0][1] : 0;',
+      ],
+    ],
+    isShownBy: violates('ownership'),
+  },
+  'chat-state-redis-late': {
+    in: '@chat-adapter/state-redis',
+    repair: [
+      [
+        'const acquired = await this.client.set(lockKey',
+        'const start = Date.now();\n    const acquired = await this.client.set(lockKey',
+      ],
+      ['expiresAt: Date.now() + ttlMs', 'expiresAt: start + ttlMs'],
+    ],
+    isShownBy: violates('exclusion/validity'),
   },
 }

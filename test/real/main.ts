@@ -28,12 +28,23 @@ Names choose: those of modules (redlock-5) and of findings (redlock-5-late).`
 
 const FOLDER = join(PACKAGE_FOLDER, 'test/packages')
 const MODULE = /\.sim\.ts$/
-/** Modules whose commands are not compared: those that use Sentinel, and those whose release never ends. */
+/** Modules whose commands are not compared. */
 const NOT_COMPARED: readonly string[] = [
+  // They use Sentinel.
   'ioredis-sentinel',
   'node-redis-sentinel',
+  // Their release never ends.
   'redlock-5-patient',
   'sesamecare-redlock-patient',
+  // The number of their heartbeats, polls or renewals depends on the speed of the machine.
+  'bottleneck',
+  'node-redisson',
+  'node-resque',
+  'ts-safe-redis-leader',
+  // Its lease is longer than a run may take.
+  'nestjs-simple-redis-lock',
+  // It stores the date as text.
+  'redis-promise-lock',
 ]
 
 /** How many start at a time. More would only slow each other down. */
