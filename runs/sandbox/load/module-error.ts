@@ -3,6 +3,7 @@
 import { isNativeError } from 'node:util/types'
 import { InputError } from '../../plan/errors.ts'
 import type { Loading } from '../inside/loading.ts'
+import { packageNameOf } from '../process/package-file.ts'
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
@@ -71,7 +72,7 @@ export const moduleError = (
     const importer = from === undefined || from === file ? path : from
     const remedy = /^(?:[./]|[a-z]:|locksim\b)/i.test(name)
       ? ''
-      : `; \`npm install ${name}\` may be missing`
+      : `; \`npm install ${packageNameOf(name)}\` may be missing`
     return new InputError(`${importer}: cannot find "${name}", which it imports${remedy}`)
   }
   const text = `${path}${placeIn(file, stack)}: error while loading: ${oneLine(message)}`

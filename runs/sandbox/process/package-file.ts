@@ -4,3 +4,11 @@ const PACKAGES = /[\\/]node_modules[\\/]/
 
 /** Whether a file belongs to an installed package. */
 export const isPackageFile = (file: string): boolean => PACKAGES.test(file)
+
+/** The package in a specifier: `@scope/name` of `@scope/name/utils`. */
+export const packageNameOf = (specifier: string): string =>
+  specifier.split(/[\\/]/, specifier.startsWith('@') ? 2 : 1).join('/')
+
+/** The name of the installed package to which a file belongs; undefined for the user's own code. */
+export const packageWith = (file: string): string | undefined =>
+  isPackageFile(file) ? packageNameOf(file.split(PACKAGES).at(-1) ?? '') : undefined
