@@ -87,9 +87,13 @@ export const resolveImport = (id: string, from: string, isImport: boolean): stri
   try {
     return createRequire(from).resolve(path)
   } catch (error) {
+    const { code, path: manifest } = error as NodeJS.ErrnoException
     // A package only for `import`, which works with TypeScript as well.
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_PACKAGE_PATH_NOT_EXPORTED') throw error
-    return byImport(path, from)
+    if (code === 'ERR_PACKAGE_PATH_NOT_EXPORTED') return byImport(path, from)
+    // Vitest adds the condition `development`, for which some packages name sources that they do not publish.
+    const hasExports = manifest !== undefined && readManifest(manifest).exports !== undefined
+    if (code === 'MODULE_NOT_FOUND' && hasExports) return byImport(path, from)
+    throw error
   }
 }
 
