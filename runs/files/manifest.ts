@@ -15,6 +15,7 @@ export interface Manifest {
   readonly module?: unknown
   readonly exports?: unknown
   readonly workspaces?: unknown
+  readonly peerDependencies?: Readonly<Record<string, string>>
   readonly dependencies?: Readonly<Record<string, string>>
   readonly devDependencies?: Readonly<Record<string, string>>
 }
@@ -27,6 +28,15 @@ export interface Manifest {
 export const readManifest = (file: string): Manifest => {
   const value = parseJson(readCode(file), file)
   return typeof value === 'object' && value !== null ? value : {}
+}
+
+/** The `package.json` of a package that modules in this folder import; undefined if it is not installed. */
+export const installedManifest = (name: string, folder: string): Manifest | undefined => {
+  for (let at = resolve(folder); ; at = dirname(at)) {
+    const file = join(at, 'node_modules', name, 'package.json')
+    if (existsSync(file)) return readManifest(file)
+    if (dirname(at) === at) return undefined
+  }
 }
 
 /** The folder of the nearest package.json, or this folder if there is none. */

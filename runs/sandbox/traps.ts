@@ -54,6 +54,14 @@ const directCallerOf = (stack: string | undefined): string | undefined => {
   return OWN_FOLDERS.some((folder) => path.startsWith(folder)) ? undefined : path
 }
 
+/** Ends the run because the lock used this function or value. */
+export const endRun = (effect: string, message: string): never => {
+  const error = new SimulationError(message, { ...whereNow(), effect })
+  // The lock may catch the error, so it is thrown again at the end.
+  noted ??= error
+  throw error
+}
+
 /** Ends the run with an error that names the function or value, and the line that uses it if that is known. */
 export const refuse = (
   {
@@ -66,13 +74,7 @@ export const refuse = (
 ): never => {
   const did = isValue ? 'read' : 'called'
   const where = line === undefined ? '' : ` (${line})`
-  const error = new SimulationError(`${did} ${name}, which ${because}; use ${instead}${where}`, {
-    ...whereNow(),
-    effect: name,
-  })
-  // The lock may catch the error, so it is thrown again at the end.
-  noted ??= error
-  throw error
+  return endRun(name, `${did} ${name}, which ${because}; use ${instead}${where}`)
 }
 
 const pass = ({ name }: Trap): void => {

@@ -80,6 +80,8 @@ const v8 = (): object =>
         structuredClone(host.builtin('v8').deserialize(bytes)),
       getHeapStatistics: () => ({ total_heap_size: 0, used_heap_size: 0, heap_size_limit: 0 }),
       getHeapSpaceStatistics: () => [],
+      // The client of MongoDB asks this while it is loaded, even in a program whose lock is on Redis.
+      startupSnapshot: { isBuildingSnapshot: () => false },
     },
     refusal: general('v8'),
   })

@@ -3,6 +3,7 @@
 import { isBuiltin } from 'node:module'
 import { basename, dirname, sep } from 'node:path'
 import { readCode } from '../../files/read-text.ts'
+import { isPackageFile, packageNameOf } from '../process/package-file.ts'
 import { packageOf, resolveImport } from '../process/resolve-import.ts'
 
 /**
@@ -37,6 +38,30 @@ const importedFrom = (module: string): readonly string[] => {
     }
   }
   return [...files]
+}
+
+/** The code that belongs to a file. */
+interface Imports {
+  /** The file, and the source files of its project or package that it imports, directly or not. */
+  readonly files: readonly string[]
+  /** The names of the packages that these import, even if only for types, and whether they are installed or not. */
+  readonly packages: readonly string[]
+}
+
+/** Follows the imports of a file, which may belong to a package. */
+export const importsOf = (entry: string): Imports => {
+  const files = new Set([entry])
+  const packages = new Set<string>()
+  for (const file of files) {
+    for (const [, keyword, , id = ''] of readCode(file).matchAll(IMPORT)) {
+      const found = resolved(id, file, !keyword?.startsWith('require'))
+      const isRelative = id.startsWith('.')
+      if (!isRelative && !isBuiltin(id)) packages.add(packageNameOf(id))
+      const isOwn = found !== undefined && (isRelative || !isPackageFile(found))
+      if (isOwn && SOURCE.test(found)) files.add(found)
+    }
+  }
+  return { files: [...files], packages: [...packages] }
 }
 
 /**

@@ -83,7 +83,8 @@ const loadModule = async (reference: string): Promise<AnyAlgorithm> => {
   if (isRealCode(file)) {
     // Loaded on demand, because it is large.
     const { loadRealLock } = await import('../process/load-real-lock.ts')
-    const { lock, files } = loadRealLock(path, file, exportName)
+    const { explainingStores } = await import('./store-error.ts')
+    const { lock, files } = explainingStores(path, file, () => loadRealLock(path, file, exportName))
     // It may import more, but only in rare cases.
     const findAll = async () => [...new Set([...files, ...(await findFiles(file))])]
     remember(reference, lock, findAll)

@@ -2,17 +2,7 @@
 
 import type { TraceEvent } from '#sim'
 import { InputError } from '../../plan/errors.ts'
-
-/** Ports of services that real code cannot use yet. */
-const FOREIGN_PORTS: Readonly<Record<string, string>> = {
-  2181: 'ZooKeeper',
-  2379: 'etcd',
-  3306: 'MySQL',
-  5432: 'PostgreSQL',
-  8500: 'Consul',
-  11211: 'memcached',
-  27017: 'MongoDB',
-}
+import { storeAdvice, storeAt } from './other-stores.ts'
 
 const NOTES_MAX = 3
 
@@ -37,19 +27,21 @@ export const calmFailure = (
   endpoints: readonly string[],
   events: readonly TraceEvent[],
 ): InputError => {
-  for (const endpoint of endpoints) {
-    const service = FOREIGN_PORTS[endpoint.slice(endpoint.lastIndexOf(':') + 1)]
-    if (service !== undefined) {
-      return new InputError(
-        `${path}: it connects to ${endpoint}, the port of ${service}; real code can use only Redis so far. \`npx locksim new my-lock\` writes a model, which can use other services`,
-      )
-    }
-  }
   const notes = events.flatMap((event) => (event.kind === 'note' ? [event.text] : []))
   const where =
     endpoints.length === 0 ? 'it connected to no server' : `it connected to ${endpoints.join(', ')}`
   const printed = [...new Set(notes)].slice(0, NOTES_MAX).join('; ')
-  return new InputError(
-    `${path}: ${resultOf(events)} in a run without faults; ${where}${printed === '' ? '' : `; notes: ${printed}`}`,
-  )
+  const failure = `${path}: ${resultOf(events)} in a run without faults; ${where}${printed === '' ? '' : `; notes: ${printed}`}`
+  for (const endpoint of endpoints) {
+    const store = storeAt(endpoint)
+    if (store === undefined) continue
+    const port = `the port of ${store.name}. ${storeAdvice(store)}`
+    // If it also connects to Redis, its lock may be there, and fail for another reason.
+    return new InputError(
+      endpoints.every((each) => storeAt(each) !== undefined)
+        ? `${path}: it connects to ${endpoint}, ${port}`
+        : `${failure}. ${endpoint} is ${port}`,
+    )
+  }
+  return new InputError(failure)
 }

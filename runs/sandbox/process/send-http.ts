@@ -4,6 +4,7 @@ import { SimulationError, wordsOf } from '#sim'
 import type { HostAnswer, HostRequest } from '#sim'
 import { withoutTraps } from '../traps.ts'
 import type { Life } from './life.ts'
+import { storeAdvice, storeOfRequest } from './other-stores.ts'
 import type { Heard, HttpRequest, HttpResponse, Pipe } from './outside.ts'
 import { errorOf, errorWhileOpen, waiterFor } from './connect-socket.ts'
 
@@ -78,8 +79,16 @@ const bodyOf = (life: Life, service: Service, asked: HttpRequest): HostRequest =
   },
 })
 
-const withoutService = ({ method, path, host }: HttpRequest): string =>
-  `sent ${method} ${path} to ${host}, but no service answers there; add \`export const services = { '${host}': (request) => ({ status: 200 }) }\` to its module`
+const withoutService = (request: HttpRequest): string => {
+  const { method, path, host } = request
+  const sent = `sent ${method} ${path} to ${host}, but no service answers there`
+  const remedy = `add \`export const services = { '${host}': (request) => ({ status: 200 }) }\` to its module`
+  const store = storeOfRequest(request)
+  // Such a service would grant a lock to everybody.
+  return store === undefined
+    ? `${sent}; ${remedy}`
+    : `${sent}. If the request is not part of the lock, ${remedy}. ${storeAdvice(store)}`
+}
 
 const isLast = ({ headers }: HttpRequest | HttpResponse): boolean =>
   /\bclose\b/i.test(String(headers['connection']))

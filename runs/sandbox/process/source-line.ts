@@ -4,7 +4,7 @@ import { basename, isAbsolute, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { lockLineOf } from './lock-lines.ts'
-import { isPackageFile } from './package-file.ts'
+import { isPackageFile, packageWith } from './package-file.ts'
 
 const OWN = ['runs', 'dist', 'sim'].map((folder) => `${PACKAGE_FOLDER}${sep}${folder}${sep}`)
 
@@ -81,6 +81,13 @@ export const lineOfProgram = (isOfProgram: (file: string) => boolean): string | 
   const found = lines.find(({ file }) => !isPackageFile(file)) ?? lines[0]
   return found && `${found.file}, line ${found.line}`
 }
+
+/** The packages of a program on the current stack, the innermost first. */
+export const packagesOnStack = (isOfProgram: (file: string) => boolean): readonly string[] =>
+  framesNow().flatMap((frame) => {
+    const file = fileOf(frame)
+    return file !== undefined && isOfProgram(file) ? (packageWith(file) ?? []) : []
+  })
 
 const builtInLine = (frames: Frames): string | undefined => {
   for (const frame of frames) {

@@ -1,0 +1,75 @@
+/** Explains the failure of real code whose lock is not on Redis. */
+
+import { dirname } from 'node:path'
+import { installedManifest } from '../../files/manifest.ts'
+import { readCode } from '../../files/read-text.ts'
+import { InputError } from '../../plan/errors.ts'
+import {
+  hasStoreAdvice,
+  storeAdvice,
+  storeOfCall,
+  storeOfPackage,
+} from '../process/other-stores.ts'
+import { packageWith } from '../process/package-file.ts'
+import { importsOf } from './imports.ts'
+
+const REDIS_PACKAGE = /redis|valkey|redlock/
+/** Code that gets its client as an argument may import no package for it. */
+const REDIS_CODE = /redis|\bNX\b|setnx/i
+const COMMENT = /\/\*[^]*?\*\/|(?<!:)\/\/.*/g
+
+/** The packages that a file imports, followed by those on which they and its own package depend. */
+const packagesBehind = (file: string): readonly string[] => {
+  const { packages } = importsOf(file)
+  const needed = [packageWith(file) ?? [], packages].flat().flatMap((name) => {
+    // The client of a store may have an optional cache.
+    if (storeOfPackage(name) !== undefined) return []
+    const { peerDependencies, dependencies } = installedManifest(name, dirname(file)) ?? {}
+    return Object.keys({ ...peerDependencies, ...dependencies })
+  })
+  return [...packages, ...needed]
+}
+
+/** Whether the code of a file may speak the protocol of Redis. */
+export const mayUseRedis = (file: string): boolean => {
+  const named = packagesBehind(file).filter((name) => REDIS_PACKAGE.test(name))
+  // Code on the REST API of Upstash has the words of Redis, too.
+  if (named.length > 0) return named.some((name) => storeOfPackage(name) === undefined)
+  return importsOf(file).files.some((own) => REDIS_CODE.test(readCode(own).replace(COMMENT, '')))
+}
+
+/** The sign that the code of a file uses another store, and the advice for it. */
+const otherStoreIn = (file: string, message: string): string | undefined => {
+  for (const name of packagesBehind(file)) {
+    const store = storeOfPackage(name)
+    if (store !== undefined) return `it uses the package ${name}. ${storeAdvice(store)}`
+  }
+  const [store, call] = storeOfCall(message) ?? []
+  return store && `it ${call}. ${storeAdvice(store)}`
+}
+
+/**
+ * The message for real code that does not run. If it uses another store and nothing of Redis, no other advice can help, so the
+ * message about that store replaces the given one.
+ *
+ * @param path the file as the user wrote it
+ */
+export const withStoreAdvice = (path: string, file: string, message: string): string => {
+  const sign = hasStoreAdvice(message) ? undefined : otherStoreIn(file, message)
+  return sign === undefined || mayUseRedis(file) ? message : `${path}: ${sign}`
+}
+
+/** Runs `body`, which loads real code, and does that for its errors. */
+export const explainingStores = <Result>(
+  path: string,
+  file: string,
+  body: () => Result,
+): Result => {
+  try {
+    return body()
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error
+    const message = withStoreAdvice(path, file, error.message)
+    throw message === error.message ? error : new InputError(message)
+  }
+}
