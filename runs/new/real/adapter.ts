@@ -1,7 +1,7 @@
 /** The text of the module that runs the user's lock. Users read and change it. */
 
-import { argumentsFor, neededOf, takesName } from './arguments.ts'
-import { creationOf, moduleHead, localName } from './module-head.ts'
+import { argumentsFor, clientsWanted, neededOf, takesName, takesOwner } from './arguments.ts'
+import { creationOf, moduleHead, localName, NEW_OWNER } from './module-head.ts'
 import type { AdapterOptions } from './module-head.ts'
 import { isShared, isValue } from './usages.ts'
 import type { Usage } from './usages.ts'
@@ -14,9 +14,23 @@ const HELD = `«type Held = Exclude<Awaited<ReturnType<typeof acquire>>, false |
 
 const NAME = 'name«: string»'
 
-const PER_JOB = `// The lock is created with its key, so each job has its own object. If your jobs
-// share one, move the line that creates it out of acquire.
+const PER_JOB = `// The object remembers its key, so each job has its own. If your jobs share one,
+// move the line that creates it out of acquire.
 `
+
+/** A rejected promise that every `acquire` awaits would look like a deadlock. */
+const starting = (
+  call: string,
+): string => `// A program whose start fails ends, and is started again.
+const ready = Promise.resolve(${call}).catch((error«: unknown») => {
+  console.error(error)
+  process.exit(1)
+})
+
+`
+
+const linesOf = (statements: readonly string[], indent: string): string =>
+  statements.map((statement) => `\n${indent}${statement}`).join('')
 
 /** The parameter of `acquire`, if this call uses it. */
 const nameFor = (call: string): string => (/\bname\b/.test(call) ? NAME : '')
@@ -25,11 +39,11 @@ const nameFor = (call: string): string => (/\bname\b/.test(call) ? NAME : '')
 const around = (
   call: string,
   name: string,
-  creation: string,
+  before: readonly string[],
 ): string => `// ${name} runs a callback while it holds the lock. Here the callback ends when release is called.
 export const acquire = (${nameFor(call)}) =>
-  new Promise«<(() => Promise<unknown>) | undefined>»((resolve, reject) => {
-${creation === '' ? '' : `    ${creation}\n`}    let leave = () => {}
+  new Promise«<(() => Promise<unknown>) | undefined>»((resolve, reject) => {${linesOf(before, '    ')}
+    let leave = () => {}
     const work = () => {
       resolve(() => {
         leave()
@@ -47,19 +61,28 @@ ${creation === '' ? '' : `    ${creation}\n`}    let leave = () => {}
 export const release = (leave«: () => Promise<unknown>») => leave()
 `
 
-/** An object that gets its key when it is created stands for one hold, so most programs create one for each job. */
-const isPerJob = ({ made, acquire }: FoundLock): boolean =>
-  takesName(made) && !takesName(acquire.parameters)
+/**
+ * An object that remembers its key stands for one hold, so most programs create one for each job. It gets the key when it is created,
+ * or from `acquire` if `release` takes nothing.
+ */
+const isPerJob = ({ made, acquire, release }: FoundLock): boolean =>
+  takesName(acquire.parameters)
+    ? release !== undefined &&
+      neededOf(release.parameters).length === 0 &&
+      clientsWanted(made) !== 'none'
+    : takesName(made)
 
-/** The data that `acquire` passes to `release`: the object of this job, the name of the lock, the result of the user's function. */
-type Kept = readonly ('lock' | 'name' | 'value')[]
+/** The data that `acquire` passes to `release`: the object of this job, the name of the lock and of its holder, the result of the user's function. */
+type Kept = readonly ('lock' | 'name' | 'owner' | 'value')[]
 
 const keptFor = (lock: FoundLock, { releasing }: Usage): Kept => {
   if (releasing !== undefined) return ['value']
   const parameters = neededOf(lock.release?.parameters ?? [])
+  const shared = parameters.filter((each) => isShared(each, lock))
   return [
     ...(isPerJob(lock) ? (['lock'] as const) : []),
-    ...(parameters.some((each) => isShared(each, lock)) ? (['name'] as const) : []),
+    ...(takesName(shared) ? (['name'] as const) : []),
+    ...(takesOwner(shared) ? (['owner'] as const) : []),
     ...(parameters.some((each) => isValue(each, lock)) ? (['value'] as const) : []),
   ]
 }
@@ -74,19 +97,24 @@ const resultOf = (kept: Kept, value: string): string => {
   return `{ ${kept.map((part) => (part === 'value' && value !== part ? `value: ${value}` : part)).join(', ')} }`
 }
 
-const acquiring = (call: string, kept: Kept, usage: Usage, creation: string): string => {
+const acquiring = (call: string, kept: Kept, usage: Usage, before: readonly string[]): string => {
   const { returns, flag, field } = usage
   const isNamed = kept.includes('name')
   const given = isNamed ? NAME : nameFor(call)
-  const head = `export const acquire = async (${given}) => {${creation === '' ? '' : `\n  ${creation}`}`
+  const head = `export const acquire = async (${given}) => {${linesOf(before, '  ')}`
   if (returns === 'nothing') {
     return `${head}
   await ${call}
   return ${resultOf(kept, 'true')}
 }`
   }
-  if (creation === '' && !isNamed && flag === undefined && field === undefined) {
+  if (before.length === 0 && !isNamed && flag === undefined && field === undefined) {
     return `export const acquire = (${given}) => ${call}`
+  }
+  if (kept.length === 1 && kept[0] === 'value' && flag === undefined && field === undefined) {
+    return `${head}
+  return ${call}
+}`
   }
   // With `&&`, the type of the result would include '' and 0.
   return `${head}
@@ -95,14 +123,14 @@ const acquiring = (call: string, kept: Kept, usage: Usage, creation: string): st
 }`
 }
 
-/** The call of a method. `instance` is the object of a class or a factory. */
-const callOf = (
-  { exportName, kind, callsBack }: FoundLock,
-  { name }: Method,
-  given: string,
-  instance = 'lock',
-): string => {
-  const owner = kind === 'object' ? localName(exportName, kind) : instance
+/** The object that has the methods. `instance` is that of a class or a factory. */
+const objectIn = ({ exportName, kind }: FoundLock, instance = 'lock'): string =>
+  kind === 'object' ? localName(exportName, kind) : instance
+
+/** The call of a method. */
+const callOf = (lock: FoundLock, { name }: Method, given: string, instance?: string): string => {
+  const { kind, callsBack } = lock
+  const owner = objectIn(lock, instance)
   const called = kind === 'functions' ? localName(name, kind) : `${owner}.${name}`
   if (!callsBack) return `${called}(${given})`
   return kind === 'functions'
@@ -115,7 +143,9 @@ const releasing = (lock: FoundLock, kept: Kept): string => {
   if (release === undefined) return ''
   const held = (part: Kept[number]): string => (kept.length > 1 ? `held.${part}` : 'held')
   const given = neededOf(release.parameters).map((parameter) =>
-    isValue(parameter, lock) ? held('value') : argumentsFor([parameter], held('name')),
+    isValue(parameter, lock)
+      ? held('value')
+      : argumentsFor([parameter], { name: held('name'), owner: held('owner') }),
   )
   return callOf(lock, release, given.join(', '), kept.includes('lock') ? held('lock') : 'lock')
 }
@@ -134,18 +164,31 @@ export const adapterText = (found: FoundLock, usage: Usage, options: AdapterOpti
   const { exportName, kind, acquire, release, isAround, callsBack } = lock
   const names =
     kind === 'functions' ? [acquire, release].flatMap((method) => method?.name ?? []) : [exportName]
-  const creation = isPerJob(lock) ? creationOf(lock, options) : ''
-  const taking = callOf(lock, acquire, argumentsFor(acquire.parameters, 'name'))
+  const start = isPerJob(lock) ? undefined : lock.start
+  const before = [
+    ...(isPerJob(lock) ? [creationOf(lock, options)] : []),
+    ...(takesOwner(acquire.parameters) ? [`const owner = ${NEW_OWNER}`] : []),
+  ]
+  const taking = callOf(
+    lock,
+    acquire,
+    argumentsFor(acquire.parameters, { name: 'name', owner: 'owner' }),
+  )
   const kept = keptFor(lock, usage)
   const functions = isAround
-    ? around(taking, localName(acquire.name, kind), creation)
-    : `${acquiring(taking, kept, usage, creation)}
+    ? around(
+        start === undefined ? taking : `ready.then(() => ${taking})`,
+        localName(acquire.name, kind),
+        before,
+      )
+    : `${acquiring(taking, kept, usage, start === undefined ? before : ['await ready', ...before])}
 
 ${kept.length === 0 ? '' : HELD}export const release = (${kept.length === 0 ? '' : 'held«: Held»'}) => ${usage.releasing ?? releasing(lock, kept)}
 `
   return [
     callsBack ? `import { promisify } from 'node:util'\n` : '',
     moduleHead(lock, names, parametersIn(lock), options, isPerJob(lock)),
+    start === undefined ? '' : starting(`${objectIn(lock)}.${start}()`),
     isPerJob(lock) ? PER_JOB : '',
     functions,
   ].join('')

@@ -9,11 +9,12 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { isLock } from '#algorithms'
 import type { AnyLock } from '#algorithms'
 import { lockSource } from '../../../test/helpers/lock-source.ts'
+import { INSTALLED, projectWith } from '../../../test/helpers/project-with.ts'
 import { once, sampled, slow } from '../../../test/helpers/sample.ts'
 import { InputError } from '../../plan/errors.ts'
 import { parsePlan } from '../../plan/plan.ts'
@@ -21,21 +22,10 @@ import { run } from '../../run/run-plan.ts'
 import { createRealLock } from './create-real.ts'
 import type { NewRealLock } from './create-real.ts'
 
-const INSTALLED = join(import.meta.dirname, '../../../node_modules')
 const top = mkdtempSync(join(tmpdir(), 'locksim-real-'))
 afterAll(() => rmSync(top, { recursive: true, force: true }))
 
-/** A project in which these packages are installed, under other names where that is said: `redlock=redlock4`. */
-const project = (...packages: readonly string[]): string => {
-  const folder = mkdtempSync(join(top, 'project-'))
-  for (const one of packages) {
-    const [name = '', real = name] = one.split('=')
-    const path = join(folder, 'node_modules', name)
-    mkdirSync(dirname(path), { recursive: true })
-    symlinkSync(join(INSTALLED, real), path, 'junction')
-  }
-  return folder
-}
+const project = (...packages: readonly string[]): string => projectWith(top, packages)
 
 const FIND_AND_DELETE = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0`
 
@@ -49,6 +39,14 @@ const created = (
   writeFileSync(what, text)
   return createRealLock({ what, javascript: false })
 }
+
+const WITH_OWNER = `import { Redis } from 'ioredis'
+export class Locks {
+  private redis: Redis | undefined
+  async connect() { this.redis = new Redis() }
+  async acquire(key: string, ownerId: string) { return this.redis?.set(key, ownerId, 'PX', 10_000, 'NX') }
+  async release(key: string, ownerId: string) { await this.redis?.eval(\`${FIND_AND_DELETE}\`, 1, key, ownerId) }
+}`
 
 /** Locks as people write them, all with a lease of 10 s on one server. */
 const TYPED: readonly (readonly [what: string, text: string])[] = [
@@ -348,6 +346,21 @@ export const acquire = async (key: string, ttlMs: number) =>
   (await redis.set(key, '1', 'PX', ttlMs, 'NX')) && { key }
 export const release = ({ key }: { key: string }) => redis.del(key)`,
   ],
+  ['a class that has to connect, and is told who the holder is', WITH_OWNER],
+  [
+    'a class that finds its client among optional options',
+    `import type { Redis } from 'ioredis'
+export class Locks {
+  private readonly redis: Redis | undefined
+  private readonly ttlMs: number
+  constructor(lockOptions: { client?: Redis; ttlMs?: number; maxConnections?: number } = {}) {
+    this.redis = lockOptions.client
+    this.ttlMs = lockOptions.maxConnections ? 1 : (lockOptions.ttlMs ?? 10_000)
+  }
+  async acquire(key: string) { return this.redis?.set(key, '1', 'PX', this.ttlMs, 'NX') }
+  async release(key: string) { await this.redis?.del(key) }
+}`,
+  ],
 ]
 
 const CLASS = `const Redis = require('ioredis')
@@ -420,6 +433,21 @@ exports.acquire = async (name, shared = false) => {
 }
 exports.release = ({ name }) => redis.del(name)`,
   ],
+  [
+    'a class that makes its client out of an option that is named like one',
+    'addresses.cjs',
+    `const Redis = require('ioredis')
+module.exports = class {
+  constructor(config) { this.redis = new Redis(config.redis); this.host = config.redis.split('//')[1] }
+  acquire(key) { return this.redis.set(key, '1', 'PX', 10_000, 'NX') }
+  release(key) { return this.redis.del(key) }
+}`,
+  ],
+  [
+    'a class that is exported after its stand-in for tests',
+    'with-fake.cjs',
+    `${CLASS}module.exports = { FakeLocks: class { acquire() { return true } release() {} }, Locks }`,
+  ],
 ]
 
 const adapters = new Map<string, Promise<NewRealLock>>()
@@ -480,6 +508,23 @@ describe('createRealLock, for code of the user’s', () => {
   once('shares one object if acquire takes the key, and says how to change that', async () => {
     const { file } = await adapterFor(`${CLASS}module.exports = Locks`, 'locks.cjs')
     expect(readFileSync(file, 'utf8')).toMatch(/^\/\/ create it in acquire.*\nconst lock = new/m)
+  })
+
+  once('creates an object for each job if release takes nothing, not even the key', async () => {
+    const text = CLASS.replace('{\n    return', '{\n    this.key = lockName\n    return').replace(
+      /releaseLock.*/,
+      'releaseLock() { await this.redis.del(this.key) }',
+    )
+    const adapter = await adapterFor(`${text}module.exports = Locks`, 'locks.cjs')
+    expect(seenOf(adapter)).toEqual(WORKS)
+    expect(readFileSync(adapter.file, 'utf8')).toMatch(IN_ACQUIRE)
+  })
+
+  once('gives each hold an owner of its own, not the name of the lock', async () => {
+    const text = readFileSync((await adapterFor(WITH_OWNER)).file, 'utf8')
+    expect(text).toMatch(
+      /const owner = crypto\.randomUUID\(\)[^]*release\(held\.name, held\.owner\)/,
+    )
   })
 
   once('names the lock in index.js after its package', async () => {
@@ -563,26 +608,6 @@ export const unlock = (redis, key) => redis.del(key)`,
   })
 })
 
-describe('createRealLock, for packages', () => {
-  once.each([
-    ['redlock', 'ioredis'],
-    ['redlock=redlock4', 'ioredis', 'bluebird'],
-    ['@sesamecare-oss/redlock', 'ioredis'],
-    ['redis-semaphore', 'ioredis'],
-    ['ioredis-lock', 'ioredis'],
-    ['redis-lock', 'redis'],
-    ['node-redis-warlock', 'ioredis'],
-    ['redlock-universal', 'ioredis'],
-  ])('writes what runs %s', async (...packages) => {
-    const [first = ''] = packages
-    const folder = project(...packages)
-    const what = first.replace(/=.*/, '')
-    const { problem, lock } = await createRealLock({ what, folder, javascript: false })
-    expect(problem).toBeUndefined()
-    expect(lock).toBeDefined()
-  })
-})
-
 describe('createRealLock, where it cannot be of use', () => {
   const refusal = async (
     text: string | undefined,
@@ -643,6 +668,18 @@ describe('createRealLock, where it cannot be of use', () => {
   async acquire() { await this.redis.set(this.key, '1', 'PX', 10_000, 'NX') }
   async release() { await this.redis.del(this.key) }
 }`)
+    expect(problem).toContain('two clients had the lock at once in a run without faults')
+  })
+
+  once('notices where acquire returns a truthy value when it stops waiting', async () => {
+    const { problem } = await created(`export const takeLock = async (redis, key) => {
+  for (let tries = 0; tries < 30; tries++) {
+    if (await redis.set(key, '1', 'PX', 10_000, 'NX')) return 'taken'
+    await new Promise((resolve) => setTimeout(resolve, 100))
+  }
+  return 'busy'
+}
+export const unlock = (redis, key) => redis.del(key)`)
     expect(problem).toContain('two clients had the lock at once in a run without faults')
   })
 

@@ -3,13 +3,15 @@
 import { existsSync, rmSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
-import { readCode } from '../../files/read-text.ts'
 import { relativeReference } from '../../files/module-path.ts'
 import { InputError } from '../../plan/errors.ts'
 import { isPathReference } from '../../plan/reference.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { fileHint, refuseMissing } from '../../sandbox/load/load-locks.ts'
 import { nameOfIndex } from '../../sandbox/load/index-name.ts'
+import { explainingStores, mayUseRedis, withStoreAdvice } from '../../sandbox/load/store-error.ts'
+import { hasStoreAdvice } from '../../sandbox/process/other-stores.ts'
+import { packageNameOf } from '../../sandbox/process/package-file.ts'
 import { exportsOf } from '../../sandbox/process/module.ts'
 import { resolveImport } from '../../sandbox/process/resolve-import.ts'
 import { adapterText, factoryText, parametersIn } from './adapter.ts'
@@ -17,14 +19,16 @@ import { clientsWanted } from './arguments.ts'
 import type { AdapterOptions } from './module-head.ts'
 import { usagesOf } from './usages.ts'
 import { knownPackage, packageText } from './packages.ts'
-import { installedLibrary, installedVersion } from './installed.ts'
-import { refuseLocks } from './refuse.ts'
+import { installedLibraries, librariesOfFile, librariesOfPackage } from './client-libraries.ts'
+import { installedVersion } from './installed.ts'
+import { refuseLocks, refuseStoreClient } from './refuse.ts'
 import type { Parameter } from './function-signature.ts'
 import { factoryOf, findLock } from './find-lock.ts'
 import type { FoundLock } from './find-lock.ts'
 import { inLanguage } from './text.ts'
 import type { ClientLibrary, LibraryName } from './text.ts'
 import { writeBest, writeModule } from './try-module.ts'
+import type { TriedModule } from './try-module.ts'
 
 /** The options of `locksim new --real`. */
 export interface RealLockRequest {
@@ -75,12 +79,16 @@ const fileTarget = ({ what, folder, javascript }: RealLockRequest): Target => {
 }
 
 const packageTarget = ({ what, folder = '.', javascript }: RealLockRequest): Target => {
+  refuseStoreClient(what)
   let file: string
   try {
     file = resolveImport(what, join(resolve(folder), 'index.js'), true)
   } catch {
+    const name = packageNameOf(what)
     throw new InputError(
-      `cannot find the package "${what}"${fileHint(what)}; to install it: npm install ${what}`,
+      installedVersion(name, folder) === undefined
+        ? `cannot find the package "${what}"${fileHint(what)}; to install it: npm install ${name}`
+        : `the package ${name} is installed, but "${what}" leads to no file of it; name the file that has the lock: --real ./node_modules/${name}/…`,
     )
   }
   const typescript = !javascript && installedVersion('typescript', folder) !== undefined
@@ -89,7 +97,7 @@ const packageTarget = ({ what, folder = '.', javascript }: RealLockRequest): Tar
 
 /** The first installed client library that the lock can use. */
 const libraryFor = ({ what, folder }: Target, libraries: readonly LibraryName[]): ClientLibrary => {
-  const library = installedLibrary(libraries, folder)
+  const [library] = installedLibraries(libraries, folder)
   if (library !== undefined) return library
   throw new InputError(
     `${what} needs a Redis client, and ${libraries.join(' or ')} is not installed: npm install ${libraries[0]}`,
@@ -110,23 +118,26 @@ export const release = async (held«: unknown») => {
 }
 `
 
-/** The client libraries for a file; the one that it imports comes first. */
-const librariesIn = (file: string): readonly LibraryName[] =>
-  /['"]redis['"]/.test(readCode(file)) ? ['redis', 'ioredis'] : ['ioredis', 'redis']
-
-/** Options for the module of a lock with these parameters. */
-const optionsFor = (target: Target, parameters: readonly Parameter[]): AdapterOptions => ({
-  from: target.from,
-  lockName: 'my-lock',
-  library:
-    clientsWanted(parameters) === 'none' ? 'ioredis' : libraryFor(target, librariesIn(target.file)),
-})
+/** Options for the module of a lock with these parameters, one for each client library to try. */
+const optionsFor = (
+  target: Target,
+  parameters: readonly Parameter[],
+): readonly [AdapterOptions, ...AdapterOptions[]] => {
+  const { what, file, from, folder } = target
+  const using = (library: ClientLibrary): AdapterOptions => ({ from, lockName: 'my-lock', library })
+  if (clientsWanted(parameters) === 'none') return [using('ioredis')]
+  const wanted = isPathReference(what)
+    ? librariesOfFile(file)
+    : librariesOfPackage(packageNameOf(what), file, folder)
+  const others = installedLibraries(wanted, folder).slice(1)
+  return [using(libraryFor(target, wanted)), ...others.map(using)]
+}
 
 /** The lock returned by a function such as `createLock`, which is called in a temporary module. */
 const lockMade = (target: Target, exports: object, path: string): FoundLock | undefined => {
   const factory = factoryOf(exports as Readonly<Record<string, unknown>>)
   if (factory === undefined) return undefined
-  const text = factoryText(factory, optionsFor(target, factory.made))
+  const text = factoryText(factory, optionsFor(target, factory.made)[0])
   try {
     writeModule(path, inLanguage(text, false))
     const made = findLock({ lock: exportsOf(path, resolve(path))['lock'] })
@@ -150,8 +161,30 @@ const textsFor = (target: Target, path: string): readonly string[] => {
   const isComplete = found !== undefined && (found.release !== undefined || found.isAround)
   const lock = isComplete ? found : (lockMade(target, exports, path) ?? found)
   if (lock === undefined) return [skeleton(target, exports)]
-  const options = optionsFor(target, parametersIn(lock))
-  return usagesOf(lock).map((usage) => adapterText(lock, usage, options))
+  const starts = lock.start === undefined ? [lock] : [lock, { ...lock, start: undefined }]
+  return optionsFor(target, parametersIn(lock)).flatMap((options) =>
+    starts.flatMap((each) => usagesOf(each).map((usage) => adapterText(each, usage, options))),
+  )
+}
+
+/**
+ * Writes the best module for a target.
+ *
+ * @throws InputError for a lock on another store than Redis; then no module is left
+ */
+const writeFor = async (target: Target, path: string): Promise<TriedModule> => {
+  const { what, file, typescript } = target
+  const texts = explainingStores(what, file, () => textsFor(target, path))
+  const tried = await writeBest(
+    path,
+    texts.map((text) => inLanguage(text, typescript)),
+  )
+  if (tried.problem === undefined || mayUseRedis(file)) return tried
+  const problem = tried.problem.replace(relativeReference(resolve(path)), what)
+  const message = withStoreAdvice(what, file, problem)
+  if (!hasStoreAdvice(message)) return tried
+  rmSync(path, { force: true })
+  throw new InputError(message)
 }
 
 const defaultName = ({ what, file }: Target): string => {
@@ -174,8 +207,7 @@ export const createRealLock = async (request: RealLockRequest): Promise<NewRealL
       `${path} already exists; nothing was written. To run it: ${commandLine(['run', relativeReference(resolve(path))])}. For a second one: ${commandLine(['new', `${name}-2`, '--real', what])}`,
     )
   }
-  const texts = textsFor(target, path).map((text) => inLanguage(text, typescript))
-  const { lock, problem } = await writeBest(path, texts)
+  const { lock, problem } = await writeFor(target, path)
   const file = relativeReference(resolve(path))
   const next =
     problem === undefined

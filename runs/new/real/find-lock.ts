@@ -1,12 +1,9 @@
 /** Finds the lock in a module of the user: the class, object or functions, and the methods that acquire and release it. */
 
-import { isWork } from './arguments.ts'
-import {
-  constructorParametersOf,
-  functionParameters,
-  returnedFieldsOf,
-} from './function-signature.ts'
+import { isWork, OPTIONS } from './arguments.ts'
+import { functionParameters, returnedFieldsOf } from './function-signature.ts'
 import type { Parameter, Written } from './function-signature.ts'
+import { constructorParametersOf, usedParametersOf } from './parameter-use.ts'
 
 /** A method or a function. */
 export interface Method {
@@ -34,6 +31,8 @@ export interface FoundLock extends Source {
   readonly isAround: boolean
   /** Whether the methods take a Node-style callback instead of returning a promise. `parameters` do not contain it. */
   readonly callsBack: boolean
+  /** The method that a program calls once before it uses the lock, such as `connect`. */
+  readonly start: string | undefined
 }
 
 /** Methods by name, as a value or as source text. */
@@ -60,6 +59,9 @@ const RELEASE = [
   /^free$/i,
   /^(?:release|free|drop)\w+lock$/i,
 ]
+const START = /^(?:connect|init|initiali[sz]e|onModuleInit)$/
+/** Exports that replace the lock in tests. */
+const STAND_IN = /fake|mock|noop|memory/i
 const FACTORY = /^(?:create|make|new|build|get)_?\w*lock|^default$/i
 
 const methodsOf = (value: object): Methods => {
@@ -76,11 +78,15 @@ const methodsOf = (value: object): Methods => {
   return methods
 }
 
-const firstNamed = (methods: Methods, patterns: readonly RegExp[]): Method | undefined => {
+const firstNamed = (
+  methods: Methods,
+  patterns: readonly RegExp[],
+  parametersOf = usedParametersOf,
+): Method | undefined => {
   for (const pattern of patterns) {
     for (const [name, method] of methods) {
       if (!pattern.test(name)) continue
-      return { name, parameters: functionParameters(method), returned: returnedFieldsOf(method) }
+      return { name, parameters: parametersOf(method), returned: returnedFieldsOf(method) }
     }
   }
   return undefined
@@ -91,12 +97,31 @@ const objectOf = (name: string): string => name.replace(/^[a-z]+/, '')
 
 const releaseFor = (acquire: Method, methods: Methods): Method | undefined => {
   const counterparts = [...methods].filter(([name]) => objectOf(name) === objectOf(acquire.name))
-  return firstNamed(new Map(counterparts), RELEASE) ?? firstNamed(methods, RELEASE)
+  return (
+    firstNamed(new Map(counterparts), RELEASE, functionParameters) ??
+    firstNamed(methods, RELEASE, functionParameters)
+  )
 }
 
+/** A method that starts the lock, unless the lock calls it itself. */
+const startIn = (methods: Methods): string | undefined => {
+  const start = firstNamed(methods, [START])
+  if (start === undefined || start.parameters.some(({ isOptional }) => !isOptional))
+    return undefined
+  const isCalled = [...methods.values()].some((method) =>
+    String(method).includes(`this.${start.name}(`),
+  )
+  return isCalled ? undefined : start.name
+}
+
+/** Options before the callback are always passed, or the callback would take their place. */
 const withoutCallback = (method: Method): Method => ({
   ...method,
-  parameters: method.parameters.filter((parameter) => !isWork(parameter)),
+  parameters: method.parameters
+    .filter((parameter) => !isWork(parameter))
+    .map((parameter) =>
+      OPTIONS.test(parameter.name) ? { ...parameter, isOptional: false } : parameter,
+    ),
 })
 
 /** The callback is always passed, even if it is optional. */
@@ -111,6 +136,7 @@ const lockIn = (methods: Methods, source: Source): FoundLock | undefined => {
   const acquire = firstNamed(methods, ACQUIRE)
   if (acquire === undefined) return undefined
   const release = releaseFor(acquire, methods)
+  const start = source.kind === 'functions' ? undefined : startIn(methods)
   // Releasing runs no work, so this function is a Node-style callback.
   if (release?.parameters.some(isWork) === true) {
     return {
@@ -119,6 +145,7 @@ const lockIn = (methods: Methods, source: Source): FoundLock | undefined => {
       release: withoutCallback(release),
       isAround: false,
       callsBack: true,
+      start,
     }
   }
   const isAround = acquire.parameters.some(isWork)
@@ -128,6 +155,7 @@ const lockIn = (methods: Methods, source: Source): FoundLock | undefined => {
     release: isAround ? undefined : release,
     isAround,
     callsBack: false,
+    start,
   }
 }
 
@@ -179,15 +207,20 @@ const lockFrom = (exportName: string, value: unknown): FoundLock | undefined => 
 /** Finds the lock among the exports of a module; undefined if there is none. */
 export const findLock = (exports: Exports): FoundLock | undefined => {
   const locks = entriesOf(exports).flatMap(([name, value]) => lockFrom(name, value) ?? [])
-  // Prefers one that has a method to release it.
-  const [best] = locks.toSorted(
-    (one, other) => Number(one.release === undefined) - Number(other.release === undefined),
-  )
+  // Prefers a real one, and then one that has a method to release it.
+  const rankOf = ({ exportName, release }: FoundLock): number =>
+    2 * Number(STAND_IN.test(exportName)) + Number(release === undefined)
+  const [best] = locks.toSorted((one, other) => rankOf(one) - rankOf(other))
   return best ?? lockIn(functionsOf(exports), { exportName: '', kind: 'functions', made: [] })
 }
 
 /** A function of a module that may create a lock. Only a call shows whether it does. */
 export const factoryOf = (exports: Exports): Source | undefined => {
   const factory = firstNamed(functionsOf(exports), [FACTORY])
-  return factory && { exportName: factory.name, kind: 'factory', made: factory.parameters }
+  if (factory === undefined) return undefined
+  // `(...args) => new Lock(...args)` shows nothing. Most constructors take the client first.
+  const made = factory.parameters.map((parameter, index) =>
+    index === 0 && parameter.name === 'args' ? { ...parameter, name: 'redis' } : parameter,
+  )
+  return { exportName: factory.name, kind: 'factory', made }
 }

@@ -5,13 +5,15 @@ export interface Parameter {
   readonly isOptional: boolean
   /** Its destructured fields, as in `{ redis, ttlMs }`. */
   readonly fields: readonly Parameter[]
+  /** Whether the code creates a client from it, so that it needs an address, although it is named like a client. */
+  readonly isAddress?: boolean
 }
 
 const TOKEN =
   /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|`(?:\\.|[^`\\])*`|\/\*[^]*?\*\/|\/\/.*|[([{)\]},]/g
 
 /** The elements of the list whose opening bracket is at `from`. */
-const listAt = (source: string, from: number): readonly string[] => {
+export const listAt = (source: string, from: number): readonly string[] => {
   const parts: string[] = []
   let depth = 0
   let start = from + 1
@@ -30,16 +32,18 @@ const listAt = (source: string, from: number): readonly string[] => {
 }
 
 const parameterOf = (text: string): Parameter => ({
-  name: /[\w$]+/.exec(text)?.[0] ?? '',
+  // TypeScript writes `key_1` for `key` if it compiles an async function for an old target.
+  name: /[\w$]+/.exec(text)?.[0].replace(/_\d$/, '') ?? '',
   isOptional: text.startsWith('...') || /^(?:\{[^]*\}|[\w$]+(?:\s*:\s*[\w$]+)?)\s*=/.test(text),
   fields: text.startsWith('{') ? listAt(text, 0).map(parameterOf) : [],
 })
 
-const parametersFrom = (source: string, from: number): readonly Parameter[] =>
+/** The parameters in the list whose opening bracket is at `from`. */
+export const parametersFrom = (source: string, from: number): readonly Parameter[] =>
   listAt(source, from).map(parameterOf)
 
-/** Matches returned object literals. */
-const RETURNED = /(?:\breturn|=>\s*\(|[?:&|])\s*\{/g
+/** Matches object literals that are returned, passed to a callback, or put into a variable for that. */
+const RETURNED = /(?:\breturn|=>\s*\(|[?:&|=]|\bresolve\(|\(null,)\s*\{/g
 
 /** The fields of the objects that a function returns, as far as its source shows them. */
 export const returnedFieldsOf = (method: Written | string): ReadonlySet<string> => {
@@ -60,40 +64,4 @@ export const functionParameters = (method: Written | string): readonly Parameter
   return single === undefined
     ? parametersFrom(source, source.indexOf('('))
     : [{ name: single, isOptional: false, fields: [] }]
-}
-
-/** The name of a parameter that is an object with options. */
-export const OPTIONS = /^(?:options|opts|config|settings|params)$/i
-
-/** Adds the fields that a class reads of its required options: `options.key`, `this.options.ttl ?? 10`, `const { key } = options`. */
-const withUsedFields = (parameter: Parameter, source: string): Parameter => {
-  const { name, isOptional } = parameter
-  if (isOptional || parameter.fields.length > 0 || !OPTIONS.test(name)) return parameter
-  const read = source.matchAll(new RegExp(`\\b${name}\\.([\\w$]+)\\s*(\\?|\\|\\|)?`, 'g'))
-  const takenApart = source.matchAll(
-    new RegExp(`\\{[^{}]*\\}\\s*=\\s*(?:this\\.)?${name}\\b(?!\\.)`, 'g'),
-  )
-  const used = [
-    ...[...read].map(([, field = '', fallback]) => ({
-      name: field,
-      isOptional: fallback !== undefined,
-      fields: [],
-    })),
-    ...[...takenApart].flatMap(({ index }) => parametersFrom(source, index)),
-  ]
-  const fields = used.filter((field) => field === used.find((first) => first.name === field.name))
-  return { ...parameter, fields }
-}
-
-/** The parameters of the constructor of a class, which may be inherited. */
-export const constructorParametersOf = (constructed: Written): readonly Parameter[] => {
-  const source = String(constructed)
-  if (!source.startsWith('class')) return functionParameters(constructed)
-  const found = /\bconstructor\s*\(/.exec(source)
-  if (found !== null) {
-    const parameters = parametersFrom(source, found.index + found[0].length - 1)
-    return parameters.map((parameter) => withUsedFields(parameter, source))
-  }
-  const parent = Object.getPrototypeOf(constructed) as Written
-  return String(parent).startsWith('class') ? constructorParametersOf(parent) : []
 }

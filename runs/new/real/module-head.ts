@@ -15,6 +15,9 @@ export interface AdapterOptions {
   readonly library: ClientLibrary
 }
 
+/** The expression that identifies a new holder. */
+export const NEW_OWNER = 'crypto.randomUUID()'
+
 /** Names for default exports. */
 const DEFAULT_NAMES = {
   class: 'TheLock',
@@ -46,7 +49,7 @@ export const creationOf = (
   { exportName, kind, made }: Source,
   { lockName }: AdapterOptions,
 ): string =>
-  `const lock = ${kind === 'class' ? 'new ' : ''}${localName(exportName, kind)}(${argumentsFor(made, `'${lockName}'`)})`
+  `const lock = ${kind === 'class' ? 'new ' : ''}${localName(exportName, kind)}(${argumentsFor(made, { name: `'${lockName}'`, owner: NEW_OWNER })})`
 
 /**
  * Writes these lines.

@@ -125,6 +125,63 @@ export const acquire = () => lock.acquire()
 export const release = (handle«: LockHandle») => lock.release(handle)
 `,
   },
+  {
+    name: 'bottleneck',
+    major: 2,
+    clients: 'one',
+    libraries: ['ioredis'],
+    imported: `import Bottleneck from 'bottleneck'`,
+    text: `const connection = new Bottleneck.IORedisConnection({ client: redis })
+connection.on('error', console.error)
+// One job at a time in all processes.
+const limiter = new Bottleneck({ id: 'my-lock', maxConcurrent: 1, connection })
+limiter.on('error', console.error)
+
+// A running job is a field of this hash, until it ends or expires.
+export const locksim = { key: 'b_my-lock_job_clients', leaseMs: 10_000, renews: false }
+
+export const acquire = (_name«: string», lost«: (why: unknown) => void») =>
+  new Promise«<() => Promise<void>>»((resolve, reject) => {
+    // The job ends when release is called. It is rejected if it expires before.
+    const job = () =>
+      new Promise«<void>»((finish) => {
+        done.catch(lost)
+        resolve(() => {
+          finish()
+          return done
+        })
+      })
+    const done«: Promise<void>» = limiter.schedule({ expiration: 10_000 }, job)
+    done.catch(reject)
+  })
+export const release = (leave«: () => Promise<void>») => leave()
+`,
+  },
+  {
+    name: '@medusajs/locking-redis',
+    major: 2,
+    clients: 'one',
+    libraries: ['ioredis'],
+    imported: `import { RedisLockingProvider } from '@medusajs/locking-redis/dist/services/redis-lock.js'`,
+    text: `const locks = new RedisLockingProvider({ redisClient: redis }, {})
+
+export const acquire = (name«: string», lost«: (why: unknown) => void») =>
+  new Promise«<() => Promise<void>>»((resolve, reject) => {
+    // The job ends when release is called. Its signal says that the lock is lost.
+    const job = (signal«?: AbortSignal») =>
+      new Promise«<void>»((finish) => {
+        signal?.addEventListener('abort', () => lost(signal.reason))
+        resolve(() => {
+          finish()
+          return done
+        })
+      })
+    const done«: Promise<void>» = locks.execute(name, job, { expire: 10 })
+    done.catch(reject)
+  })
+export const release = (leave«: () => Promise<void>») => leave()
+`,
+  },
 ]
 
 /** The use of this version of a package; undefined for an unknown package. */

@@ -1,9 +1,11 @@
-/** Refuses files that locksim can run directly, without a new module. */
+/** Refuses files and packages for which a new module is of no use. */
 
 import { InputError } from '../../plan/errors.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { importsLocksim, isRealCode } from '../../sandbox/load/real-code.ts'
 import { exportsOf } from '../../sandbox/process/module.ts'
+import { storeAdvice, storeOfPackage } from '../../sandbox/process/other-stores.ts'
+import { packageNameOf } from '../../sandbox/process/package-file.ts'
 import { clientsWanted } from './arguments.ts'
 import { functionParameters } from './function-signature.ts'
 import type { Written } from './function-signature.ts'
@@ -19,6 +21,13 @@ const isAdapter = ({ acquire, release }: Readonly<Record<string, unknown>>): boo
     parameters.slice(1).every(({ name }) => LOST.test(name)) &&
     functionParameters(release as Written).length <= 1
   )
+}
+
+/** @throws InputError for the client of another store than Redis, whether it is installed or not */
+export const refuseStoreClient = (what: string): void => {
+  const store = storeOfPackage(packageNameOf(what))
+  if (store !== undefined)
+    throw new InputError(`${what}: nothing was written. ${storeAdvice(store)}`)
 }
 
 /** @throws InputError for a file that locksim can run directly */

@@ -1,6 +1,7 @@
 /** Runs a new module once and finds out whether it works. */
 
 import { resolve } from 'node:path'
+import { isLock } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
@@ -11,6 +12,7 @@ import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { run } from '../../run/run-plan.ts'
 import { theRealm } from '../../sandbox/process/realm.ts'
 import { loadWarily } from '../../sandbox/threads/load-warily.ts'
+import { UNKNOWN_OPTIONS } from './arguments.ts'
 
 export interface TriedModule {
   /** The lock; undefined if it does not work. */
@@ -27,13 +29,22 @@ const PROBLEMS: Partial<Record<GuaranteeName, string>> = {
     'in a run without faults the lock was free and no client got it; does acquire return or throw if the lock is taken, and does release free it?',
 }
 
-const problemWith = (lock: AnyAlgorithm): string | undefined => {
-  const plan = parsePlan({ format: PLAN_FORMAT, algorithm: lock.name, rounds: 2 })
+const LONG_WORK_MAX_MS = 30_000
+
+const violatedBy = (lock: AnyAlgorithm, fields: object): readonly GuaranteeName[] => {
+  const plan = parsePlan({ format: PLAN_FORMAT, algorithm: lock.name, ...fields })
   const { verdicts } = run(plan, { algorithm: lock })
-  const found = verdicts.find(
-    ({ guarantee, verdict }) => verdict === 'violated' && guarantee in PROBLEMS,
-  )
-  return found && PROBLEMS[found.guarantee]
+  return verdicts.flatMap(({ guarantee, verdict }) => (verdict === 'violated' ? guarantee : []))
+}
+
+const problemWith = (lock: AnyAlgorithm): string | undefined => {
+  const found = violatedBy(lock, { rounds: 2 }).find((guarantee) => guarantee in PROBLEMS)
+  if (found !== undefined) return PROBLEMS[found]
+  if (!isLock(lock)) return undefined
+  // Only long work shows what an `acquire` that waits for a while returns when it gives up.
+  const workMs = Math.ceil(Math.min(lock.leaseMs({}) / 2, LONG_WORK_MAX_MS))
+  const long = violatedBy(lock, { clients: 2, rounds: 1, workload: { workMs } })
+  return long.includes('exclusion/belief') ? PROBLEMS['exclusion/belief'] : undefined
 }
 
 /** Writes a module. The next load reads the file again. */
@@ -58,11 +69,20 @@ const tried = async (path: string): Promise<TriedModule & { readonly runs: boole
 /** The message of `loadWarily` for a module that it stopped. Another text would take as long again. */
 const NEVER_ENDS = /\bloop\b[^?]*\?$/
 
+/** Messages about the clients and the creation of the lock. What is done with the result of `acquire` does not change them. */
+const BAD_SETUP = /error while loading|acquire did not return/
+
+const setupOf = (text: string): string => text.slice(0, text.indexOf('export const acquire'))
+
 /** Writes the first of these texts whose lock works; if none does, the first that runs at all. */
 export const writeBest = async (path: string, texts: readonly string[]): Promise<TriedModule> => {
   const failed: (TriedModule & { readonly runs: boolean; readonly text: string })[] = []
   for (const text of texts) {
-    writeModule(path, text)
+    const isHopeless = failed.some(
+      (other) => BAD_SETUP.test(other.problem ?? '') && setupOf(other.text) === setupOf(text),
+    )
+    if (isHopeless) continue
+    writeModule(path, text.replaceAll(UNKNOWN_OPTIONS, ''))
     const trial = await tried(path)
     if (trial.problem === undefined) return trial
     failed.push({ ...trial, text })

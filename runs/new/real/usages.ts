@@ -1,6 +1,6 @@
 /** The ways to use a lock. If its source does not show which one is right, they are tried. */
 
-import { clientsWanted, neededOf } from './arguments.ts'
+import { clientsWanted, neededOf, OPTIONS, takesOwner } from './arguments.ts'
 import type { Parameter } from './function-signature.ts'
 import type { FoundLock } from './find-lock.ts'
 
@@ -28,9 +28,15 @@ export interface Usage {
 }
 
 /** Whether a parameter of `release` gets the same argument as one of `acquire`, such as the name of the lock. */
-export const isShared = ({ name, fields }: Parameter, { acquire }: FoundLock): boolean =>
-  fields.length === 0 &&
-  (/name|key|resource/i.test(name) || acquire.parameters.some((other) => other.name === name))
+export const isShared = (parameter: Parameter, { acquire, release }: FoundLock): boolean => {
+  const { name, fields } = parameter
+  const isSame = acquire.parameters.some((other) => other.name === name)
+  // A token that `acquire` does not get under this name is its result.
+  if (takesOwner([parameter])) return takesOwner(acquire.parameters) && (isSame || name !== 'token')
+  if (fields.length > 0) return false
+  if (OPTIONS.test(name) && release?.parameters[0] !== parameter) return true
+  return /name|key|resource/i.test(name) || isSame
+}
 
 /** Whether a parameter of `release` gets the value returned by `acquire`. */
 export const isValue = (parameter: Parameter, lock: FoundLock): boolean =>
@@ -54,7 +60,10 @@ export const usagesOf = (lock: FoundLock): readonly Usage[] => {
     wanted?.fields.length === 0
       ? [wanted.name, 'token'].find((name) => acquire.returned.has(name))
       : undefined
-  const fields = field === undefined ? [undefined] : [field, undefined]
+  // A parameter that is called `lock` is the whole value, even if that has a token.
+  const isWhole = /^(?:lock|held|handle|lease)$/i.test(wanted?.name ?? '') && field === 'token'
+  const fields =
+    field === undefined ? [undefined] : isWhole ? [undefined, field] : [field, undefined]
   const flags = [...FLAGS.filter((name) => acquire.returned.has(name)), undefined]
   const usages = flags.flatMap((flag) =>
     releasesOf(lock).flatMap((releasing) =>
@@ -67,5 +76,8 @@ export const usagesOf = (lock: FoundLock): readonly Usage[] => {
     ),
   )
   const mayReturnNothing = release !== undefined && wanted === undefined
-  return mayReturnNothing ? [...usages, { returns: 'nothing' }] : usages
+  if (!mayReturnNothing) return usages
+  // Never before those that test the value: a result that says "not acquired" must not be ignored.
+  const after = usages.findLastIndex(({ releasing }) => releasing === undefined) + 1
+  return usages.toSpliced(after, 0, { returns: 'nothing' })
 }
