@@ -50,6 +50,9 @@ const matcherFor = (folder: string): Match => {
 
 const isPath = (id: string): boolean => /^(?:\.{0,2}\/|\.{1,2}$|[a-z]:[\\/])/i.test(id)
 
+/** `./scripts/` and `..` mean a folder, even if `scripts.js` is beside it. */
+const namesFolder = (path: string): boolean => /(?:^|[\\/])\.{0,2}$/.test(path)
+
 /** Resolves a package as for `import`. */
 const byImport = (id: string, from: string): string => {
   // One per importing file, because it also searches next to that file, which must not be one of locksim's.
@@ -75,7 +78,8 @@ const byImport = (id: string, from: string): string => {
 export const resolveImport = (id: string, from: string, isImport: boolean): string => {
   const path = id.startsWith('file:') ? fileURLToPath(id) : id
   if (isPath(path)) {
-    const found = fileAt(resolvePath(dirname(from), path))
+    const target = resolvePath(dirname(from), path)
+    const found = fileAt(namesFolder(path) ? join(target, 'index') : target)
     if (found !== undefined) return found
   } else if (!isPackageFile(from)) {
     const found = matcherFor(dirname(from))(path)
