@@ -102,6 +102,12 @@ export interface ObservedWork {
   readonly changesRedis: boolean
 }
 
+/** What a job queue did in a run in which the worker that had the job crashed. */
+export interface JobQueue {
+  /** The time until another worker got the job; Infinity if none did. Scenarios scale their times by it. */
+  readonly takeoverMs: number
+}
+
 /** The parameter that is the TTL of a lock. */
 export interface TtlParameter {
   readonly name: string
@@ -151,6 +157,11 @@ export interface Algorithm<
    * one process.
    */
   readonly sharesProcess?: boolean
+  /**
+   * For real code that is a job queue, whose lock is one job. Its clients are workers that share their rounds, and
+   * `acquire` returns when the queue calls their handler.
+   */
+  readonly jobQueue?: JobQueue | undefined
   /** The queue, for a lock that serves clients in order. */
   readonly doorway?: Doorway<Needed, Definitions>
   readonly jobs?: readonly Job<Needed, Definitions>[]
@@ -187,6 +198,11 @@ export interface Algorithm<
     parameters: ParameterValues<Definitions>,
   ): readonly Origin[]
   /**
+   * For a job queue, whose workers write other keys, too: what the servers store of the grant, as text. A request of the
+   * holder renews the lease only if it changes this.
+   */
+  grantRecord?(views: Views<Needed>): string
+  /**
    * For real code, whose requests cannot always be attributed when they are sent. Called when `acquire` has returned
    * a grant; `isHolder` says whether `holders` names this hold. If the servers have the grant under another origin,
    * it returns a function that corrects them.
@@ -220,5 +236,8 @@ export const isProtocol = (algorithm: AnyAlgorithm): algorithm is AnyProtocol =>
 
 export const runsRealCode = (algorithm: AnyAlgorithm): boolean =>
   !isProtocol(algorithm) && algorithm.isRealCode === true
+
+export const isJobQueue = (algorithm: AnyAlgorithm): boolean =>
+  !isProtocol(algorithm) && algorithm.jobQueue !== undefined
 
 export const isLock = (algorithm: AnyAlgorithm): algorithm is AnyLock => 'acquire' in algorithm

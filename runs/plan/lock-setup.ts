@@ -28,7 +28,7 @@ export interface LockSetup {
   readonly parameters: Parameters
   /**
    * How long the lock stays taken without a sign of life from its holder; 10,000 ms for a lock that never expires. For a
-   * commit protocol, how long a participant waits before it acts on its own.
+   * job queue, how long it takes until another worker gets the job. For a commit protocol, how long a participant waits before it acts on its own.
    */
   readonly leaseMs: number
   /** How long a holder can work without faults; Infinity if the lock renews its lease, or has none. */
@@ -96,8 +96,9 @@ const timesOf = (algorithm: AnyAlgorithm, parameters: Parameters) => {
     return { leaseMs, holdMaxMs: Infinity, answerTimeoutMs: 0 }
   }
   const leaseMs = algorithm.leaseMs(parameters as never)
+  const { takeoverMs = Infinity } = algorithm.jobQueue ?? {}
   return {
-    leaseMs,
+    leaseMs: Number.isFinite(takeoverMs) ? takeoverMs : leaseMs,
     holdMaxMs: algorithm.holdMaxMs?.(parameters as never) ?? leaseMs,
     answerTimeoutMs: algorithm.answerTimeoutMs?.(parameters as never) ?? 0,
   }

@@ -11,6 +11,8 @@ import type { Workload, RunContext } from './run-context.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import { watchServers } from './server-grants.ts'
 import type { ResolvedPlan } from '../plan/resolve.ts'
+import { workerLife } from './worker-life.ts'
+import type { Crew } from './worker-life.ts'
 import { clientLife, jobLife, LOCK } from './workload.ts'
 import type { Shared, ClientState } from './workload.ts'
 
@@ -36,6 +38,12 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
     stream: context.stream,
     acquired: grants.acquired,
   }
+  const crew: Crew | undefined = lock.jobQueue && {
+    roundsLeft: plan.clients * plan.rounds,
+    inboxes: new Map(),
+  }
+  const lifeOf = (member: ClientState, first: boolean) =>
+    crew === undefined ? clientLife(shared, member, first) : workerLife(shared, crew, member, first)
   const drain = (): void => {
     if (store.underWay === 0) world.kernel.halt()
     else world.kernel.at(world.kernel.nowMs + DRAIN_MS, { fire: drain }, 0, undefined)
@@ -45,7 +53,7 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
       for (const member of members) {
         const { name, node } = member
         const begin = (first: boolean): void =>
-          world.start(node, 'client', clientLife(shared, member, first), outsideHolds(name))
+          world.start(node, 'client', lifeOf(member, first), outsideHolds(name))
         world.onRestart(node, () => begin(false))
         begin(true)
       }
@@ -115,6 +123,7 @@ const watchGrants = (
   let before: readonly Origin[] = []
   /** The server whose change last changed the holders. */
   let granting: Server | undefined
+  let record: string | undefined
   let queue: readonly Origin[] = []
   const ask = (server: Server, what: 'holders' | 'waiting'): readonly Origin[] => {
     try {
@@ -153,9 +162,12 @@ const watchGrants = (
     by: Origin | undefined,
     isStated: boolean,
   ): void => {
+    const recordBefore = record
+    record = lock.grantRecord?.(views as never)
     // Most changes are one vote of several, and do not change the holder.
     if (now.length === 0 ? before.length === 0 : sameHolds(now, before)) {
-      if (by !== undefined && isStated) renewed(server, by)
+      const isRewritten = record === undefined || record !== recordBefore
+      if (by !== undefined && isStated && isRewritten) renewed(server, by)
       return
     }
     for (const { client, hold } of missing(before, now)) {

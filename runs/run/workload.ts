@@ -12,7 +12,7 @@ import type {
   Stream,
   World,
 } from '#sim'
-import type { AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
+import type { AnyGrant, AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { Plan } from '../plan/plan.ts'
 import { workMsOfRound } from '../plan/work.ts'
@@ -109,57 +109,95 @@ const clientOf = (shared: Shared, member: ClientState): Client<Needs, unknown> =
   }
 }
 
-/** One life of a client's process, from its start to its last round. */
-export function* clientLife(shared: Shared, member: ClientState, first: boolean): Process {
-  const { plan, algorithm, parameters } = shared
-  const { thinkMs, retryMs } = plan.workload
-  const { name } = member
+/** A client from the start of its process to its end. */
+export interface OpenClient {
+  readonly member: ClientState
+  readonly me: Client<Needs, unknown>
+  readonly store: ServiceClients['store']
+}
+
+/** Sets the origin of the client's requests. */
+export const actFor = (member: ClientState, hold: string, activity: Activity): Origin =>
+  (member.origin = { client: member.name, hold, activity })
+
+/** Starts the process of a client. */
+export function* opened(shared: Shared, member: ClientState): Process<OpenClient> {
+  const { algorithm, parameters } = shared
   member.believes = undefined
   member.lostWhy = undefined
-  const origin = (hold: string, activity: Activity): Origin =>
-    (member.origin = { client: name, hold, activity })
-  origin(name, 'opening')
-
-  if (first && member.startMs > 0) yield* sleep(member.startMs)
+  actFor(member, member.name, 'opening')
   const me: { -readonly [Field in keyof Client<Needs, unknown>]: Client<Needs, unknown>[Field] } =
     clientOf(shared, member)
   if (algorithm.open !== undefined) {
     me.session = yield* checkedGenerator('open', algorithm.open(me, parameters))
   }
-  const store = shared.store(member.node)
+  return { member, me, store: shared.store(member.node) }
+}
+
+/** Begins an attempt to get the lock, and returns the name of its hold. */
+export function* askForLock(member: ClientState): Process<string> {
+  const hold = `${member.name}#${++member.attempts}`
+  member.lostWhy = undefined
+  yield* mark({ kind: 'acquiring', hold }, actFor(member, hold, 'acquiring'))
+  return hold
+}
+
+/** The name of the hold that a client begins after this one. */
+export const holdAfter = (hold: string): string =>
+  hold.replace(/\d+$/, (attempt) => `${Number(attempt) + 1}`)
+
+/** From the grant to the end of the release. Returns whether the round is done. */
+export function* holdLock(
+  shared: Shared,
+  { member, me, store }: OpenClient,
+  hold: string,
+  held: AnyGrant,
+): Process<boolean> {
+  const { algorithm, parameters } = shared
+  shared.acquired(me)
+  member.believes = hold
+  watchValidity(shared.world, member, hold, held)
+  yield* mark(grantedFact(hold, held), actFor(member, hold, 'holding'))
+
+  let changedSince = false
+  if (algorithm.work === undefined) {
+    changedSince = yield* useStore(member, store, hold, held, shared, () =>
+      enterAgain(shared, me, hold),
+    )
+  } else yield* checkedGenerator('work', algorithm.work(me, held, parameters))
+
+  // A worker of a queue may have begun another hold meanwhile.
+  if (member.origin.hold === hold) {
+    member.believes = undefined
+    member.validityOf = undefined
+  }
+  yield* mark({ kind: 'releasing', hold }, actFor(member, hold, 'releasing'))
+  const outcome = checkedOutcome(
+    yield* checkedGenerator('release', algorithm.release(me, held, parameters)),
+  )
+  yield* mark({ kind: 'released', hold, outcome }, actFor(member, hold, 'opening'))
+  // A client that lost the race for a compare-and-set has done nothing, and repeats the round.
+  return !changedSince
+}
+
+/** One life of a client's process, from its start to its last round. */
+export function* clientLife(shared: Shared, member: ClientState, first: boolean): Process {
+  const { plan, algorithm, parameters } = shared
+  const { thinkMs, retryMs } = plan.workload
+  if (first && member.startMs > 0) yield* sleep(member.startMs)
+  const client = yield* opened(shared, member)
+  const { me } = client
 
   while (member.roundsDone < plan.rounds) {
-    const hold = `${name}#${++member.attempts}`
-    member.lostWhy = undefined
-    yield* mark({ kind: 'acquiring', hold }, origin(hold, 'acquiring'))
+    const hold = yield* askForLock(member)
     const held = checkedGrant(yield* checkedGenerator('acquire', algorithm.acquire(me, parameters)))
     if (held === undefined) {
       yield* mark({ kind: 'denied', hold })
-      const retry = shared.stream('retry', name)
+      const retry = shared.stream('retry', member.name)
       yield* sleep(retryMs + (retryMs > 0 ? retry.pick(Math.floor(retryMs) + 1) : 0))
       continue
     }
-    shared.acquired(me)
-    member.believes = hold
-    watchValidity(shared.world, member, hold, held)
-    yield* mark(grantedFact(hold, held), origin(hold, 'holding'))
-
-    let changedSince = false
-    if (algorithm.work === undefined) {
-      changedSince = yield* useStore(member, store, hold, held, shared, () =>
-        enterAgain(shared, me, hold),
-      )
-    } else yield* checkedGenerator('work', algorithm.work(me, held, parameters))
-
-    member.believes = undefined
-    member.validityOf = undefined
-    yield* mark({ kind: 'releasing', hold }, origin(hold, 'releasing'))
-    const outcome = checkedOutcome(
-      yield* checkedGenerator('release', algorithm.release(me, held, parameters)),
-    )
-    yield* mark({ kind: 'released', hold, outcome }, origin(hold, 'opening'))
-    // A client that lost the race for a compare-and-set has done nothing, and repeats the round.
-    if (!changedSince) member.roundsDone++
+    if (yield* holdLock(shared, client, hold, held)) member.roundsDone++
     if (member.roundsDone < plan.rounds && thinkMs > 0) yield* sleep(thinkMs)
   }
   yield* mark({ kind: 'finished' })

@@ -1,5 +1,6 @@
 /** `clock-jump`: the wall clock of one server jumps ahead while the lock is held on a bare majority. */
 
+import { isJobQueue } from '#algorithms'
 import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
@@ -8,9 +9,12 @@ import type { ScenarioPlan } from './scenario.ts'
 const jump = (setup: LockSetup): ScenarioPlan | { readonly skip: string } => {
   const { leaseMs, servers } = setup
   if (servers.length === 0) return { skip: 'it has no servers' }
+  // A queue needs its usual time to notice that the lease is gone.
+  const isLong = isJobQueue(setup.algorithm) && setup.holdMaxMs === Infinity
+  const workMs = isLong ? leaseMs * 2 : leaseMs / 2
   return withSlowWork(setup, 'client-1', {
     clients: 2,
-    workload: { startMs: [0, leaseMs * 0.21], workMs: leaseMs / 2, retryMs: leaseMs / 100 },
+    workload: { startMs: [0, leaseMs * 0.21], workMs, retryMs: leaseMs / 100 },
     faults: [{ kind: 'clock', node: pivot(setup), at: leaseMs / 5, jumpMs: leaseMs * 0.9 }],
   })
 }

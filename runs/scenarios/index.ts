@@ -1,7 +1,8 @@
 /** The registry of scenarios: one line per scenario. */
 
-import { isProtocol } from '#algorithms'
+import { isJobQueue, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, Fencing } from '#algorithms'
+import { WORKERS_NETWORK, WORKERS_START_MS } from '../plan/worker-plan.ts'
 import { withMoreWork } from '../plan/defaults.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { entryNamed } from '../plan/names.ts'
@@ -92,6 +93,12 @@ const USUAL_LEASE_MS_MAX = 60_000
 const timesFor = (leaseMs: number): ScenarioPlan =>
   leaseMs > USUAL_LEASE_MS_MAX ? { horizonMs: 4 * leaseMs, progressWithinMs: 2 * leaseMs } : {}
 
+/** The same timeline for the workers of a job queue. */
+const withWorkers = (plan: ScenarioPlan): ScenarioPlan => {
+  const startMs = plan.workload?.startMs?.map((ms) => Math.min(ms, WORKERS_START_MS)) ?? [0]
+  return { network: WORKERS_NETWORK, ...plan, workload: { ...plan.workload, startMs } }
+}
+
 /** The plan of a scenario for a lock, or the reason why it does not apply to the lock. */
 export const planScenario = (
   scenario: Scenario,
@@ -117,7 +124,7 @@ export const planScenario = (
     scenario: scenario.name,
     seed,
     ...timesFor(setup.leaseMs),
-    ...plan,
+    ...(isJobQueue(algorithm) ? withWorkers(plan) : plan),
     parameters: { ...plan.parameters, ...given },
     ...(servers === undefined ? {} : { servers }),
     ...(fencing === undefined ? {} : { store: { fencing } }),

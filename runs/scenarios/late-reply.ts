@@ -1,7 +1,15 @@
 /** `late-reply`: the replies that grant the lock arrive after its lease is over. */
 
+import { isJobQueue } from '#algorithms'
 import { withSlowWork } from './own-work.ts'
-import { acquisitionOf, defineScenario, firstMajority, isQuorum, pivot } from './scenario.ts'
+import {
+  acquisitionOf,
+  NO_REQUEST_OF_WORKERS,
+  defineScenario,
+  firstMajority,
+  isQuorum,
+  pivot,
+} from './scenario.ts'
 import type { ScenarioPlan } from './scenario.ts'
 
 /** A client with a timeout does not wait for them. Without one, it must measure how long it waited. */
@@ -12,6 +20,7 @@ export const lateReply = defineScenario({
   plan(setup) {
     const { servers, leaseMs } = setup
     if (servers.length === 0) return { skip: 'it has no servers' }
+    if (isJobQueue(setup.algorithm)) return NO_REQUEST_OF_WORKERS
     const late = isQuorum(setup) ? firstMajority(setup) : [pivot(setup)]
     const plan: ScenarioPlan = {
       clients: 2,

@@ -1,6 +1,13 @@
 /** `late-request`: a request to take the lock arrives long after the lock was released. */
 
-import { acquisitionOf, defineScenario, isQuorum, nodesOf } from './scenario.ts'
+import { isJobQueue } from '#algorithms'
+import {
+  acquisitionOf,
+  NO_REQUEST_OF_WORKERS,
+  defineScenario,
+  isQuorum,
+  nodesOf,
+} from './scenario.ts'
 
 /** Safe, but it leaves an orphaned lock until the lease expires. */
 export const lateRequest = defineScenario({
@@ -15,6 +22,7 @@ export const lateRequest = defineScenario({
         skip: 'its requests arrive in the order of their session, so none can arrive after its end',
       }
     }
+    if (isJobQueue(setup.algorithm)) return NO_REQUEST_OF_WORKERS
     if (servers.length === 0) return { skip: 'it has no servers' }
     return {
       clients: 2,

@@ -1,6 +1,6 @@
 /** The contract of a scenario: a published timeline as a plan, for every lock to which it applies. */
 
-import { runsRealCode } from '#algorithms'
+import { isJobQueue, runsRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { PlanInput } from '../plan/plan.ts'
@@ -58,14 +58,21 @@ export const ensembleOf = (
 
 /**
  * The acquisition of client-1 whose requests and replies are hit by a fault. Real code opens its connections in the first one, so it is the
- * second.
+ * second. A worker waits for its job, so its reply is under way when the server has granted the first one.
  */
-export const acquisitionOf = ({ algorithm }: LockSetup) =>
-  ({
-    node: 'client-1',
-    event: 'acquiring',
-    ...(runsRealCode(algorithm) ? { nth: 2 } : {}),
-  }) as const
+export const acquisitionOf = ({ algorithm, servers }: LockSetup) =>
+  isJobQueue(algorithm)
+    ? ({ node: servers[0] as string, event: 'service-granted' } as const)
+    : ({
+        node: 'client-1',
+        event: 'acquiring',
+        ...(runsRealCode(algorithm) ? { nth: 2 } : {}),
+      } as const)
+
+/** For scenarios that delay the request for the lock, or its reply. */
+export const NO_REQUEST_OF_WORKERS = {
+  skip: 'it is a job queue, whose workers take the job with no particular request',
+} as const
 
 /**
  * Whether the servers are independent, so that the lock needs a majority of them. A group whose members replicate each

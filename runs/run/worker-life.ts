@@ -1,0 +1,77 @@
+/** The workload of a job queue. Its clients are workers: the queue decides which of them gets the job, so they share all rounds. */
+
+import { mark, receive, sleep, spawn } from '#sim'
+import type { Mailbox, Process } from '#sim'
+import type { AnyGrant } from '#algorithms'
+import { actFor, askForLock, holdLock, opened } from './workload.ts'
+import type { ClientState, OpenClient, Shared } from './workload.ts'
+
+/** What wakes a worker: the queue has called its handler, or a hold has ended. */
+type Wakening = AnyGrant | 'ended'
+
+/** What the workers of one run share. */
+export interface Crew {
+  /** Rounds that no worker has completed yet. */
+  roundsLeft: number
+  readonly inboxes: Map<string, Mailbox<Wakening>>
+}
+
+/** One life of a worker's process. */
+interface QueueWorker extends OpenClient {
+  readonly inbox: Mailbox<Wakening>
+  /** The holds whose handlers run, the oldest first. A queue that has given up on a handler may call it again before it returns. */
+  readonly running: string[]
+}
+
+function* passOnGrants({ algorithm, parameters }: Shared, { me, inbox }: QueueWorker): Process {
+  for (;;) {
+    const held = yield* algorithm.acquire(me, parameters)
+    if (held !== undefined) inbox.put(held)
+  }
+}
+
+function* runHandler(
+  shared: Shared,
+  crew: Crew,
+  worker: QueueWorker,
+  hold: string,
+  held: AnyGrant,
+): Process {
+  const { member, inbox, running } = worker
+  actFor(member, hold, 'acquiring')
+  const isDone = yield* holdLock(shared, worker, hold, held)
+  running.splice(running.indexOf(hold), 1)
+  const other = running.at(-1)
+  if (other !== undefined) actFor(member, other, 'holding')
+  if (isDone) member.roundsDone++
+  if (isDone && --crew.roundsLeft === 0) for (const each of crew.inboxes.values()) each.put('ended')
+  else inbox.put('ended')
+}
+
+/** A worker waits for the job whenever it has none, until the workers together have done the rounds of all clients. */
+export function* workerLife(
+  shared: Shared,
+  crew: Crew,
+  member: ClientState,
+  first: boolean,
+): Process {
+  if (first && member.startMs > 0) yield* sleep(member.startMs)
+  if (crew.roundsLeft > 0) {
+    const client = yield* opened(shared, member)
+    const worker: QueueWorker = { ...client, inbox: client.me.machine.mailbox(), running: [] }
+    const { inbox, running } = worker
+    crew.inboxes.set(member.name, inbox)
+    yield* spawn('queue', passOnGrants(shared, worker))
+    let asked: string | undefined
+    while (crew.roundsLeft > 0 || running.length > 0) {
+      if (running.length === 0) asked ??= yield* askForLock(member)
+      const next = (yield* receive(inbox)) as Wakening
+      if (next === 'ended') continue
+      const hold = asked ?? (yield* askForLock(member))
+      asked = undefined
+      running.push(hold)
+      yield* spawn('handler', runHandler(shared, crew, worker, hold, next))
+    }
+  }
+  yield* mark({ kind: 'finished' })
+}
