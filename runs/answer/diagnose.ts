@@ -114,7 +114,7 @@ const confirmed = (
   const limit = (way: WayName): Diagnosis => ({ ending: endingBy(way), plan, looksLike })
   const needed = limitIn(algorithm, plan)
   // No data were lost: the new leader would grant the lock, if anybody asked it.
-  if (needed === 'failover' && looksLike.way === 'nobody-gets-it')
+  if (needed === 'failover' && looksLike.name === 'nobody-gets-it')
     return limit('waits-for-old-leader')
   if (needed !== undefined) return limit(needed)
   if (plan.faults.some(isServerCrash)) {
@@ -125,6 +125,11 @@ const confirmed = (
     const kept = withDurableServers(algorithm, { ...plan, faults })
     if (!fails(kept)) return limit(forgettingOf(algorithm, plan))
     plan = kept
+    // A worker waits in a blocking request, and sends nothing that would show that its connection is dead.
+    const noticed = faults.map((one) => (one.kind === 'crash' ? omitted(one, 'silent') : one))
+    if (looksLike.way === 'job-stuck' && !fails({ ...plan, faults: noticed })) {
+      return limit('waits-for-dead-server')
+    }
   }
   if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {
     return limit(plan.faults.every(hitsClient) ? 'paused' : 'cut-off')

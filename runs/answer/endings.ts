@@ -195,6 +195,11 @@ const WAYS = {
     what: () => 'the lock is free, and the clients that wait never get it',
     fix: 'let clients that wait ask again after a random delay, and remove what failed attempts have left',
   },
+  'job-stuck': {
+    name: 'nobody-gets-it',
+    what: () => 'no worker has the job, and the queue gives it to none',
+    fix: 'move the job between its states in one step; when its worker is gone, put it back and clear all that marks it as taken',
+  },
   paused: { name: 'late', what: () => 'a client is paused until its lease ends', fix: TOKENS },
   delayed: { name: 'late', what: () => 'a write arrives after its hold has ended', fix: TOKENS },
   'slow-takeover': {
@@ -258,6 +263,14 @@ const WAYS = {
     name: 'stuck',
     what: () => 'a broken connection seems to be alive',
     fix: IDLE_TIMEOUT,
+  },
+  'waits-for-dead-server': {
+    name: 'stuck',
+    what: ({ servers }) => `workers keep waiting after ${servers} has lost power`,
+    fix: {
+      text: 'let the client close a connection on which a reply is overdue (in ioredis: socketTimeout)',
+      brief: 'a socket timeout',
+    },
   },
   setting: {
     name: 'setting',

@@ -1,5 +1,6 @@
 /** What kind of lock it is: how long its lease is, whether it renews it, and what ends the lock of a dead client. */
 
+import { isJobQueue } from '#algorithms'
 import type { AnyLock } from '#algorithms'
 import { SimulationError } from '#sim'
 import { referenceOf } from '../plan/loaded.ts'
@@ -15,6 +16,8 @@ export interface LockNature {
   readonly renews: boolean
   /** What ends the lock of a client that has crashed. */
   readonly carrier: 'lease' | 'connection' | 'nothing'
+  /** Whether it is a job queue: any worker may end a lease that is over, and one loop sends the requests of all its holds. */
+  readonly isQueue: boolean
 }
 
 /** The second client only keeps the run going. */
@@ -48,13 +51,15 @@ const endsWithConnection = (algorithm: AnyLock, parameters: Plan['parameters']):
 const natureWith = (lock: AnyLock, given: Plan['parameters']): LockNature => {
   const parameters = parametersOf(lock, given) as never
   const leaseMs = lock.leaseMs(parameters)
+  const isQueue = isJobQueue(lock)
   if (leaseMs !== Infinity) {
-    return { leaseMs, renews: lock.holdMaxMs?.(parameters) === Infinity, carrier: 'lease' }
+    return { leaseMs, renews: lock.holdMaxMs?.(parameters) === Infinity, carrier: 'lease', isQueue }
   }
   return {
     leaseMs,
     renews: false,
     carrier: endsWithConnection(lock, given) ? 'connection' : 'nothing',
+    isQueue,
   }
 }
 

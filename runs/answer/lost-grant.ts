@@ -3,6 +3,7 @@
 import type { FactEvent, FactOf } from '#sim'
 import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
+import { omitted } from '../shrink/reduction.ts'
 import { endingBy } from './endings.ts'
 import type { Ending, WayName } from './endings.ts'
 import { HINDRANCES, hindrancesOf } from './hindrances.ts'
@@ -133,9 +134,25 @@ const whyRevoked = (
   return whyExpired(run, hold, revoked, usedMs)
 }
 
+/** The end of a grant in a job queue, as if it had been its own release or its expiry, if it was one of these. */
+const inQueue = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked => {
+  const { name, client, releasingMs = Infinity, renewedMs = 0 } = hold
+  const { by, atMs } = revoked
+  if (by === undefined) return revoked
+  if (by.client === client && releasingMs <= atMs) {
+    return { ...revoked, by: { client, hold: name, activity: 'releasing' } }
+  }
+  const isOver = atMs - renewedMs >= ALMOST_OVER * run.nature.leaseMs || hasWrongClock(run, atMs)
+  return isOver && by.activity !== 'releasing'
+    ? { ...omitted(revoked, 'by'), cause: 'expired' }
+    : revoked
+}
+
 /** Why the servers did not have the grant of this hold alone at `usedMs`. */
 export const whyWithoutGrant = (run: FailedRun, hold: HoldRecord, usedMs: number): Ending => {
-  const { client, revoked, renewedMs = 0 } = hold
+  const { client, renewedMs = 0 } = hold
+  const revoked =
+    hold.revoked && run.nature.isQueue ? inQueue(run, hold, hold.revoked) : hold.revoked
   if (hold.grantedMs === undefined) {
     // A leader that was replaced may have granted it.
     const isReplaced = serverFailure(run, usedMs) === 'failover'
