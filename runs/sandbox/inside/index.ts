@@ -24,6 +24,7 @@ export const inside: Inside = {
   uncaught,
   rejected,
   handledLate,
+  promise: (start) => new Promise((resolve) => start(() => resolve())),
   call(method, given, done) {
     const run = async (): Promise<unknown> => method(...given)
     run().then(

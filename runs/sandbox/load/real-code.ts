@@ -11,14 +11,15 @@ const COMMENT_OR_TEXT =
 /** Models import functions from locksim; real code does not. */
 const IMPORTS_LOCKSIM = /\b(?:from|import|require\s*\()\s*"locksim"/
 
-/** The ways to export something called `acquire` that is not a generator. */
-const EXPORTS_ACQUIRE = [
-  /\bexport\s+(?:const|let|var|function|async\s+function)\s+acquire\b/,
-  // Also re-exported, renamed or destructured.
-  /\bexport\s*(?:(?:const|let|var)\s*)?\{[^}]*\bacquire\s*[,}]/,
-  /\bexports\.acquire\s*=/,
-  /\b(?:module\.exports\s*=|export\s+default)\s*\{(?:[^]*?[,\s])?(?<!\*\s*)acquire\s*[:,(}]/,
-]
+/** Whether code exports something of this name that is not a generator. */
+const hasExport = (code: string, name: string): boolean =>
+  [
+    String.raw`\bexport\s+(?:const|let|var|function|async\s+function)\s+${name}\b`,
+    // Also re-exported, renamed or destructured.
+    String.raw`\bexport\s*(?:(?:const|let|var)\s*)?\{[^}]*\b${name}\s*[,}]`,
+    String.raw`\bexports\.${name}\s*=`,
+    String.raw`\b(?:module\.exports\s*=|export\s+default)\s*\{(?:[^]*?[,\s])?(?<!\*\s*)${name}\s*[:,(}]`,
+  ].some((pattern) => new RegExp(pattern).test(code))
 
 const codeOf = (source: string): string =>
   source.replace(COMMENT_OR_TEXT, (found) => (/^['"]locksim['"]$/.test(found) ? '"locksim"' : '""'))
@@ -27,11 +28,12 @@ const codeOf = (source: string): string =>
 export const importsLocksim = (file: string): boolean =>
   IMPORTS_LOCKSIM.test(codeOf(readCode(file)))
 
-/** Whether a module runs real code: it exports the function `acquire`, or is called `….sim.ts`. */
+/** Whether a module runs real code: it exports the function `acquire`, or `register` and `add`, or is called `….sim.ts`. */
 export const isRealCode = (file: string): boolean => {
   if (NAMED.test(file)) return true
   const source = readCode(file)
-  if (!source.includes('acquire')) return false
+  if (!/acquire|register/.test(source)) return false
   const code = codeOf(source)
-  return !IMPORTS_LOCKSIM.test(code) && EXPORTS_ACQUIRE.some((pattern) => pattern.test(code))
+  if (IMPORTS_LOCKSIM.test(code)) return false
+  return hasExport(code, 'acquire') || (hasExport(code, 'register') && hasExport(code, 'add'))
 }

@@ -7,11 +7,12 @@ import { storeAdvice, storeAt } from './other-stores.ts'
 const NOTES_MAX = 3
 
 /** What the code did instead. */
-const resultOf = (events: readonly TraceEvent[]): string => {
+const resultOf = (events: readonly TraceEvent[], isQueue: boolean): string => {
   for (const event of events) {
     if (event.kind === 'crashed' && event.why !== undefined)
       return `its process ended (${event.why})`
   }
+  if (isQueue) return 'the handler was not called (do add and register use the same queue?)'
   return events.some(({ kind }) => kind === 'denied')
     ? 'acquire did not get the lock, which was free,'
     : 'acquire did not return'
@@ -26,12 +27,13 @@ export const calmFailure = (
   path: string,
   endpoints: readonly string[],
   events: readonly TraceEvent[],
+  isQueue: boolean,
 ): InputError => {
   const notes = events.flatMap((event) => (event.kind === 'note' ? [event.text] : []))
   const where =
     endpoints.length === 0 ? 'it connected to no server' : `it connected to ${endpoints.join(', ')}`
   const printed = [...new Set(notes)].slice(0, NOTES_MAX).join('; ')
-  const failure = `${path}: ${resultOf(events)} in a run without faults; ${where}${printed === '' ? '' : `; notes: ${printed}`}`
+  const failure = `${path}: ${resultOf(events, isQueue)} in a run without faults; ${where}${printed === '' ? '' : `; notes: ${printed}`}`
   for (const endpoint of endpoints) {
     const store = storeAt(endpoint)
     if (store === undefined) continue

@@ -62,7 +62,7 @@ export const connect = (
     memory: life.memory(),
     ask(body, done) {
       // Requests that keep a connection alive do not belong to any client.
-      const asking = isUpkeep(body) ? (life.realm.frame as Frame) : life.frameOfRequest()
+      const asking = isUpkeep(body) ? (life.realm.frame as Frame) : life.frameOfRequest(body)
       waiting++
       const waiter = waiterFor(life, asking, (reply) => {
         waiting--

@@ -82,7 +82,7 @@ export class Jobs {
    * The frame to which a request belongs. A client library sends requests that it had queued until it was connected in the
    * frame of the connection: they are attributed to the oldest call that has not sent anything.
    */
-  frameOfRequest(frame: Frame): Frame {
+  frameOfRequest(frame: Frame, _body?: unknown): Frame {
     const own = this.callOf(frame.origin)
     const isKept = own === undefined && frame.origin.activity === 'opening'
     const call =
@@ -146,7 +146,7 @@ export class Jobs {
     return undefined
   }
 
-  private callOf(origin: Origin): JobCall | undefined {
+  protected callOf(origin: Origin): JobCall | undefined {
     return this.calls.find((call) => call.frame.origin === origin)
   }
 

@@ -49,8 +49,17 @@ const settings = v.strictObject({
 export type Declared = v.InferOutput<typeof settings>
 
 /** Functions that a module may export. */
-const FUNCTIONS = ['acquire', 'release', 'work', 'token', 'validUntil'] as const
-const NEEDED = ['acquire', 'release'] as const
+const FUNCTIONS = ['acquire', 'release', 'register', 'add', 'work', 'token', 'validUntil'] as const
+
+/** Those that a lock needs, and those that a job queue needs, each with an example. */
+const OF_LOCK = {
+  acquire: '(name) => lock.acquire(name)',
+  release: '(held) => lock.release(held)',
+}
+const OF_QUEUE = {
+  register: '(handler) => queue.process(handler)',
+  add: '(name) => queue.add({}, { jobId: name })',
+}
 
 /** What is known of a module before its lock runs. */
 export interface RealModule {
@@ -58,6 +67,10 @@ export interface RealModule {
   /** The functions that it exports. */
   readonly functions: ReadonlySet<(typeof FUNCTIONS)[number]>
 }
+
+/** Whether a module is a job queue. One that exports `acquire` is a lock, whatever else it exports. */
+export const isQueueModule = ({ functions }: Pick<RealModule, 'functions'>): boolean =>
+  !functions.has('acquire') && functions.has('register')
 
 type Exports = Readonly<Record<string, unknown>>
 
@@ -118,9 +131,12 @@ export const exportsOf = (path: string, file: string): Exports => {
   }
 }
 
-/** Names of exports that are locks: objects with `acquire`. */
+/** Names of exports that are locks: objects with `acquire`, or with `register` and `add`. */
 const locksIn = (exports: Exports): readonly string[] =>
-  Object.keys(exports).filter((name) => typeof partOf(exports, name)?.['acquire'] === 'function')
+  Object.keys(exports).filter((name) => {
+    const has = (method: string): boolean => typeof partOf(exports, name)?.[method] === 'function'
+    return has('acquire') || Object.keys(OF_QUEUE).every(has)
+  })
 
 /** The exports of the lock that the user named, or of the module if it is the lock. */
 const chosenFrom = (path: string, all: Exports, exportName: string | undefined): Exports => {
@@ -132,7 +148,7 @@ const chosenFrom = (path: string, all: Exports, exportName: string | undefined):
     )
   }
   const locks = locksIn(all)
-  if ('acquire' in all || locks.length === 0) return all
+  if ('acquire' in all || ('register' in all && 'add' in all) || locks.length === 0) return all
   const names = locks.map((name) => `${path}#${name}`).join(', ')
   throw new InputError(`${path}: found locks in its exports; choose one: ${names}`)
 }
@@ -145,21 +161,18 @@ const chosenFrom = (path: string, all: Exports, exportName: string | undefined):
  */
 export const inspectModule = (path: string, file: string, exportName?: string): RealModule => {
   const exports = chosenFrom(path, exportsOf(path, file), exportName)
-  for (const name of NEEDED) {
+  const functions = new Set(FUNCTIONS.filter((name) => typeof exports[name] === 'function'))
+  const needed = isQueueModule({ functions }) ? OF_QUEUE : OF_LOCK
+  for (const [name, example] of Object.entries(needed)) {
     if (typeof exports[name] === 'function') continue
-    const example =
-      name === 'acquire'
-        ? 'export const acquire = (name) => lock.acquire(name)'
-        : 'export const release = (held) => lock.release(held)'
-    throw new InputError(`${path}: no function "${name}"; ${listed(exports)}; add \`${example}\``)
+    throw new InputError(
+      `${path}: no function "${name}"; ${listed(exports)}; add \`export const ${name} = ${example}\``,
+    )
   }
   const result = v.safeParse(settings, exports['locksim'] ?? {})
   if (!result.success) {
     const lines = result.issues.map((issue) => `  ${explainIssue(issue, 'locksim', settings)}`)
     throw new InputError([`${path}: its export \`locksim\` is not valid:`, ...lines].join('\n'))
   }
-  return {
-    declared: result.output,
-    functions: new Set(FUNCTIONS.filter((name) => typeof exports[name] === 'function')),
-  }
+  return { declared: result.output, functions }
 }

@@ -9,6 +9,8 @@ import { run } from '../../run/run-plan.ts'
 import { calmFailure } from './calm-failure.ts'
 import { observeShared } from './observe-shared.ts'
 import { workIn } from './observe-work.ts'
+import { observeTakeover, observeTwoJobs } from './observe-queue.ts'
+import { isQueueModule } from './module.ts'
 import type { Declared } from './module.ts'
 import { isDirectory, realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
@@ -57,6 +59,8 @@ const calmRun = (lock: RealLock, workMs: number, until: 'released' | 'releasing'
   let held: readonly Omit<Key, 'servers'>[] = []
   let left: readonly string[] = []
   const names = (): readonly string[] => [...new Set(views.flatMap(({ data }) => data.names()))]
+  /** For a queue, whose worker may have its next job when the release ends: keys that were gone for a moment. */
+  const gone = new Set<string>()
   let atGrant = new Map<string, string>()
   let changed: readonly string[] = []
   const valueOf = (name: string): string =>
@@ -68,6 +72,9 @@ const calmRun = (lock: RealLock, workMs: number, until: 'released' | 'releasing'
       // A full trace also asks about each server alone.
       if (redis[0]?.node === redis[1]?.node) return []
       views = redis
+      if (isQueueModule(lock) && until === 'released') {
+        for (const { name } of held) if (!names().includes(name)) gone.add(name)
+      }
       for (const [index, { data }] of redis.entries()) {
         for (const name of data.names()) {
           const leases = made.get(name) ?? new Map<number, Lease>()
@@ -107,7 +114,7 @@ const calmRun = (lock: RealLock, workMs: number, until: 'released' | 'releasing'
           (name) => atGrant.get(name) !== valueOf(name),
         )
       }
-      if (event.kind === until) left = names()
+      if (event.kind === until) left = names().filter((name) => !gone.has(name))
     },
   })
   const keys = held.map((key) => ({ ...key, servers: new Set(made.get(key.name)?.keys()) }))
@@ -119,6 +126,27 @@ const withSharing = (lock: RealLock, declared: Declared): RealLock => {
   const { isQueued, isSeen } = observeShared(lock)
   if (!isSeen && !lock.hasManyKeys) return withSharing({ ...lock, hasManyKeys: true }, declared)
   return { ...lock, sharesProcess: declared.sharesProcess ?? !isQueued }
+}
+
+/** Adds what runs with two workers show. The lease of a key without a TTL is the time after which its job is taken over. */
+const withWorkers = (path: string, lock: RealLock): RealLock => {
+  const jobs = observeTwoJobs(lock)
+  if (jobs !== undefined) {
+    throw new InputError(
+      `${path}: the jobs ${jobs.join(' and ')} ran at the same time without any fault, but locksim checks one job; let \`add\` give each job the same id or group, or add none while there is one`,
+    )
+  }
+  const jobQueue = observeTakeover(lock)
+  const leaseMs = Number.isFinite(lock.leaseMs) ? lock.leaseMs : jobQueue.takeoverMs
+  // The key may contain the number of the job.
+  return { ...lock, jobQueue, leaseMs, sharesProcess: false, hasManyKeys: /\d/.test(lock.key) }
+}
+
+/** Among several keys that exist only while the lock is held, the one that ends in `:lock`; of several such keys, the one that expires. */
+const mostLikely = (keys: readonly Key[]): readonly Key[] => {
+  const named = keys.filter(({ name }) => name.endsWith(':lock'))
+  const expiring = named.filter(({ leaseMs }) => Number.isFinite(leaseMs))
+  return [named, expiring].find(({ length }) => length === 1) ?? keys
 }
 
 /** The beginning of an error message from a run: the lock, the node and the time. */
@@ -143,6 +171,9 @@ const unclear = ([first, ...others]: readonly string[]): string =>
     : others.length === 0
       ? `acquire created the key ${first}, but release did not delete it; does release get what it needs, such as the token? If the key is meant to stay, add ${lineFor(`key: '${first}'`)}`
       : `acquire created the keys ${[first, ...others].join(', ')}, and it is not clear which one is the lock; add ${lineFor("key: '…'")}`
+
+const unclearInQueue = (names: readonly string[]): string =>
+  `it is not clear which key exists only while a worker has the job; the handler saw ${names.join(', ') || 'none'}; add ${lineFor("key: '…'")}`
 
 /**
  * Completes the settings of a module with observed values.
@@ -170,18 +201,19 @@ export const observe = (
   }
   const calm = refusing(path, () => calmRun(unknown, 100, 'released'))
   if (!calm.events.some(({ kind }) => kind === 'granted'))
-    throw calmFailure(path, calm.endpoints, calm.events)
+    throw calmFailure(path, calm.endpoints, calm.events, isQueueModule(base))
   const { held, left } = calm
 
-  const candidates = held.filter(({ name }) =>
-    declared.key === undefined ? !left.includes(name) : name === declared.key,
-  )
+  const candidates =
+    declared.key === undefined
+      ? mostLikely(held.filter(({ name }) => !left.includes(name)))
+      : held.filter(({ name }) => name === declared.key)
   const [found, ...others] = candidates
   if (found === undefined || others.length > 0) {
     const names = (candidates.length > 0 ? candidates : held).map(({ name }) => name)
     const problem =
       declared.key === undefined
-        ? unclear(names)
+        ? (isQueueModule(base) ? unclearInQueue : unclear)(names)
         : `acquire did not create the key ${declared.key}, which the export \`locksim\` names; it created ${names.join(', ') || 'none'}`
     throw new InputError(`${path}: ${problem}`)
   }
@@ -193,12 +225,16 @@ export const observe = (
   const seen = { ...unknown, endpoints, voters: voters.length, key: found.name, leaseMs }
   const changesRedis = calm.changed.some((name) => name !== found.name)
   const observedWork = base.functions.has('work') ? workIn(calm.events, changesRedis) : undefined
-  const known = withSharing({ ...seen, observedWork }, declared)
-  if (declared.renews !== undefined || leaseMs > LEASE_MAX_MS) return known
+  const known = isQueueModule(base)
+    ? refusing(path, () => withWorkers(path, { ...seen, observedWork }))
+    : withSharing({ ...seen, observedWork }, declared)
+  if (declared.renews !== undefined || known.leaseMs > LEASE_MAX_MS) return known
   // Works for one and a half leases: the key still exists only if the lease was renewed. Its own work may be shorter.
   const functions = new Set([...known.functions].filter((name) => name !== 'work'))
   const long = refusing(path, () =>
-    calmRun({ ...known, functions }, Math.ceil(leaseMs * 1.5), 'releasing'),
+    calmRun({ ...known, functions }, Math.ceil(known.leaseMs * 1.5), 'releasing'),
   )
-  return { ...known, renews: long.left.includes(found.name) }
+  // A queue that has given up on the job may have begun it again.
+  const isOneHold = long.events.filter(({ kind }) => kind === 'granted').length === 1
+  return { ...known, renews: isOneHold && long.left.includes(found.name) }
 }

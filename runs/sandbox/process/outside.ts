@@ -156,6 +156,8 @@ export interface Inside {
     given: readonly unknown[],
     done: (ok: boolean, value: unknown) => void,
   ): void
+  /** A promise of the realm; `start` gets the function that resolves it. */
+  promise(start: (resolve: () => void) => void): Promise<void>
   /** Creates the globals that each process has separately. */
   makeGlobals(): Readonly<Record<string, unknown>>
   /** Reports an uncaught error to the program. Its process ends if it has no handler. */

@@ -1,22 +1,25 @@
-/** A lock from real code: a module with an async `acquire` and `release`, which runs unmodified in simulated processes. */
+/** A lock from real code: a module that runs unmodified in simulated processes. */
 
-import { basename, dirname } from 'node:path'
+import { basename } from 'node:path'
 import { defineAlgorithm } from '#algorithms'
-import type { AnyGrant, AnyLock, Client, Grant } from '#algorithms'
+import type { AnyLock, JobQueue } from '#algorithms'
 import { inMs } from '#checkers'
-import { majorityOf, note, receive, services, spawn } from '#sim'
-import type { Machine, Mailbox, Origin, Process, ServerView, ServiceViews } from '#sim'
+import { majorityOf, note, services } from '#sim'
+import type { Machine, Origin, Process, ServerView, ServiceViews } from '#sim'
 import {
   majorityOwners,
   ownersOf,
   quorumOwners,
   writerOf,
 } from '../../../algorithms/redis-holders.ts'
-import { EPOCH_MS, Life } from './life.ts'
-import { namedExports } from './module.ts'
+import { acquiringClient } from './acquiring-client.ts'
+import { EPOCH_MS } from './life.ts'
+import { isQueueModule } from './module.ts'
 import type { RealModule } from './module.ts'
-import { theRealm } from './realm.ts'
-import type { Service } from './send-http.ts'
+import { callProgram, messageOf } from './running-module.ts'
+import type { Program, RealClient, RealGrant } from './running-module.ts'
+import { queueWorker } from './queue-worker.ts'
+import { workerHoldOf } from './worker-jobs.ts'
 
 /** What is known of the code, from the settings of its module or by observation. */
 export interface RealLock {
@@ -45,82 +48,7 @@ export interface RealLock {
   readonly sharesProcess: boolean
   readonly claims: AnyLock['claims']
   readonly observedWork?: AnyLock['observedWork']
-}
-
-interface Held extends Grant {
-  readonly value: unknown
-}
-interface Answer {
-  readonly ok: boolean
-  readonly value: unknown
-  /** Token and validity of a grant, from the module. */
-  readonly grant: Grant
-}
-
-type Callable = (...given: readonly unknown[]) => unknown
-
-type Exports = Readonly<Partial<Record<string, Callable>>> & {
-  readonly services?: Readonly<Record<string, Service>>
-}
-
-/** A process in which the module runs, for all clients in it. */
-interface Program {
-  readonly life: Life
-  exports: Exports
-}
-
-/** One client of a program. */
-interface Session {
-  readonly program: Program
-  readonly answers: Mailbox<Answer>
-  /** Holds that the code reports as lost. */
-  readonly losses: Mailbox<Loss>
-}
-
-interface Loss {
-  readonly hold: string
-  readonly why: string
-}
-
-type Me = Client<{ readonly redis: number }, Session>
-
-/** Key of the program in the memory of its machine. */
-const PROGRAM = Symbol('program')
-
-/** The message of an error without its class name. */
-const messageOf = (error: unknown): string =>
-  String((error as Error | undefined)?.message ?? error).split('\n', 1)[0] as string
-
-/** Gets token and validity from the module, right after the grant. */
-const grantOf = ({ token, validUntil }: Exports, value: unknown): Grant => ({
-  ...(token === undefined ? {} : { token: Number(token(value)) }),
-  ...(validUntil === undefined ? {} : { validUntilMs: Number(validUntil(value)) - EPOCH_MS }),
-})
-
-const isGrant = (value: unknown): boolean =>
-  value !== undefined && value !== null && value !== false && value !== '' && value !== 0
-
-/** Calls a function of the module and waits for its result. */
-function* ask(me: Me, name: string, given: readonly unknown[]): Process<Answer> {
-  const { answers, program } = me.session
-  const call: Callable = (...args) => {
-    const method = program.exports[name]
-    // `lost` is passed only if the function declares it: a second parameter with a default is something else.
-    return method?.(...args.slice(0, name === 'acquire' ? Math.max(1, method.length) : 1))
-  }
-  program.life.call(me.origin(), call, given, (ok, value) => {
-    const grant = name === 'acquire' && ok && isGrant(value) ? grantOf(program.exports, value) : {}
-    answers.put({ ok, value, grant })
-  })
-  return (yield* receive(answers)) as Answer
-}
-
-/** Notifies the application of lost holds, as long as the client lives. */
-function* tellLosses(me: Omit<Me, 'session'>, losses: Mailbox<Loss>): Process {
-  for (;;) {
-    const { hold, why } = (yield* receive(losses)) as Loss
-    if (me.origin().hold === hold) yield* me.lost(why)
-  }
+  readonly jobQueue?: AnyLock['jobQueue']
 }
 
 /** Whether an endpoint is a directory of servers, such as Sentinel. */
@@ -156,20 +84,44 @@ type Servers = readonly ServerView<ServiceViews['redis']>[]
 const isText = (servers: Servers, key: string): boolean =>
   servers.every(({ data }) => typeof (data.granted(key)?.value ?? '') === 'string')
 
+/** The producer of a queue adds the job so many times in a lease, or after this time if there is none. */
+const ADDS_PER_LEASE = 10
+const ADD_EVERY_MS = 1_000
+
+/** The time after which the producer of a queue adds the job again. */
+export const addEveryMsOf = ({ leaseMs }: RealLock): number =>
+  Number.isFinite(leaseMs) ? Math.ceil(leaseMs / ADDS_PER_LEASE) : ADD_EVERY_MS
+
+const takeoverText = ({ takeoverMs }: JobQueue): string =>
+  Number.isFinite(takeoverMs)
+    ? `When a worker crashed, another one got the job after ${inMs(takeoverMs)}.`
+    : 'When a worker crashed, no other one got the job.'
+
 /** Describes the observed lock in sentences. */
-const stepsOf = ({
-  endpoints,
-  voters,
-  key,
-  leaseMs,
-  renews,
-  sharesProcess,
-}: RealLock): readonly string[] => [
-  `It connects to ${endpoints.join(', ')}.`,
-  `The lock is the key ${key}${voters < endpoints.length ? ` on ${endpoints.slice(0, voters).join(', ')}` : ''}, which ${Number.isFinite(leaseMs) ? `expires after ${inMs(leaseMs)}` : 'never expires'}.`,
-  renews ? 'It is renewed while the lock is held.' : 'It is not renewed while the lock is held.',
-  ...(sharesProcess ? [] : ['Each client has its own process.']),
-]
+const stepsOf = (lock: RealLock): readonly string[] => {
+  const { endpoints, voters, key, leaseMs, renews, sharesProcess, jobQueue } = lock
+  return [
+    `It connects to ${endpoints.join(', ')}.`,
+    `The lock is the key ${key}${voters < endpoints.length ? ` on ${endpoints.slice(0, voters).join(', ')}` : ''}, which ${Number.isFinite(leaseMs) ? `expires after ${inMs(leaseMs)}` : 'never expires'}.`,
+    renews ? 'It is renewed while the lock is held.' : 'It is not renewed while the lock is held.',
+    ...(jobQueue === undefined
+      ? sharesProcess
+        ? []
+        : ['Each client has its own process.']
+      : [
+          `Each client is a worker. A producer adds the job every ${inMs(addEveryMsOf(lock))}.`,
+          takeoverText(jobQueue),
+        ]),
+  ]
+}
+
+type Me = RealClient<{ readonly program: Program }>
+
+/** The module's own critical section. */
+function* work(me: Me, { value }: RealGrant): Process {
+  const answer = yield* callProgram(me, me.session.program, (exports) => exports['work']?.(value))
+  if (!answer.ok) yield* note(`work threw ${messageOf(answer.value)}`)
+}
 
 /**
  * Makes a lock for all commands.
@@ -196,7 +148,13 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
     keysOn(redis)
       .flatMap((name) => redis.flatMap(({ data }) => data.peek(name) ?? []))
       .flatMap((entry) => (isSingle ? (writerOf(lock.field)(entry) ?? []) : entry.origin))
-  const find = finderOf(endpoints, seen)
+  const recordOn = (redis: Servers): string =>
+    keysOn(redis)
+      .flatMap((name) => redis.flatMap(({ data }) => data.granted(name) ?? []))
+      .map(({ value, expiresAtMs }) => JSON.stringify([value, expiresAtMs]))
+      .join()
+  const isQueue = isQueueModule(lock)
+  const source = { file, exportName: lock.exportName, find: finderOf(endpoints, seen) }
   const [hasToken, hasValidity] = [functions.has('token'), functions.has('validUntil')]
   return defineAlgorithm({
     name,
@@ -215,73 +173,23 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
     observedWork: lock.observedWork,
     ...(renews ? { holdMaxMs: () => Infinity } : {}),
 
-    *open(me): Process<Session> {
-      const { machine } = me
-      const losses = machine.mailbox<Loss>()
-      yield* spawn('losses', tellLosses(me, losses))
-      const session = { answers: machine.mailbox<Answer>(), losses }
-      // A repair tries this lock with another `sharesProcess`.
-      const known = this.sharesProcess
-        ? (machine.memory.get(PROGRAM) as Program | undefined)
-        : undefined
-      if (known !== undefined) return { ...session, program: known }
-      const realm = theRealm()
-      const life = new Life(realm, {
-        name: me.name,
-        machine,
-        random: () => me.jitterMs(2 ** 32 - 2) / (2 ** 32 - 1),
-        find: (host, port) => find(machine, host, port),
-        folder: dirname(file),
-        serviceOf: (host) => program.exports.services?.[host],
-      })
-      const program: Program = { life, exports: {} }
-      machine.memory.set(PROGRAM, program)
-      yield* spawn('event loop', life.run())
-      // Calls of the clients are queued after it.
-      life.inbox.put({
-        frame: { origin: me.origin() },
-        run: () => {
-          const exports = realm.modules.loader().load(file)
-          program.exports = namedExports(exports, lock.exportName) as Program['exports']
-          // Node evaluates an ES module in a promise, so that its promises run before its ticks.
-          if (realm.modules.isEsModule(file)) realm.drain(life)
-        },
-      })
-      return { ...session, program }
-    },
-
-    *acquire(me): Process<(Held & AnyGrant) | undefined> {
-      const { losses } = me.session
-      const { hold } = me.origin()
-      const lost = (why?: unknown): void =>
-        losses.put({ hold, why: why === undefined ? 'its library said so' : messageOf(why) })
-      const { ok, value, grant } = yield* ask(me, 'acquire', [me.lock, lost])
-      if (!ok) yield* note(`acquire threw ${messageOf(value)}`)
-      return ok && isGrant(value) ? { ...grant, value } : undefined
-    },
-
-    ...(functions.has('work')
+    ...(isQueue
       ? {
-          *work(me: Me, { value }: Held): Process {
-            const { ok, value: error } = yield* ask(me, 'work', [value])
-            if (!ok) yield* note(`work threw ${messageOf(error)}`)
-          },
+          ...queueWorker(source, addEveryMsOf(lock)),
+          jobQueue: lock.jobQueue ?? { takeoverMs: Infinity },
+          grantRecord: ({ redis }: { readonly redis: Servers }) => recordOn(redis),
         }
-      : {}),
+      : acquiringClient(source)),
+    ...(functions.has('work') ? { work } : {}),
 
-    *release(me, { value }) {
-      const { ok, value: answer } = yield* ask(me, 'release', [value])
-      if (!ok) yield* note(`release threw ${messageOf(answer)}`)
-      // Many libraries return whether there was a lock to release.
-      return !ok ? 'unknown' : answer === false || answer === 0 ? 'not-held' : 'ok'
+    holders({ redis }): readonly Origin[] {
+      const writers = lock.hasManyKeys
+        ? keysOn(redis).flatMap((name) => holdersOf(redis, name))
+        : holdersOf(redis, key)
+      return isQueue ? writers.map(workerHoldOf) : writers
     },
 
-    holders: ({ redis }): readonly Origin[] =>
-      lock.hasManyKeys
-        ? keysOn(redis).flatMap((name) => holdersOf(redis, name))
-        : holdersOf(redis, key),
-
-    reassign: (me, { redis }, isHolder) =>
+    reassign: (me: Me, { redis }, isHolder) =>
       me.session.program.life.jobs.claim(me.origin(), () => writersOn(redis), isHolder),
   }) as unknown as AnyLock
 }

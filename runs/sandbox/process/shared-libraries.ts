@@ -20,6 +20,7 @@ const STATELESS = [
  */
 const STATELESS_IN: Readonly<Record<string, readonly string[]>> = {
   bull: ['cron-parser', 'get-port', 'lodash', 'msgpackr', 'semver'],
+  bullmq: ['cron-parser', 'msgpackr', 'semver', 'tslib'],
 }
 
 /** The last package in a path; only its scope, if it has one. */
