@@ -21,6 +21,7 @@ import { usagesOf } from './usages.ts'
 import { knownPackage, packageText } from './packages.ts'
 import { installedLibraries, librariesOfFile, librariesOfPackage } from './client-libraries.ts'
 import { installedVersion } from './installed.ts'
+import { knownQueue } from './queues.ts'
 import { refuseLocks, refuseStoreClient } from './refuse.ts'
 import type { Parameter } from './function-signature.ts'
 import { factoryOf, findLock } from './find-lock.ts'
@@ -156,6 +157,11 @@ const textsFor = (target: Target, path: string): readonly string[] => {
   const { what, file, folder } = target
   const known = knownPackage(what, installedVersion(what, folder) ?? '')
   if (known !== undefined) return [packageText(known, libraryFor(target, known.libraries))]
+  const queue = knownQueue(what)
+  if (queue !== undefined) {
+    const { libraries, text } = queue
+    return [text(libraries.length === 0 ? 'ioredis' : libraryFor(target, libraries))]
+  }
   const exports = exportsOf(what, file)
   const found = findLock(exports)
   const isComplete = found !== undefined && (found.release !== undefined || found.isAround)

@@ -54,7 +54,7 @@ describe('the table of packages that run', () => {
     'is right that new --real alone is enough for $name $version',
     async ({ name, version, client }) => {
       // With both clients installed, it has to choose.
-      const clients = client === undefined ? [] : ['ioredis', 'redis']
+      const clients = client === undefined && name !== 'bullmq' ? [] : ['ioredis', 'redis']
       const folder = projectWith(top, [`${name}=${aliasOf(name, version)}`, ...clients])
       const { problem, lock, file } = await createRealLock({
         what: name,
