@@ -17,6 +17,12 @@ interface LockModule {
   validUntil?(held: unknown): number
 }
 
+/** The same for a job queue. */
+interface QueueModule {
+  add(name: string): unknown
+  register(handler: () => Promise<void>): unknown
+}
+
 const job = JSON.parse(process.argv[2] ?? '') as Job
 
 /** Resolves the hosts of the job, because some client libraries look up an address before they connect. */
@@ -102,14 +108,37 @@ const runClient = async (lock: LockModule, client: string, startMs: number): Pro
   await say(client, { fact: { kind: 'finished' } })
 }
 
+const ADD_EVERY_MS = 300
+
+/** The worker that starts last is the producer, too. It goes on until the run is ended from outside. */
+const runWorker = async (queue: QueueModule, client: string, startMs: number): Promise<void> => {
+  let attempts = 0
+  const handler = async (): Promise<void> => {
+    const hold = `${client}#${++attempts}`
+    await say(client, { fact: { kind: 'granted', hold } })
+    await sleep(job.workload.workMs)
+    await say(client, { fact: { kind: 'releasing', hold } })
+  }
+  setTimeout(() => queue.register(handler), startMs)
+  if (startMs !== job.workload.startMs.at(-1)) return
+  for (;;) {
+    await queue.add(LOCK)
+    await sleep(ADD_EVERY_MS)
+  }
+}
+
 answerLookups(job.hosts)
 redirectConnections(job.hosts)
 process.on('message', ({ number, value }: Answer) => {
   waiting.get(number)?.(value)
   waiting.delete(number)
 })
-const lock = await createJiti(import.meta.url).import<LockModule>(job.file)
+const lock = await createJiti(import.meta.url).import<LockModule | QueueModule>(job.file)
 await Promise.all(job.clients.map(({ name }) => say(name, { ready: true })))
 // Only now, so that the wait for other processes, which a simulated run does not have, has no effect on the lock.
 shiftClock(job.offsetMs)
-await Promise.all(job.clients.map(({ name, startMs }) => runClient(lock, name, startMs)))
+await Promise.all(
+  job.clients.map(({ name, startMs }) =>
+    'acquire' in lock ? runClient(lock, name, startMs) : runWorker(lock, name, startMs),
+  ),
+)

@@ -3,6 +3,7 @@
 import { createConnection, createServer } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { toBytes } from '../../sim/services/redis/lua/bytes.ts'
 import { CommandReader } from '../../sim/services/redis/wire/reader.ts'
 import { parse } from '../conformance/redis/resp.ts'
 
@@ -24,7 +25,10 @@ export interface Rule {
 
 const encode = (words: readonly string[]): Buffer =>
   Buffer.from(
-    `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`,
+    `*${words.length}\r\n${words
+      .map(toBytes)
+      .map((word) => `$${word.length}\r\n${word}\r\n`)
+      .join('')}`,
     'latin1',
   )
 

@@ -2,12 +2,14 @@
 
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import type { FactEvent } from '#sim'
 import type { AnyLock } from '#algorithms'
 import { lockCheckers } from '#checkers'
 import { readPlan } from '../../runs/files/plan-file.ts'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import type { Plan, PlanInput } from '../../runs/plan/plan.ts'
+import { run } from '../../runs/run/run-plan.ts'
 import { judge } from '../../runs/run/judge.ts'
 import { headerOf } from '../../runs/run/setup.ts'
 import type { RunSetup } from '../../runs/run/setup.ts'
@@ -16,6 +18,7 @@ import { howToInstall } from '../conformance/installation.ts'
 import { differenceOf } from './compare.ts'
 import { findings } from './findings.ts'
 import type { Finding } from './findings.ts'
+import { effectOfPause, QUEUES, queuePausePlan } from './queue-pause.ts'
 import { RealRun } from './run.ts'
 import type { Played } from './run.ts'
 import { simulate } from './simulated.ts'
@@ -24,6 +27,7 @@ const USAGE = `npm run real-processes [-- name …]
 
 Runs the modules of test/packages in Node processes of their own, against real Redis servers. In a calm run and in one with a
 paused holder, the servers must receive the same commands as in a simulated run; and every finding must show itself.
+A pause must do the same to each job queue as in a simulated run.
 Names choose: those of modules (redlock-5) and of findings (redlock-5-late).`
 
 const FOLDER = join(PACKAGE_FOLDER, 'test/packages')
@@ -111,6 +115,25 @@ const findingTrial = async (name: string, finding: Finding): Promise<Trial> => {
   }
 }
 
+const queueTrial = async (name: string): Promise<Trial> => {
+  const module = join(FOLDER, 'queues', `${name}.sim.ts`)
+  const plan = queuePausePlan(module)
+  const facts: FactEvent[] = []
+  const algorithm = await lockOf(module)
+  const { setup } = run(plan, { algorithm, fact: (event) => facts.push(event) })
+  const simulated = effectOfPause(facts)
+  return {
+    title: `${name}, paused: ${simulated}`,
+    plan,
+    setup,
+    problemsOf(played) {
+      const real = effectOfPause(played.facts)
+      if (real === simulated) return []
+      return [`real: ${real}`, ...played.facts.map((fact) => JSON.stringify(fact))]
+    },
+  }
+}
+
 /** All of them, a few at a time. */
 const prepareAll = async (trials: readonly Trial[]): Promise<readonly RealRun[]> => {
   const runs: RealRun[] = []
@@ -123,6 +146,19 @@ const prepareAll = async (trials: readonly Trial[]): Promise<readonly RealRun[]>
   }
   await Promise.all(Array.from({ length: STARTING_MAX }, next))
   return runs
+}
+
+/** Plays them at the same time, and returns how many have failed. */
+const playAll = async (trials: readonly Trial[]): Promise<number> => {
+  const runs = await prepareAll(trials)
+  const play = async ({ title, problemsOf }: Trial, index: number): Promise<boolean> => {
+    const real = runs[index] as RealRun
+    const problems = problemsOf(await real.play())
+    await real.end()
+    console.log([`${problems.length === 0 ? '✓' : '✗'} ${title}`, ...problems].join('\n    '))
+    return problems.length > 0
+  }
+  return (await Promise.all(trials.map(play))).filter(Boolean).length
 }
 
 const main = async (names: readonly string[]): Promise<number> => {
@@ -144,17 +180,12 @@ const main = async (names: readonly string[]): Promise<number> => {
   for (const [name, finding] of Object.entries(findings)) {
     if (isAsked(name)) trials.push(await findingTrial(name, finding))
   }
-  const runs = await prepareAll(trials)
-  let failed = 0
-  const play = async ({ title, problemsOf }: Trial, index: number): Promise<void> => {
-    const run = runs[index] as RealRun
-    const problems = problemsOf(await run.play())
-    await run.end()
-    if (problems.length > 0) failed++
-    console.log([`${problems.length === 0 ? '✓' : '✗'} ${title}`, ...problems].join('\n    '))
-  }
-  await Promise.all(trials.map(play))
-  console.log(`real processes: ${trials.length - failed} as simulated, ${failed} not`)
+  const queues = await Promise.all(QUEUES.filter(isAsked).map(queueTrial))
+  // One after the other, because the workers of a queue may poll so fast that they slow down all links.
+  const failed = (await playAll(trials)) + (await playAll(queues))
+  console.log(
+    `real processes: ${trials.length + queues.length - failed} as simulated, ${failed} not`,
+  )
   return failed === 0 ? 0 : 1
 }
 
