@@ -3,11 +3,14 @@
 import { readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import type { AnyLock } from '#algorithms'
 import type { FactEvent } from '#sim'
+import { diagnose } from '../runs/answer/diagnose.ts'
 import { readPlan } from '../runs/files/plan-file.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
 import { loadAlgorithms } from '../runs/sandbox/load/load-locks.ts'
+import { planScenario, scenarioNamed } from '../runs/scenarios/index.ts'
 import { findings } from './real/findings.ts'
 import type { Outcome } from './real/findings.ts'
 import { repairedCopy } from './real/repaired.ts'
@@ -47,4 +50,11 @@ describe.each(Object.entries(findings))('%s', (name, finding) => {
       rmSync(dirname(copy), { recursive: true, force: true })
     }
   })
+})
+
+it('does not call it a defect that bottleneck removes a job whose expiration is over', async () => {
+  const [lock] = await loadAlgorithms([join(ROOT, 'test/packages/bottleneck.sim.ts')])
+  const algorithm = lock as AnyLock
+  const plan = planScenario(scenarioNamed('gc-pause'), algorithm, 0) as Plan
+  expect(diagnose({ algorithm, guarantee: 'exclusion/effect' }, plan)?.ending.way).toBe('paused')
 })

@@ -166,7 +166,10 @@ export const whyWithoutGrant = (run: FailedRun, hold: HoldRecord, usedMs: number
   }
   if (revoked.cause === 'request' && revoked.by !== undefined && revoked.by.hold !== hold.name) {
     const isYoung = revoked.atMs - renewedMs < ALMOST_OVER * run.nature.leaseMs
-    const isWrong = !isTakeover(run, revoked) || (isYoung && !hasWrongClock(run, usedMs))
+    // One request may remove a lease that is over, and a later one take the lock.
+    const isSwept = !isYoung && revoked.by.client !== client && revoked.by.activity === 'acquiring'
+    const isWrong =
+      !(isSwept || isTakeover(run, revoked)) || (isYoung && !hasWrongClock(run, usedMs))
     if (isWrong) return endedByOther(run, revoked)
   }
   return endingBy(whyRevoked(run, hold, revoked, usedMs), { client })
