@@ -114,6 +114,18 @@ describe('a job queue', () => {
     expect([violated, causes]).toEqual([[], ['request', 'request', 'request']])
   })
 
+  it('does not take a renewal that is sent again during the release for a new grant', () => {
+    const lock = lockOf(bullmq())
+    const plan = planOf(lock, {
+      clients: 1,
+      rounds: 2,
+      workload: { workMs: 15_000 },
+      services: { redis: { persistence: 'always' } },
+      faults: [{ kind: 'crash', node: 'redis', at: GRANTED, forMs: 0, silent: true }],
+    })
+    expect(play(lock, plan)).toMatchObject({ violated: [], why: 'finished' })
+  })
+
   it('is not blamed for a producer whose connection hangs', () => {
     const lock = lockOf(bullmq())
     const stuck = { from: 'producer', to: 'redis', at: GRANTED, byMs: 900_000 }

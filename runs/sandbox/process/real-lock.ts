@@ -18,8 +18,10 @@ import { isQueueModule } from './module.ts'
 import type { RealModule } from './module.ts'
 import { callProgram, messageOf } from './running-module.ts'
 import type { Program, RealClient, RealGrant } from './running-module.ts'
+import { holderOf, identityOf, recordOf } from './queue-grants.ts'
+import type { StoredGrant } from './queue-grants.ts'
 import { queueWorker } from './queue-worker.ts'
-import { workerHoldOf } from './worker-jobs.ts'
+import { WorkerJobs } from './worker-jobs.ts'
 
 /** What is known of the code, from the settings of its module or by observation. */
 export interface RealLock {
@@ -148,11 +150,14 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
     keysOn(redis)
       .flatMap((name) => redis.flatMap(({ data }) => data.peek(name) ?? []))
       .flatMap((entry) => (isSingle ? (writerOf(lock.field)(entry) ?? []) : entry.origin))
-  const recordOn = (redis: Servers): string =>
-    keysOn(redis)
-      .flatMap((name) => redis.flatMap(({ data }) => data.granted(name) ?? []))
-      .map(({ value, expiresAtMs }) => JSON.stringify([value, expiresAtMs]))
-      .join()
+  const storedOn = (redis: Servers): readonly StoredGrant[] =>
+    keysOn(redis).flatMap((name) =>
+      redis.flatMap(({ data }) => {
+        const entry = data.granted(name)
+        const writer = entry && writerOf(lock.field)(entry)
+        return entry === undefined || writer === undefined ? [] : { key: name, entry, writer }
+      }),
+    )
   const isQueue = isQueueModule(lock)
   const source = { file, exportName: lock.exportName, find: finderOf(endpoints, seen) }
   const [hasToken, hasValidity] = [functions.has('token'), functions.has('validUntil')]
@@ -177,7 +182,7 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       ? {
           ...queueWorker(source, addEveryMsOf(lock)),
           jobQueue: lock.jobQueue ?? { takeoverMs: Infinity },
-          grantRecord: ({ redis }: { readonly redis: Servers }) => recordOn(redis),
+          grantRecord: ({ redis }: { readonly redis: Servers }) => recordOf(storedOn(redis)),
         }
       : acquiringClient(source)),
     ...(functions.has('work') ? { work } : {}),
@@ -186,10 +191,20 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       const writers = lock.hasManyKeys
         ? keysOn(redis).flatMap((name) => holdersOf(redis, name))
         : holdersOf(redis, key)
-      return isQueue ? writers.map(workerHoldOf) : writers
+      if (!isQueue) return writers
+      return writers.map((writer) => {
+        const stored = storedOn(redis).find((one) => one.writer === writer)
+        return stored === undefined ? writer : holderOf(stored)
+      })
     },
 
-    reassign: (me: Me, { redis }, isHolder) =>
-      me.session.program.life.jobs.claim(me.origin(), () => writersOn(redis), isHolder),
+    reassign(me: Me, { redis }, isHolder) {
+      const { jobs } = me.session.program.life
+      if (jobs instanceof WorkerJobs) {
+        const own = storedOn(redis).find(({ writer }) => writer.client === me.name)
+        if (own !== undefined) jobs.grants.set(me.origin().hold, identityOf(own))
+      }
+      return jobs.claim(me.origin(), () => writersOn(redis), isHolder)
+    },
   }) as unknown as AnyLock
 }

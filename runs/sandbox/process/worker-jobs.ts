@@ -1,23 +1,19 @@
 /** Decides to which hold the requests of a queue's worker belong. One loop sends them all, so the time decides, and not the caller. */
 
 import type { Origin } from '#sim'
-import { holdAfter } from '../../run/workload.ts'
 import { Jobs } from './jobs.ts'
+import { releasedGrants } from './queue-grants.ts'
 import type { Frame } from './realm.ts'
 
 /** Requests with which a worker waits for its next job. */
 const WAITING = new Set<unknown>(['blpop', 'blmove', 'bzpopmin'])
 
-/** The hold for which a request has written the key. One request may complete a job and take the next one. */
-export const workerHoldOf = (writer: Origin): Origin =>
-  writer.activity === 'releasing'
-    ? { client: writer.client, hold: holdAfter(writer.hold), activity: 'acquiring' }
-    : writer
-
 /** The jobs of a process that has one worker. */
 export class WorkerJobs extends Jobs {
   /** Functions that end the releases which are under way. */
   private readonly releases: (() => void)[] = []
+  /** The identity of the grant of each hold. */
+  readonly grants = new Map<string, string>()
   private readonly originNow: () => Origin
 
   constructor(originNow: () => Origin) {
@@ -43,7 +39,10 @@ export class WorkerJobs extends Jobs {
 
   /** A copy for each request, so that `claim` corrects only that one. */
   override originToSend(assumed: Origin): Origin {
-    return { ...assumed }
+    const origin = { ...assumed }
+    const grant = origin.activity === 'releasing' ? this.grants.get(origin.hold) : undefined
+    if (grant !== undefined) releasedGrants.set(origin, grant)
+    return origin
   }
 
   /** A worker may take the job again while its handler still runs. That grant belongs to the new call of the handler. */
