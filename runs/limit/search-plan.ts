@@ -1,5 +1,6 @@
 /** The plans of `limit`, in which every message takes the same time, and how they are run. */
 
+import { isJobQueue } from '#algorithms'
 import type { AnyLock, Fencing } from '#algorithms'
 import { SimulationError } from '#sim'
 import { filledPlan } from '../plan/defaults.ts'
@@ -28,6 +29,9 @@ export interface PlanBasis {
 /** Time for the clients to connect and to get the lock, besides their work and the pause. */
 const SPARE_MS = 60_000
 
+/** Workers that poll without a delay would keep the search busy for hours. */
+const EVENTS_OF_QUEUE = 50_000
+
 /** A plan with time for `afterMs`, and some to spare. */
 export const planWith = (
   { lock, careful, parameters, fencing, stated }: PlanBasis,
@@ -46,6 +50,7 @@ export const planWith = (
       store: fencing === undefined ? {} : { fencing },
       faults,
       horizonMs: Math.ceil(afterMs + SPARE_MS),
+      ...(isJobQueue(lock) ? { eventsMax: EVENTS_OF_QUEUE } : {}),
     }),
     stated,
   )

@@ -8,6 +8,7 @@ import { realModule } from '../../../test/helpers/real-module.ts'
 import { effectOfPause, queuePausePlan } from '../../../test/real/queue-pause.ts'
 import { diagnose } from '../../answer/diagnose.ts'
 import { drawPlan } from '../../draw/draw.ts'
+import { answerPause } from '../../limit/answer-pause.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import type { Plan, PlanInput } from '../../plan/plan.ts'
 import { run } from '../../run/run-plan.ts'
@@ -164,4 +165,10 @@ describe('the module of a job queue is refused', () => {
   it('with the error of register', () => {
     expect(() => lockOf(bullmq(ONCE, 'drainDelay: 0'))).toThrow(/drainDelay must be greater/)
   })
+})
+
+it('ends the search of limit if workers poll without a delay', () => {
+  const { finding, runs } = answerPause(packaged('groupmq'), {})
+  expect(finding.untested).toMatch(/limit of events/)
+  expect(runs).toBeLessThan(50)
 })
