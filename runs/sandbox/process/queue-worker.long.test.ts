@@ -127,6 +127,35 @@ describe('a job queue', () => {
     expect(play(lock, plan)).toMatchObject({ violated: [], why: 'finished' })
   })
 
+  it('passes the job to token, and tells a careful worker that it is lost', () => {
+    const source = bullmq()
+      .replace('(handler) =>', '(handler, lost) =>')
+      .concat(".on('lockRenewalFailed', () => lost('not renewed'))")
+    const lock = lockOf(`${source}\nexport const token = (job) => job.attemptsStarted`)
+    const plan = planOf(lock, {
+      workload: { startMs: [0, 1_000], workMs: 100_000, careful: true },
+      faults: [{ kind: 'pause', node: 'client-1', at: GRANTED, forMs: 70_000 }],
+      horizonMs: 400_000,
+    })
+    const { facts, grants } = play(lock, plan)
+    expect(grants.slice(0, 2)).toMatchObject([{ token: 1 }, { token: 2 }])
+    expect(facts).toContainEqual(
+      expect.objectContaining({ kind: 'write-skipped', why: 'not renewed' }),
+    )
+  })
+
+  it('has the requests of its own work checked', () => {
+    const lock = lockOf(`${bullmq()}
+export const work = async (job) => {
+  await fetch('http://shop/' + job.id)
+  await fetch('http://shop/' + job.id, { method: 'POST' })
+}
+export const services = { shop: () => ({ status: 200 }) }`)
+    const under = (name: string) => play(lock, planScenario(scenarioNamed(name), lock, 0) as Plan)
+    expect(under('calm').violated).toEqual([])
+    expect(under('gc-pause').violated).toContain('exclusion/effect')
+  })
+
   it('is not blamed for a producer whose connection hangs', () => {
     const lock = lockOf(bullmq())
     const stuck = { from: 'producer', to: 'redis', at: GRANTED, byMs: 900_000 }

@@ -94,26 +94,22 @@ const ADD_EVERY_MS = 1_000
 export const addEveryMsOf = ({ leaseMs }: RealLock): number =>
   Number.isFinite(leaseMs) ? Math.ceil(leaseMs / ADDS_PER_LEASE) : ADD_EVERY_MS
 
-const takeoverText = ({ takeoverMs }: JobQueue): string =>
+const workersText = (lock: RealLock, { takeoverMs }: JobQueue): readonly string[] => [
+  `Each client is a worker. A producer adds the job every ${inMs(addEveryMsOf(lock))}.`,
   Number.isFinite(takeoverMs)
     ? `When a worker crashed, another one got the job after ${inMs(takeoverMs)}.`
-    : 'When a worker crashed, no other one got the job.'
+    : 'When a worker crashed, no other one got the job.',
+]
 
 /** Describes the observed lock in sentences. */
 const stepsOf = (lock: RealLock): readonly string[] => {
   const { endpoints, voters, key, leaseMs, renews, sharesProcess, jobQueue } = lock
+  const processes = sharesProcess ? [] : ['Each client has its own process.']
   return [
     `It connects to ${endpoints.join(', ')}.`,
     `The lock is the key ${key}${voters < endpoints.length ? ` on ${endpoints.slice(0, voters).join(', ')}` : ''}, which ${Number.isFinite(leaseMs) ? `expires after ${inMs(leaseMs)}` : 'never expires'}.`,
     renews ? 'It is renewed while the lock is held.' : 'It is not renewed while the lock is held.',
-    ...(jobQueue === undefined
-      ? sharesProcess
-        ? []
-        : ['Each client has its own process.']
-      : [
-          `Each client is a worker. A producer adds the job every ${inMs(addEveryMsOf(lock))}.`,
-          takeoverText(jobQueue),
-        ]),
+    ...(jobQueue === undefined ? processes : workersText(lock, jobQueue)),
   ]
 }
 
