@@ -8,7 +8,7 @@ import type { ClientLibrary, LibraryName } from './text.ts'
 
 const LIBRARIES: readonly LibraryName[] = ['ioredis', 'redis']
 
-/** The first version of `redis` with promises and `connect()`. */
+/** The lowest major version of `redis` that has promises and `connect()`. */
 const REDIS_WITH_PROMISES = 4
 
 /** The highest major version that a version or a range names; 0 for `*`. */

@@ -346,7 +346,7 @@ export const acquire = async (key: string, ttlMs: number) =>
   (await redis.set(key, '1', 'PX', ttlMs, 'NX')) && { key }
 export const release = ({ key }: { key: string }) => redis.del(key)`,
   ],
-  ['a class that has to connect, and is told who the holder is', WITH_OWNER],
+  ['a class that has to connect, and takes the owner as an argument', WITH_OWNER],
   [
     'a class that finds its client among optional options',
     `import type { Redis } from 'ioredis'
