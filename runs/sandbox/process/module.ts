@@ -70,7 +70,7 @@ export interface RealModule {
 
 /** Whether a module is a job queue. One that exports `acquire` is a lock, whatever else it exports. */
 export const isQueueModule = ({ functions }: Pick<RealModule, 'functions'>): boolean =>
-  !functions.has('acquire') && functions.has('register')
+  !functions.has('acquire') && (functions.has('register') || functions.has('add'))
 
 type Exports = Readonly<Record<string, unknown>>
 

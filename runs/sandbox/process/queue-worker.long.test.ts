@@ -186,6 +186,10 @@ describe('the module of a job queue is refused', () => {
     expect(() => lockOf('export const register = () => {}')).toThrow(/no function "add"/)
   })
 
+  it('without register', () => {
+    expect(() => lockOf('export const add = () => {}')).toThrow(/no function "register"/)
+  })
+
   it('if its handler is never called', () => {
     const source = bullmq().replace("new Worker('jobs'", "new Worker('other'")
     expect(() => lockOf(source)).toThrow(/the handler was not called.*same queue/)
