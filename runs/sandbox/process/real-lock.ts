@@ -18,7 +18,7 @@ import { isQueueModule } from './module.ts'
 import type { RealModule } from './module.ts'
 import { callProgram, messageOf } from './running-module.ts'
 import type { Program, RealClient, RealGrant } from './running-module.ts'
-import { holderOf, identityOf, recordOf } from './queue-grants.ts'
+import { holdOfStored, grantIdentityOf, grantRecordOf } from './queue-grants.ts'
 import type { StoredGrant } from './queue-grants.ts'
 import { queueWorker } from './queue-worker.ts'
 import { WorkerJobs } from './worker-jobs.ts'
@@ -178,7 +178,7 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       ? {
           ...queueWorker(source, addEveryMsOf(lock)),
           jobQueue: lock.jobQueue ?? { takeoverMs: Infinity },
-          grantRecord: ({ redis }: { readonly redis: Servers }) => recordOf(storedOn(redis)),
+          grantRecord: ({ redis }: { readonly redis: Servers }) => grantRecordOf(storedOn(redis)),
         }
       : acquiringClient(source)),
     ...(functions.has('work') ? { work } : {}),
@@ -190,7 +190,7 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       if (!isQueue) return writers
       return writers.map((writer) => {
         const stored = storedOn(redis).find((one) => one.writer === writer)
-        return stored === undefined ? writer : holderOf(stored)
+        return stored === undefined ? writer : holdOfStored(stored)
       })
     },
 
@@ -198,7 +198,7 @@ export const realLock = (lock: RealLock, seen?: string[]): AnyLock => {
       const { jobs } = me.session.program.life
       if (jobs instanceof WorkerJobs) {
         const own = storedOn(redis).find(({ writer }) => writer.client === me.name)
-        if (own !== undefined) jobs.grants.set(me.origin().hold, identityOf(own))
+        if (own !== undefined) jobs.grants.set(me.origin().hold, grantIdentityOf(own))
       }
       return jobs.claim(me.origin(), () => writersOn(redis), isHolder)
     },
