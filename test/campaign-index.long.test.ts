@@ -14,10 +14,9 @@ import type { FuzzResult } from '../runs/campaign/fuzz-request.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
 import { storyOfPlan } from '../runs/story/rerun.ts'
-import { chromium } from './helpers/browser.ts'
 import { locksim } from './helpers/on-a-page.ts'
-import { barriersIn, chartTexts, collisionsIn, startPages } from './helpers/pages.ts'
-import type { Pages } from './helpers/pages.ts'
+import { barriersIn, chartTexts, collisionsIn } from './helpers/page-checks.ts'
+import { describePages } from './helpers/pages.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'locksim-index-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -69,23 +68,16 @@ describe('fuzz --html', () => {
   })
 })
 
-describe.skipIf(chromium === undefined)('the index of a campaign', () => {
-  let pages: Pages
+describePages('the index of a campaign', (pages) => {
   let brief = ''
 
   beforeAll(async () => {
-    pages = await startPages()
     brief = (await fuzz(ONE, 'one')).out
     await fuzz(SEVERAL, 'several')
   })
-  afterAll(() => pages.close())
 
-  const open = async (folder: string, options: BrowserContextOptions = {}): Promise<Page> => {
-    const { page, problems } = await pages.open('', '', { javaScriptEnabled: false, ...options })
-    await page.goto(pathToFileURL(indexOf(folder)).href)
-    expect(problems).toEqual([])
-    return page
-  }
+  const open = (folder: string, options: BrowserContextOptions = {}): Promise<Page> =>
+    pages.visit(pathToFileURL(indexOf(folder)).href, { javaScriptEnabled: false, ...options })
   const headline = async (folder: string): Promise<string> =>
     (await open(folder)).locator('h1').innerText()
 

@@ -1,61 +1,32 @@
 /** The built web site in headless Chromium: the table of locks, and the runs that it opens in the playground. */
 
 import { existsSync } from 'node:fs'
-import axe from 'axe-core'
-import { chromium as playwright } from 'playwright-core'
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { BrowserContextOptions, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { openServer } from '../bin/play/play-server.ts'
 import type { PlayServer } from '../bin/play/play-server.ts'
 import { SITE_FOLDER, siteFiles } from '../bin/play/site-files.ts'
 import { faultClasses } from '../runs/draw/classes/index.ts'
-import { chromium } from './helpers/browser.ts'
-import { PATIENCE_MS } from './helpers/pages.ts'
+import { barriersIn } from './helpers/page-checks.ts'
+import { describePages } from './helpers/pages.ts'
+import type { Pages } from './helpers/pages.ts'
 
-const missing =
-  chromium === undefined
-    ? ', for which Chromium is not installed here'
-    : existsSync(SITE_FOLDER)
-      ? ''
-      : ', which is not built'
-
-describe.skipIf(missing !== '')(`the web site${missing}`, () => {
+const site = (pages: Pages): void => {
   let server: PlayServer
-  let browser: Browser
-  const problems: string[] = []
 
   beforeAll(async () => {
     // From another path than the root, as on GitHub Pages.
     const files = [...siteFiles()].map(([path, file]) => [`/locksim${path}`, file] as const)
     server = await openServer({ files: new Map(files) }, 0)
-    browser = await playwright.launch({
-      executablePath: chromium ?? '',
-      // Chromium does not start in its sandbox as root.
-      chromiumSandbox: process.getuid?.() !== 0,
-    })
   })
-  afterAll(async () => {
-    await browser.close()
-    await server.close()
-  })
+  afterAll(() => server.close())
 
   const open = async (path: string, options: BrowserContextOptions = {}): Promise<Page> => {
-    const page = await (await browser.newContext(options)).newPage()
-    page.setDefaultTimeout(PATIENCE_MS)
-    page.on('pageerror', ({ message }) => problems.push(message))
-    page.on('console', (message) => {
-      if (['error', 'warning'].includes(message.type())) problems.push(message.text())
-    })
-    await page.goto(`${server.address}locksim/${path}`)
+    const page = await pages.visit(`${server.address}locksim/${path}`, options)
     await page.locator('h1').waitFor()
     return page
   }
-  const barriers = (page: Page): Promise<readonly string[]> =>
-    page.evaluate(
-      `(() => { ${axe.source} })(), axe.run().then(({ violations }) =>
-        violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' | ')))`,
-    )
   const rows = (page: Page) => page.locator('tbody tr[id]')
 
   it('has a table of every lock under every class of faults', async () => {
@@ -102,7 +73,7 @@ describe.skipIf(missing !== '')(`the web site${missing}`, () => {
   })
 
   it.each(['light', 'dark'] as const)('has no barriers in %s colours', async (colorScheme) => {
-    expect(await barriers(await open('locks.html#redlock', { colorScheme }))).toEqual([])
+    expect(await barriersIn(await open('locks.html#redlock', { colorScheme }))).toEqual([])
   })
 
   it('does not scroll sideways on a phone', async () => {
@@ -116,8 +87,6 @@ describe.skipIf(missing !== '')(`the web site${missing}`, () => {
     const page = await open('run.html')
     expect(await page.locator('h1.harm').innerText()).toContain('overwrote')
   })
+}
 
-  it('had no errors in all of this', () => {
-    expect(problems).toEqual([])
-  })
-})
+describePages('the web site', site, existsSync(SITE_FOLDER) ? undefined : 'which is not built')

@@ -1,99 +1,109 @@
-/** Opens pages in headless Chromium, and collects everything that goes wrong in them. */
+/** Tests that open pages in headless Chromium. Each has its own pages, and fails if one of them reports an error. */
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
-import type axeCore from 'axe-core'
 import { chromium as playwright } from 'playwright-core'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
+import { afterEach, beforeAll, describe, expect } from 'vitest'
 import { chromium } from './browser.ts'
 
-/** A browser with a folder for pages. */
+/** The pages of the current test. They are closed when it ends. */
 export interface Pages {
-  /** Opens a page of this text, as a file on the disk. `problems` grows with each error in it. */
-  open(text: string, hash?: string, options?: BrowserContextOptions): Promise<Opened>
+  visit(address: string, options?: BrowserContextOptions): Promise<Page>
+  /** Opens a page of this text, as a file on the disk. */
+  open(text: string, hash?: string, options?: BrowserContextOptions): Promise<Page>
   /** Shows another text in an open page. */
-  show(page: Page, text: string, hash?: string): Promise<void>
-  close(): Promise<void>
-}
-
-/** A page, and the errors that it has had so far. */
-interface Opened {
-  readonly page: Page
+  show(page: Page, text: string): Promise<void>
+  /** The errors and warnings of these pages so far. */
   readonly problems: readonly string[]
 }
 
-const watched = (page: Page): readonly string[] => {
-  const problems: string[] = []
-  page.on('pageerror', ({ message }) => problems.push(message))
-  page.on('console', (message) => {
-    if (message.type() === 'error' || message.type() === 'warning') problems.push(message.text())
-  })
-  return problems
-}
-
 /** Only to end a test that hangs: the machine may be busy. */
-export const PATIENCE_MS = 300_000
+const PATIENCE_MS = 300_000
+const ANSWER_MAX_MS = 20_000
+const STALLED = 'Chromium has stopped drawing a page that still answers'
 
-/** Starts a browser. */
-export const startPages = async (): Promise<Pages> => {
-  const browser: Browser = await playwright.launch({ executablePath: chromium ?? 'chromium' })
-  const folder = mkdtempSync(join(tmpdir(), 'locksim-pages-'))
-  let count = 0
-  const show = async (page: Page, text: string, hash = ''): Promise<void> => {
-    const file = join(folder, `${count++}.html`)
-    writeFileSync(file, text)
-    await page.goto(`${pathToFileURL(file).href}${hash}`)
-  }
-  return {
-    show,
-    async open(text, hash, options = {}) {
-      const page = await browser.newPage(options)
-      page.setDefaultTimeout(PATIENCE_MS)
-      const problems = watched(page)
-      await show(page, text, hash)
-      return { page, problems }
-    },
-    async close() {
+const comesInTime = (answer: Promise<unknown>): Promise<boolean> =>
+  Promise.race([answer.then(() => true), delay(ANSWER_MAX_MS, false, { ref: false })])
+
+/**
+ * On a busy machine, Chromium 156 without a GPU now and then draws no further frame of a page, while all its threads sleep.
+ * Playwright waits for a frame before each click. A script of ours that hangs is no such stall: its page does not answer at all.
+ */
+const hasStalled = async (page: Page): Promise<boolean> =>
+  (await comesInTime(page.evaluate('0'))) && !(await comesInTime(page.screenshot()))
+
+/** Starts a browser for the tests of the current suite. */
+const pagesOfSuite = (): Pages => {
+  let browser: Browser
+  let folder = ''
+  let files = 0
+  const opened: Page[] = []
+  const problems: string[] = []
+
+  beforeAll(async () => {
+    browser = await playwright.launch({
+      executablePath: chromium ?? '',
+      // Chromium does not start in its sandbox as root.
+      chromiumSandbox: process.getuid?.() !== 0,
+    })
+    folder = mkdtempSync(join(tmpdir(), 'locksim-pages-'))
+    return async () => {
       await browser.close()
       rmSync(folder, { recursive: true, force: true })
-    },
+    }
+  })
+  afterEach(async ({ task }) => {
+    const suspects = task.result?.state === 'fail' ? opened : []
+    const stalls = await Promise.all(suspects.map((page) => hasStalled(page).catch(() => false)))
+    await Promise.all(opened.splice(0).map((page) => page.close()))
+    expect(problems.splice(0)).toEqual([])
+    if (stalls.includes(true)) throw new Error(STALLED)
+  })
+
+  const addressOfText = (text: string): string => {
+    const file = join(folder, `${files++}.html`)
+    writeFileSync(file, text)
+    return pathToFileURL(file).href
+  }
+  const visit: Pages['visit'] = async (address, options) => {
+    const page = await browser.newPage(options)
+    opened.push(page)
+    page.setDefaultTimeout(PATIENCE_MS)
+    page.on('pageerror', ({ message }) => problems.push(message))
+    page.on('console', (message) => {
+      if (['error', 'warning'].includes(message.type())) problems.push(message.text())
+    })
+    await page.goto(address)
+    return page
+  }
+  return {
+    problems,
+    visit,
+    open: (text, hash = '', options) => visit(addressOfText(text) + hash, options),
+    show: async (page, text) => void (await page.goto(addressOfText(text))),
   }
 }
 
-/** What axe-core finds wrong with a page for people with disabilities. */
-export const barriersIn = async (page: Page): Promise<readonly string[]> => {
-  await page.addScriptTag({ content: readFileSync(AXE, 'utf8') })
-  return page.evaluate(async () => {
-    const { axe } = globalThis as unknown as { readonly axe: typeof axeCore }
-    const { violations } = await axe.run()
-    return violations.map(
-      ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`,
-    )
-  })
+/**
+ * A suite of tests with pages. A test is repeated, once, only if it failed and Chromium has stopped drawing one of its pages.
+ *
+ * @param lacking why the suite cannot run here, even with Chromium
+ */
+export const describePages = (
+  name: string,
+  define: (pages: Pages) => void,
+  lacking?: string,
+): void => {
+  const reason = chromium === undefined ? 'for which Chromium is not installed here' : lacking
+  describe.skipIf(reason !== undefined)(
+    `${name}${reason === undefined ? '' : `, ${reason}`}`,
+    { retry: { count: 1, condition: new RegExp(STALLED) } },
+    () => {
+      define(pagesOfSuite())
+    },
+  )
 }
-
-/** The texts that the charts of a page show. */
-export const chartTexts = (page: Page): Promise<readonly string[]> =>
-  page.locator('svg.chart:visible text').allTextContents()
-
-/** The red texts and the results such as `1, not 2` that touch another text, or leave their chart. */
-export const collisionsIn = (page: Page): Promise<readonly string[]> =>
-  page.evaluate(`[...document.querySelectorAll('svg.chart')].flatMap((chart) => {
-    const texts = [...chart.querySelectorAll('text')]
-    const frame = chart.getBoundingClientRect()
-    return texts
-      .filter((one) => one.matches('.alarm') || one.textContent.includes(', not '))
-      .flatMap((one) => {
-        const box = one.getBoundingClientRect()
-        const touched = texts.filter((other) => {
-          const { left, right, top, bottom } = other.getBoundingClientRect()
-          return other !== one && left < box.right && box.left < right && top < box.bottom - 2 && box.top + 2 < bottom
-        })
-        const outside = box.left < frame.left - 1 || box.right > frame.right + 1 ? ['the edge'] : []
-        return [...touched.map((other) => other.textContent), ...outside].map((what) => one.textContent + ' touches ' + what)
-      })
-  })`)
-
-const AXE = join(import.meta.dirname, '../../node_modules/axe-core/axe.min.js')
