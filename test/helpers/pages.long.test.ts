@@ -1,44 +1,59 @@
-/** When a test with pages fails, and when it is repeated. A second try would pass. */
+/** When a test with pages fails, and when it is repeated. */
 
 import type { Page } from 'playwright-core'
-import { expect, it, vi } from 'vitest'
-import type { TestContext } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { describePages } from './pages.ts'
-
-const isFirstTry = ({ task }: TestContext): boolean => !task.result?.retryCount
 
 /** Chromium cannot be made to stall. This is what a page does when it has. */
 const stall = (page: Page): void =>
   void vi.spyOn(page, 'screenshot').mockReturnValue(new Promise(() => undefined))
 
+const hang = (page: Page): void => void page.evaluate('for (;;);').catch(() => undefined)
+
+const WRONG = '<title>Wrong</title>'
+const RIGHT = '<title>Right</title>'
+
+const FAILURES = [
+  { what: 'a page that is drawn', text: WRONG, why: 'Wrong', tries: 1 },
+  { what: 'a page without JavaScript', text: WRONG, scripts: false, why: 'Wrong', tries: 1 },
+  { what: 'a page whose script hangs', text: WRONG, harm: hang, why: 'Wrong', tries: 1 },
+  { what: 'a stalled page', text: WRONG, harm: stall, why: 'has stopped drawing', tries: 2 },
+  {
+    what: 'a stalled page with an error',
+    text: `${WRONG}<script>missing()</script>`,
+    harm: stall,
+    why: 'missing is not defined',
+    tries: 1,
+  },
+  {
+    what: 'a page with a warning',
+    text: `${RIGHT}<script>console.warn('careful')</script>`,
+    why: 'careful',
+    tries: 1,
+  },
+]
+
 describePages('a test with pages', (pages) => {
-  it('is repeated if it fails on a page that gets no more frames', async (context) => {
-    stall(await pages.open(''))
-    expect(isFirstTry(context)).toBe(false)
+  it('passes if its first page stalls and the second is right', async ({ task }) => {
+    const page = await pages.open(task.result?.retryCount ? RIGHT : WRONG)
+    stall(page)
+    expect(await page.title()).toBe('Right')
   })
 
-  it.fails.for([true, false])(
-    'is not repeated if it fails on a page that is drawn (JavaScript: %s)',
-    async (javaScriptEnabled, context) => {
-      await pages.open('', '', { javaScriptEnabled })
-      expect(isFirstTry(context)).toBe(false)
-    },
-  )
+  describe.for(FAILURES)('on $what', ({ text, scripts = true, harm, why, tries }) => {
+    const reasons: unknown[] = []
 
-  it.fails('is not repeated if a script of its page hangs', async (context) => {
-    const page = await pages.open('')
-    void page.evaluate('for (;;);').catch(() => undefined)
-    expect(isFirstTry(context)).toBe(false)
-  })
+    // `fails` accepts any failure, so the next test checks the reason of each try.
+    it.fails('fails', async ({ onTestFailed }) => {
+      onTestFailed(({ task }) => void reasons.push(task.result?.errors?.at(-1)?.message))
+      const page = await pages.open(text, '', { javaScriptEnabled: scripts })
+      const title = await page.title()
+      harm?.(page)
+      expect(title).toBe('Right')
+    })
 
-  it.fails('is not repeated if its page has reported an error', async (context) => {
-    if (isFirstTry(context)) stall(await pages.open('<script>missing()</script>'))
-    expect(isFirstTry(context)).toBe(false)
-  })
-
-  it.fails('fails if its page writes a warning to the console', async (context) => {
-    const script = isFirstTry(context) ? '<script>console.warn("careful")</script>' : ''
-    const page = await pages.open(`<title>Fine</title>${script}`)
-    expect(await page.title()).toBe('Fine')
+    it(`was tried ${tries === 1 ? 'once' : 'twice'}, and says why it failed`, () => {
+      expect(reasons).toEqual(Array.from({ length: tries }, () => expect.stringContaining(why)))
+    })
   })
 })
