@@ -1,0 +1,35 @@
+/** The two ways in which SQL text fails: with an error of PostgreSQL, or because locksim does not model it. */
+
+import { SimulationError } from '../../../kernel/index.ts'
+
+/** The fields of an error besides its code and text (manual, protocol-error-fields). */
+export interface ErrorDetails {
+  readonly detail?: string
+  readonly table?: string
+  readonly column?: string
+  readonly constraint?: string
+}
+
+/** An error that the client gets. It is no `Error`, because locks cause many, and a stack takes longer than a statement. */
+export class SqlError {
+  /** The SQLSTATE. */
+  readonly code: string
+  readonly text: string
+  readonly details: ErrorDetails
+
+  constructor(code: string, text: string, details: ErrorDetails = {}) {
+    this.code = code
+    this.text = text
+    this.details = details
+  }
+}
+
+/** Fails the statement. */
+export const raise = (code: string, text: string, details?: ErrorDetails): never => {
+  throw new SqlError(code, text, details)
+}
+
+/** Ends the run. `what` completes "it uses …". */
+export const unmodelled = (what: string): never => {
+  throw new SimulationError(`it uses ${what}, which locksim's PostgreSQL does not model`)
+}

@@ -1,0 +1,363 @@
+/** The trees of SQL statements: those of PostgreSQL's parser in the JSON of libpg-query 18, without positions. */
+
+// The parser accepts only what these types can express, and the server executes every field of them. So no clause is ever ignored.
+
+/** A name or a word. */
+export interface Word {
+  readonly String: { readonly sval: string }
+}
+
+interface Listed<Item> {
+  readonly List: { readonly items: readonly Item[] }
+}
+
+/** A literal. The JSON leaves out 0 and false. Whole numbers beyond 32 bits are `fval`. */
+export interface Literal {
+  readonly isnull?: true
+  readonly ival?: { readonly ival?: number }
+  readonly fval?: { readonly fval: string }
+  readonly sval?: { readonly sval?: string }
+  readonly boolval?: { readonly boolval?: boolean }
+}
+
+export interface TypeName {
+  readonly names: readonly Word[]
+  /** Its length or precision; for `interval '1' second`, the mask of its fields. */
+  readonly typmods?: readonly { readonly A_Const: Literal }[]
+  readonly typemod: -1
+  /** `[]` after the name. */
+  readonly arrayBounds?: readonly { readonly Integer: { readonly ival: -1 } }[]
+}
+
+export type Operation = { readonly name: readonly Word[] } & (
+  | { readonly kind: 'AEXPR_OP'; readonly lexpr?: Term; readonly rexpr: Term }
+  | {
+      readonly kind:
+        | 'AEXPR_DISTINCT'
+        | 'AEXPR_NOT_DISTINCT'
+        | 'AEXPR_NULLIF'
+        | 'AEXPR_LIKE'
+        | 'AEXPR_OP_ANY'
+      readonly lexpr: Term
+      readonly rexpr: Term
+    }
+  | {
+      readonly kind: 'AEXPR_IN' | 'AEXPR_BETWEEN' | 'AEXPR_NOT_BETWEEN'
+      readonly lexpr: Term
+      readonly rexpr: Listed<Term>
+    }
+)
+
+export interface FunctionCall {
+  readonly funcname: readonly Word[]
+  readonly args?: readonly (Term | { readonly NamedArgExpr: NamedArgument })[]
+  /** `count(*)`. */
+  readonly agg_star?: true
+  /** `COERCE_SQL_SYNTAX` for EXTRACT and AT TIME ZONE. */
+  readonly funcformat: 'COERCE_EXPLICIT_CALL' | 'COERCE_SQL_SYNTAX'
+}
+
+interface NamedArgument {
+  readonly arg: Term
+  readonly name: string
+  readonly argnumber: -1
+}
+
+/** A SELECT within an expression: EXISTS, one value, or `x IN (SELECT …)`. */
+export type Subquery = { readonly subselect: { readonly SelectStmt: Select } } & (
+  | { readonly subLinkType: 'EXISTS_SUBLINK' | 'EXPR_SUBLINK' }
+  | { readonly subLinkType: 'ANY_SUBLINK'; readonly testexpr: Term }
+)
+
+export interface Case {
+  readonly arg?: Term
+  readonly args: readonly { readonly CaseWhen: { readonly expr: Term; readonly result: Term } }[]
+  readonly defresult?: Term
+}
+
+/** The kinds of expressions. */
+export interface Terms {
+  readonly A_Const: Literal
+  readonly ParamRef: { readonly number: number }
+  /** One or two names; only the last may be a star. */
+  readonly ColumnRef: { readonly fields: readonly (Word | { readonly A_Star: object })[] }
+  readonly TypeCast: { readonly arg: Term; readonly typeName: TypeName }
+  readonly A_Expr: Operation
+  readonly BoolExpr: {
+    readonly boolop: 'AND_EXPR' | 'OR_EXPR' | 'NOT_EXPR'
+    readonly args: readonly Term[]
+  }
+  readonly NullTest: { readonly arg: Term; readonly nulltesttype: 'IS_NULL' | 'IS_NOT_NULL' }
+  readonly BooleanTest: {
+    readonly arg: Term
+    readonly booltesttype: 'IS_TRUE' | 'IS_NOT_TRUE' | 'IS_FALSE' | 'IS_NOT_FALSE'
+  }
+  readonly FuncCall: FunctionCall
+  readonly SQLValueFunction: {
+    readonly op: 'SVFOP_CURRENT_TIMESTAMP' | 'SVFOP_LOCALTIMESTAMP' | 'SVFOP_CURRENT_SCHEMA'
+    readonly typmod: -1
+  }
+  readonly CoalesceExpr: { readonly args: readonly Term[] }
+  readonly MinMaxExpr: { readonly op: 'IS_GREATEST' | 'IS_LEAST'; readonly args: readonly Term[] }
+  readonly CaseExpr: Case
+  readonly SubLink: Subquery
+  /** DEFAULT. */
+  readonly SetToDefault: object
+}
+
+/** An object with exactly one of these fields. */
+type OneOf<Kinds> = { [Kind in keyof Kinds]: Pick<Kinds, Kind> }[keyof Kinds]
+
+/** An expression. */
+export type Term = OneOf<Terms>
+
+export interface Relation {
+  readonly schemaname?: string
+  readonly relname: string
+  readonly inh: true
+  readonly relpersistence: 'p'
+  readonly alias?: { readonly aliasname: string }
+}
+
+/** An entry of FROM or USING. */
+export type From =
+  | { readonly RangeVar: Relation }
+  | {
+      readonly RangeSubselect: {
+        readonly subquery: { readonly SelectStmt: Select }
+        readonly alias: { readonly aliasname: string }
+      }
+    }
+
+/** An entry of the list of a SELECT, or of RETURNING. */
+export interface Output {
+  readonly ResTarget: { readonly name?: string; readonly val: Term }
+}
+
+/** `column = value`. */
+export interface Assignment {
+  readonly ResTarget: { readonly name: string; readonly val: Term }
+}
+
+export interface With {
+  readonly ctes: readonly {
+    readonly CommonTableExpr: {
+      readonly ctename: string
+      readonly ctematerialized: 'CTEMaterializeDefault' | 'CTEMaterializeAlways'
+      readonly ctequery: DataStatement
+    }
+  }[]
+}
+
+export interface SortBy {
+  readonly node: Term
+  readonly sortby_dir: 'SORTBY_DEFAULT' | 'SORTBY_ASC' | 'SORTBY_DESC'
+  readonly sortby_nulls: 'SORTBY_NULLS_DEFAULT' | 'SORTBY_NULLS_FIRST' | 'SORTBY_NULLS_LAST'
+}
+
+export interface Locking {
+  readonly strength: 'LCS_FORUPDATE' | 'LCS_FORNOKEYUPDATE' | 'LCS_FORSHARE'
+  readonly waitPolicy: 'LockWaitBlock' | 'LockWaitSkip' | 'LockWaitError'
+}
+
+interface Plain {
+  readonly limitOption: 'LIMIT_OPTION_DEFAULT' | 'LIMIT_OPTION_COUNT'
+  readonly op: 'SETOP_NONE'
+}
+
+export interface Select extends Plain {
+  readonly withClause?: With
+  readonly targetList?: readonly Output[]
+  readonly fromClause?: readonly From[]
+  readonly whereClause?: Term
+  readonly sortClause?: readonly { readonly SortBy: SortBy }[]
+  readonly limitCount?: Term
+  readonly limitOffset?: Term
+  readonly lockingClause?: readonly [{ readonly LockingClause: Locking }]
+}
+
+/** VALUES, only as the rows of an INSERT. */
+export interface Values extends Plain {
+  readonly valuesLists: readonly Listed<Term>[]
+}
+
+/** A column of an index. */
+export interface IndexColumn {
+  readonly IndexElem: {
+    readonly name: string
+    readonly ordering: SortBy['sortby_dir']
+    readonly nulls_ordering: 'SORTBY_NULLS_DEFAULT'
+  }
+}
+
+export interface OnConflict {
+  readonly action: 'ONCONFLICT_NOTHING' | 'ONCONFLICT_UPDATE'
+  readonly infer?: {
+    readonly indexElems?: readonly IndexColumn[]
+    readonly whereClause?: Term
+    readonly conname?: string
+  }
+  readonly targetList?: readonly Assignment[]
+  readonly whereClause?: Term
+}
+
+/** What INSERT, UPDATE and DELETE have in common. */
+export interface Modification {
+  readonly withClause?: With
+  readonly relation: Relation
+  readonly returningClause?: { readonly exprs: readonly Output[] }
+}
+
+export interface Insert extends Modification {
+  readonly cols?: readonly { readonly ResTarget: { readonly name: string } }[]
+  /** Missing for DEFAULT VALUES. */
+  readonly selectStmt?: { readonly SelectStmt: Select | Values }
+  readonly onConflictClause?: OnConflict
+  readonly override: 'OVERRIDING_NOT_SET'
+}
+
+export interface Update extends Modification {
+  readonly targetList: readonly Assignment[]
+  readonly fromClause?: readonly From[]
+  readonly whereClause?: Term
+}
+
+export interface Delete extends Modification {
+  readonly usingClause?: readonly From[]
+  readonly whereClause?: Term
+}
+
+interface DataStatements {
+  readonly SelectStmt: Select
+  readonly InsertStmt: Insert
+  readonly UpdateStmt: Update
+  readonly DeleteStmt: Delete
+}
+
+/** A statement that reads or changes rows. */
+export type DataStatement = OneOf<DataStatements>
+
+/** A constraint of a column or of a table. */
+export interface Constraint {
+  readonly contype:
+    | 'CONSTR_NULL'
+    | 'CONSTR_NOTNULL'
+    | 'CONSTR_DEFAULT'
+    | 'CONSTR_IDENTITY'
+    | 'CONSTR_CHECK'
+    | 'CONSTR_PRIMARY'
+    | 'CONSTR_UNIQUE'
+  readonly conname?: string
+  /** Of DEFAULT and CHECK. */
+  readonly raw_expr?: Term
+  /** The columns of a table's key. */
+  readonly keys?: readonly Word[]
+  /** Of an identity: ALWAYS or BY DEFAULT. */
+  readonly generated_when?: 'a' | 'd'
+  readonly is_enforced?: true
+  readonly initially_valid?: true
+}
+
+export interface ColumnDefinition {
+  readonly colname: string
+  readonly typeName: TypeName
+  readonly is_local: true
+  readonly constraints?: readonly { readonly Constraint: Constraint }[]
+}
+
+export interface CreateTable {
+  readonly relation: Relation
+  readonly tableElts?: readonly (
+    | { readonly ColumnDef: ColumnDefinition }
+    | { readonly Constraint: Constraint }
+  )[]
+  readonly oncommit: 'ONCOMMIT_NOOP'
+  readonly if_not_exists?: true
+}
+
+export interface CreateIndex {
+  readonly idxname?: string
+  readonly relation: Relation
+  readonly accessMethod: 'btree'
+  readonly indexParams: readonly IndexColumn[]
+  readonly whereClause?: Term
+  readonly unique?: true
+  readonly if_not_exists?: true
+}
+
+/** `ISOLATION LEVEL …`, `READ ONLY` or `READ WRITE`. */
+export interface TransactionMode {
+  readonly DefElem: {
+    readonly defname: 'transaction_isolation' | 'transaction_read_only'
+    readonly arg: { readonly A_Const: Literal }
+    readonly defaction: 'DEFELEM_UNSPEC'
+  }
+}
+
+export interface TransactionControl {
+  readonly kind:
+    | 'TRANS_STMT_BEGIN'
+    | 'TRANS_STMT_START'
+    | 'TRANS_STMT_COMMIT'
+    | 'TRANS_STMT_ROLLBACK'
+    | 'TRANS_STMT_SAVEPOINT'
+    | 'TRANS_STMT_RELEASE'
+    | 'TRANS_STMT_ROLLBACK_TO'
+  readonly options?: readonly TransactionMode[]
+  readonly savepoint_name?: string
+}
+
+/** SET and RESET. */
+export type SetVariable = { readonly is_local?: true; readonly jumble_args?: true } & (
+  | {
+      readonly kind: 'VAR_SET_VALUE'
+      readonly name: string
+      readonly args: readonly { readonly A_Const: Literal }[]
+    }
+  | { readonly kind: 'VAR_SET_DEFAULT' | 'VAR_RESET'; readonly name: string }
+  | { readonly kind: 'VAR_RESET_ALL' }
+  | {
+      readonly kind: 'VAR_SET_MULTI'
+      readonly name: 'TRANSACTION' | 'SESSION CHARACTERISTICS'
+      readonly args: readonly TransactionMode[]
+    }
+)
+
+/** Nothing depends on a table here, so both mean the same. */
+type Behaviour = 'DROP_RESTRICT' | 'DROP_CASCADE'
+
+/** The kinds of statements that are not about rows. */
+export interface Commands {
+  readonly CreateStmt: CreateTable
+  readonly IndexStmt: CreateIndex
+  readonly CreateSeqStmt: { readonly sequence: Relation; readonly if_not_exists?: true }
+  readonly CreateSchemaStmt: { readonly schemaname: string; readonly if_not_exists?: true }
+  readonly DropStmt: {
+    /** Each has one or two names. */
+    readonly objects: readonly Listed<Word>[]
+    readonly removeType: 'OBJECT_TABLE'
+    readonly behavior: Behaviour
+    readonly missing_ok?: true
+  }
+  readonly TruncateStmt: {
+    readonly relations: readonly { readonly RangeVar: Relation }[]
+    readonly behavior: Behaviour
+  }
+  readonly LockStmt: {
+    readonly relations: readonly { readonly RangeVar: Relation }[]
+    /** From 1 for ACCESS SHARE to 8 for ACCESS EXCLUSIVE. */
+    readonly mode: number
+    readonly nowait?: true
+  }
+  readonly TransactionStmt: TransactionControl
+  readonly VariableSetStmt: SetVariable
+  readonly VariableShowStmt: { readonly name: string }
+  readonly DiscardStmt: { readonly target: 'DISCARD_ALL' }
+  readonly ListenStmt: { readonly conditionname: string }
+  /** Without a name for `UNLISTEN *`. */
+  readonly UnlistenStmt: { readonly conditionname?: string }
+  readonly NotifyStmt: { readonly conditionname: string; readonly payload?: string }
+}
+
+/** A statement. */
+export type Tree = DataStatement | OneOf<Commands>
