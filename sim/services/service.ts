@@ -78,6 +78,11 @@ export interface Outbox {
   /** Closes all byte streams of real code without notice. The connections of models are not affected. */
   closeStreams?(): void
   /**
+   * Sets the TCP keepalive of one connection: the server notices a dead or unreachable client after `afterMs` in total (the idle time and
+   * all probes). `undefined` restores the plan's `network.keepaliveMs`.
+   */
+  keepAlive?(connection: Connection, afterMs: number | undefined): void
+  /**
    * States that the holders of locks may have changed, and why. `by` is the origin of the request that caused it. The run then reads the
    * service's view again. Without this call, checkers miss the change.
    */
