@@ -1,0 +1,43 @@
+/** Names the feature at which the parser stopped, for the error message. */
+
+import { setOf } from './keywords.ts'
+import type { SqlToken } from './tokens.ts'
+
+const COMMANDS =
+  setOf(`alter analyze call checkpoint close cluster comment copy create deallocate declare discard
+do drop execute explain fetch grant import load merge move prepare reassign refresh reindex revoke security table
+vacuum values`)
+
+/** Words between CREATE and the kind of object. */
+const MODIFIERS = setOf(
+  'alter create discard drop or replace temp temporary unlogged materialized global local foreign',
+)
+
+/** The first that fits is taken. */
+const PHRASES =
+  `left join,right join,full join,inner join,cross join,natural join,left outer join,join,lateral,
+group by,having,window,over,filter,within group,union,intersect,except,distinct on,select distinct,distinct,
+for key share,for update of,for share of,for no key update of,with ties,with recursive,not materialized,
+tablesample,only,where current of,overriding,collate,ilike,not ilike,similar to,escape,overlaps,is unknown,
+between symmetric,array,current_date,current_time,current_user,current_role,current_catalog,session_user,localtime,
+references,foreign key,deferrable,not deferrable,initially,exclude,nulls not distinct,generated always as,include,
+partition by,partition of,inherits,tablespace,concurrently,authorization,restart identity,and chain,commit prepared,
+rollback prepared,set constraints,set role,set transaction snapshot,show all,select into,values`
+    .split(/,\s*/)
+    .map((phrase) => phrase.split(' '))
+
+/** The feature that the token at `stop` belongs to, in the statement that begins at `first`. */
+export const featureAt = (
+  tokens: readonly SqlToken[],
+  first: number,
+  stop: number,
+): string | undefined => {
+  const wordAt = (at: number): string => (tokens[at]?.kind === 'word' ? tokens[at].text : '')
+  const command = [wordAt(first)]
+  while (MODIFIERS.has(command.at(-1) ?? '')) command.push(wordAt(first + command.length))
+  if (COMMANDS.has(wordAt(first)) && stop < first + command.length)
+    return command.join(' ').trim().toUpperCase()
+  const covers = (words: readonly string[]): boolean =>
+    words.some((_, before) => words.every((word, at) => wordAt(stop - before + at) === word))
+  return PHRASES.find(covers)?.join(' ').toUpperCase()
+}
