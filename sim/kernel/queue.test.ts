@@ -32,6 +32,22 @@ describe('event queue', () => {
     )
   })
 
+  it('keeps the order of the other events when those of one target are removed', () => {
+    const other: Target = { fire: () => undefined }
+    fc.assert(
+      fc.property(fc.array(fc.tuple(instants, fc.boolean()), { maxLength: 400 }), (events) => {
+        const [queue, expected] = [new EventQueue(), new EventQueue()]
+        events.forEach(([atMs, stays], tag) => {
+          queue.push(atMs, stays ? nobody : other, tag, undefined)
+          if (stays) expected.push(atMs, nobody, tag, undefined)
+        })
+        queue.remove(other)
+        for (const each of [queue, expected]) each.push(1, nobody, -1, undefined)
+        expect(drain(queue)).toEqual(drain(expected))
+      }),
+    )
+  })
+
   it('agrees with a sorted list when pushes and pops are mixed', () => {
     const push = instants.map((aheadMs) => ({ aheadMs }))
     const actions = fc.array(fc.oneof(push, fc.constant('pop' as const)), { maxLength: 300 })

@@ -94,6 +94,17 @@ export class EventQueue {
     return this.times[first] as number
   }
 
+  /** Removes all events of a target. It reads the whole queue, so it is only for rare cases. */
+  remove(target: Target): void {
+    const slots = [...this.near.subarray(0, this.nearSize), ...this.far.subarray(0, this.farSize)]
+    this.nearSize = 0
+    this.farSize = 0
+    for (const slot of slots) {
+      if (this.targets[slot] === target) this.free.push(slot)
+      else this.pushFar(slot)
+    }
+  }
+
   private belongsNear(atMs: number): boolean {
     if (this.farSize === 0) {
       if (this.nearSize === NEAR_MAX) this.moveLateHalf()
