@@ -13,6 +13,11 @@ export interface Socket {
    */
   send(body: unknown, origin: Origin, waiter: Waiter, source?: string): Effect<void>
   close(): Effect<void>
+  /**
+   * Turns TCP keepalive of the open connection on or off, as libuv does. `failed` gets a timeout if the probes are not answered, and a
+   * reset if the server's machine no longer knows the connection. It is not an effect, so it does not count as a step.
+   */
+  keepAlive(isOn: boolean, idleSeconds: number, failed: Waiter): void
   /** The mailbox that receives what the server pushes to `channel` on this connection. */
   channel<Message>(channel: string): Mailbox<Message>
 }

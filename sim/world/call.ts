@@ -172,6 +172,7 @@ export class Call implements Target, RequestInput<unknown> {
 
   /** Sends the request or the reply. */
   private travel(link: Link, tag: number, payload: unknown): void {
+    this.connection.keepalive?.carries(link)
     if (link.disturbed || this.connection.isTroubled) {
       this.travelDisturbed(link, tag, payload)
       return

@@ -3,6 +3,7 @@
 import { Mailbox } from '../kernel/index.ts'
 import type { Kernel } from '../kernel/index.ts'
 import type { Connection } from '../services/index.ts'
+import type { Keepalive } from './keepalive.ts'
 import type { Link, Network } from './network.ts'
 import type { Node } from './node.ts'
 import type { Server } from './server.ts'
@@ -31,6 +32,8 @@ export class ClientConnection implements Connection {
   isDead = false
   /** Whether the client's machine has stopped sending: its process gets an error without an answer. */
   isTimedOut = false
+  /** Whether the client's keepalive has given up: its machine resets what still arrives, and does not send the end. */
+  isForgotten = false
   /** Whether the client has abandoned it: messages that were sent before still arrive. */
   isLeft = false
   /** Whether the application has closed it. It is then not opened again. */
@@ -45,6 +48,10 @@ export class ClientConnection implements Connection {
   readonly ended: (() => void) | undefined
   /** The connection that the client library opened to replace it. */
   successor: ClientConnection | undefined
+  /** The client's TCP keepalive, if its code has set one. */
+  keepalive: Keepalive | undefined
+  /** How long the server takes to notice that the client is gone, if its service has set that for this connection. */
+  serverKeepaliveMs: number | undefined
   readonly outward: Link
   readonly homeward: Link
   /** Created on demand: most connections get no push messages. */
@@ -81,6 +88,11 @@ export class ClientConnection implements Connection {
     return this.ended !== undefined
   }
 
+  /** Whether the client's machine has data that it sends again and again. */
+  get isRetransmitting(): boolean {
+    return this.outwardStream?.isWaiting === true
+  }
+
   /** The TCP stream in the direction of this link. */
   streamOn(link: Link, make: (link: Link) => Stream): Stream {
     return link === this.outward
@@ -97,6 +109,7 @@ export class ClientConnection implements Connection {
   tellBroken(): void {
     this.broken = true
     this.isTroubled = true
+    this.keepalive?.review()
   }
 
   /** Checks whether all problems are over. */

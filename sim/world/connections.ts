@@ -114,9 +114,13 @@ export class Connections {
       return link.cut || !link.to.powered ? 'lost' : 'arrives'
     }
     const stream = this.streamOn(connection, link)
-    if (!this.isHeldUp(connection, link, stream)) return 'arrives'
-    stream.keep(message, tag, payload, true)
-    return 'waits'
+    if (this.isHeldUp(connection, link, stream)) {
+      stream.keep(message, tag, payload, true)
+      return 'waits'
+    }
+    if (!connection.isForgotten || link === connection.outward) return 'arrives'
+    this.sendReset(connection)
+    return 'lost'
   }
 
   private isHeldUp(connection: ClientConnection, link: Link, stream: Stream): boolean {
@@ -133,7 +137,7 @@ export class Connections {
           // A server that only receives notices it by keepalive.
           const isClient = link === connection.outward
           if (isClient) connection.isTimedOut = true
-          this.breakOff(connection, isClient ? this.keepaliveMs : 0)
+          this.breakOff(connection, isClient ? this.keepaliveMsOf(connection) : 0)
         }),
     )
   }
@@ -151,6 +155,7 @@ export class Connections {
       if (call.connection === connection) call.reset()
     }
     this.tellClosed(connection, this.kernel.nowMs + noticedAfterMs)
+    connection.keepalive?.review()
   }
 
   /** A server closes a byte stream: requests that it has read get no reply, and later ones are reset. */
@@ -165,18 +170,74 @@ export class Connections {
 
   /** A link is cut: if this lasts, the TCP keepalive of the server at its end reports the clients as gone. */
   startKeepalive(link: Link): void {
+    for (const connection of this.over(link)) this.startOwnKeepalive(connection, link)
     if (this.datagrams) return
-    const { cutsBegun } = link
-    const look = (): void => {
-      if (!link.cut || link.cutsBegun !== cutsBegun) return
-      for (const node of [link.from, link.to]) {
-        for (const connection of this.byNode.get(node) ?? []) {
-          const other = connection.server.node
-          if (other === link.from || other === link.to) this.breakOff(connection)
-        }
+    this.ifStillCut(link, this.keepaliveMs, () => {
+      for (const connection of this.over(link)) {
+        if (connection.serverKeepaliveMs === undefined) this.breakOff(connection)
       }
+    })
+  }
+
+  /** A service sets the keepalive of one connection; undefined for the default. */
+  setServerKeepalive(connection: ClientConnection, afterMs: number | undefined): void {
+    connection.serverKeepaliveMs = afterMs
+    for (const link of [connection.outward, connection.homeward]) {
+      if (link.cut) this.startOwnKeepalive(connection, link)
     }
-    this.kernel.at(this.kernel.nowMs + this.keepaliveMs, { fire: look }, 0, undefined)
+  }
+
+  private startOwnKeepalive(connection: ClientConnection, link: Link): void {
+    const afterMs = connection.serverKeepaliveMs
+    if (afterMs === undefined || (this.datagrams && !connection.isByteStream)) return
+    this.ifStillCut(link, afterMs, () => {
+      if (connection.serverKeepaliveMs === afterMs) this.breakOff(connection)
+    })
+  }
+
+  private ifStillCut(link: Link, afterMs: number, act: () => void): void {
+    const { cutsBegun } = link
+    const fire = (): void => {
+      if (link.cut && link.cutsBegun === cutsBegun) act()
+    }
+    this.kernel.at(this.kernel.nowMs + afterMs, { fire }, 0, undefined)
+  }
+
+  private over(link: Link): readonly ClientConnection[] {
+    return [link.from, link.to]
+      .flatMap((node) => this.byNode.get(node) ?? [])
+      .filter(({ outward, homeward }) => outward === link || homeward === link)
+  }
+
+  private keepaliveMsOf(connection: ClientConnection): number {
+    return connection.serverKeepaliveMs ?? this.keepaliveMs
+  }
+
+  /** The network or a server's machine has changed: the probes of clients may fail now, or no longer. */
+  reviewKeepalives(): void {
+    for (const list of this.byNode.values()) for (const each of list) each.keepalive?.review()
+  }
+
+  /**
+   * The keepalive of a client gives up on a connection that has not worked since `sinceMs`. If its one reset is lost, the server notices
+   * only when it sends something, or by its own keepalive.
+   */
+  forget(connection: ClientConnection, sinceMs: number): void {
+    const { kernel } = this
+    connection.isForgotten = true
+    connection.tellBroken()
+    this.sendReset(connection)
+    const atMs = Math.max(kernel.nowMs, sinceMs + this.keepaliveMsOf(connection))
+    const { node } = connection.server
+    if (connection.isDead || !node.up || node.incarnation !== connection.serverIncarnation) return
+    kernel.at(atMs, { fire: () => this.breakOff(connection) }, 0, undefined)
+  }
+
+  private sendReset(connection: ClientConnection): void {
+    const { outward } = connection
+    if (outward.cut) return
+    if (outward.holding) outward.keep({ fire: () => this.breakOff(connection) }, 0, undefined)
+    else this.breakOff(connection)
   }
 
   /** The client closes a connection; the server notices after all messages that were sent before. */
@@ -192,7 +253,7 @@ export class Connections {
 
   /** Abandons a connection: messages that were sent before still arrive, and then the server sees that it is closed. */
   leave(connection: ClientConnection): void {
-    if (connection.isLeft) return
+    if (connection.isLeft || connection.isForgotten) return
     const { outward } = connection
     const stream = this.streamOn(connection, outward)
     const notice = this.closing(connection)
@@ -209,7 +270,7 @@ export class Connections {
     for (const connection of list) {
       connection.tellBroken()
       if (silent || connection.outward.holding) {
-        this.tellClosed(connection, this.kernel.nowMs + this.keepaliveMs)
+        this.tellClosed(connection, this.kernel.nowMs + this.keepaliveMsOf(connection))
       } else this.leave(connection)
     }
   }

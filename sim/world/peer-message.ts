@@ -77,6 +77,7 @@ export class PushMessage extends PeerMessage {
   override send(): void {
     const { body, connection, link, world } = this
     const { connections, kernel } = world
+    if (!connection.isDead) connection.keepalive?.carries(link)
     if (!link.disturbed && !connection.isTroubled) {
       kernel.at(link.arrivalMs(kernel.nowMs), this, ARRIVE, undefined)
       return

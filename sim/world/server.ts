@@ -1,6 +1,6 @@
 /** A server: a node that runs one service, passes inputs to it and sends its outputs. */
 
-import { LocksimBug, SimulationError, wordsOf } from '../kernel/index.ts'
+import { LocksimBug, quantise, SimulationError, wordsOf } from '../kernel/index.ts'
 import type {
   Choice,
   CommitFact,
@@ -331,6 +331,14 @@ export class Server implements Outbox {
     for (const stream of connections.streamsTo(this)) {
       connections.end(stream, new Ending(this.world, stream))
     }
+  }
+
+  keepAlive(connection: Connection, afterMs: number | undefined): void {
+    if (afterMs !== undefined && !(afterMs >= 0)) {
+      throw this.misuse(`out.keepAlive takes a time in ms or undefined, not ${afterMs}`)
+    }
+    const ms = afterMs === undefined ? undefined : quantise(afterMs)
+    this.world.connections.setServerKeepalive(connection as ClientConnection, ms)
   }
 
   changed(cause: RevokeCause, by?: Origin): void {

@@ -93,6 +93,10 @@ export class SlowDisk implements Outbox {
     this.outputs.push(() => this.server.closeStreams())
   }
 
+  keepAlive(connection: Connection, afterMs: number | undefined): void {
+    this.server.keepAlive(connection, afterMs)
+  }
+
   changed(cause: RevokeCause, by?: Origin): void {
     this.server.changed(cause, by)
   }

@@ -5,6 +5,7 @@ import type { Mailbox, Origin, Reply, Target, Waiter } from '../kernel/index.ts'
 import type { Socket } from '../services/index.ts'
 import { Call } from './call.ts'
 import type { ClientConnection } from './connection.ts'
+import { Keepalive } from './keepalive.ts'
 import type { Link } from './network.ts'
 import type { World } from './world.ts'
 
@@ -103,6 +104,12 @@ export class WorldSocket implements Socket {
       { send: () => world.connections.disconnect(connection) },
       undefined,
     )
+  }
+
+  keepAlive(isOn: boolean, idleSeconds: number, failed: Waiter): void {
+    const { connection, world } = this
+    connection.keepalive ??= new Keepalive(world, connection, failed)
+    connection.keepalive.set(isOn, idleSeconds)
   }
 
   channel<Message>(channel: string): Mailbox<Message> {

@@ -35,6 +35,7 @@ export type Order =
   | { readonly op: 'push'; readonly channel: string; readonly value: unknown }
   | { readonly op: 'tell'; readonly peer: number; readonly value: unknown }
   | { readonly op: 'close' }
+  | { readonly op: 'keepalive'; readonly afterMs: number | undefined }
 
 interface State {
   readonly heard: string[]
@@ -81,6 +82,7 @@ const obedient = (clock: 'wall' | 'monotonic' = 'wall') =>
           }
           if (body.op === 'wake') state.wakeAtMs = body.atMs
           if (body.op === 'push') out.push(connection, body.channel, body.value)
+          if (body.op === 'keepalive') out.keepAlive?.(connection, body.afterMs)
           if (body.op === 'tell') out.peer(body.peer, body.value)
           if (body.op === 'free') {
             for (const held of state.held) out.reply(held, ok('freed'))

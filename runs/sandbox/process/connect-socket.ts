@@ -1,6 +1,6 @@
 /** Connects a socket of a simulated process to the model of a server, with the service's own protocol over the simulated network. */
 
-import { services } from '#sim'
+import { note, services } from '#sim'
 import type { AnyService, Line, Reply, ServiceName, Waiter } from '#sim'
 import { isUpkeep } from '../../story/message-rows.ts'
 import type { Heard, Pipe } from './outside.ts'
@@ -98,8 +98,14 @@ export const connect = (
     else fail(error)
   })
   life.asked.push(() => socket.open(opened))
+  const probesFailed = waiterFor(life, frame, (reply) => {
+    const error = errorOf(reply) as string
+    life.asked.push(() => note(`TCP keepalive ends its connection to ${socket.server}: ${error}`))
+    fail(error)
+  })
   return {
     write: (bytes) => take(bytes.toString('latin1')),
+    keepAlive: (isOn, idleSeconds) => socket.keepAlive(isOn, idleSeconds, probesFailed),
     end() {
       hasEnded = true
       endIfDone()

@@ -23,6 +23,7 @@ export class Links {
     return {
       write: (bytes) => link.thing?.write(bytes),
       request: pipe.request && ((request) => link.thing?.request?.(request)),
+      keepAlive: (isOn, idleSeconds) => link.thing?.keepAlive?.(isOn, idleSeconds),
       end: () => link.thing?.end(),
       close: () => link.thing?.close(),
     }

@@ -31,6 +31,8 @@ export interface Pipe {
   write(bytes: Buffer): void
   /** Sends an HTTP request as soon as the connection is open. Only connections to services have it. */
   readonly request?: ((request: HttpRequest) => void) | undefined
+  /** Turns TCP keepalive of the open connection on or off. Only connections to the servers of a lock have it. */
+  keepAlive?(isOn: boolean, idleSeconds: number): void
   /** Ends the writing side: the server replies to what it has received, and then closes the connection. */
   end(): void
   close(): void
