@@ -3,6 +3,7 @@
 import { CONNECTION_BREAKS } from '#sim'
 import type { TraceEvent } from '#sim'
 import { nodesText } from './nodes-text.ts'
+import { briefSqlText, isSqlQuery, sqlText } from './sql-text.ts'
 
 type Sent = Extract<TraceEvent, { readonly kind: 'request-sent' }>
 
@@ -36,7 +37,17 @@ const valueText = (value: unknown): string => {
 }
 
 // Fields that only checkers and client libraries read.
-const SILENT = new Set(['op', 'kind', 'type', 'number', 'after', 'asBoolean', 'ownedIf', 'origin'])
+const SILENT = new Set([
+  'op',
+  'kind',
+  'type',
+  'number',
+  'after',
+  'asBoolean',
+  'ownedIf',
+  'origin',
+  'messages',
+])
 
 const shorten = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
 
@@ -47,6 +58,7 @@ const operationOf = (body: Readonly<Record<string, unknown>>): string => {
 
 /** The name of a request in a sentence: `"write"`. */
 export const operationText = (body: unknown): string => {
+  if (isSqlQuery(body)) return `"${sqlText(body).split(' ', 1).join().toUpperCase()}"`
   const operation = isObject(body) ? operationOf(body) : 'request'
   return operation === 'request' ? 'a request' : `"${operation}"`
 }
@@ -65,6 +77,7 @@ export const isShownByParticipant = (node: string, body: unknown): boolean =>
 
 /** A short form of a request: `set lock client-1 NX pxMs 10000`. */
 export const requestText = (body: unknown): string => {
+  if (isSqlQuery(body)) return sqlText(body)
   if (!isObject(body)) return valueText(body)
   const words = [operationOf(body)]
   for (const [name, value] of Object.entries(body)) {
@@ -83,6 +96,7 @@ const DISTINCTIVE = ['script', 'condition', 'path', 'mode', 'watch', 'name', 'st
 
 /** The shortest form of a request: `set NX`. */
 const briefText = (body: unknown): string => {
+  if (isSqlQuery(body)) return briefSqlText(body)
   if (!isObject(body)) return valueText(body)
   const words = DISTINCTIVE.filter((name) => typeof body[name] === 'string').map((name) =>
     valueText(body[name]),
@@ -96,6 +110,7 @@ const answerText = (value: unknown): string => {
   if (Array.isArray(value) && value.length === 0) return 'empty'
   if (Array.isArray(value) && value.length > 1) return `${value.length} items`
   if (!isObject(value) || Array.isArray(value)) return valueText(value)
+  if (typeof value['summary'] === 'string') return shorten(value['summary']) || 'ok'
   if (!('zxid' in value)) return typeof value['path'] === 'string' ? valueText(value['path']) : 'ok'
   return typeof value['code'] === 'string' ? value['code'] : answerText(value['value'])
 }

@@ -1,0 +1,51 @@
+/** A request of real code to PostgreSQL as text: its SQL in one line, with the values in place of `$1`, `$2` …. */
+
+/** A query as it is in a trace. */
+export interface SqlQuery {
+  readonly kind: 'query'
+  readonly statement: string
+  readonly messages?: readonly { readonly type: string; readonly parameters?: readonly unknown[] }[]
+}
+
+export const isSqlQuery = (body: unknown): body is SqlQuery =>
+  (body as Partial<SqlQuery> | null | undefined)?.kind === 'query' &&
+  typeof (body as Partial<SqlQuery>).statement === 'string'
+
+const VALUE_MAX = 30
+/** In a story, a longer statement would fill many lines of a terminal. */
+const BRIEF_MAX = 100
+
+const UUID = /^([\da-f]{8})-[\da-f-]{27}$/
+/** Texts and quoted names stay as they are. */
+const PARTS = /'[^']*'|"[^"]*"|(?:\s|--[^\n]*|\/\*[^]*?\*\/)+|\$(\d+)/g
+
+const literalOf = (value: unknown): string => {
+  if (typeof value !== 'string') return 'NULL'
+  if (/^-?\d+(?:\.\d+)?$/.test(value)) return value
+  const text = value.replace(UUID, '$1…')
+  return `'${text.length > VALUE_MAX ? `${text.slice(0, VALUE_MAX - 1)}…` : text}'`
+}
+
+/** The whole statement. */
+export const sqlText = ({ statement, messages = [] }: SqlQuery): string => {
+  const values = messages.find(({ type }) => type === 'bind')?.parameters ?? []
+  return statement
+    .replace(PARTS, (part, number: string | undefined) => {
+      if (number === undefined) return /^['"]/.test(part) ? part : ' '
+      return Number(number) <= values.length ? literalOf(values[Number(number) - 1]) : part
+    })
+    .trim()
+    .replace(/ ?;$/, '')
+}
+
+/** The same for a story. A long statement loses its lists of columns, and then its middle: its condition is at the end. */
+export const briefSqlText = (query: SqlQuery): string => {
+  const whole = sqlText(query)
+  if (whole.length <= BRIEF_MAX) return whole
+  const text = whole.replace(/^(insert into \S+?) ?\([^()]*\)/i, '$1')
+  if (text.length <= BRIEF_MAX) return text
+  const half = BRIEF_MAX / 2
+  const head = text.slice(0, half + 1).replace(/ \S*$/, '')
+  const tail = text.slice(-half - 1).replace(/^\S* /, '')
+  return `${head} … ${tail}`
+}
