@@ -1,6 +1,6 @@
 /** Remembers which client a command or callback belongs to, because client libraries keep them in queues and lists. */
 
-import { replaceMethod } from './library-patch.ts'
+import { inFrame, replaceMethod } from './library-patch.ts'
 import type { FrameHolder, LibraryExports, LibraryPatches, LibraryMethod } from './library-patch.ts'
 import type { AsJob } from './outside.ts'
 import type { Frame } from './realm.ts'
@@ -14,20 +14,6 @@ interface Kept {
 /** Stores the frame of a command when it is first seen. */
 const remember = (place: FrameHolder, command: Kept): Frame | undefined =>
   (command[FRAME] ??= place.frame)
-
-const inFrame = <Result>(
-  place: FrameHolder,
-  frame: Frame | undefined,
-  body: () => Result,
-): Result => {
-  const before = place.frame
-  place.frame = frame
-  try {
-    return body()
-  } finally {
-    place.frame = before
-  }
-}
 
 /** Runs a method that takes a command in the frame in which the command was created. */
 const onBehalf = (owner: object | undefined, name: string, place: FrameHolder): void =>
@@ -168,7 +154,7 @@ const ofSubscriber = ({ PubSub }: LibraryExports, place: FrameHolder): void => {
   replaceListener('unsubscribe', (listener) => standIns.get(listener) ?? listener)
 }
 
-/** How to follow commands and callbacks in each client library. */
+/** How to follow commands and callbacks in each client library of Redis. */
 export const ATTRIBUTION: LibraryPatches = {
   'ioredis/built/Redis.js': ofIoredis,
   'ioredis/built/Command.js': ofCommand,

@@ -19,6 +19,21 @@ export type LibraryPatches = Readonly<
   Record<string, (exports: LibraryExports, place: FrameHolder) => void>
 >
 
+/** Runs a function in a frame. */
+export const inFrame = <Result>(
+  place: FrameHolder,
+  frame: Frame | undefined,
+  body: () => Result,
+): Result => {
+  const before = place.frame
+  place.frame = frame
+  try {
+    return body()
+  } finally {
+    place.frame = before
+  }
+}
+
 /** Replaces a method, if this version of the library has it. */
 export const replaceMethod = (
   owner: object | undefined,
