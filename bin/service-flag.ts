@@ -1,6 +1,8 @@
 /** `--service`: what the user's own servers are like. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { services } from '#sim'
+import type { ServiceName } from '#sim'
 import { msOfDuration } from '../runs/plan/read-duration.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { checkStated } from '../runs/plan/service-options.ts'
@@ -20,6 +22,14 @@ const valueOf = (name: string, text: string): StatedOptions[string] => {
   return (name.endsWith('Ms') ? msOfDuration(text) : undefined) ?? text
 }
 
+/** An option may have its service in front, as in a plan: `sql.pooler`. */
+const withoutService = (text: string): string =>
+  text.replace(/^(\w+)\.(\w+)/, (whole, service: string, name: string) =>
+    Object.hasOwn(services, service) && name in services[service as ServiceName].options
+      ? name
+      : whole,
+  )
+
 /**
  * The part of a request that the option gives; empty without it. The options are checked if the locks are known already.
  *
@@ -31,7 +41,7 @@ export const askService = (
 ): { readonly service?: StatedOptions } => {
   if (written === undefined) return {}
   const entries = written.map((one) => {
-    const [, name, text] = /^([^=]+)=(.*)$/s.exec(one) ?? []
+    const [, name, text] = /^([^=]+)=(.*)$/s.exec(withoutService(one)) ?? []
     if (name !== undefined && text !== undefined) return [name, valueOf(name, text)] as const
     throw new InputError(`--service: found "${one}", expected name=value, e.g. persistence=always`)
   })

@@ -90,14 +90,18 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
   return [{ brief, plan: checked, text: `let the store check ${what}`, options }]
 }
 
-const disk: Candidates = ({ lock }) => [
-  {
-    text: 'let the server write to disk before it answers (in Redis: appendfsync always)',
-    brief: 'appendfsync always',
-    options: '--service persistence=always',
-    plan: (plan) => withDurableServers(lock, plan),
-  },
-]
+/** A database always does that, whatever a cache beside it does. */
+const disk: Candidates = ({ lock }) =>
+  lock.scales === 'sql'
+    ? []
+    : [
+        {
+          text: 'let the server write to disk before it answers (in Redis: appendfsync always)',
+          brief: 'appendfsync always',
+          options: '--service persistence=always',
+          plan: (plan) => withDurableServers(lock, plan),
+        },
+      ]
 
 const KEEPALIVE_MS = 10_000
 

@@ -65,6 +65,8 @@ export const failover = defineScenario({
     if (setup.servers.length > 0 && setup.algorithm.scales === undefined) {
       return { skip: 'it runs on a fixed number of servers, none of them a replica' }
     }
+    // A lock in the database may use Redis as a cache.
+    if (setup.algorithm.scales === 'sql') return replicated(setup, 'sql', 'database')
     if (nodesOf(setup, 'redis').length > 0) return replicated(setup, 'redis', 'redis')
     if (nodesOf(setup, 'sql').length > 0) return replicated(setup, 'sql', 'database')
     return { skip: 'it has no servers' }

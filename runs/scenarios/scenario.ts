@@ -78,7 +78,8 @@ export const NO_REQUEST_OF_WORKERS = {
  * Whether the servers are independent, so that the lock needs a majority of them. A group whose members replicate each
  * other counts as one server.
  */
-export const isQuorum = (setup: LockSetup): boolean => nodesOf(setup, 'redis').length >= 3
+export const isQuorum = (setup: LockSetup): boolean =>
+  setup.algorithm.scales !== 'sql' && nodesOf(setup, 'redis').length >= 3
 
 /** The first servers, just enough for a majority. */
 export const firstMajority = ({ servers }: LockSetup): readonly string[] =>
