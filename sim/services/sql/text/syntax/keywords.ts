@@ -19,7 +19,9 @@ json_scalar json_serialize json_table json_value least merge_action national nch
 out overlay position precision real row setof smallint substring time timestamp treat trim values varchar
 xmlattributes xmlconcat xmlelement xmlexists xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable`
 
-const NEED_AS = `char character day filter hour minute month over precision second varying within without year`
+/** `at` and `operator` need it only after some operators. */
+const NEED_AS = `at char character day filter hour minute month operator over precision second varying within
+without year`
 
 /** For each use of a name, the words that need quotes there. */
 export const EXCLUDED_WORDS = {

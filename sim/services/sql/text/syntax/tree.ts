@@ -33,11 +33,7 @@ export type Operation = { readonly name: readonly Word[] } & (
   | { readonly kind: 'AEXPR_OP'; readonly lexpr?: Term; readonly rexpr: Term }
   | {
       readonly kind:
-        | 'AEXPR_DISTINCT'
-        | 'AEXPR_NOT_DISTINCT'
-        | 'AEXPR_NULLIF'
-        | 'AEXPR_LIKE'
-        | 'AEXPR_OP_ANY'
+        'AEXPR_DISTINCT' | 'AEXPR_NOT_DISTINCT' | 'AEXPR_NULLIF' | 'AEXPR_LIKE' | 'AEXPR_OP_ANY'
       readonly lexpr: Term
       readonly rexpr: Term
     }
@@ -268,8 +264,7 @@ export interface ColumnDefinition {
 export interface CreateTable {
   readonly relation: Relation
   readonly tableElts?: readonly (
-    | { readonly ColumnDef: ColumnDefinition }
-    | { readonly Constraint: Constraint }
+    { readonly ColumnDef: ColumnDefinition } | { readonly Constraint: Constraint }
   )[]
   readonly oncommit: 'ONCOMMIT_NOOP'
   readonly if_not_exists?: true

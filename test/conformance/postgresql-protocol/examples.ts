@@ -1,0 +1,127 @@
+/** Sessions that chance would not draw: timers, signals, startup settings, binary parameters, and what packages send. */
+
+import { OTHER_PID } from './steps.ts'
+import type { Query, Sequence, Side, Step } from './steps.ts'
+
+const on =
+  (client: Side) =>
+  (sql: string, more: Omit<Query, 'client' | 'sql'> = {}): Query => ({ client, sql, ...more })
+const [a, b] = [on(0), on(1)]
+
+const ROWS = a(
+  "CREATE TABLE t (k text PRIMARY KEY, n int); INSERT INTO t VALUES ('x', 1), ('y', 2)",
+)
+const bump = (key: string): string => `UPDATE t SET n = n + 1 WHERE k = '${key}' RETURNING n`
+const LOCK = 'SELECT pg_advisory_lock(1)'
+const TRY = 'SELECT pg_try_advisory_lock(1)'
+const withRows = (...steps: readonly Step[]): Sequence => ({ steps: [ROWS, ...steps] })
+
+const waitsFor = (first: string, second: string): Sequence =>
+  withRows(
+    ...['ROLLBACK', 'COMMIT'].flatMap((end) => [
+      a('BEGIN'),
+      a(first),
+      b(second),
+      a(end),
+      b('DELETE FROM t WHERE n = 0'),
+    ]),
+  )
+
+export const examples: Readonly<Record<string, Sequence>> = {
+  'an UPDATE waits for another one': waitsFor(bump('x'), bump('x')),
+  'an INSERT waits for one with the same key': waitsFor(
+    "INSERT INTO t VALUES ('z', 0)",
+    "INSERT INTO t VALUES ('z', 0)",
+  ),
+  'FOR UPDATE waits for a DELETE': waitsFor(
+    "DELETE FROM t WHERE k = 'x'",
+    "SELECT * FROM t WHERE k = 'x' FOR UPDATE",
+  ),
+  'CREATE TABLE waits for one with the same name': withRows(
+    a('BEGIN'),
+    a('CREATE TABLE m (id int)'),
+    b('CREATE TABLE IF NOT EXISTS m (id int)'),
+    a('COMMIT'),
+  ),
+  'a deadlock of rows': withRows(
+    a('BEGIN'),
+    b('BEGIN'),
+    a(bump('x')),
+    b(bump('y')),
+    a(bump('y')),
+    b(bump('x')),
+    b('COMMIT'),
+    a('COMMIT'),
+  ),
+  'a deadlock of a row and an advisory lock': withRows(
+    a(LOCK),
+    b('BEGIN'),
+    b(bump('x')),
+    b(LOCK),
+    a(bump('x')),
+    a('SELECT pg_advisory_unlock(1)'),
+  ),
+  'lock_timeout ends a wait': withRows(
+    a(LOCK),
+    b('SET lock_timeout = 20'),
+    b(LOCK, { until: 'answered' }),
+  ),
+  'statement_timeout ends a wait': withRows(
+    a(LOCK),
+    b(`SET statement_timeout = 200; ${LOCK}`, { until: 'answered' }),
+  ),
+  'a statement that waits is cancelled': withRows(
+    a(LOCK),
+    b('BEGIN'),
+    b(LOCK),
+    { client: 1, cancels: true },
+    b('SELECT 1'),
+    b('ROLLBACK'),
+    b(TRY),
+  ),
+  'a session that is idle in a transaction is closed': withRows(
+    a(LOCK),
+    a(`BEGIN; ${bump('x')}; SET idle_in_transaction_session_timeout = 20`, { until: 'closed' }),
+    b(bump('x')),
+    b(TRY),
+  ),
+  'pg_terminate_backend frees the locks of a session': withRows(
+    a(LOCK),
+    b('SELECT pg_terminate_backend($1)', { values: [OTHER_PID], until: 'other closed' }),
+    b(TRY),
+  ),
+  'pg_terminate_backend ends a session that waits': withRows(
+    b(LOCK),
+    a(LOCK),
+    b('SELECT pg_terminate_backend($1)', { values: [OTHER_PID], until: 'other closed' }),
+  ),
+  'settings in the startup message': {
+    startup: {
+      application_name: 'locks',
+      statement_timeout: 90_000,
+      options: '-c lock_timeout=20',
+    },
+    steps: [
+      a('SHOW application_name; SHOW statement_timeout'),
+      a('SET lock_timeout = 0; RESET lock_timeout; SHOW lock_timeout'),
+      a(LOCK),
+      b(LOCK, { until: 'answered' }),
+    ],
+  },
+  'binary parameters': withRows(
+    a('SELECT $1::int, $2::bigint, $3::boolean, $4::text, $5::bytea', {
+      values: ['fffffffe', '0020000000000001', '01', 'c3a9', '00ff'].map((hex) => ({ hex })),
+    }),
+    a('SELECT pg_advisory_lock($1)', { values: [{ hex: '0000000000000001' }] }),
+    b(TRY),
+    b('UPDATE t SET n = $1 WHERE k = $2 RETURNING *', {
+      values: [{ hex: '00000007' }, { hex: '78' }],
+    }),
+  ),
+  'wrong numbers of parameters and statements': withRows(
+    a('SELECT $1::int, $2::int', { values: ['1'] }),
+    a('SELECT $1::int'),
+    a('SELECT $1::int; SELECT 2', { values: [null] }),
+    a('-- nothing'),
+  ),
+}
