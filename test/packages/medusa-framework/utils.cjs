@@ -1,4 +1,4 @@
-/** Two functions of `@medusajs/framework` 2.23.1 that its locks use; the framework itself takes 240 MB. */
+/** What the locking providers use of `@medusajs/framework` 2.23.1; the framework itself takes 240 MB. */
 
 const os = require('node:os')
 
@@ -19,3 +19,12 @@ exports.MedusaError = class MedusaError extends Error {
     this.type = type
   }
 }
+
+exports.isDefined = (value) => value !== undefined
+
+/** The base class of the provider for PostgreSQL, which calls none of its methods. */
+exports.MedusaService = () => class {}
+
+/** Describes tables. The provider passes the result to `MedusaService` only. */
+const column = { primaryKey: () => column, nullable: () => column }
+exports.model = { define: () => ({}), id: () => column, text: () => column, dateTime: () => column }
