@@ -11,8 +11,9 @@ import type { Plan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
 import { loadAlgorithms } from '../runs/sandbox/load/load-locks.ts'
 import { planScenario, scenarioNamed } from '../runs/scenarios/index.ts'
-import { findings } from './real/findings.ts'
+import { findings, holdersIn } from './real/findings.ts'
 import type { Outcome } from './real/findings.ts'
+import { postgresFindings } from './real/postgres-findings.ts'
 import { repairedCopy } from './real/repaired.ts'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -25,7 +26,7 @@ const outcomeOf = async (plan: Plan, module: string): Promise<Outcome> => {
   return { verdicts, facts }
 }
 
-describe.each(Object.entries(findings))('%s', (name, finding) => {
+describe.each(Object.entries({ ...findings, ...postgresFindings }))('%s', (name, finding) => {
   const plan = readPlan(join(ROOT, 'test/packages/plans', `${name}.json`))
 
   it('has a section on the page, with the command that shows it', () => {
@@ -41,10 +42,7 @@ describe.each(Object.entries(findings))('%s', (name, finding) => {
     const copy = repairedCopy(ROOT, plan.algorithm, finding)
     try {
       const outcome = await outcomeOf(plan, copy)
-      const granted = new Set(
-        outcome.facts.filter(({ kind }) => kind === 'granted').map(({ node }) => node),
-      )
-      expect(granted.size, 'clients that got the lock').toBe(plan.clients)
+      expect(holdersIn(outcome.facts), 'clients that got the lock').toBe(plan.clients)
       expect(finding.isShownBy(outcome)).toBe(false)
     } finally {
       rmSync(dirname(copy), { recursive: true, force: true })

@@ -24,7 +24,9 @@ const sameIn = (names: readonly string[], plans: number, fresh: number): number 
 
 describe.skipIf(!existsSync(SCRIPT))('the hashes of drawn plans', () => {
   it('are the same everywhere for each lock of test/packages', () => {
-    const packages = readdirSync('test/packages').filter((file) => file.endsWith('.sim.ts'))
+    const packages = ['test/packages', 'test/packages/postgres']
+      .flatMap((folder) => readdirSync(folder))
+      .filter((file) => file.endsWith('.sim.ts'))
     expect(sameIn([], 40, 0)).toBe(packages.length)
   })
 

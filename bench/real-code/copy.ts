@@ -4,14 +4,16 @@ import { cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import { neededBy } from '../../test/helpers/needed-packages.ts'
-import { MODULES } from './drawn.ts'
+import { LOCK_FOLDERS, MODULES } from './drawn.ts'
 
 /** The name of a package in an `import`, and not of a module of Node or a file. */
 const IMPORTED = /from '((?:@[\w-]+\/)?[\w-]+)[/']/g
 
 const importedPackages = (): readonly string[] => {
   const folder = join(PACKAGE_FOLDER, MODULES)
-  return readdirSync(folder)
+  return LOCK_FOLDERS.flatMap((inner) =>
+    readdirSync(join(folder, inner)).map((file) => inner + file),
+  )
     .filter((file) => file.endsWith('.ts'))
     .flatMap((file) => [...readFileSync(join(folder, file), 'utf8').matchAll(IMPORTED)])
     .map(([, name]) => name as string)

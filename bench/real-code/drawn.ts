@@ -12,7 +12,10 @@ import { loadRealLock } from '../../runs/sandbox/process/load-real-lock.ts'
 /** The folder of the modules, from the top of the project. */
 export const MODULES = 'test/packages'
 
-/** The lock in the module with this name, e.g. `redlock-5`. */
+/** The folders in it that have locks, as the beginning of their names. */
+export const LOCK_FOLDERS = ['', 'postgres/']
+
+/** The lock in the module with this name, e.g. `redlock-5` or `postgres/knex`. */
 export const packageNamed = (name: string): AnyLock => {
   const path = `${MODULES}/${name}.sim.ts`
   return loadRealLock(path, join(PACKAGE_FOLDER, path)).lock

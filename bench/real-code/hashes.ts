@@ -10,7 +10,7 @@ import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { theRealm } from '../../runs/sandbox/process/realm.ts'
 import { copyProject } from './copy.ts'
-import { drawnPlans, MODULES, packageNamed } from './drawn.ts'
+import { drawnPlans, LOCK_FOLDERS, MODULES, packageNamed } from './drawn.ts'
 
 const USAGE = `node dist/bench/real-code/hashes.js [package …] [options]
 
@@ -23,7 +23,9 @@ Another thread runs the same plans in reverse order, with a copy of this project
 const SUFFIX = '.sim.ts'
 
 const allPackages = (): readonly string[] =>
-  readdirSync(join(PACKAGE_FOLDER, MODULES))
+  LOCK_FOLDERS.flatMap((inner) =>
+    readdirSync(join(PACKAGE_FOLDER, MODULES, inner)).map((file) => inner + file),
+  )
     .filter((file) => file.endsWith(SUFFIX))
     .map((file) => file.slice(0, -SUFFIX.length))
 

@@ -1,14 +1,12 @@
 /** A separate Node process. It runs the unmodified module of a lock, and its clients use it like simulated ones. */
 
-import { promises as dns } from 'node:dns'
-import { Socket } from 'node:net'
-import type { TcpNetConnectOpts } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createJiti } from 'jiti'
 import type { Fact } from '#sim'
 import { splitReference } from '../../runs/plan/reference.ts'
 import { LOCK } from '../../runs/run/workload.ts'
 import type { Answer, Job, Saying } from './job.ts'
+import { answerLookups, redirectConnections } from './redirect.ts'
 
 /** The exports of the module. */
 interface LockModule {
@@ -25,29 +23,6 @@ interface QueueModule {
 }
 
 const job = JSON.parse(process.argv[2] ?? '') as Job
-
-/** Resolves the hosts of the job, because some client libraries look up an address before they connect. */
-const answerLookups = (hosts: Job['hosts']): void => {
-  const lookup = dns.lookup as (name: string, ...rest: unknown[]) => Promise<unknown>
-  const replaced: typeof lookup = (name, ...rest) =>
-    lookup(hosts[name] === undefined ? name : '127.0.0.1', ...rest)
-  Object.assign(dns, { lookup: replaced })
-}
-
-/** Redirects connections to the hosts of the job to their ports on this machine. */
-const redirectConnections = (hosts: Job['hosts']): void => {
-  const connect = Socket.prototype.connect as (...given: unknown[]) => Socket
-  Socket.prototype.connect = function (this: Socket, ...given: unknown[]) {
-    // `net.connect` passes its options and its callback as one list.
-    const [options, done] = (Array.isArray(given[0]) ? given[0] : given) as [
-      TcpNetConnectOpts,
-      unknown,
-    ]
-    const port = hosts[options.host ?? '']
-    if (port === undefined) return connect.apply(this, given)
-    return connect.call(this, { ...options, host: '127.0.0.1', port }, done)
-  } as typeof Socket.prototype.connect
-}
 
 /** Shifts `Date.now`, but not `new Date()`: the clock of the machine is shared with all other processes. */
 const shiftClock = (offsetMs: number): void => {

@@ -1,4 +1,4 @@
-/** Faults for real processes: signals, cut, slow and broken connections, killed servers. */
+/** Faults for real processes: signals, cut, slow and broken connections, killed processes. */
 
 import type { ChildProcess } from 'node:child_process'
 import type { Fact } from '#sim'
@@ -60,7 +60,13 @@ const message = (scene: Scene, fault: FaultOf<'message'>): void => {
   })
 }
 
-const crash = (scene: Scene, { node }: FaultOf<'crash'>): (() => void) => {
+const crash = (scene: Scene, { node, forMs }: FaultOf<'crash'>): (() => void) | undefined => {
+  const client = scene.clients.get(node)
+  if (client !== undefined) {
+    if (forMs !== undefined) throw new Error('real clients cannot restart')
+    client.kill('SIGKILL')
+    return undefined
+  }
   scene.stopServer(node)
   scene.state(node, { kind: 'crashed', silent: false })
   return () => scene.startServer(node)

@@ -19,13 +19,17 @@ export interface Finding {
   readonly isShownBy: (outcome: Outcome) => boolean
 }
 
-const violates =
+export const violates =
   (guarantee: GuaranteeName) =>
   ({ verdicts }: Outcome): boolean =>
     verdicts.some((one) => one.guarantee === guarantee && one.verdict === 'violated')
 
-const endsProcess = ({ facts }: Outcome): boolean =>
+export const endsProcess = ({ facts }: Outcome): boolean =>
   facts.some((fact) => fact.kind === 'crashed' && fact.why !== undefined)
+
+/** How many clients got the lock. */
+export const holdersIn = (facts: readonly FactEvent[]): number =>
+  new Set(facts.filter(({ kind }) => kind === 'granted').map(({ node }) => node)).size
 
 /** This soon after a grant, it cannot have been lost. */
 const AT_ONCE_MS = 500

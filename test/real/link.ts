@@ -3,9 +3,7 @@
 import { createConnection, createServer } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { toBytes } from '../../sim/services/redis/lua/bytes.ts'
-import { CommandReader } from '../../sim/services/redis/wire/reader.ts'
-import { parse } from '../conformance/redis/resp.ts'
+import type { Framing } from './framing.ts'
 
 /** The commands that a server received on one connection. */
 export type Conversation = readonly (readonly string[])[]
@@ -23,15 +21,6 @@ export interface Rule {
   left: number
 }
 
-const encode = (words: readonly string[]): Buffer =>
-  Buffer.from(
-    `*${words.length}\r\n${words
-      .map(toBytes)
-      .map((word) => `$${word.length}\r\n${word}\r\n`)
-      .join('')}`,
-    'latin1',
-  )
-
 /** The data on one connection. */
 class Connection {
   readonly commands: (readonly string[])[] = []
@@ -40,14 +29,14 @@ class Connection {
   private readonly link: Link
   private readonly client: Socket
   private readonly server: Socket
-  private readonly reader = new CommandReader()
-  private rest = Buffer.alloc(0)
+  private readonly framing: Framing
   /** Keeps the order of the data in each direction. */
   private outward = Promise.resolve()
   private homeward = Promise.resolve()
 
-  constructor(link: Link, client: Socket, port: number) {
+  constructor(link: Link, client: Socket, port: number, framing: Framing) {
     this.link = link
+    this.framing = framing
     this.client = client
     this.server = createConnection({ host: '127.0.0.1', port, noDelay: true })
     const end = (): void => this.end()
@@ -74,21 +63,18 @@ class Connection {
   }
 
   private takeCommands(bytes: Buffer): void {
-    for (const words of this.reader.read(bytes.toString('latin1'))) {
+    for (const { words, bytes: request } of this.framing.requests(bytes)) {
       this.commands.push(words)
       this.asked.push(words)
       const rules = this.link.rulesFor('request', words)
-      this.outward = this.pass(this.outward, rules, () => void this.server.write(encode(words)))
+      this.outward = this.pass(this.outward, rules, () => void this.server.write(request))
     }
   }
 
   private takeReplies(bytes: Buffer): void {
-    this.rest = Buffer.concat([this.rest, bytes])
-    for (let found = parse(this.rest, 0); found !== undefined; found = parse(this.rest, 0)) {
-      const reply = this.rest.subarray(0, found.next)
-      this.rest = this.rest.subarray(found.next)
-      const words = found.isPush === true ? [] : (this.asked.shift() ?? [])
-      this.link.answered(words, found.value)
+    for (const { bytes: reply, value, isPush } of this.framing.replies(bytes)) {
+      const words = isPush === true ? [] : (this.asked.shift() ?? [])
+      this.link.answered(words, value)
       const rules = this.link.rulesFor('reply', words)
       this.homeward = this.pass(this.homeward, rules, () => void this.client.write(reply))
     }
@@ -106,12 +92,17 @@ export class Link {
 
   /**
    * @param target returns the port of the server at the moment of connecting
+   * @param framing creates the reader of the server's protocol for a connection
    * @param answered receives the server's reply to each command, however late it arrives
    */
-  constructor(target: () => number, answered: (words: readonly string[], reply: unknown) => void) {
+  constructor(
+    target: () => number,
+    framing: () => Framing,
+    answered: (words: readonly string[], reply: unknown) => void,
+  ) {
     this.answered = answered
     this.listener = createServer({ noDelay: true }, (client) => {
-      this.connections.push(new Connection(this, client, target()))
+      this.connections.push(new Connection(this, client, target(), framing()))
     })
   }
 

@@ -1,7 +1,7 @@
-/** `npm run real-processes`: runs lock packages in Node processes against Redis servers, and compares that with simulated runs. */
+/** `npm run real-processes`: runs lock packages in Node processes against real servers, and compares that with simulated runs. */
 
-import { readdirSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { readdirSync, rmSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import type { FactEvent } from '#sim'
 import type { AnyLock } from '#algorithms'
 import { lockCheckers } from '#checkers'
@@ -15,10 +15,14 @@ import { headerOf } from '../../runs/run/setup.ts'
 import type { RunSetup } from '../../runs/run/setup.ts'
 import { loadAlgorithms } from '../../runs/sandbox/load/load-locks.ts'
 import { howToInstall } from '../conformance/installation.ts'
+import { POSTGRES, REDIS } from './backends.ts'
+import type { RealBackend } from './backends.ts'
 import { differenceOf } from './compare.ts'
-import { findings } from './findings.ts'
+import { findings, holdersIn } from './findings.ts'
 import type { Finding } from './findings.ts'
+import { postgresFindings } from './postgres-findings.ts'
 import { effectOfPause, QUEUES, queuePausePlan } from './queue-pause.ts'
+import { repairedCopy } from './repaired.ts'
 import { RealRun } from './run.ts'
 import type { Played } from './run.ts'
 import { simulate } from './simulated.ts'
@@ -26,10 +30,11 @@ import { effectOfStop, STOPPED, stopPlan } from './stop-effect.ts'
 
 const USAGE = `npm run real-processes [-- name …]
 
-Runs the modules of test/packages in Node processes of their own, against real Redis servers. In a calm run and in one with a
+Runs the modules of test/packages in Node processes of their own, against real Redis and PostgreSQL servers. In a calm run and in one with a
 paused holder, the servers must receive the same commands as in a simulated run; and every finding must show itself.
 A pause must do the same to each job queue as in a simulated run, and SIGTERM to each lock with a handler.
-Names choose: those of modules (redlock-5) and of findings (redlock-5-late), or sigterm.`
+On PostgreSQL every finding must show itself, and be gone after its repair.
+Names choose: those of modules (redlock-5) and of findings (redlock-5-late), sigterm, or postgres.`
 
 const FOLDER = join(PACKAGE_FOLDER, 'test/packages')
 const MODULE = /\.sim\.ts$/
@@ -81,6 +86,8 @@ const plansFor = (module: string, leaseMs: number): Readonly<Record<string, Plan
   }
 }
 
+const planNamed = (name: string): Plan => readPlan(join(FOLDER, 'plans', `${name}.json`))
+
 const lockOf = async (module: string): Promise<AnyLock> => {
   const [lock] = await loadAlgorithms([module])
   return lock as AnyLock
@@ -101,17 +108,22 @@ const agreementTrials = async (name: string): Promise<readonly Trial[]> => {
   })
 }
 
-const findingTrial = async (name: string, finding: Finding): Promise<Trial> => {
-  const plan = readPlan(join(FOLDER, 'plans', `${name}.json`))
-  const { setup } = simulate(plan, await lockOf(plan.algorithm)).result
+/** With `repaired`, the module that replaces that of the plan, the bug must not occur. */
+const findingTrial = async (name: string, finding: Finding, repaired?: string): Promise<Trial> => {
+  const published = planNamed(name)
+  const plan = { ...published, algorithm: repaired ?? published.algorithm }
+  const { setup } = simulate(published, await lockOf(published.algorithm)).result
   return {
-    title: `finding ${name}`,
+    title: `finding ${name}${repaired === undefined ? '' : ', repaired'}`,
     plan,
     setup,
     problemsOf({ facts, end }) {
       const { verdicts } = judge(lockCheckers, headerOf(plan, setup), facts, end)
-      if (finding.isShownBy({ verdicts, facts })) return []
-      return ['the bug did not occur', ...facts.map((fact) => JSON.stringify(fact))]
+      const isShown = finding.isShownBy({ verdicts, facts })
+      const lines = facts.map((fact) => JSON.stringify(fact))
+      if (repaired === undefined) return isShown ? [] : ['the bug did not occur', ...lines]
+      if (isShown) return ['the bug still occurs', ...lines]
+      return holdersIn(facts) === plan.clients ? [] : ['a client never got the lock', ...lines]
     },
   }
 }
@@ -149,22 +161,28 @@ const stopTrial = (path: string): Promise<Trial> =>
   effectTrial(`${basename(path)}, SIGTERM`, stopPlan(join(PACKAGE_FOLDER, path)), effectOfStop)
 
 /** All of them, a few at a time. */
-const prepareAll = async (trials: readonly Trial[]): Promise<readonly RealRun[]> => {
+const prepareAll = async (
+  trials: readonly Trial[],
+  backend: RealBackend,
+): Promise<readonly RealRun[]> => {
   const runs: RealRun[] = []
   const rest = [...trials.entries()]
   const next = async (): Promise<void> => {
     for (let one = rest.shift(); one !== undefined; one = rest.shift()) {
       const [index, { plan, setup }] = one
-      runs[index] = await RealRun.prepare(plan, setup)
+      runs[index] = await RealRun.prepare(plan, setup, backend)
     }
   }
   await Promise.all(Array.from({ length: STARTING_MAX }, next))
   return runs
 }
 
-/** Plays them at the same time, and returns how many have failed. */
-const playAll = async (trials: readonly Trial[]): Promise<number> => {
-  const runs = await prepareAll(trials)
+/** Plays them at the same time, and returns for each whether it has failed. */
+const playAll = async (
+  trials: readonly Trial[],
+  backend: RealBackend,
+): Promise<readonly boolean[]> => {
+  const runs = await prepareAll(trials, backend)
   const play = async ({ title, problemsOf }: Trial, index: number): Promise<boolean> => {
     const real = runs[index] as RealRun
     const problems = problemsOf(await real.play())
@@ -172,20 +190,12 @@ const playAll = async (trials: readonly Trial[]): Promise<number> => {
     console.log([`${problems.length === 0 ? '✓' : '✗'} ${title}`, ...problems].join('\n    '))
     return problems.length > 0
   }
-  return (await Promise.all(trials.map(play))).filter(Boolean).length
+  return Promise.all(trials.map(play))
 }
 
-const main = async (names: readonly string[]): Promise<number> => {
-  if (names.includes('--help')) {
-    console.log(USAGE)
-    return 0
-  }
-  const installation = howToInstall({ 'redis-server': 'redis-server' })
-  if (installation !== undefined) {
-    console.log(`real processes: skipped; to install what is missing: ${installation}`)
-    return 0
-  }
-  const isAsked = (name: string): boolean => names.length === 0 || names.includes(name)
+type IsAsked = (name: string) => boolean
+
+const playOnRedis = async (isAsked: IsAsked): Promise<readonly boolean[]> => {
   const trials: Trial[] = []
   for (const file of readdirSync(FOLDER).filter((one) => MODULE.test(one))) {
     const name = file.replace(MODULE, '')
@@ -197,10 +207,44 @@ const main = async (names: readonly string[]): Promise<number> => {
   const queues = await Promise.all(QUEUES.filter(isAsked).map(queueTrial))
   const stopped = isAsked('sigterm') ? await Promise.all(STOPPED.map(stopTrial)) : []
   // One after the other, because the workers of a queue may poll so fast that they slow down all links.
-  const failed = (await playAll(trials)) + (await playAll(queues)) + (await playAll(stopped))
-  console.log(
-    `real processes: ${trials.length + queues.length + stopped.length - failed} as simulated, ${failed} not`,
-  )
+  return [
+    ...(await playAll(trials, REDIS)),
+    ...(await playAll(queues, REDIS)),
+    ...(await playAll(stopped, REDIS)),
+  ]
+}
+
+const playOnPostgres = async (isAsked: IsAsked): Promise<readonly boolean[]> => {
+  const trials: Trial[] = []
+  for (const [name, finding] of Object.entries(postgresFindings)) {
+    if (!isAsked(name) && !isAsked('postgres')) continue
+    const copy = repairedCopy(PACKAGE_FOLDER, planNamed(name).algorithm, finding)
+    process.once('exit', () => rmSync(dirname(copy), { recursive: true, force: true }))
+    trials.push(await findingTrial(name, finding), await findingTrial(name, finding, copy))
+  }
+  return playAll(trials, POSTGRES)
+}
+
+const main = async (names: readonly string[]): Promise<number> => {
+  if (names.includes('--help')) {
+    console.log(USAGE)
+    return 0
+  }
+  const isAsked: IsAsked = (name) => names.length === 0 || names.includes(name)
+  const failures: boolean[] = []
+  for (const [title, { needs }, play] of [
+    ['Redis', REDIS, playOnRedis],
+    ['PostgreSQL', POSTGRES, playOnPostgres],
+  ] as const) {
+    const installation = howToInstall(needs)
+    if (installation === undefined) failures.push(...(await play(isAsked)))
+    else
+      console.log(
+        `real processes on ${title}: skipped; to install what is missing: ${installation}`,
+      )
+  }
+  const failed = failures.filter(Boolean).length
+  console.log(`real processes: ${failures.length - failed} as simulated, ${failed} not`)
   return failed === 0 ? 0 : 1
 }
 

@@ -17,6 +17,8 @@ import type { Finding } from './findings.ts'
 /** With JSON, in which a package may keep its Lua scripts. */
 const CODE = /\.(?:[cm]?[jt]s|json)$/
 
+const HELPER = /^[^.]+\.ts$/
+
 const codeIn = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => CODE.test(file))
@@ -34,6 +36,10 @@ export const repairedCopy = (
   const packages = join(root, 'node_modules')
   const folder = mkdtempSync(join(packages, '.repaired-'))
   const copy = join(folder, basename(module))
+  // With the files beside it that are no modules of locks, because it may import them.
+  for (const name of readdirSync(dirname(module)).filter((each) => HELPER.test(each))) {
+    copyFileSync(join(dirname(module), name), join(folder, name))
+  }
   copyFileSync(module, copy)
   const isPackage = !CODE.test(where)
   const changed = isPackage ? join(folder, 'node_modules', where) : folder

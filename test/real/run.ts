@@ -1,4 +1,4 @@
-/** Runs a plan with real processes: Redis servers, clients in Node, and faults from outside. */
+/** Runs a plan with real processes: servers, clients in Node, and faults from outside. */
 
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
@@ -8,9 +8,8 @@ import type { RunEnd } from '#checkers'
 import type { Fact, FactEvent } from '#sim'
 import type { Plan } from '../../runs/plan/plan.ts'
 import type { RunSetup } from '../../runs/run/setup.ts'
-import { startRedis } from '../conformance/redis/process.ts'
-import type { RedisProcess } from '../conformance/redis/process.ts'
-import { endProgram, temporaryFolder } from '../conformance/servers.ts'
+import { endProgram } from '../conformance/servers.ts'
+import type { RealBackend, StartedServer } from './backends.ts'
 import { beginFault } from './faults.ts'
 import type { Fault, Scene } from './faults.ts'
 import type { Answer, Job, Numbered } from './job.ts'
@@ -36,14 +35,12 @@ const PATIENCE_MS = 40_000
 const QUIET_MS = 2_000
 const TICK_MS = 50
 
-const startServer = (): Promise<RedisProcess> =>
-  startRedis({ environment: process.env }, temporaryFolder(), [])
-
 /** One run. All processes are started before it begins, so that a busy machine does not delay a client in the middle. */
 export class RealRun implements Scene {
   private readonly plan: Plan
+  private readonly backend: RealBackend
   private readonly facts: FactEvent[] = []
-  private readonly processes = new Map<string, RedisProcess>()
+  private readonly processes = new Map<string, StartedServer>()
   readonly clients = new Map<string, ChildProcess>()
   /** By server and the first client of a process. */
   private readonly links = new Map<string, Link>()
@@ -59,16 +56,17 @@ export class RealRun implements Scene {
   private faultsOverMs = 0
   private finish: () => void = () => undefined
 
-  private constructor(plan: Plan) {
+  private constructor(plan: Plan, backend: RealBackend) {
+    this.backend = backend
     this.plan = plan
     this.living = plan.clients
   }
 
   /** Starts servers and clients, and waits until each client has loaded the module of the plan. */
-  static async prepare(plan: Plan, { nodes }: RunSetup): Promise<RealRun> {
-    const run = new RealRun(plan)
+  static async prepare(plan: Plan, { nodes }: RunSetup, backend: RealBackend): Promise<RealRun> {
+    const run = new RealRun(plan, backend)
     const names = nodes.servers.flatMap((group) => group.nodes)
-    for (const name of names) run.processes.set(name, await startServer())
+    for (const name of names) run.processes.set(name, await backend.start(resolve(plan.algorithm)))
     const { startMs, clientsPerProcess } = plan.workload
     const clients = nodes.clients.map((name, index) => ({
       name,
@@ -104,11 +102,8 @@ export class RealRun implements Scene {
   async end(): Promise<void> {
     for (const timer of this.timers) clearTimeout(timer)
     for (const link of this.links.values()) link.end()
-    const programs = [
-      ...new Set(this.clients.values()),
-      ...[...this.processes.values()].map((one) => one.child),
-    ]
-    await Promise.all(programs.map((program) => endProgram(program)))
+    await Promise.all([...new Set(this.clients.values())].map((client) => endProgram(client)))
+    await Promise.all([...this.processes.values()].map((server) => server.end()))
   }
 
   get servers(): readonly string[] {
@@ -122,11 +117,11 @@ export class RealRun implements Scene {
   }
 
   stopServer(name: string): void {
-    void endProgram(this.server(name).child)
+    void this.server(name).end()
   }
 
   startServer(name: string): void {
-    void startServer().then((server) => {
+    void this.backend.start(resolve(this.plan.algorithm)).then((server) => {
       this.processes.set(name, server)
       this.state(name, { kind: 'restarted' })
     })
@@ -150,7 +145,7 @@ export class RealRun implements Scene {
     this.timers.add(timer)
   }
 
-  private server(name: string): RedisProcess {
+  private server(name: string): StartedServer {
     const server = this.processes.get(name)
     if (server === undefined) throw new Error(`there is no server ${name}`)
     return server
@@ -161,7 +156,9 @@ export class RealRun implements Scene {
     const hosts: Record<string, number> = {}
     for (const host of this.servers) {
       const target = (): number => this.server(host).port
-      const link = new Link(target, (words, reply) => this.answered(name, words, reply))
+      const link = new Link(target, this.backend.framing, (words, reply) =>
+        this.answered(name, words, reply),
+      )
       this.links.set(`${name} ${host}`, link)
       hosts[host] = await link.listen()
     }
