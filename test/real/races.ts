@@ -63,7 +63,7 @@ const callsAtOnce = async (): Promise<string> => {
 const installation = howToInstall(POSTGRES.needs)
 if (installation === undefined) {
   const { port } = await POSTGRES.start(moduleNamed('medusa-postgres'))
-  redirectConnections({ postgres: port })
+  redirectConnections({ database: port })
   // knex prints each refusal.
   const { log } = console
   console.log = () => undefined

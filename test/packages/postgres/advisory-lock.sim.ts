@@ -4,7 +4,7 @@ import imported from 'advisory-lock'
 
 // Its default export is marked for bundlers, so Node passes the whole module and jiti the function.
 const advisoryLock = imported.default ?? imported
-const mutexNamed = advisoryLock('postgres://postgres@postgres/postgres')
+const mutexNamed = advisoryLock('postgres://postgres@database/postgres')
 
 export const acquire = (name: string) => mutexNamed(name).lock()
 export const release = (unlock: () => Promise<void>) => unlock()

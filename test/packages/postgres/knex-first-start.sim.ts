@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import createKnex from 'knex'
 import { beginJob, finishJob } from './job.js'
 
-const knex = createKnex({ client: 'pg', connection: 'postgres://postgres@postgres/postgres' })
+const knex = createKnex({ client: 'pg', connection: 'postgres://postgres@database/postgres' })
 
 export const acquire = () =>
   beginJob((up) => {

@@ -10,7 +10,7 @@ export const locksim = {
 }
 
 // In place of the entity manager of MikroORM, which sends its statements through knex, too.
-const knex = createKnex({ client: 'pg', connection: 'postgres://postgres@postgres/postgres' })
+const knex = createKnex({ client: 'pg', connection: 'postgres://postgres@database/postgres' })
 const execute = async (sql: string, values: unknown[]) => (await knex.raw(sql, values)).rows
 const locks = new PostgresAdvisoryLockProvider({ manager: { execute } })
 

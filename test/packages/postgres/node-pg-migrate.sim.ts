@@ -11,7 +11,7 @@ export const acquire = () =>
       { id: `1_${randomUUID()}`, filePaths, actions: { up } },
     ]
     return runner({
-      databaseUrl: 'postgres://postgres@postgres/postgres',
+      databaseUrl: 'postgres://postgres@database/postgres',
       dir: fileURLToPath(new URL('migrations', import.meta.url)),
       direction: 'up',
       migrationsTable: 'pgmigrations',

@@ -2,7 +2,7 @@
 
 import pg from 'pg'
 
-const pool = new pg.Pool({ connectionString: 'postgres://postgres@postgres/postgres' })
+const pool = new pg.Pool({ connectionString: 'postgres://postgres@database/postgres' })
 pool.on('error', () => undefined)
 
 export const acquire = async (_: string, lost: (why: unknown) => void) => {

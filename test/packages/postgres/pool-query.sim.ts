@@ -4,7 +4,7 @@ import pg from 'pg'
 
 export const locksim = { sharesProcess: false }
 
-const pool = new pg.Pool({ connectionString: 'postgres://postgres@postgres/postgres' })
+const pool = new pg.Pool({ connectionString: 'postgres://postgres@database/postgres' })
 pool.on('error', () => undefined)
 
 export const acquire = async () => {

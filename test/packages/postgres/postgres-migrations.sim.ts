@@ -9,7 +9,7 @@ const FOLDER = fileURLToPath(new URL('migrations', import.meta.url))
 
 export const acquire = (_: string, lost: (why: unknown) => void) =>
   beginJob(async (work) => {
-    const client = new pg.Client('postgres://postgres@postgres/postgres').on('error', lost)
+    const client = new pg.Client('postgres://postgres@database/postgres').on('error', lost)
     const query = async (statement: string | pg.QueryConfig) => {
       if (String(statement).includes('the critical section')) await work()
       // The next holder needs a migration to run, so this one is not recorded.
