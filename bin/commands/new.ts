@@ -94,7 +94,7 @@ export const command = defineCommand<NewOptions>({
       .argument('[name]', 'name of the lock, e.g. my-lock')
       .option(
         '--real <file or package>',
-        'test real code: your own file, or a package such as redlock; without it, a model is written',
+        'test real code on Redis or PostgreSQL: your own file, or a package such as redlock; without it, a model is written',
       )
       .option(
         '--ci <lock>',

@@ -53,15 +53,20 @@ const ROLES: readonly (readonly [pattern: RegExp, written: (scope: Scope) => str
 /** Whether this parameter is the callback that does the work. */
 export const isWork = ({ name }: Parameter): boolean => WORK.test(name)
 
-const roleOf = ({ name }: Parameter): (typeof ROLES)[number] | undefined =>
-  ROLES.find(([pattern]) => pattern.test(name))
+const roleOf = ({ name, argument }: Parameter): (typeof ROLES)[number] | undefined =>
+  argument === undefined ? ROLES.find(([pattern]) => pattern.test(name)) : undefined
 
-const every = (parameters: readonly Parameter[]): readonly Parameter[] =>
+/** The parameters and all their fields. */
+export const every = (parameters: readonly Parameter[]): readonly Parameter[] =>
   parameters.flatMap((parameter) => [parameter, ...every(parameter.fields)])
 
 /** Whether the parameters include one client, several clients or none. */
 export const clientsWanted = (parameters: readonly Parameter[]): 'none' | 'one' | 'several' => {
-  const names = every(parameters).flatMap(({ name, isAddress }) => (isAddress === true ? [] : name))
+  const all = every(parameters)
+  if (all.some(({ isClient }) => isClient === true)) return 'one'
+  const names = all.flatMap(({ name, isAddress, isClient }) =>
+    isAddress === true || isClient === false ? [] : name,
+  )
   if (names.some((name) => CLIENTS.test(name))) return 'several'
   return names.some((name) => CLIENT.test(name)) ? 'one' : 'none'
 }
@@ -82,10 +87,14 @@ export const takesOwner = (parameters: readonly Parameter[]): boolean =>
 /** Optional clients are passed as well: a lock that creates its own client would connect to another server. */
 const isNeeded = (parameter: Parameter): boolean =>
   !parameter.isOptional ||
-  every([parameter]).some(({ name }) => CLIENTS.test(name) || CLIENT.test(name))
+  every([parameter]).some(
+    ({ name, argument, isClient }) =>
+      argument !== undefined || (isClient ?? (CLIENTS.test(name) || CLIENT.test(name))),
+  )
 
 const argumentFor = (parameter: Parameter, scope: Scope): string => {
-  const { name, fields, isAddress } = parameter
+  const { name, fields, isAddress, argument = parameter.key } = parameter
+  if (argument !== undefined) return argument
   if (fields.length > 0) {
     const needed = fields.filter(isNeeded)
     return `{ ${needed.map((field) => `${field.name}: ${argumentFor(field, scope)}`).join(', ')} }`

@@ -21,11 +21,14 @@ import { usagesOf } from './usages.ts'
 import { knownPackage, packageText } from './packages.ts'
 import { installedLibraries, librariesOfFile, librariesOfPackage } from './client-libraries.ts'
 import { installedVersion } from './installed.ts'
+import { tablesText, withTablesAdvice } from './lock-tables.ts'
+import { connectionsOf, postgresCodeOf } from './postgres-lock.ts'
+import type { PostgresCode } from './postgres-lock.ts'
+import { knownPostgresPackage } from './postgres-packages.ts'
 import { knownQueue } from './queues.ts'
 import { refuseLocks, refuseStoreClient } from './refuse.ts'
-import type { Parameter } from './function-signature.ts'
 import { factoryOf, findLock } from './find-lock.ts'
-import type { FoundLock } from './find-lock.ts'
+import type { FoundLock, Source } from './find-lock.ts'
 import { inLanguage } from './text.ts'
 import type { ClientLibrary, LibraryName } from './text.ts'
 import { writeBest, writeModule } from './try-module.ts'
@@ -64,6 +67,8 @@ interface Target {
   /** The folder of the new module. */
   readonly folder: string
   readonly typescript: boolean
+  /** Its code, if its lock is on PostgreSQL. */
+  readonly postgres?: PostgresCode | undefined
 }
 
 const SOURCE = /\.[cm]?[jt]sx?$/i
@@ -107,7 +112,7 @@ const libraryFor = ({ what, folder }: Target, libraries: readonly LibraryName[])
 
 const skeleton = ({ from }: Target, exports: object): string => `import * as code from '${from}'
 
-// It exports ${Object.keys(exports).join(', ') || 'nothing'}. Redis clients reach a simulated server, whatever host they name.
+// It exports ${Object.keys(exports).join(', ') || 'nothing'}. Clients of Redis and PostgreSQL reach a simulated server, whatever host they name.
 
 export const acquire = async (name«: string») => {
   // TODO: acquire the lock. Return the data that release needs, or false if the lock is taken
@@ -119,14 +124,28 @@ export const release = async (held«: unknown») => {
 }
 `
 
-/** Options for the module of a lock with these parameters, one for each client library to try. */
-const optionsFor = (
-  target: Target,
-  parameters: readonly Parameter[],
-): readonly [AdapterOptions, ...AdapterOptions[]] => {
+/** @throws InputError if the module cannot import one of these packages */
+const requireInstalled = ({ what, folder }: Target, names: readonly string[]): void => {
+  const missing = names.find((name) => installedVersion(name, folder) === undefined)
+  if (missing === undefined) return
+  throw new InputError(
+    `${what} needs a PostgreSQL client, and ${missing} is not installed: npm install ${missing}`,
+  )
+}
+
+/** A lock with the options of its module. */
+type Candidate = readonly [lock: FoundLock, options: AdapterOptions]
+
+const LOCK_NAME = 'my-lock'
+
+/** One candidate for each client library to try. */
+const onRedis = (target: Target, lock: FoundLock): readonly Candidate[] => {
   const { what, file, from, folder } = target
-  const using = (library: ClientLibrary): AdapterOptions => ({ from, lockName: 'my-lock', library })
-  if (clientsWanted(parameters) === 'none') return [using('ioredis')]
+  const using = (library: ClientLibrary): Candidate => [
+    lock,
+    { from, lockName: LOCK_NAME, library },
+  ]
+  if (clientsWanted(parametersIn(lock)) === 'none') return [using('ioredis')]
   const wanted = isPathReference(what)
     ? librariesOfFile(file)
     : librariesOfPackage(packageNameOf(what), file, folder)
@@ -134,11 +153,40 @@ const optionsFor = (
   return [using(libraryFor(target, wanted)), ...others.map(using)]
 }
 
+/** One candidate for each way to connect. A table whose statement was not found is left to the method that creates it. */
+const onPostgres = (target: Target, found: FoundLock, code: PostgresCode): readonly Candidate[] => {
+  const { statements, missing } = code.tables
+  const isKnown = statements.length > 0 && missing.length === 0
+  const start = found.start ?? (isKnown ? undefined : found.createsTable)
+  const mayCreate = start !== undefined && /create\s*table/i.test(code.source)
+  const settings = tablesText({ statements, missing: mayCreate ? [] : missing })
+  return connectionsOf({ ...found, start }, code).map(({ lock, library }) => {
+    if (clientsWanted(parametersIn(lock)) !== 'none') {
+      requireInstalled(target, library === 'knex' ? ['knex', 'pg'] : ['pg'])
+    }
+    return [lock, { from: target.from, lockName: LOCK_NAME, library, settings }]
+  })
+}
+
+const candidatesFor = (target: Target, lock: FoundLock): readonly Candidate[] =>
+  target.postgres === undefined ? onRedis(target, lock) : onPostgres(target, lock, target.postgres)
+
+/** A lock of which only the factory is known yet. */
+const unknownLockOf = (factory: Source): FoundLock => ({
+  ...factory,
+  acquire: { name: '', parameters: [], returned: new Set() },
+  release: undefined,
+  isAround: false,
+  callsBack: false,
+  start: undefined,
+  createsTable: undefined,
+})
+
 /** The lock returned by a function such as `createLock`, which is called in a temporary module. */
 const lockMade = (target: Target, exports: object, path: string): FoundLock | undefined => {
   const factory = factoryOf(exports as Readonly<Record<string, unknown>>)
   if (factory === undefined) return undefined
-  const text = factoryText(factory, optionsFor(target, factory.made)[0])
+  const text = factoryText(...(candidatesFor(target, unknownLockOf(factory))[0] as Candidate))
   try {
     writeModule(path, inLanguage(text, false))
     const made = findLock({ lock: exportsOf(path, resolve(path))['lock'] })
@@ -157,6 +205,11 @@ const textsFor = (target: Target, path: string): readonly string[] => {
   const { what, file, folder } = target
   const known = knownPackage(what, installedVersion(what, folder) ?? '')
   if (known !== undefined) return [packageText(known, libraryFor(target, known.libraries))]
+  const onPg = knownPostgresPackage(what)
+  if (onPg !== undefined) {
+    requireInstalled(target, onPg.needs)
+    return [onPg.text]
+  }
   const queue = knownQueue(what)
   if (queue !== undefined) {
     const { libraries, text } = queue
@@ -167,16 +220,17 @@ const textsFor = (target: Target, path: string): readonly string[] => {
   const isComplete = found !== undefined && (found.release !== undefined || found.isAround)
   const lock = isComplete ? found : (lockMade(target, exports, path) ?? found)
   if (lock === undefined) return [skeleton(target, exports)]
-  const starts = lock.start === undefined ? [lock] : [lock, { ...lock, start: undefined }]
-  return optionsFor(target, parametersIn(lock)).flatMap((options) =>
-    starts.flatMap((each) => usagesOf(each).map((usage) => adapterText(each, usage, options))),
+  return candidatesFor(target, lock).flatMap(([one, options]) =>
+    (one.start === undefined ? [one] : [one, { ...one, start: undefined }]).flatMap((each) =>
+      usagesOf(each).map((usage) => adapterText(each, usage, options)),
+    ),
   )
 }
 
 /**
  * Writes the best module for a target.
  *
- * @throws InputError for a lock on another store than Redis; then no module is left
+ * @throws InputError for a lock on another store than Redis or PostgreSQL; then no module is left
  */
 const writeFor = async (target: Target, path: string): Promise<TriedModule> => {
   const { what, file, typescript } = target
@@ -213,11 +267,12 @@ export const createRealLock = async (request: RealLockRequest): Promise<NewRealL
       `${path} already exists; nothing was written. To run it: ${commandLine(['run', relativeReference(resolve(path))])}. For a second one: ${commandLine(['new', `${name}-2`, '--real', what])}`,
     )
   }
-  const { lock, problem } = await writeFor(target, path)
+  const postgres = postgresCodeOf(target.file)
+  const { lock, problem } = await writeFor({ ...target, postgres }, path)
   const file = relativeReference(resolve(path))
   const next =
     problem === undefined
       ? [commandLine(['run', file, '--scenario', 'gc-pause']), commandLine(['fuzz', file])]
       : [`${commandLine(['run', file])}  # after you have completed it`]
-  return { file, lock, problem, next }
+  return { file, lock, problem: problem && withTablesAdvice(problem, postgres?.tables), next }
 }

@@ -33,6 +33,8 @@ export interface FoundLock extends Source {
   readonly callsBack: boolean
   /** The method that a program calls once before it uses the lock, such as `connect`. */
   readonly start: string | undefined
+  /** The method that creates its table, unless the lock calls it itself. */
+  readonly createsTable: string | undefined
 }
 
 /** Methods by name, as a value or as source text. */
@@ -59,6 +61,8 @@ const RELEASE = [
   /^free$/i,
   /^(?:release|free|drop)\w+lock$/i,
 ]
+const CREATES_TABLE =
+  /^(?:set_?up|migrate|install|(?:create|ensure|init|setup)_?\w*(?:tables?|schema))$/i
 const START = /^(?:connect|init|initiali[sz]e|onModuleInit)$/
 /** Exports that replace the lock in tests. */
 const STAND_IN = /fake|mock|noop|memory/i
@@ -104,8 +108,8 @@ const releaseFor = (acquire: Method, methods: Methods): Method | undefined => {
 }
 
 /** A method that starts the lock, unless the lock calls it itself. */
-const startIn = (methods: Methods): string | undefined => {
-  const start = firstNamed(methods, [START])
+const startIn = (methods: Methods, name: RegExp): string | undefined => {
+  const start = firstNamed(methods, [name])
   if (start === undefined || start.parameters.some(({ isOptional }) => !isOptional))
     return undefined
   const isCalled = [...methods.values()].some((method) =>
@@ -136,7 +140,8 @@ const lockIn = (methods: Methods, source: Source): FoundLock | undefined => {
   const acquire = firstNamed(methods, ACQUIRE)
   if (acquire === undefined) return undefined
   const release = releaseFor(acquire, methods)
-  const start = source.kind === 'functions' ? undefined : startIn(methods)
+  const [start, createsTable] =
+    source.kind === 'functions' ? [] : [START, CREATES_TABLE].map((name) => startIn(methods, name))
   // Releasing runs no work, so this function is a Node-style callback.
   if (release?.parameters.some(isWork) === true) {
     return {
@@ -146,6 +151,7 @@ const lockIn = (methods: Methods, source: Source): FoundLock | undefined => {
       isAround: false,
       callsBack: true,
       start,
+      createsTable,
     }
   }
   const isAround = acquire.parameters.some(isWork)
@@ -156,6 +162,7 @@ const lockIn = (methods: Methods, source: Source): FoundLock | undefined => {
     isAround,
     callsBack: false,
     start,
+    createsTable,
   }
 }
 

@@ -7,6 +7,12 @@ export interface Parameter {
   readonly fields: readonly Parameter[]
   /** Whether the code creates a client from it, so that it needs an address, although it is named like a client. */
   readonly isAddress?: boolean
+  /** Whether it takes the client of the module; by default its name decides. */
+  readonly isClient?: boolean
+  /** The argument that connects it to its server; by default its name decides. */
+  readonly argument?: string | undefined
+  /** The number to pass in place of the name of the lock. */
+  readonly key?: string | undefined
 }
 
 const TOKEN =

@@ -13,6 +13,8 @@ export interface AdapterOptions {
   /** The name that is passed to constructors and factories. */
   readonly lockName: string
   readonly library: ClientLibrary
+  /** The lines that export `locksim`, if any. */
+  readonly settings?: string
 }
 
 /** The expression that identifies a new holder. */
@@ -84,6 +86,6 @@ export const moduleHead = (
     importOf(names, kind, from),
     '',
     ...(lines.length === 0 ? [] : [...lines, '']),
-    '',
+    options.settings ?? '',
   ].join('\n')
 }

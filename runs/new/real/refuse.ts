@@ -23,8 +23,13 @@ const isAdapter = ({ acquire, release }: Readonly<Record<string, unknown>>): boo
   )
 }
 
-/** @throws InputError for the client of another store than Redis, whether it is installed or not */
+/** @throws InputError for the client of another store than Redis, which is no lock or is not simulated, whether it is installed or not */
 export const refuseStoreClient = (what: string): void => {
+  if (what === 'pg') {
+    throw new InputError(
+      `pg is a client of PostgreSQL, not a lock; name the file that takes the lock: ${commandLine(['new', '--real', './my-lock.ts'])}`,
+    )
+  }
   const store = storeOfPackage(packageNameOf(what))
   if (store !== undefined)
     throw new InputError(`${what}: nothing was written. ${storeAdvice(store)}`)

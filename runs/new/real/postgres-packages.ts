@@ -1,0 +1,103 @@
+/** Known npm packages with a lock on PostgreSQL, each used as its documentation shows. */
+
+import { clientsOf, DATABASE_URL } from './text.ts'
+
+interface PostgresPackage {
+  /** The packages that the project has to install beside it. */
+  readonly needs: readonly string[]
+  /** The whole module. Types are enclosed in «…». */
+  readonly text: string
+}
+
+const KNEX = clientsOf('knex', 'one')
+
+const known: Readonly<Record<string, PostgresPackage>> = {
+  'advisory-lock': {
+    needs: [],
+    text: `import advisoryLock from 'advisory-lock'
+
+// Every host is a simulated server. In an ES module, the import is the whole package.
+const mutexOf = (advisoryLock.default ?? advisoryLock)(${DATABASE_URL})
+
+export const acquire = (name«: string») => mutexOf(name).lock()
+export const release = (unlock«: () => Promise<unknown>») => unlock()
+`,
+  },
+  '@medusajs/locking-postgres': {
+    needs: ['knex', 'pg'],
+    text: `${KNEX.imported}
+import { PostgresAdvisoryLockProvider } from '@medusajs/locking-postgres/dist/services/advisory-lock.js'
+
+// Every host is a simulated server.
+${KNEX.made}
+// In place of the entity manager of MikroORM, which sends its statements through knex, too.
+const execute = async (sql«: string», values«: string[]») => (await db.raw(sql, values)).rows
+const locks = new PostgresAdvisoryLockProvider({ manager: { execute } })
+
+// As the migration of the package creates it.
+export const locksim = {
+  tables: \`
+    CREATE TABLE locking (
+      id text NOT NULL, owner_id text, expiration timestamptz,
+      CONSTRAINT locking_pkey PRIMARY KEY (id)
+    );
+  \`,
+}
+
+// If your calls have no ownerId, leave it out here, too.
+export const acquire = async (name«: string») => {
+  const ownerId = crypto.randomUUID()
+  await locks.acquire(name, { ownerId, expire: 10 })
+  return { name, ownerId }
+}
+export const release = ({ name, ownerId }«: { name: string; ownerId: string }») =>
+  locks.release(name, { ownerId })
+`,
+  },
+  knex: {
+    needs: ['pg'],
+    text: `${KNEX.imported}
+
+// Every host is a simulated server.
+${KNEX.made}
+
+// The tables as they are after the first start. Without them, knex creates them.
+export const locksim = {
+  tables: \`
+    CREATE TABLE knex_migrations (
+      id serial PRIMARY KEY, name varchar(255), batch integer, migration_time timestamptz
+    );
+    CREATE TABLE knex_migrations_lock (index serial PRIMARY KEY, is_locked integer);
+    INSERT INTO knex_migrations_lock (is_locked) VALUES (0);
+  \`,
+}
+
+// knex holds its lock while a migration runs. Here a new one runs until release is called.
+export const acquire = () =>
+  new Promise«<() => Promise<unknown>>»((resolve, reject) => {
+    const up = () =>
+      new Promise«<void>»((finish) => {
+        resolve(() => {
+          finish()
+          return done
+        })
+      })
+    const name = crypto.randomUUID()
+    const done«: Promise<unknown>» = db.migrate.latest({
+      disableMigrationsListValidation: true,
+      migrationSource: {
+        getMigrations: async () => [name],
+        getMigrationName: () => name,
+        getMigration: async () => ({ up, down: async () => {} }),
+      },
+    })
+    done.catch(reject)
+  })
+export const release = (leave«: () => Promise<unknown>») => leave()
+`,
+  },
+}
+
+/** The use of a package; undefined for an unknown one. */
+export const knownPostgresPackage = (name: string): PostgresPackage | undefined =>
+  Object.hasOwn(known, name) ? known[name] : undefined
