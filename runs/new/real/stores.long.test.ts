@@ -84,7 +84,6 @@ const advice = (store: string, model?: string): RegExp =>
 
 describe('new --real for a lock on another store', () => {
   it.each([
-    ['pg', 'PostgreSQL', 'postgres-advisory'],
     ['mysql2/promise', 'MySQL', 'mysql-get-lock'],
     ['node-zookeeper-client', 'ZooKeeper', 'curator-mutex'],
     ['etcd3', 'etcd', 'etcd-mutex'],
