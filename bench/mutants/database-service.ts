@@ -6,23 +6,23 @@ import type { AnyMutant } from './mutant.ts'
 export const databaseServiceMutants: readonly AnyMutant[] = [
   {
     fault: 'the end of a statement releases the locks of the session',
-    file: 'sim/services/sql/advisory.ts',
-    find: 'isFree = lock.heldFor.length === 0',
-    replace: 'isFree = true',
+    file: 'sim/services/sql/named-locks.ts',
+    find: "grant.scope === 'transaction' && !kept",
+    replace: '!kept',
     probe: { sequence: 'B11.4/repaired' },
   },
   {
     fault: 'one unlock undoes two lock calls',
     file: 'sim/services/sql/advisory.ts',
-    find: 'lock.heldFor.length === 0 && !lock.inTransaction',
-    replace: 'true',
+    find: 'release(state, session, (each) => each === grant)',
+    replace: 'release(state, session, (each) => own.includes(each))',
     probe: { sequence: 'B12.1b/repaired' },
   },
   {
     fault: 'a second GET_LOCK does not release the first, before 5.7',
     file: 'sim/services/sql/advisory.ts',
-    find: 'if (single)',
-    replace: "if (single && key === '')",
+    find: 'if (single) release(state, session, ({ lock }) => lock.name !== key)',
+    replace: 'void single',
     probe: { sequence: 'B12.1' },
   },
   {
@@ -56,8 +56,8 @@ export const databaseServiceMutants: readonly AnyMutant[] = [
   {
     fault: 'a second session can lock a locked row',
     file: 'sim/services/sql/postgres.ts',
-    find: 'owner === undefined || owner === session',
-    replace: 'owner !== null',
+    find: 'isFree = owner === undefined',
+    replace: 'isFree = true',
     probe: { sequence: 'A8.2/repaired' },
   },
   {

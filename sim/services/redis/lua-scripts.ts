@@ -3,7 +3,7 @@
 import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { CommandRequest } from './commands.ts'
-import { fromBytes, toBytes } from './lua/bytes.ts'
+import { fromBytes, toBytes } from '../utf8.ts'
 import { numberText, shown } from './lua/numbers.ts'
 import { GLOBALS, labelled } from './lua/redis-library.ts'
 import { CHUNK, LuaError, LuaTable, Run } from './lua/values.ts'

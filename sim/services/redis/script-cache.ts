@@ -2,7 +2,7 @@
 
 import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
-import { toBytes } from './lua/bytes.ts'
+import { toBytes } from '../utf8.ts'
 import { compile } from './lua/compile.ts'
 import { shown } from './lua/numbers.ts'
 import { sha1 } from './lua/sha1.ts'

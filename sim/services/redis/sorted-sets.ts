@@ -5,7 +5,7 @@ import type { Reply } from '../../kernel/reply.ts'
 import type { Origin } from '../../kernel/trace.ts'
 import { lookUp, store, write } from './keys.ts'
 import { wake } from './lists.ts'
-import { toBytes } from './lua/bytes.ts'
+import { toBytes } from '../utf8.ts'
 import { numberText } from './lua/numbers.ts'
 import { NIL, NOT_A_SCORE, ONE, WRONG_TYPE, ZERO } from './refusals.ts'
 import type {

@@ -6,7 +6,7 @@ import type { Origin } from '../../kernel/trace.ts'
 import { isWhole, sumOf } from './integers.ts'
 import { expireAt, instantOf } from './key-commands.ts'
 import { lookUp, store, write } from './keys.ts'
-import { fromBytes, toBytes } from './lua/bytes.ts'
+import { fromBytes, toBytes } from '../utf8.ts'
 import {
   INVALID_SET_EXPIRE,
   NIL,

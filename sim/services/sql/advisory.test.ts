@@ -365,7 +365,9 @@ describe('the property of a named lock', () => {
               person.dies()
               people[who] = world.session(`life-${lives++}`)
             } else person.ask(statements(what, key))
-            const held = [...world.state.sessions.values()].flatMap(({ advisory }) => advisory)
+            const held = [...world.state.sessions.values()].flatMap(({ grants }) => [
+              ...new Set(grants.map(({ lock }) => lock)),
+            ])
             expect(new Set(held.map(({ name }) => name)).size).toBe(held.length)
           }
           for (const person of people) person.dies()

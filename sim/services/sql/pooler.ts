@@ -4,6 +4,7 @@ import type { Connection } from '../service.ts'
 import { releaseAdvisory } from './advisory.ts'
 import { error, newSession } from './memory.ts'
 import type { Request, Session, SqlState } from './memory.ts'
+import { timeoutsOf } from './options.ts'
 import { closeSession, drop, start } from './session.ts'
 import { rollback } from './transactions.ts'
 
@@ -158,6 +159,8 @@ export const closeClient = (state: SqlState, pool: Pool, connection: Connection)
   }
   releaseAdvisory(state, backend, 'session-ended')
   rollback(state, backend, 'session-ended')
+  backend.backend = undefined
+  backend.timeouts = timeoutsOf(state.options)
   giveBack(state, pool, backend)
 }
 

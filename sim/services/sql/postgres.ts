@@ -6,14 +6,13 @@
 
 import type { Reply } from '../../kernel/index.ts'
 import { error } from './memory.ts'
-import type { Session, SqlState, Table, Version } from './memory.ts'
+import type { Session, SqlState, Table, Version, Write } from './memory.ts'
 import { Queue } from './queue.ts'
 import type { RecordLock } from './record-locks.ts'
 import { change, newestOf, sortRows, visible } from './rows.ts'
 import type { Turn } from './rows.ts'
 import type { FoundRow, IfLocked, LockingStatement, Selection } from './statements.ts'
 import { matches } from './values.ts'
-import type { Where } from './values.ts'
 import { afterOthers, beginWait, endWait, untilEnded } from './waits.ts'
 import type { Ending, Execution, Obstacle, Wait } from './waits.ts'
 
@@ -35,7 +34,8 @@ class TransactionEnd implements Obstacle {
   }
 }
 
-function* waitForEndOf(
+/** Waits for the transaction that has written or locked a row. */
+export function* waitForEndOf(
   owner: Session,
   { state, session, table }: Turn,
   key: string,
@@ -45,27 +45,55 @@ function* waitForEndOf(
   return yield* untilEnded(wait)
 }
 
+const unlock = (lock: RecordLock): void => {
+  const { locks } = lock.table
+  const ofRow = locks.get(lock.key) ?? []
+  if (ofRow.length <= 1) locks.delete(lock.key)
+  else ofRow.splice(ofRow.indexOf(lock), 1)
+}
+
+/** Unlocks the rows that a session has locked since a savepoint, and wakes those who wait for them or for the `undone` changes. */
+export const releaseRowsSince = (
+  state: SqlState,
+  session: Session,
+  count: number,
+  undone: readonly Write[],
+): void => {
+  const released = session.locks.splice(count)
+  for (const lock of released) unlock(lock)
+  const rows = [...released, ...undone]
+  for (const wait of session.followers.splice(0)) {
+    const isFreed = rows.some(({ table, key }) => table === wait.table && key === wait.key)
+    if (isFreed) endWait(state, wait, 'granted')
+    else session.followers.push(wait)
+  }
+}
+
 /** Unlocks all rows of a session whose transaction has ended. */
 export const releaseRows = (state: SqlState, session: Session): void => {
-  for (const { table, key } of session.locks) table.locks.delete(key)
+  for (const lock of session.locks) unlock(lock)
   session.locks.length = 0
   for (const wait of session.followers) endWait(state, wait, 'granted')
   session.followers.length = 0
 }
 
-const takeRow = ({ session, request, table }: Turn, key: string): void => {
-  if (table.locks.has(key)) return
+const NO_LOCKS: readonly RecordLock[] = []
+
+/** Locks a row that no other session has locked in a way that conflicts. */
+export const takeRow = ({ session, request, table }: Turn, key: string, exclusive = true): void => {
+  const others = table.locks.get(key) ?? NO_LOCKS
+  if (others.some((each) => each.session === session && (each.exclusive || !exclusive))) return
   const { origin } = request
   const lock: RecordLock = {
     session,
     table,
     key,
-    exclusive: true,
+    exclusive,
     span: 'record',
     origin,
     wait: undefined,
   }
-  table.locks.set(key, [lock])
+  table.locks.set(key, [...others, lock])
   session.locks.push(lock)
 }
 
@@ -83,6 +111,14 @@ export function* insertInPostgres(turn: Turn, key: string): Execution<Reply<neve
   return undefined
 }
 
+/** How a statement locks rows. */
+export interface RowLocking {
+  readonly ifLocked: IfLocked
+  /** False for FOR SHARE. */
+  readonly exclusive: boolean
+  readonly isSelect: boolean
+}
+
 /** The result of an attempt to lock a row. */
 type Locked = 'locked' | 'changed' | 'skipped' | Reply<never>
 
@@ -90,30 +126,33 @@ type Locked = 'locked' | 'changed' | 'skipped' | Reply<never>
  * Locks a version of a row, unless it is no longer the newest. A SELECT that has waited for a change also waits for the sessions that have
  * locked the new version in the meantime, before it reads it (heap_lock_updated_tuple).
  */
-function* lockVersion(
+export function* lockVersion(
   turn: Turn,
   key: string,
   version: Version,
-  ifLocked: IfLocked,
-  isSelect: boolean,
+  { ifLocked, exclusive, isSelect }: RowLocking,
 ): Execution<Locked> {
   const { state, session, table } = turn
   let queue: Queue | undefined
   let isChanging = false
   for (;;) {
-    const owner = table.locks.get(key)?.[0]?.session
+    const locks = table.locks.get(key) ?? NO_LOCKS
+    const owner = locks.find(
+      (each) => each.session !== session && (exclusive || each.exclusive),
+    )?.session
     const isNewest = table.committed.get(key) === version
-    const isFree = owner === undefined || owner === session
+    const isFree = owner === undefined
     if (isFree || !(isNewest || (isSelect && isChanging))) {
       leave(turn, version, queue)
-      if (isNewest) takeRow(turn, key)
+      if (isNewest) takeRow(turn, key, exclusive)
       return isNewest ? 'locked' : 'changed'
     }
     if (ifLocked === 'nowait') return error(state, 'lockTimeout')
     if (ifLocked === 'skip locked') return 'skipped'
     if (isNewest) isChanging = table.pending.get(key)?.session === owner
     let ending: Ending
-    if (queue === undefined) {
+    // A session that shares the lock does not join the queue, because the first in it waits for that session.
+    if (queue === undefined && !locks.some((each) => each.session === session)) {
       queue = queueOf(table, version)
       ending = queue.holder === undefined ? enter(queue, session) : yield* lineUp(turn, key, queue)
     } else ending = yield* waitForEndOf(owner, turn, key)
@@ -147,22 +186,20 @@ const leave = ({ state, session, table }: Turn, version: Version, queue?: Queue)
 }
 
 /**
- * Locks a row that the statement has found. If it was changed in the meantime, READ COMMITTED locks the newest version and evaluates the
- * condition again; the lock remains even if the condition is no longer true. REPEATABLE READ fails (manual, transaction-iso).
+ * Locks a row that the statement has found. If it was changed in the meantime, READ COMMITTED locks the newest version, for which the
+ * caller evaluates its condition again; the lock remains even if that is no longer true. REPEATABLE READ fails (manual, transaction-iso).
  */
-function* lockRow(
+export function* lockRow(
   turn: Turn,
   key: string,
   seen: Version,
-  where: Where | undefined,
-  ifLocked: IfLocked,
-  isSelect: boolean,
+  locking: RowLocking,
 ): Execution<Version | 'skipped' | Reply<never>> {
   const { state, session, table } = turn
   let version = seen
   for (;;) {
-    const locked = yield* lockVersion(turn, key, version, ifLocked, isSelect)
-    if (locked === 'locked') break
+    const locked = yield* lockVersion(turn, key, version, locking)
+    if (locked === 'locked') return version
     if (locked !== 'changed') return locked
     if (session.isolation === 'repeatable read') return error(state, 'serialization')
     const newest = table.committed.get(key)
@@ -170,7 +207,6 @@ function* lockRow(
     version = newest
     yield* afterOthers(state, session)
   }
-  return version === seen || matches(version.columns, where, session.nowMs) ? version : 'skipped'
 }
 
 /** Locks the matching rows and changes each at once. The rows are those that existed when the statement began. */
@@ -178,19 +214,21 @@ export function* lockInPostgres(
   turn: Turn,
   statement: LockingStatement,
 ): Execution<readonly FoundRow[] | Reply<never>> {
-  const { table } = turn
+  const { table, session } = turn
   const { where, limit = Infinity }: Selection = statement
   const isSelect = statement.kind === 'select for update'
   const ifLocked = isSelect ? statement.ifLocked : 'wait'
+  const locking: RowLocking = { ifLocked, exclusive: true, isSelect }
   const found: FoundRow[] = []
   const rows = visible(turn, statement)
   if (isSelect) sortRows(rows, statement.orderBy)
   for (const { key, version: seen } of rows) {
     if (found.length >= limit) break
     const isOwn = table.pending.get(key)?.version === seen
-    const version = isOwn ? seen : yield* lockRow(turn, key, seen, where, ifLocked, isSelect)
+    const version = isOwn ? seen : yield* lockRow(turn, key, seen, locking)
     if (version === 'skipped') continue
     if ('ok' in version) return version
+    if (version !== seen && !matches(version.columns, where, session.nowMs)) continue
     found.push(change(turn, statement, key, version))
   }
   return found

@@ -93,6 +93,7 @@ const apply = (state: SqlState, transaction: Transaction): void => {
 const store = (state: SqlState, { table: name, key, version }: Change): void => {
   const table = tableOf(state, name)
   keep(table, key, version)
+  table.entries = undefined
   const id = version?.columns['id']
   if (typeof id === 'number') table.nextId = Math.max(table.nextId, id + 1)
 }

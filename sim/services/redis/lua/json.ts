@@ -2,7 +2,7 @@
 
 import { functions, notModelled } from './arguments.ts'
 import type { Arguments } from './arguments.ts'
-import { toBytes } from './bytes.ts'
+import { toBytes } from '../../utf8.ts'
 import { numberText, textNumber } from './numbers.ts'
 import { LuaTable, typeOf } from './values.ts'
 import type { LuaValue, Run } from './values.ts'

@@ -3,7 +3,7 @@
 // Clients can observe the nodes, because trimming with `~` removes only whole ones. They also make it cheap to append to a value that is
 // never changed in place: only the last node is copied.
 
-import { toBytes } from '../lua/bytes.ts'
+import { toBytes } from '../../utf8.ts'
 import { FIRST_ID, isLower, partsOfId } from './stream-ids.ts'
 
 /** An entry as the server sends it: its ID, and field, value, field, value … */

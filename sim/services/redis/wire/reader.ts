@@ -1,6 +1,6 @@
 /** Parses the commands of clients: in RESP, or in plain text as typed into telnet (networking.c). */
 
-import { fromBytes } from '../lua/bytes.ts'
+import { fromBytes } from '../../utf8.ts'
 
 export type Words = readonly string[]
 

@@ -1,7 +1,7 @@
 /** RESP2 and RESP3: the answers of a Redis server as bytes, one character each. */
 
 import type { Reply } from '../../../kernel/reply.ts'
-import { toBytes } from '../lua/bytes.ts'
+import { toBytes } from '../../utf8.ts'
 import { numberText } from '../lua/numbers.ts'
 import { StatusReply } from '../refusals.ts'
 

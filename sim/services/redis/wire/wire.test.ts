@@ -7,7 +7,7 @@ import { ok } from '../../../kernel/reply.ts'
 import type { Directory, Line } from '../../machine.ts'
 import { formNamed } from '../forms.ts'
 import { mistakeIn } from '../known-commands.ts'
-import { fromBytes, toBytes } from '../lua/bytes.ts'
+import { fromBytes, toBytes } from '../../utf8.ts'
 import { sentinelWire } from './sentinel.ts'
 
 const bytes = fc

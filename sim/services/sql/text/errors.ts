@@ -1,6 +1,8 @@
 /** The two ways in which SQL text fails: with an error of PostgreSQL, or because locksim does not model it. */
 
 import { SimulationError } from '../../../kernel/index.ts'
+import type { Ending } from '../waits.ts'
+import type { Answer, Severity } from './requests.ts'
 
 /** The fields of an error besides its code and text (manual, protocol-error-fields). */
 export interface ErrorDetails {
@@ -22,6 +24,10 @@ export class SqlError {
     this.text = text
     this.details = details
   }
+
+  asAnswer(severity: Severity): Answer {
+    return { type: 'report', severity, code: this.code, text: this.text, ...this.details }
+  }
 }
 
 /** Fails the statement. */
@@ -29,7 +35,18 @@ export const raise = (code: string, text: string, details?: ErrorDetails): never
   throw new SqlError(code, text, details)
 }
 
+export const unmodelledText = (what: string): string =>
+  `it uses ${what}, which locksim's PostgreSQL does not model`
+
 /** Ends the run. `what` completes "it uses …". */
 export const unmodelled = (what: string): never => {
-  throw new SimulationError(`it uses ${what}, which locksim's PostgreSQL does not model`)
+  throw new SimulationError(unmodelledText(what))
+}
+
+/** Fails a statement whose wait has ended without a grant. */
+export const raiseFor = (ending: Exclude<Ending, 'granted'>): never => {
+  if (ending === 'deadlock') return raise('40P01', 'deadlock detected')
+  return ending === 'lockTimeout'
+    ? raise('55P03', 'canceling statement due to lock timeout')
+    : raise('57014', 'canceling statement due to statement timeout')
 }

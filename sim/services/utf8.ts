@@ -1,4 +1,4 @@
-/** Strings as Redis has them: one character for each byte of UTF-8. */
+/** Strings as servers have them: one character for each byte of UTF-8. */
 
 // A byte that is not part of a valid character becomes half of a surrogate pair, which no normal text contains, so the conversion is
 // lossless in both directions.

@@ -1,0 +1,110 @@
+/** The state of a session whose client sends SQL text, beyond what models of locks need. */
+
+import type { Request, Session, SqlState } from '../memory.ts'
+import type { LockGrant } from '../named-locks.ts'
+import { SqlError } from './errors.ts'
+import type { Portal, Prepared } from './portals.ts'
+import { PUSHES } from './requests.ts'
+import type { Answer } from './requests.ts'
+import type { SerialTransaction } from './storage/serializable.ts'
+
+/** The settings that differ from their defaults, as SHOW prints them. */
+export type Variables = Readonly<Record<string, string>>
+
+/** What takes effect when the transaction commits. */
+export type Deferred =
+  | { readonly kind: 'listen'; readonly channel: string }
+  | { readonly kind: 'unlisten'; readonly channel: string | undefined }
+  | { readonly kind: 'notify'; readonly channel: string; readonly payload: string }
+
+/** The part of a transaction that a rollback to a savepoint restores. Never changed in place. */
+export interface Revocable {
+  /** What SET has set, and what SET LOCAL has. */
+  readonly settings: Variables
+  readonly local: Variables
+  readonly deferred: readonly Deferred[]
+}
+
+export interface Savepoint {
+  readonly name: string
+  readonly writes: number
+  readonly rowLocks: number
+  readonly grants: readonly LockGrant[]
+  readonly revocable: Revocable
+}
+
+export interface Backend {
+  readonly pid: number
+  /** The settings with which the client has connected, and to which RESET returns. */
+  initial: Variables
+  /** The settings when the last transaction had ended. */
+  settled: Variables
+  revocable: Revocable
+  readonly savepoints: Savepoint[]
+  /** Whether a statement of this transaction has taken a snapshot. */
+  hasRead: boolean
+  serial: SerialTransaction | undefined
+  /** The wall clock when the current statement arrived. */
+  statementAtMs: number
+  isCancelled: boolean
+  readonly statements: Map<string, Prepared>
+  readonly portals: Map<string, Portal>
+  /** Whether it skips messages up to the next Sync, after an error. */
+  isSkipping: boolean
+  readonly channels: Set<string>
+  /** Notifications that wait for the end of its transaction. */
+  readonly notifications: Answer[]
+}
+
+/** A request in progress. */
+export interface Running {
+  readonly state: SqlState
+  readonly session: Session
+  readonly backend: Backend
+  readonly request: Request
+  readonly answers: Answer[]
+}
+
+/** The process ids of each server begin at a multiple of this. */
+const PIDS = 10_000
+
+/** The backend of a session. Its process id comes from the number of the statement that is in progress. */
+export const backendOf = (state: SqlState, session: Session): Backend =>
+  (session.backend ??= {
+    pid: (state.index + 1) * PIDS + session.arrival,
+    initial: {},
+    settled: {},
+    revocable: { settings: {}, local: {}, deferred: [] },
+    savepoints: [],
+    hasRead: false,
+    serial: undefined,
+    statementAtMs: 0,
+    isCancelled: false,
+    statements: new Map(),
+    portals: new Map(),
+    isSkipping: false,
+    channels: new Set(),
+    notifications: [],
+  })
+
+/** Sends a message that the client has not asked for. It is lost if the session belongs to a pooler and has no client now. */
+export const pushTo = (state: SqlState, session: Session, answer: Answer): void => {
+  const connection = state.pool === undefined ? session.connection : session.user?.connection
+  if (connection !== undefined && session.backend !== undefined)
+    state.out.push(connection, PUSHES, answer)
+}
+
+/** Tells the client something without failing its statement. */
+export const warn = ({ answers }: Running, code: string, text: string): void =>
+  void answers.push(
+    new SqlError(code, text).asAnswer(
+      code === '00000' || code.startsWith('42') ? 'NOTICE' : 'WARNING',
+    ),
+  )
+
+/** Cancels the statement of a session, if one is in progress. */
+export const cancel = (state: SqlState, session: Session): void => {
+  if (session.execution === undefined || session.backend === undefined) return
+  session.deadlineMs = state.nowMs
+  session.backend.isCancelled = true
+}

@@ -1,0 +1,86 @@
+/** Executes the statements that are not about rows: one entry for each kind. */
+
+import { releaseAdvisory } from '../advisory.ts'
+import type { Execution } from '../waits.ts'
+import { warn } from './backend.ts'
+import type { Running } from './backend.ts'
+import { control, onlyInBlocks, setModes } from './blocks.ts'
+import {
+  createIndex,
+  createSchema,
+  createSequence,
+  createTable,
+  dropTables,
+  lockTables,
+  truncateTables,
+} from './define.ts'
+import { raise } from './errors.ts'
+import { defer, notify } from './notifications.ts'
+import { resetVariables, setVariable } from './settings.ts'
+import type { Commands, Literal, SetVariable, Tree } from './syntax/tree.ts'
+
+/** Returns the tag. `isInBlock`: whether the transaction goes on after it, because of BEGIN or because its text has several statements. */
+type Command<Body> = (running: Running, body: Body, isInBlock: boolean) => Execution<string>
+
+const wordOf = ({ sval, fval, ival }: Literal): string =>
+  ival === undefined ? (fval?.fval ?? sval?.sval ?? '') : String(ival.ival ?? 0)
+
+function* set(running: Running, tree: SetVariable, isInBlock: boolean): Execution<string> {
+  const isLocal = tree.is_local === true
+  const isOfTransaction = tree.kind === 'VAR_SET_MULTI' && tree.name === 'TRANSACTION'
+  if (!isInBlock && (isLocal || isOfTransaction)) {
+    warn(running, '25P01', onlyInBlocks(isOfTransaction ? 'SET TRANSACTION' : 'SET LOCAL'))
+  }
+  if (tree.kind === 'VAR_RESET_ALL') resetVariables(running)
+  else if (tree.kind === 'VAR_SET_MULTI')
+    setModes(running, tree.args, isOfTransaction ? '' : 'default_')
+  else {
+    const words =
+      tree.kind === 'VAR_SET_VALUE' ? tree.args.map(({ A_Const }) => wordOf(A_Const)) : undefined
+    setVariable(running, tree.name, words?.join(', '), isLocal)
+  }
+  return tree.kind.startsWith('VAR_RESET') ? 'RESET' : 'SET'
+}
+
+const COMMANDS: {
+  readonly [Kind in Exclude<keyof Commands, 'VariableShowStmt'>]: Command<Commands[Kind]>
+} = {
+  TransactionStmt: control,
+  VariableSetStmt: set,
+  CreateStmt: createTable,
+  IndexStmt: createIndex,
+  CreateSeqStmt: createSequence,
+  CreateSchemaStmt: createSchema,
+  DropStmt: dropTables,
+  TruncateStmt: truncateTables,
+  LockStmt: (running, tree, isInBlock) =>
+    isInBlock ? lockTables(running, tree) : raise('25P01', onlyInBlocks('LOCK TABLE')),
+  *ListenStmt(running, { conditionname: channel }) {
+    if (running.state.role === 'replica') raise('25006', 'cannot execute LISTEN during recovery')
+    defer(running, { kind: 'listen', channel })
+    return 'LISTEN'
+  },
+  *UnlistenStmt(running, { conditionname: channel }) {
+    defer(running, { kind: 'unlisten', channel })
+    return 'UNLISTEN'
+  },
+  *NotifyStmt(running, { conditionname: channel, payload = '' }) {
+    if (running.state.role === 'replica') raise('25006', 'cannot execute NOTIFY during recovery')
+    notify(running, channel, payload)
+    return 'NOTIFY'
+  },
+  *DiscardStmt(running, _, isInBlock) {
+    const { state, session, backend, request } = running
+    if (isInBlock) raise('25001', 'DISCARD ALL cannot run inside a transaction block')
+    resetVariables(running)
+    backend.statements.clear()
+    defer(running, { kind: 'unlisten', channel: undefined })
+    releaseAdvisory(state, session, 'request', request.origin)
+    return 'DISCARD ALL'
+  },
+}
+
+export const runCommand = (running: Running, tree: Tree, isInBlock: boolean): Execution<string> => {
+  const [[kind, body]] = Object.entries(tree) as [[keyof typeof COMMANDS, never]]
+  return COMMANDS[kind](running, body, isInBlock)
+}

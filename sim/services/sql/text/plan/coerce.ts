@@ -1,0 +1,124 @@
+/** Constants, parameters, and the conversion of planned expressions to the types that their places need. */
+
+import type { Value } from '../../values.ts'
+import { raise } from '../errors.ts'
+import type { Literal } from '../syntax/tree.ts'
+import { commonType, conversion, sizing } from '../values/casts.ts'
+import type { Occasion, SizedType } from '../values/casts.ts'
+import { TYPES, valueIn } from '../values/types.ts'
+import type { Datum, Type } from '../values/types.ts'
+import type { Evaluation, Planned, Planner } from './scope.ts'
+
+/** An expression that never waits. */
+export const immediate = (type: Type, read: (evaluation: Evaluation) => Datum): Planned => ({
+  type,
+  *get(evaluation) {
+    return read(evaluation)
+  },
+})
+
+export const constant = (type: Type, value: Datum): Planned => immediate(type, () => value)
+
+/** A text in quotes, or NULL. */
+export const untyped = (text: string | null): Planned => ({
+  ...constant('unknown', text),
+  as: (type) => constant(type, text === null ? null : valueIn(type, text)),
+})
+
+export const literal = ({ ival, fval, sval, boolval }: Literal): Planned => {
+  if (ival !== undefined) return constant('int4', ival.ival ?? 0)
+  if (boolval !== undefined) return constant('bool', Number(boolval.boolval === true))
+  if (fval === undefined) return untyped(sval === undefined ? null : (sval.sval ?? ''))
+  const text = fval.fval
+  const fitsIn = (bits: number): boolean =>
+    /^-?\d+$/.test(text) && BigInt.asIntN(bits, BigInt(text)) === BigInt(text)
+  const type = fitsIn(32) ? 'int4' : fitsIn(64) ? 'int8' : 'numeric'
+  return constant(type, valueIn(type, text))
+}
+
+/** The most that a Bind message can have. */
+const PARAMETERS_MAX = 65_535
+
+export const parameter = ({ parameters, takesParameters }: Planner, number: number): Planned => {
+  if (!takesParameters || number < 1 || number > PARAMETERS_MAX)
+    raise('42P02', `there is no parameter $${number}`)
+  const typed = (type: Type): Planned =>
+    immediate(type, (evaluation) => evaluation.parameters[number - 1] ?? null)
+  const known = (parameters[number - 1] ??= undefined)
+  if (known !== undefined) return typed(known)
+  return {
+    ...typed('unknown'),
+    as(type) {
+      if ((parameters[number - 1] ??= type) === type) return typed(type)
+      return raise('42P08', `inconsistent types deduced for parameter $${number}`)
+    },
+  }
+}
+
+/** Applies a function to the value, unless it is NULL. */
+export const mapped = (inner: Planned, type: Type, map: (value: Value) => Datum): Planned => ({
+  type,
+  *get(evaluation) {
+    const value = yield* inner.get(evaluation)
+    return value === null ? null : map(value)
+  },
+})
+
+/** The expression with another type; undefined if it cannot be converted on this occasion. */
+export const converted = (inner: Planned, type: Type, occasion: Occasion): Planned | undefined => {
+  if (inner.type === type) return inner
+  if (inner.as !== undefined) return inner.as(type)
+  const convert = conversion(inner.type, type, occasion)
+  return convert && mapped(inner, type, convert)
+}
+
+/** The same for a type with a size. */
+export const fitted = (
+  inner: Planned,
+  sized: SizedType,
+  occasion: Occasion,
+): Planned | undefined => {
+  const typed = converted(inner, sized.type, occasion)
+  const fit = sizing(sized, occasion)
+  return typed && fit ? mapped(typed, sized.type, fit) : typed
+}
+
+export const labelOf = ({ type }: { readonly type: Type }): string => TYPES[type].label
+
+/** The argument of a clause or construct that needs one type. */
+export const argumentOf = (place: string, inner: Planned, type: Type): Planned =>
+  converted(inner, type, 'assignment') ??
+  raise(
+    '42804',
+    `argument of ${place} must be type ${TYPES[type].label}, not type ${labelOf(inner)}`,
+  )
+
+/** The value for a column. */
+export const assigned = (
+  inner: Planned,
+  column: SizedType & { readonly name: string },
+  what = 'expression',
+): Planned =>
+  fitted(inner, column, 'assignment') ??
+  raise(
+    '42804',
+    `column "${column.name}" is of type ${labelOf(column)} but ${what} is of type ${labelOf(inner)}`,
+  )
+
+/** Converts the alternatives of a construct to one type. */
+export const unified = (
+  construct: string,
+  alternatives: readonly Planned[],
+): readonly [Type, readonly Planned[]] => {
+  const type = commonType(alternatives.map((each) => each.type))
+  if (typeof type !== 'string') {
+    return raise(
+      '42804',
+      `${construct} types ${type.map((each) => TYPES[each].label).join(' and ')} cannot be matched`,
+    )
+  }
+  return [type, alternatives.map((each) => converted(each, type, 'implicit') as Planned)]
+}
+
+/** What is still of unknown type in the end is text. */
+export const typed = (inner: Planned, type: Type = 'text'): Planned => inner.as?.(type) ?? inner

@@ -1,0 +1,164 @@
+/** Plans the constructs that compare: AND, OR, IN, ANY, BETWEEN, IS DISTINCT FROM. Their logic has three values. */
+
+import type { Execution } from '../../waits.ts'
+import { raise, unmodelled } from '../errors.ts'
+import type { Operation, Term } from '../syntax/tree.ts'
+import { commonType, typeNamed } from '../values/casts.ts'
+import { valueIn } from '../values/types.ts'
+import type { Datum, Type } from '../values/types.ts'
+import { operation } from './calls.ts'
+import { converted, immediate, typed } from './coerce.ts'
+import { valueAt } from './scope.ts'
+import type { Evaluation, Planned, Scope } from './scope.ts'
+
+/** OR if `deciding` is 1, AND if it is 0. */
+export const junction = (deciding: 0 | 1, parts: readonly Planned[]): Planned => ({
+  type: 'bool',
+  *get(evaluation) {
+    let result: Datum = 1 - deciding
+    for (const part of parts) {
+      const value = yield* part.get(evaluation)
+      if (value === deciding) return deciding
+      if (value === null) result = null
+    }
+    return result
+  },
+})
+
+/** A value that is computed once and used in other expressions: `store` computes it, `use` reads it. */
+export const held = (scope: Scope, inner: Planned) => {
+  const slot = scope.planner.slots++
+  let source = inner
+  const reader = (type: Type): Planned =>
+    immediate(type, ({ rows }) => valueAt(rows[slot]?.columns ?? {}, 'value'))
+  const as = (type: Type): Planned => reader((source = typed(inner, type)).type)
+  const set = ({ rows }: Evaluation, value: Datum): Datum => {
+    rows[slot] = { columns: value === null ? {} : { value } }
+    return value
+  }
+  return {
+    use: inner.as === undefined ? reader(inner.type) : { ...reader('unknown'), as },
+    set,
+    *store(evaluation: Evaluation): Execution<Datum> {
+      return set(evaluation, yield* source.get(evaluation))
+    },
+  }
+}
+
+/** Whether a comparison is true for any of some values. `element` has their type; `list` gets them when the comparison is planned. */
+export const anyOf = (
+  scope: Scope,
+  name: string,
+  [left, element]: readonly [Planned, Planned],
+  list: (evaluation: Evaluation) => Execution<readonly Datum[] | null>,
+): Planned => {
+  const [one, other] = [held(scope, left), held(scope, element)]
+  const test = operation(name, [one.use, other.use])
+  return {
+    type: 'bool',
+    *get(evaluation) {
+      yield* one.store(evaluation)
+      const values = yield* list(evaluation)
+      let result: Datum = values === null ? null : 0
+      for (const value of values ?? []) {
+        other.set(evaluation, value)
+        const found = yield* test.get(evaluation)
+        if (found === 1) return 1
+        if (found === null) result = null
+      }
+      return result
+    },
+  }
+}
+
+const ELEMENT = /"((?:[^"\\]|\\.)*)"|[^,"\s](?:[^,"]*[^,"\s])?/gs
+
+const elementsIn = (text: string, type: Type): readonly Datum[] => {
+  const [, inner] =
+    /^\s*\{(.*)\}\s*$/s.exec(text) ?? raise('22P02', `malformed array literal: "${text}"`)
+  return [...(inner ?? '').matchAll(ELEMENT)].map(([bare, quoted]) => {
+    if (quoted !== undefined) return valueIn(type, quoted.replace(/\\(.)/gs, '$1'))
+    if (bare.includes('{')) return unmodelled('an array with several dimensions')
+    return /^null$/i.test(bare) ? null : valueIn(type, bare)
+  })
+}
+
+type PlanTerm = (term: Term) => Planned
+
+/** `= ANY ($1)`. There are no values of array types: the array stays text until here. */
+const inArray = (
+  scope: Scope,
+  name: string,
+  left: Planned,
+  right: Term,
+  plan: PlanTerm,
+): Planned => {
+  const cast = 'TypeCast' in right ? right.TypeCast : undefined
+  const array = plan(cast?.arg ?? right)
+  if (array.as === undefined || (cast !== undefined && cast.typeName.arrayBounds === undefined)) {
+    return unmodelled('ANY with anything else than a parameter or a quoted array')
+  }
+  const text = array.as('text')
+  const { arrayBounds: _, ...element } = cast?.typeName ?? { names: [], typemod: -1 }
+  const type = cast === undefined ? typed(left).type : typeNamed(element).type
+  return anyOf(scope, name, [left, immediate(type, () => null)], function* (evaluation) {
+    const given = yield* text.get(evaluation)
+    return given === null ? null : elementsIn(given as string, type)
+  })
+}
+
+const inList = (name: string, left: Planned, items: readonly Planned[]): Planned => {
+  const common = commonType([left, ...items].map(({ type }) => type))
+  const isMixed = typeof common !== 'string' || items.length === 1
+  const same = isMixed ? items : items.map((each) => converted(each, common, 'implicit') as Planned)
+  return junction(
+    name === '=' ? 1 : 0,
+    same.map((each) => operation(name, [left, each])),
+  )
+}
+
+/** The constructs that need both operands and whether they are equal. */
+const withEquality = (scope: Scope, kind: string, left: Planned, right: Planned): Planned => {
+  const [one, other] = [held(scope, left), held(scope, right)]
+  const equal = operation('=', [one.use, other.use])
+  const firstType = left.type === 'unknown' ? typed(right).type : left.type
+  return {
+    type: kind === 'AEXPR_NULLIF' ? firstType : 'bool',
+    *get(evaluation) {
+      const first = yield* one.store(evaluation)
+      const second = yield* other.store(evaluation)
+      const isEqual = (yield* equal.get(evaluation)) === 1
+      if (kind === 'AEXPR_NULLIF') return isEqual ? null : first
+      return Number(
+        (isEqual || (first === null && second === null)) === (kind === 'AEXPR_NOT_DISTINCT'),
+      )
+    },
+  }
+}
+
+export const writtenOperation = (scope: Scope, tree: Operation, plan: PlanTerm): Planned => {
+  const name = tree.name.at(-1)?.String.sval ?? ''
+  switch (tree.kind) {
+    case 'AEXPR_OP':
+    case 'AEXPR_LIKE':
+      return operation(name, [
+        ...(tree.lexpr === undefined ? [] : [plan(tree.lexpr)]),
+        plan(tree.rexpr),
+      ])
+    case 'AEXPR_OP_ANY':
+      return inArray(scope, name, plan(tree.lexpr), tree.rexpr, plan)
+    case 'AEXPR_IN':
+      return inList(name, plan(tree.lexpr), tree.rexpr.List.items.map(plan))
+    case 'AEXPR_BETWEEN':
+    case 'AEXPR_NOT_BETWEEN': {
+      const isNot = tree.kind === 'AEXPR_NOT_BETWEEN'
+      const names = isNot ? ['<', '>'] : ['>=', '<=']
+      const bounds = tree.rexpr.List.items.map((bound, at) =>
+        operation(names[at] as string, [plan(tree.lexpr), plan(bound)]),
+      )
+      return junction(isNot ? 1 : 0, bounds)
+    }
+    default:
+      return withEquality(scope, tree.kind, plan(tree.lexpr), plan(tree.rexpr))
+  }
+}

@@ -1,0 +1,218 @@
+/** Plans expressions: finds their columns and types, and makes the functions that evaluate them. */
+
+import { raise, unmodelled } from '../errors.ts'
+import type { Case, Subquery, Term, Terms } from '../syntax/tree.ts'
+import { typeNamed } from '../values/casts.ts'
+import { intervalIn } from '../values/times.ts'
+import { orderOf, valueIn } from '../values/types.ts'
+import type { Datum, Type } from '../values/types.ts'
+import { functionCall, operation, writtenCall } from './calls.ts'
+import {
+  argumentOf,
+  constant,
+  converted,
+  fitted,
+  immediate,
+  labelOf,
+  literal,
+  mapped,
+  parameter,
+  typed,
+  unified,
+} from './coerce.ts'
+import { anyOf, held, junction, writtenOperation } from './conditions.ts'
+import { once, Scope, valueAt, valuesOf } from './scope.ts'
+import type { Evaluation, Planned, Range } from './scope.ts'
+
+export const columnOf = ({ slot }: Range, name: string, type: Type): Planned =>
+  immediate(type, ({ rows }) => valueAt(rows[slot]?.columns ?? {}, name))
+
+/** The fields of `interval '1' second`, by their masks. */
+const INTERVAL_FIELDS: Readonly<Record<number, string>> = {
+  2: 'mon',
+  4: 'y',
+  8: 'd',
+  1024: 'h',
+  2048: 'm',
+  4096: 's',
+}
+
+const cast = (scope: Scope, { arg, typeName }: Terms['TypeCast']): Planned => {
+  const inner = planTerm(scope, arg)
+  // It is only the name of a sequence.
+  if (typeName.names.at(-1)?.String.sval === 'regclass') return typed(inner)
+  const sized = typeNamed(typeName)
+  const unit =
+    sized.type === 'interval' &&
+    sized.sizes.length === 1 &&
+    INTERVAL_FIELDS[sized.sizes[0] as number]
+  const count = 'A_Const' in arg ? arg.A_Const.sval?.sval : undefined
+  if (unit && count !== undefined && /^-?\d+$/.test(count)) {
+    return constant('interval', intervalIn(count, unit) ?? valueIn('interval', count))
+  }
+  return (
+    fitted(inner, sized, 'explicit') ??
+    raise('42846', `cannot cast type ${labelOf(inner)} to ${labelOf(sized)}`)
+  )
+}
+
+const test = (inner: Planned, holds: (value: Datum) => boolean): Planned => ({
+  type: 'bool',
+  *get(evaluation) {
+    return Number(holds(yield* inner.get(evaluation)))
+  },
+})
+
+const choice = (scope: Scope, { arg, args, defresult }: Case): Planned => {
+  const subject = arg && held(scope, typed(planTerm(scope, arg)))
+  const branches = args.map(({ CaseWhen: { expr, result } }) => {
+    const when = planTerm(scope, expr)
+    const condition =
+      subject === undefined
+        ? argumentOf('CASE/WHEN', when, 'bool')
+        : operation('=', [subject.use, when])
+    return { condition, result: planTerm(scope, result) }
+  })
+  const otherwise = planTerm(scope, defresult ?? { A_Const: { isnull: true } })
+  const [type, results] = unified('CASE', [otherwise, ...branches.map(({ result }) => result)])
+  return {
+    type,
+    *get(evaluation) {
+      if (subject !== undefined) yield* subject.store(evaluation)
+      for (const [at, { condition }] of branches.entries()) {
+        if ((yield* condition.get(evaluation)) === 1)
+          return yield* (results[at + 1] as Planned).get(evaluation)
+      }
+      return yield* (results[0] as Planned).get(evaluation)
+    },
+  }
+}
+
+/** A subquery that uses no column around it is executed once, also if its statement checks a changed row again. */
+const subquery = (scope: Scope, tree: Subquery): Planned => {
+  const border = new Scope(scope.planner, scope)
+  const query = scope.planner.query(tree.subselect, border)
+  const rowsOf = (evaluation: Evaluation, most: number) =>
+    border.outerUses === 0 ? once(evaluation, query, most) : query.run(evaluation, most)
+  if (tree.subLinkType === 'EXISTS_SUBLINK') {
+    return {
+      type: 'bool',
+      *get(evaluation) {
+        return Number((yield* rowsOf(evaluation, 1)).count > 0)
+      },
+    }
+  }
+  const [column, another] = query.columns ?? []
+  if (column === undefined || another !== undefined) {
+    const many = `subquery has too ${column === undefined ? 'few' : 'many'} columns`
+    return raise(
+      '42601',
+      tree.subLinkType === 'ANY_SUBLINK' ? many : 'subquery must return only one column',
+    )
+  }
+  if (tree.subLinkType === 'ANY_SUBLINK') {
+    return anyOf(
+      scope,
+      '=',
+      [planTerm(scope, tree.testexpr), constant(column.type, null)],
+      function* (evaluation) {
+        return (yield* rowsOf(evaluation, Infinity)).rows.map(([value = null]) => value)
+      },
+    )
+  }
+  return {
+    type: column.type,
+    *get(evaluation) {
+      const { rows } = yield* rowsOf(evaluation, 2)
+      if (rows.length > 1)
+        raise('21000', 'more than one row returned by a subquery used as an expression')
+      return rows[0]?.[0] ?? null
+    },
+  }
+}
+
+const planAll = (scope: Scope, terms: readonly Term[]): readonly Planned[] =>
+  terms.map((term) => planTerm(scope, term))
+
+const PLANS: { readonly [Kind in keyof Terms]: (scope: Scope, tree: Terms[Kind]) => Planned } = {
+  A_Const: (_, tree) => literal(tree),
+  ParamRef: (scope, { number }) => parameter(scope.planner, number),
+  ColumnRef(scope, { fields }) {
+    const names = fields.map((field) =>
+      'String' in field ? field.String.sval : unmodelled('a whole row as a value'),
+    )
+    const name = names.at(-1) as string
+    const [range, type] = scope.find(names.at(-2), name)
+    return columnOf(range, name, type)
+  },
+  TypeCast: cast,
+  A_Expr: (scope, tree) => writtenOperation(scope, tree, (term) => planTerm(scope, term)),
+  FuncCall: (scope, tree) => writtenCall(scope, tree, (term) => planTerm(scope, term)),
+  BoolExpr(scope, { boolop, args }) {
+    const name = boolop.replace('_EXPR', '')
+    const parts = args.map((term) => argumentOf(name, planTerm(scope, term), 'bool'))
+    if (name === 'NOT') return mapped(parts[0] as Planned, 'bool', (value) => 1 - Number(value))
+    return junction(name === 'OR' ? 1 : 0, parts)
+  },
+  NullTest: (scope, { arg, nulltesttype }) =>
+    test(planTerm(scope, arg), (value) => (value === null) === (nulltesttype === 'IS_NULL')),
+  BooleanTest(scope, { arg, booltesttype: kind }) {
+    const inner = argumentOf(kind.replaceAll('_', ' '), planTerm(scope, arg), 'bool')
+    return test(
+      inner,
+      (value) => (value === Number(kind.endsWith('TRUE'))) !== kind.includes('NOT'),
+    )
+  },
+  SQLValueFunction(_, { op }) {
+    if (op === 'SVFOP_CURRENT_SCHEMA') return functionCall('current_schema', [])
+    const type = op === 'SVFOP_LOCALTIMESTAMP' ? 'timestamp' : 'timestamptz'
+    return converted(functionCall('now', []), type, 'explicit') as Planned
+  },
+  CoalesceExpr(scope, { args }) {
+    const [type, alternatives] = unified('COALESCE', planAll(scope, args))
+    return {
+      type,
+      *get(evaluation) {
+        let value: Datum = null
+        for (const each of alternatives) value ??= yield* each.get(evaluation)
+        return value
+      },
+    }
+  },
+  MinMaxExpr(scope, { op, args }) {
+    const [type, alternatives] = unified(op.replace('IS_', ''), planAll(scope, args))
+    const compare = orderOf(type)
+    return {
+      type,
+      *get(evaluation) {
+        const values = (yield* valuesOf(evaluation, alternatives)).filter((value) => value !== null)
+        return values.sort(compare).at(op === 'IS_LEAST' ? 0 : -1) ?? null
+      },
+    }
+  },
+  CaseExpr: choice,
+  SubLink: subquery,
+  SetToDefault: () => raise('42601', 'DEFAULT is not allowed in this context'),
+}
+
+export const planTerm = (scope: Scope, term: Term): Planned => {
+  const [[kind, tree]] = Object.entries(term) as [[keyof Terms, never]]
+  return PLANS[kind](scope, tree)
+}
+
+/** Plans an expression in a clause that allows no aggregates. */
+export const planIn = (scope: Scope, clause: string, term: Term): Planned => {
+  const { aggregates, usedColumns } = scope
+  const used = usedColumns.length
+  scope.aggregates = clause
+  const planned = planTerm(scope, term)
+  scope.aggregates = aggregates
+  usedColumns.length = used
+  return planned
+}
+
+/** A WHERE; true if there is none. */
+export const planWhere = (scope: Scope, term: Term | undefined): Planned =>
+  term === undefined
+    ? constant('bool', 1)
+    : argumentOf('WHERE', planIn(scope, 'WHERE', term), 'bool')

@@ -1,0 +1,222 @@
+/** Plans INSERT, with ON CONFLICT (src/backend/executor/nodeModifyTable.c). */
+
+import { lockVersion } from '../../postgres.ts'
+import type { Columns } from '../../values.ts'
+import type { Execution } from '../../waits.ts'
+import { raise } from '../errors.ts'
+import type { Column, UniqueIndex } from '../storage/catalog.ts'
+import { concurrentChange, newKey, raiseForWait, turnOf } from '../storage/heap.ts'
+import type { StoredRow } from '../storage/heap.ts'
+import { findConflict } from '../storage/indexes.ts'
+import type { Insert, OnConflict, Term } from '../syntax/tree.ts'
+import type { Datum } from '../values/types.ts'
+import { FOR_CHANGE } from './change.ts'
+import { assigned } from './coerce.ts'
+import { columnOf, planIn, planWhere } from './expressions.ts'
+import { columnsFrom, Scope, valuesOf } from './scope.ts'
+import type { Evaluation, Planned, QueryPlan } from './scope.ts'
+import { rowOf } from './sources.ts'
+import { defaultOf, Target } from './target.ts'
+
+/** Gives the functions that compute the new rows, each when its turn has come. */
+type NewRows = (evaluation: Evaluation) => Execution<readonly (() => Execution<Datum[]>)[]>
+
+const listedColumns = (target: Target, { cols }: Insert): readonly Column[] =>
+  cols?.map(({ ResTarget: { name } }, at) => {
+    const isRepeated = cols.findIndex((each) => each.ResTarget.name === name) < at
+    return isRepeated
+      ? raise('42701', `column "${name}" specified more than once`)
+      : target.column(name)
+  }) ?? target.table.columns
+
+const planRows = (scope: Scope, target: Target, tree: Insert): NewRows => {
+  const { planner } = scope
+  const listed = listedColumns(target, tree)
+  /** The values of all columns. Undefined stands for DEFAULT. */
+  const completed = (given: readonly (Planned | undefined)[]): readonly Planned[] => {
+    if (given.length > listed.length)
+      raise('42601', 'INSERT has more expressions than target columns')
+    if (tree.cols && given.length < listed.length)
+      raise('42601', 'INSERT has more target columns than expressions')
+    const values = listed.map((column, at) => given[at] && assigned(given[at], column))
+    return target.table.columns.map((column) => {
+      const value = values[listed.indexOf(column)]
+      if (value && column.isGenerated)
+        raise('428C9', `cannot insert a non-DEFAULT value into column "${column.name}"`)
+      return value ?? defaultOf(planner, column)
+    })
+  }
+  const source = tree.selectStmt?.SelectStmt ?? { valuesLists: [{ List: { items: [] } }] }
+  if ('valuesLists' in source) {
+    const planValue = (term: Term) =>
+      'SetToDefault' in term ? undefined : planIn(scope, 'VALUES', term)
+    const rows = source.valuesLists.map(({ List: { items } }) =>
+      items.length === source.valuesLists[0]?.List.items.length
+        ? completed(items.map(planValue))
+        : raise('42601', 'VALUES lists must all be the same length'),
+    )
+    return function* (evaluation) {
+      return rows.map((row) => () => valuesOf(evaluation, row))
+    }
+  }
+  const query = planner.query(
+    { SelectStmt: source },
+    scope,
+    listed.map(({ type }) => type),
+  )
+  const columns = (query.columns ?? []).map(({ type }, at) => ({ name: String(at), type }))
+  const range = new Scope(planner).addRange({ name: '', columns })
+  const row = completed(columns.map(({ name, type }) => columnOf(range, name, type)))
+  return function* (evaluation) {
+    return (yield* query.run(evaluation, Infinity)).rows.map((values) => () => {
+      evaluation.rows[range.slot] = { columns: columnsFrom(columns, values) }
+      return valuesOf(evaluation, row)
+    })
+  }
+}
+
+const conjuncts = (term: Term | undefined): readonly string[] => {
+  if (term === undefined) return []
+  return 'BoolExpr' in term && term.BoolExpr.boolop === 'AND_EXPR'
+    ? term.BoolExpr.args.flatMap(conjuncts)
+    : [JSON.stringify(term)]
+}
+
+/** The indexes whose conflicts are handled. A partial one counts if the clause repeats its condition. */
+const arbitersOf = (
+  scope: Scope,
+  { table }: Target,
+  { infer, action }: OnConflict,
+): readonly UniqueIndex[] => {
+  if (infer === undefined) {
+    if (action === 'ONCONFLICT_NOTHING') return table.uniques
+    return raise(
+      '42601',
+      'ON CONFLICT DO UPDATE requires inference specification or constraint name',
+    )
+  }
+  const { conname, indexElems = [], whereClause } = infer
+  if (conname !== undefined) {
+    const named = table.uniques.find(
+      ({ name, constraint }) => name === conname && constraint !== undefined,
+    )
+    return [
+      named ?? raise('42704', `constraint "${conname}" for table "${table.name}" does not exist`),
+    ]
+  }
+  const names = indexElems.map(({ IndexElem }) => IndexElem.name)
+  for (const name of names) scope.find(undefined, name)
+  planWhere(scope, whereClause)
+  const found = table.uniques.filter(
+    ({ columns, where }) =>
+      columns.every((name) => names.includes(name)) &&
+      names.every((name) => columns.includes(name)) &&
+      conjuncts(where).every((each) => conjuncts(whereClause).includes(each)),
+  )
+  return found.length > 0
+    ? found
+    : raise(
+        '42P10',
+        'there is no unique or exclusion constraint matching the ON CONFLICT specification',
+      )
+}
+
+/** Handles a conflict: whether it has written a row, or `again` if the other row has changed in the meantime. */
+type Resolve = (
+  evaluation: Evaluation,
+  other: StoredRow,
+  proposed: Columns,
+) => Execution<boolean | 'again'>
+
+/** Above READ COMMITTED, a statement must not act on a row that its snapshot does not show. */
+const checkVisible = (
+  { running }: Evaluation,
+  target: Target,
+  { key, version }: StoredRow,
+): void => {
+  const { session, table } = turnOf(running, target.table)
+  if (session.snapshot === undefined || table.pending.get(key)?.version === version) return
+  if (session.snapshot.get(table)?.get(key) !== version) concurrentChange()
+}
+
+const planResolve = (
+  scope: Scope,
+  target: Target,
+  { targetList, whereClause }: OnConflict,
+): Resolve => {
+  if (targetList === undefined) {
+    return function* (evaluation, other) {
+      checkVisible(evaluation, target, other)
+      return false
+    }
+  }
+  const excluded = scope.addRange({ name: 'excluded', columns: target.table.columns })
+  const newValues = target.assignments(targetList)
+  const where = planWhere(scope, whereClause)
+  scope.ranges = [target.range]
+  return function* (evaluation, other, proposed) {
+    const { running, rows, written } = evaluation
+    const { key, version } = other
+    if (written.has(`${target.table.id} ${key}`))
+      raise('21000', 'ON CONFLICT DO UPDATE command cannot affect row a second time')
+    const turn = turnOf(running, target.table)
+    // The row stays locked also if the condition is false.
+    const locked =
+      turn.table.pending.get(key)?.version === version
+        ? 'locked'
+        : yield* lockVersion(turn, key, version, FOR_CHANGE)
+    if (typeof locked === 'object') raiseForWait(locked)
+    if (locked !== 'locked') {
+      return turn.session.snapshot === undefined
+        ? 'again'
+        : concurrentChange(turn.table.committed.has(key) ? 'update' : 'delete')
+    }
+    checkVisible(evaluation, target, other)
+    rows[target.range.slot] = rowOf(other)
+    rows[excluded.slot] = { columns: proposed }
+    if ((yield* where.get(evaluation)) !== 1) return false
+    yield* target.write(evaluation, key, other, target.check(running, yield* newValues(evaluation)))
+    return true
+  }
+}
+
+export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
+  const target = new Target(scope, tree, 'INSERT')
+  const { table } = target
+  // The new rows cannot use the columns of their table.
+  scope.ranges = []
+  const newRows = planRows(scope, target, tree)
+  scope.ranges = [target.range]
+  const clause = tree.onConflictClause
+  const arbiters = (clause ? arbitersOf(scope, target, clause) : []).map(({ name }) => name)
+  const resolve = clause && planResolve(scope, target, clause)
+
+  function* insert(evaluation: Evaluation, columns: Columns): Execution<boolean> {
+    const { running } = evaluation
+    const key = newKey(turnOf(running, table).table)
+    while (resolve !== undefined) {
+      const indexes = target.indexes(running).filter(({ name }) => arbiters.includes(name))
+      const other = yield* findConflict(running, table, indexes, key, columns)
+      if (other === undefined) break
+      const outcome = yield* resolve(evaluation, other, columns)
+      if (outcome !== 'again') return outcome
+    }
+    yield* target.write(evaluation, key, undefined, columns)
+    return true
+  }
+
+  return {
+    columns: target.planReturning(tree),
+    *run(evaluation) {
+      const rows: Datum[][] = []
+      for (const compute of yield* newRows(evaluation)) {
+        const columns = target.check(
+          evaluation.running,
+          columnsFrom(table.columns, yield* compute()),
+        )
+        if (yield* insert(evaluation, columns)) rows.push(yield* target.returned(evaluation))
+      }
+      return { rows, count: rows.length }
+    },
+  }
+}

@@ -1,0 +1,174 @@
+/** The functions that use the server: its clock, its advisory locks, its sessions (manual, functions-admin, functions-info). */
+
+import { giveUpAdvisory, releaseAdvisory, takeAdvisory } from '../advisory.ts'
+import type { Session } from '../memory.ts'
+import { MODE } from '../named-locks.ts'
+import type { LockRequest } from '../named-locks.ts'
+import type { Value } from '../values.ts'
+import { beginWait, untilEnded } from '../waits.ts'
+import type { Obstacle } from '../waits.ts'
+import { cancel, warn } from './backend.ts'
+import type { Running } from './backend.ts'
+import { checkWritable } from './blocks.ts'
+import { raise, raiseFor, SqlError } from './errors.ts'
+import { notify } from './notifications.ts'
+import { SERVER_VERSION } from './requests.ts'
+import { settingOf, setVariable } from './settings.ts'
+import { lookUp, noRelation, searchPath } from './storage/catalog.ts'
+import type { TableName } from './storage/catalog.ts'
+import { nextNumber } from './storage/sequences.ts'
+import type { Overload } from './values/overloads.ts'
+import { inMicros } from './values/times.ts'
+import { valueIn } from './values/types.ts'
+import type { Datum, Type } from './values/types.ts'
+
+const asking = (
+  takes: readonly Type[],
+  gives: Type,
+  ask: (running: Running, ...values: never[]) => Datum,
+): readonly Overload[] => [{ takes, gives, ask }]
+
+const clock = (read: (running: Running) => number): readonly Overload[] =>
+  asking([], 'timestamptz', (running) => inMicros(running.state.options.epochMs + read(running)))
+
+/** The key of an advisory lock is one number or two. */
+const KEYS: readonly (readonly Type[])[] = [['int8'], ['int4', 'int4']]
+
+const locking = (kind: Omit<LockRequest, 'origin'>, tries: boolean): readonly Overload[] =>
+  KEYS.map((takes) => ({
+    takes,
+    gives: tries ? 'bool' : 'void',
+    *execute({ state, session, request: { origin } }: Running, ...key: Value[]) {
+      const taken = yield* takeAdvisory(
+        state,
+        session,
+        key.join(', '),
+        { ...kind, origin },
+        tries ? 0 : undefined,
+      )
+      if (taken === 'busy') return 0
+      if (taken !== 'granted') return raiseFor(taken)
+      return tries ? 1 : ''
+    },
+  }))
+
+const unlocking = (mode: number, lock: string): readonly Overload[] =>
+  KEYS.flatMap((takes) =>
+    asking(takes, 'bool', (running, ...key: Value[]) => {
+      const { state, session, request } = running
+      const had = giveUpAdvisory(state, session, key.join(', '), {
+        mode,
+        scope: 'session',
+        origin: request.origin,
+      })
+      if (!had) warn(running, '01000', `you don't own a lock of type ${lock}`)
+      return Number(had)
+    }),
+  )
+
+const advisoryFunctions = (suffix: string, mode: number, lock: string) => ({
+  [`pg_advisory_lock${suffix}`]: locking({ mode, scope: 'session' }, false),
+  [`pg_try_advisory_lock${suffix}`]: locking({ mode, scope: 'session' }, true),
+  [`pg_advisory_xact_lock${suffix}`]: locking({ mode, scope: 'transaction' }, false),
+  [`pg_try_advisory_xact_lock${suffix}`]: locking({ mode, scope: 'transaction' }, true),
+  [`pg_advisory_unlock${suffix}`]: unlocking(mode, lock),
+})
+
+const signalling = (signal: (running: Running, session: Session) => void): readonly Overload[] =>
+  asking(['int4'], 'bool', (running, pid: number) => {
+    const session = [...running.state.sessions.values()].find(({ backend }) => backend?.pid === pid)
+    if (session === undefined) {
+      warn(running, '01000', `PID ${pid} is not a PostgreSQL backend process`)
+      return 0
+    }
+    signal(running, session)
+    cancel(running.state, session)
+    return session === running.session ? raiseFor('canceled') : 1
+  })
+
+const NOTHING: Obstacle = { blockerOf: () => undefined, abandon: () => undefined }
+
+const nameIn = (text: string): TableName => {
+  const names = text
+    .split('.')
+    .map((name) => (name.startsWith('"') ? name.slice(1, -1) : name.toLowerCase()))
+  return { schemaname: names.at(-2), relname: names.at(-1) ?? '' }
+}
+
+const randomUuid = ({ state }: Running): Value => {
+  const { values } = state.chances
+  const digits = 'xxxxxxxxxxxx4xxxyxxxxxxxxxxxxxxx'.replace(/[xy]/g, (kind) =>
+    (kind === 'x' ? values.pick(16) : 8 + values.pick(4)).toString(16),
+  )
+  return valueIn('uuid', digits)
+}
+
+const RANDOM_STEPS = 2 ** 31
+const NOW = clock(({ session }) => session.nowMs)
+
+export const SERVER_FUNCTIONS: Readonly<Record<string, readonly Overload[]>> = {
+  now: NOW,
+  transaction_timestamp: NOW,
+  statement_timestamp: clock(({ backend }) => backend.statementAtMs),
+  clock_timestamp: clock(({ state }) => state.wallMs()),
+  pg_sleep: [
+    {
+      takes: ['float8'],
+      gives: 'void',
+      *execute({ state, session }: Running, seconds: number) {
+        const ms = Math.max(0, Math.ceil(seconds * 1_000))
+        const ending = yield* untilEnded(beginWait(state, session, NOTHING, undefined, '', ms))
+        return ending === 'canceled' ? raiseFor(ending) : ''
+      },
+    },
+  ],
+
+  ...advisoryFunctions('', MODE.exclusive, 'ExclusiveLock'),
+  ...advisoryFunctions('_shared', MODE.share, 'ShareLock'),
+  pg_advisory_unlock_all: asking([], 'void', ({ state, session, request }) => {
+    releaseAdvisory(state, session, 'request', request.origin)
+    return ''
+  }),
+
+  pg_backend_pid: asking([], 'int4', ({ backend }) => backend.pid),
+  pg_cancel_backend: signalling(() => undefined),
+  pg_terminate_backend: signalling((_, session) => {
+    session.fatal = new SqlError('57P01', 'terminating connection due to administrator command')
+  }),
+  pg_is_in_recovery: asking([], 'bool', ({ state }) => Number(state.role === 'replica')),
+  pg_notify: asking(['text', 'text'], 'void', (running, channel: string, payload: string) => {
+    notify(running, channel, payload)
+    return ''
+  }),
+  version: asking([], 'text', () => `PostgreSQL ${SERVER_VERSION} on locksim`),
+  current_schema: asking([], 'name', (running) => searchPath(running)[0] ?? null),
+  current_setting: asking(['text'], 'text', (running, name: string) =>
+    settingOf(running, name.toLowerCase()),
+  ),
+  set_config: asking(
+    ['text', 'text', 'bool'],
+    'text',
+    (running, name: string, value: string, isLocal: number) => {
+      setVariable(running, name, value, isLocal === 1)
+      return settingOf(running, name.toLowerCase())
+    },
+  ),
+
+  to_regclass: asking(
+    ['text'],
+    'text',
+    (running, name: string) => lookUp(running, nameIn(name))?.id ?? null,
+  ),
+  nextval: asking(['text'], 'int8', (running, text: string) => {
+    const { kind, id, name } = lookUp(running, nameIn(text)) ?? noRelation(nameIn(text))
+    if (kind !== 'S') raise('42809', `"${name}" is not a sequence`)
+    checkWritable(running, 'nextval()')
+    return nextNumber(running, id)
+  }),
+  random: asking(
+    [],
+    'float8',
+    ({ state }) => state.chances.values.pick(RANDOM_STEPS) / RANDOM_STEPS,
+  ),
+  gen_random_uuid: asking([], 'uuid', randomUuid),
+}

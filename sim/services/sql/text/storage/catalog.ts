@@ -1,0 +1,181 @@
+/** The definitions of tables. Each is a row of the table `pg_class`, so it waits, commits, rolls back and replicates like any row. */
+
+import { tableOf } from '../../memory.ts'
+import type { SqlState, Version } from '../../memory.ts'
+import { takeNamed } from '../../named-locks.ts'
+import { takeRow, waitForEndOf } from '../../postgres.ts'
+import { newestOf, write } from '../../rows.ts'
+import type { Execution } from '../../waits.ts'
+import type { Running } from '../backend.ts'
+import { raise, raiseFor, unmodelled } from '../errors.ts'
+import { settingOf } from '../settings.ts'
+import type { Term } from '../syntax/tree.ts'
+import type { SizedType } from '../values/casts.ts'
+
+export interface Column extends SizedType {
+  readonly name: string
+  readonly isRequired: boolean
+  readonly byDefault?: Term | undefined
+  /** The id of the sequence that numbers it. */
+  readonly sequence?: string | undefined
+  /** GENERATED ALWAYS: statements must not set it. */
+  readonly isGenerated?: boolean
+}
+
+export interface UniqueIndex {
+  readonly name: string
+  readonly columns: readonly string[]
+  /** Of a partial index. */
+  readonly where?: Term | undefined
+  /** Missing if CREATE INDEX has made it. */
+  readonly constraint?: 'PRIMARY KEY' | 'UNIQUE'
+}
+
+/** What has a name in a schema, or a schema. `kind` is that of `pg_class.relkind`. */
+export interface Named {
+  readonly kind: 'r' | 'i' | 'S' | 'schema'
+  /** Its name, with that of its schema unless that is `public`. */
+  readonly id: string
+  readonly schema: string
+  readonly name: string
+  /** The id of the table with which it is dropped. */
+  readonly owner?: string
+}
+
+export interface TableDefinition extends Named {
+  readonly columns: readonly Column[]
+  readonly uniques: readonly UniqueIndex[]
+  readonly checks: readonly { readonly name: string; readonly term: Term }[]
+}
+
+/** The name of a table as a statement has it. */
+export interface TableName {
+  readonly schemaname?: string | undefined
+  readonly relname: string
+}
+
+const CATALOG = 'pg_class'
+const DEFINITIONS_MAX = 1_000
+
+/** Equal definitions are one object in all runs, so that plans can be kept. */
+const parsed = new Map<string, Named>()
+
+const definitionIn = ({ columns }: Version): Named => {
+  const text = columns['definition'] as string
+  let definition = parsed.get(text)
+  if (definition === undefined) {
+    if (parsed.size >= DEFINITIONS_MAX) parsed.clear()
+    parsed.set(text, (definition = JSON.parse(text) as Named))
+  }
+  return definition
+}
+
+export const idOf = (schema: string, name: string): string =>
+  schema === 'public' ? name : `${schema}.${name}`
+
+export const isTable = (named: Named): named is TableDefinition => named.kind === 'r'
+
+/** The committed tables. */
+export const definedTables = ({ tables }: SqlState): readonly TableDefinition[] =>
+  [...(tables.get(CATALOG)?.committed.values() ?? [])].map(definitionIn).filter(isTable)
+
+/** The row of the catalog for an id. Statements see the newest one at any isolation level. */
+export const entryOf = ({ state, session }: Running, id: string): Version | undefined =>
+  newestOf(tableOf(state, CATALOG), id, session)
+
+export const namedAs = (running: Running, id: string): Named | undefined => {
+  const entry = entryOf(running, id)
+  return entry && definitionIn(entry)
+}
+
+/** Everything that the session sees. */
+export const allNamed = (running: Running): readonly Named[] => {
+  const { committed, pending } = tableOf(running.state, CATALOG)
+  return [...new Set([...committed.keys(), ...pending.keys()])].flatMap(
+    (id) => namedAs(running, id) ?? [],
+  )
+}
+
+/** Whether a table was created or truncated after the snapshot of the transaction, which then shows none of the rows that it had. */
+export const isNewerThanSnapshot = (running: Running, id: string): boolean =>
+  running.session.snapshot?.get(tableOf(running.state, CATALOG))?.get(id)?.row !==
+  entryOf(running, id)?.row
+
+export const hasSchema = (running: Running, schema: string): boolean =>
+  schema === 'public' || entryOf(running, idOf(schema, '')) !== undefined
+
+/** The existing schemas of `search_path`. */
+export const searchPath = (running: Running): readonly string[] =>
+  (settingOf(running, 'search_path').match(/[^\s,"]+/g) ?? []).filter((schema) =>
+    hasSchema(running, schema),
+  )
+
+export const lookUp = (running: Running, { schemaname, relname }: TableName): Named | undefined => {
+  for (const schema of schemaname === undefined ? searchPath(running) : [schemaname]) {
+    const named = namedAs(running, idOf(schema, relname))
+    if (named !== undefined) return named
+  }
+  return undefined
+}
+
+export const nameText = ({ schemaname, relname }: TableName): string =>
+  schemaname === undefined ? relname : `${schemaname}.${relname}`
+
+export const noRelation = (name: TableName): never =>
+  raise('42P01', `relation "${nameText(name)}" does not exist`)
+
+export const tableNamed = (running: Running, name: TableName): TableDefinition => {
+  const named = lookUp(running, name) ?? noRelation(name)
+  return isTable(named) ? named : unmodelled(`the index or sequence ${named.name} as a table`)
+}
+
+/** Locks a table until the end of the transaction. */
+export function* lockTable(
+  { state, session, request }: Running,
+  { id, name }: Named,
+  mode: number,
+  waits = true,
+): Execution<void> {
+  const asked = { mode, scope: 'transaction', origin: request.origin } as const
+  const ending = yield* takeNamed(
+    state,
+    session,
+    [state.tableLocks, id],
+    asked,
+    waits ? undefined : 0,
+  )
+  if (ending === 'busy') raise('55P03', `could not obtain lock on relation "${name}"`)
+  else if (ending !== 'granted') raiseFor(ending)
+}
+
+/** Waits until no other transaction has changed the entry of an id. */
+export function* awaitEntry({ state, session, request }: Running, id: string): Execution<void> {
+  const table = tableOf(state, CATALOG)
+  for (;;) {
+    const writer = table.pending.get(id)?.session
+    if (writer === undefined || writer === session) return
+    const ending = yield* waitForEndOf(writer, { state, session, request, table }, id)
+    if (ending !== 'granted') raiseFor(ending)
+  }
+}
+
+/** Writes or removes an entry that no other transaction has changed. `isNew`: it is another table than before. */
+export const putEntry = (
+  running: Running,
+  id: string,
+  named: Named | undefined,
+  isNew: boolean,
+): void => {
+  const { state, session, request } = running
+  const table = tableOf(state, CATALOG)
+  const before = entryOf(running, id)?.row ?? -1
+  const row = isNew ? Math.max(state.rows++, before + 1) : before
+  takeRow({ state, session, request, table }, id)
+  write(
+    session,
+    table,
+    id,
+    named && { columns: { definition: JSON.stringify(named) }, origin: request.origin, row },
+  )
+  tableOf(state, id).entries = undefined
+}

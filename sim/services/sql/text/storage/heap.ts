@@ -1,0 +1,125 @@
+/** The rows of tables that SQL text has defined: how statements find, lock and write them. Their keys are numbers without a meaning. */
+
+import type { Reply } from '../../../../kernel/index.ts'
+import { tableOf } from '../../memory.ts'
+import type { Table, Version, Writer } from '../../memory.ts'
+import { lockRow, takeRow } from '../../postgres.ts'
+import type { RowLocking } from '../../postgres.ts'
+import { write } from '../../rows.ts'
+import type { Turn } from '../../rows.ts'
+import { ERRORS, keyOf } from '../../statements.ts'
+import type { Columns } from '../../values.ts'
+import type { Execution } from '../../waits.ts'
+import type { Running } from '../backend.ts'
+import { raise, raiseFor } from '../errors.ts'
+import { isTime } from '../values/types.ts'
+import { isNewerThanSnapshot } from './catalog.ts'
+import type { TableDefinition } from './catalog.ts'
+
+export interface StoredRow {
+  readonly key: string
+  readonly version: Version
+}
+
+export const turnOf = ({ state, session, request }: Running, { id }: TableDefinition): Turn => ({
+  state,
+  session,
+  request,
+  table: tableOf(state, id),
+})
+
+/** The rows that a statement sees if it begins now: those of its snapshot, then those that its transaction has written. */
+export const visibleIn = (running: Running, definition: TableDefinition): readonly StoredRow[] => {
+  const { session, table } = turnOf(running, definition)
+  const { snapshot } = session
+  const isGone = snapshot !== undefined && isNewerThanSnapshot(running, definition.id)
+  const committed =
+    snapshot === undefined ? table.committed : isGone ? undefined : snapshot.get(table)
+  const rows: StoredRow[] = []
+  for (const [key, version] of committed ?? []) {
+    if (table.pending.get(key)?.session !== session) rows.push({ key, version })
+  }
+  for (const [key, { session: writer, version }] of table.pending) {
+    if (writer === session && version !== undefined) rows.push({ key, version })
+  }
+  return rows
+}
+
+export const concurrentChange = (change = 'update'): never =>
+  raise('40001', `could not serialize access due to concurrent ${change}`)
+
+/** Fails a statement whose wait for a row has ended without the lock. */
+export const raiseForWait = (reply: Reply<never>): never => {
+  const code = reply.ok ? '' : reply.code
+  if (code === ERRORS.deadlock.postgres) return raiseFor('deadlock')
+  return raiseFor(code === ERRORS.canceled.postgres ? 'canceled' : 'lockTimeout')
+}
+
+/** Locks a row and returns its newest version. Undefined if it is gone, skipped, or changed by this very statement. */
+export function* lockNewest(
+  running: Running,
+  definition: TableDefinition,
+  { key, version }: StoredRow,
+  locking: RowLocking,
+): Execution<Version | undefined> {
+  const turn = turnOf(running, definition)
+  const own = turn.table.pending.get(key)
+  if (own?.session === turn.session) return own.version === version ? version : undefined
+  const locked = yield* lockRow(turn, key, version, locking)
+  if (locked === 'skipped') return undefined
+  if (!('ok' in locked)) return locked
+  if (!locked.ok && locked.code === ERRORS.serialization.postgres) {
+    return concurrentChange(locking.isSelect || turn.table.committed.has(key) ? 'update' : 'delete')
+  }
+  if (locking.ifLocked !== 'nowait') return raiseForWait(locked)
+  return raise('55P03', `could not obtain lock on row in relation "${definition.name}"`)
+}
+
+/** The key for a new row. A server that was a replica has rows that it has not numbered itself. */
+export const newKey = (table: Table): string => {
+  for (;;) {
+    const key = keyOf(table.nextId++)
+    if (!table.committed.has(key)) return key
+  }
+}
+
+const writersAfter = (
+  { state, request }: Running,
+  definition: TableDefinition,
+  before: Version | undefined,
+  columns: Columns,
+): Readonly<Record<string, Writer>> => {
+  const writers = { ...before?.writers }
+  const order = Math.max(0, ...Object.values(writers).map((each) => each.order)) + 1
+  const nowMs = state.options.epochMs + state.wallMs()
+  for (const { name, type } of definition.columns) {
+    const old = before?.columns[name]
+    const isRenewal = isTime(type) && Number(old) > nowMs
+    if (old !== columns[name] && !isRenewal) writers[name] = { origin: request.origin, order }
+  }
+  return writers
+}
+
+/** Writes a version of a row that is new or locked. */
+export const writeRow = (
+  running: Running,
+  definition: TableDefinition,
+  key: string,
+  before: Version | undefined,
+  columns: Columns,
+): Version => {
+  const turn = turnOf(running, definition)
+  const { state, session, request, table } = turn
+  const writers = writersAfter(running, definition, before, columns)
+  const version = { columns, origin: request.origin, row: before?.row ?? state.rows++, writers }
+  takeRow(turn, key)
+  write(session, table, key, version)
+  return version
+}
+
+/** Deletes a row that is locked, or whose table is. */
+export const deleteRow = (
+  { state, session }: Running,
+  { id }: TableDefinition,
+  key: string,
+): void => write(session, tableOf(state, id), key, undefined)
