@@ -90,6 +90,16 @@ const reading =
     return refuseForeign(key, path)
   }
 
+/**
+ * Libraries such as `jiti` try to create a folder for their cache, and do without it on a read-only disk. Without `recursive` the
+ * call may be a lock, so it is refused.
+ */
+const mkdirSync: Call = (path, options) => {
+  const isRecursive = (options as { readonly recursive?: boolean } | undefined)?.recursive === true
+  if (!isRecursive) return host.refuse('fs.mkdirSync()', REFUSAL)
+  throw systemError('mkdir', 'EROFS', `: read-only file system, '${pathOf(path)}'`)
+}
+
 const sync: Readonly<Record<string, Call>> = Object.fromEntries([
   ...LOOKS.map((key) => [key, looking(key)] as const),
   ...READS.map((key) => [key, reading(key)] as const),
@@ -124,6 +134,7 @@ export const fs = partialModule('fs', {
   own: {
     ...sync,
     ...later,
+    mkdirSync,
     ...printing(REFUSAL),
     exists: (path: unknown, done: (isThere: unknown) => void) =>
       outside.soon(() => done(sync['existsSync']?.(path))),

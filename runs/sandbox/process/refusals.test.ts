@@ -84,3 +84,19 @@ describe('another process or thread', () => {
     )
   })
 })
+
+describe('fs.mkdirSync', () => {
+  const making = (call: string): string =>
+    realModule({
+      'a.cjs': `exports.release = () => undefined
+exports.acquire = () => { try { require('node:fs').${call} } catch (error) { console.log(error.code) } }`,
+    })
+
+  it('fails for a cache as on a read-only disk, so that the program can go on', () => {
+    expect(simulate(making("mkdirSync('/tmp/cache', { recursive: true })")).lines[0]).toBe('EROFS')
+  })
+
+  it('is refused if it could be a lock', () => {
+    expect(() => simulate(making("mkdirSync('/tmp/lock')"))).toThrow('called fs.mkdirSync()')
+  })
+})
