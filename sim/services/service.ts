@@ -63,9 +63,9 @@ export interface Outbox {
   reply(request: RequestInput<unknown>, reply: Reply<unknown>): void
   /**
    * Pushes a message (a watch event, a published message) to the mailbox that the client registered under `channel`. It is delivered in
-   * order, after earlier replies on the same link.
+   * order, after earlier replies on the same link. `isLast`: the server closes the connection next, and the client reads this before the end.
    */
-  push(connection: Connection, channel: string, body: unknown): void
+  push(connection: Connection, channel: string, body: unknown, isLast?: boolean): void
   /** Sends a message to another server of the group, by its index. It may be lost or delayed. */
   peer(to: number, body: unknown): void
   /**

@@ -100,8 +100,17 @@ export class PushMessage extends PeerMessage {
   }
 }
 
+/** A message that still arrives after its server has closed the connection. */
+export class LastMessage extends PushMessage {
+  protected override getsThrough(): boolean {
+    const { connection, link, world } = this
+    const fate = world.connections.arrive(connection, link, this, ARRIVE, undefined)
+    return fate === 'arrives'
+  }
+}
+
 /** The end of a connection: its server has closed it, or the server's process has crashed. */
-export class Ending extends PushMessage {
+export class Ending extends LastMessage {
   constructor(world: World, connection: ClientConnection) {
     super(world, connection, () => connection.ended?.(), 'end')
   }
@@ -110,11 +119,5 @@ export class Ending extends PushMessage {
   override fire(tag: number): void {
     if (tag === BREAK) super.fire(BREAK)
     super.fire(ARRIVE)
-  }
-
-  protected override getsThrough(): boolean {
-    const { connection, link, world } = this
-    const fate = world.connections.arrive(connection, link, this, ARRIVE, undefined)
-    return fate === 'arrives'
   }
 }

@@ -22,7 +22,7 @@ import type {
 } from '../services/index.ts'
 import type { Clock } from './clock.ts'
 import { Call } from './call.ts'
-import { Ending, PeerMessage, PushMessage } from './peer-message.ts'
+import { Ending, LastMessage, PeerMessage, PushMessage } from './peer-message.ts'
 import type { ClientConnection } from './connection.ts'
 import { Alarm } from './node.ts'
 import { Ping } from './ping.ts'
@@ -248,7 +248,7 @@ export class Server implements Outbox {
     request.answer(reply)
   }
 
-  push(connection: Connection, channel: string, body: unknown): void {
+  push(connection: Connection, channel: string, body: unknown, isLast = false): void {
     const to = connection as ClientConnection
     this.world.costs.wakeUps++
     const deliver = (message: unknown): void => {
@@ -261,7 +261,7 @@ export class Server implements Outbox {
       }
       to.channel(channel, this.world.kernel).put(message)
     }
-    new PushMessage(this.world, to, deliver, body).send()
+    new (isLast ? LastMessage : PushMessage)(this.world, to, deliver, body).send()
   }
 
   peer(to: number, body: unknown): void {

@@ -73,8 +73,8 @@ export class SlowDisk implements Outbox {
     this.outputs.push(() => this.server.reply(request, reply))
   }
 
-  push(connection: Connection, channel: string, body: unknown): void {
-    this.outputs.push(() => this.server.push(connection, channel, body))
+  push(connection: Connection, channel: string, body: unknown, isLast?: boolean): void {
+    this.outputs.push(() => this.server.push(connection, channel, body, isLast))
   }
 
   peer(to: number, body: unknown): void {

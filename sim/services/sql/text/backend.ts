@@ -91,7 +91,7 @@ export const backendOf = (state: SqlState, session: Session): Backend =>
 export const pushTo = (state: SqlState, session: Session, answer: Answer): void => {
   const connection = state.pool === undefined ? session.connection : session.user?.connection
   if (connection !== undefined && session.backend !== undefined)
-    state.out.push(connection, PUSHES, answer)
+    state.out.push(connection, PUSHES, answer, answer.type === 'report')
 }
 
 /** Tells the client something without failing its statement. */

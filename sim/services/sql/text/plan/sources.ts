@@ -16,8 +16,8 @@ import { systemView } from '../storage/system-views.ts'
 import type { From, Relation, Term } from '../syntax/tree.ts'
 import { converted } from './coerce.ts'
 import { planTerm } from './expressions.ts'
-import { columnsFrom, once, Scope, valuesOf } from './scope.ts'
-import type { Evaluation, Planned, QueryPlan, Range, ResultColumn, Row } from './scope.ts'
+import { columnsFrom, once, valuesOf } from './scope.ts'
+import type { Evaluation, Planned, QueryPlan, Range, ResultColumn, Row, Scope } from './scope.ts'
 
 /** An entry of FROM. */
 export interface RowSource {
