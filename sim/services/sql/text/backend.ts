@@ -18,7 +18,7 @@ export type Deferred =
   | { readonly kind: 'notify'; readonly channel: string; readonly payload: string }
 
 /** The part of a transaction that a rollback to a savepoint restores. Never changed in place. */
-export interface Revocable {
+interface Revocable {
   /** What SET has set, and what SET LOCAL has. */
   readonly settings: Variables
   readonly local: Variables

@@ -57,7 +57,7 @@ export type ClientRequest = Query | SessionRequest
 export type Severity = 'FATAL' | 'ERROR' | 'WARNING' | 'NOTICE'
 
 /** A column of a result. */
-export interface Field {
+interface Field {
   readonly name: string
   readonly oid: number
 }

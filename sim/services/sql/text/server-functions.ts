@@ -136,10 +136,17 @@ export const SERVER_FUNCTIONS: Readonly<Record<string, readonly Overload[]>> = {
     session.fatal = new SqlError('57P01', 'terminating connection due to administrator command')
   }),
   pg_is_in_recovery: asking([], 'bool', ({ state }) => Number(state.role === 'replica')),
-  pg_notify: asking(['text', 'text'], 'void', (running, channel: string, payload: string) => {
-    notify(running, channel, payload)
-    return ''
-  }),
+  pg_notify: [
+    {
+      takes: ['text', 'text'],
+      gives: 'void',
+      forNull: '',
+      ask(running: Running, channel: string, payload: string) {
+        notify(running, channel, payload)
+        return ''
+      },
+    },
+  ],
   version: asking([], 'text', () => `PostgreSQL ${SERVER_VERSION} on locksim`),
   current_schema: asking([], 'name', (running) => searchPath(running)[0] ?? null),
   current_setting: asking(['text'], 'text', (running, name: string) =>

@@ -199,6 +199,13 @@ describe('a session', () => {
     expect(pushed).toMatchObject([['a', { channel: 'free', payload: 'x' }]])
   })
 
+  it('is notified also if the payload is NULL', () => {
+    const { a, b, pushed } = smallPostgres('')
+    a('LISTEN free')
+    b("SELECT pg_notify('free', $1)", [null])
+    expect(pushed).toMatchObject([['a', { channel: 'free', payload: '' }]])
+  })
+
   it('shares its advisory locks with other clients behind a pooler in transaction mode', () => {
     const { a, b } = smallPostgres('', { pooler: 'transaction' })
     expect([a, b].map((session) => session('SELECT pg_try_advisory_lock(1)'))).toEqual(['t', 't'])

@@ -22,7 +22,9 @@ const call = (overload: Overload, given: readonly Planned[]): Planned => {
   return {
     type: overload.gives,
     *get(evaluation) {
-      const values = yield* valuesOf(evaluation, expressions)
+      const values = (yield* valuesOf(evaluation, expressions)).map(
+        (value) => value ?? overload.forNull ?? null,
+      )
       if (values.includes(null)) return null
       const known = values as never[]
       if ('compute' in overload) return overload.compute(...known)

@@ -20,7 +20,7 @@ export const immediate = (type: Type, read: (evaluation: Evaluation) => Datum): 
 export const constant = (type: Type, value: Datum): Planned => immediate(type, () => value)
 
 /** A text in quotes, or NULL. */
-export const untyped = (text: string | null): Planned => ({
+const untyped = (text: string | null): Planned => ({
   ...constant('unknown', text),
   as: (type) => constant(type, text === null ? null : valueIn(type, text)),
 })

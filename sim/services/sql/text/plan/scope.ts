@@ -67,7 +67,7 @@ export interface Range {
 }
 
 /** A table that a plan depends on, and how it is locked. */
-export interface TableUse {
+interface TableUse {
   readonly name: TableName
   readonly table: TableDefinition
   readonly mode: number

@@ -6,8 +6,12 @@ import { isImplicit } from './casts.ts'
 import { TYPES } from './types.ts'
 import type { Datum, Type } from './types.ts'
 
-/** One form of a function or operator. It is not called if an argument is NULL: the result is NULL then. */
-export type Overload = { readonly takes: readonly Type[]; readonly gives: Type } & (
+/** One form of a function or operator. If an argument is NULL, so is the result, unless `forNull` is used in its place. */
+export type Overload = {
+  readonly takes: readonly Type[]
+  readonly gives: Type
+  readonly forNull?: string
+} & (
   | { compute(...values: never[]): Datum }
   /** For one that uses the server, and may wait. */
   | { execute(running: Running, ...values: never[]): Execution<Datum> }

@@ -111,7 +111,7 @@ const UNITS: readonly (readonly [RegExp, Span])[] = [
 ]
 
 /** One of a unit; undefined if the word is none. */
-export const unitNamed = (word: string): Span | undefined =>
+const unitNamed = (word: string): Span | undefined =>
   UNITS.find(([spelling]) => spelling.test(word))?.[1]
 
 const PART = /\s*([+-]?)(?:(\d+):(\d\d)(?::(\d\d(?:\.\d+)?))?|(\d+\.?\d*|\.\d+)\s*([a-z]*))/gy
