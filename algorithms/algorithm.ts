@@ -104,6 +104,8 @@ export interface ObservedWork {
   readonly isSilent: boolean
   /** Whether it changed keys in Redis besides the lock. */
   readonly changesRedis: boolean
+  /** Whether it changed rows in PostgreSQL besides the lock. */
+  readonly changesDatabase?: boolean
 }
 
 /** What a job queue did in a run in which the worker that had the job crashed. */

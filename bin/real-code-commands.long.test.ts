@@ -59,7 +59,7 @@ describe('a module that cannot be run', () => {
 const pool = new pg.Pool({ host: 'db' })
 export const acquire = () => pool.connect()
 export const release = (client) => client.release()`,
-      'it connects to db:5432, the port of PostgreSQL',
+      'the database had no advisory lock, no locked row or table',
     ],
     [
       'unmodelled.sim.ts',

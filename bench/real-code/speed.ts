@@ -1,9 +1,13 @@
 /** Speed of real code, compared with the model of the same lock, and with the cost of its client library alone. */
 
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import type { AnyLock } from '#algorithms'
+import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import type { Plan, PlanInput } from '../../runs/plan/plan.ts'
 import { run } from '../../runs/run/run-plan.ts'
+import { loadRealLock } from '../../runs/sandbox/process/load-real-lock.ts'
 import { withTraps } from '../../runs/sandbox/traps.ts'
 import { measure, median, ratioOf } from '../measure.ts'
 import type { Rate } from '../measure.ts'
@@ -13,6 +17,7 @@ import { packageNamed } from './drawn.ts'
 const USAGE = `node dist/bench/real-code/speed.js [options]
 
   --runs <n>      runs of each lock in a round (default 100)
+  --postgres      only the locks on PostgreSQL
   --first <lock>  only the first runs of this package or model, while the engine still compiles: what \`fuzz\` does most`
 
 const CLIENTS = 2
@@ -24,6 +29,17 @@ const PAIRS = [
   { name: 'ioredis-class', model: 'redis-set-px' },
   { name: 'redlock-5', model: 'node-redlock' },
 ] as const
+
+/** Locks on `pg` in `test/answers/locks`, and the model of the same lock. */
+const ON_POSTGRES = [
+  { file: 'pg-sessions.sim.mjs', name: 'advisory', model: 'postgres-advisory' },
+  { file: 'pg-sessions.sim.mjs', name: 'forUpdate', model: 'db-for-update' },
+  { file: 'pg-rows.sim.mjs', name: 'lease', model: 'shedlock' },
+] as const
+
+/** Three clients that take the lock three times, without faults. */
+const calmPlanOf = (algorithm: string, seed: number): Plan =>
+  parsePlan({ format: 'locksim-plan/1', algorithm, clients: 3, rounds: 3, seed })
 
 /** Two clients that take the lock twice, one of which is paused. */
 const planOf = (algorithm: string, seed: number): Plan => {
@@ -47,6 +63,7 @@ const { values } = parseArgs({
   options: {
     runs: { type: 'string', default: '100' },
     first: { type: 'string' },
+    postgres: { type: 'boolean', default: false },
     help: { type: 'boolean', default: false },
   },
 })
@@ -68,16 +85,21 @@ else if (values.first !== undefined) {
     })
     return runs
   }
-  for (const { name, model } of PAIRS) {
-    const algorithm = packageNamed(name)
+  const compare = (name: string, algorithm: AnyLock, model: string, plan: typeof planOf): void => {
     const [real, modelled] = measure([
-      { name, work: repeated((seed) => run(planOf(name, seed), { algorithm })) },
-      { name: model, work: repeated((seed) => run(planOf(model, seed))) },
+      { name, work: repeated((seed) => run(plan(algorithm.name, seed), { algorithm })) },
+      { name: model, work: repeated((seed) => run(plan(model, seed))) },
     ]) as [Rate, Rate]
     const [slow, fast] = [inMs(real.perSecond), inMs(modelled.perSecond)]
     const ratio = ratioOf(modelled, real).toFixed(1)
     console.log(`${name}: ${slow} a run, ${ratio} × the model ${model} (${fast})`)
   }
+  for (const { file, name, model } of ON_POSTGRES) {
+    const { lock } = loadRealLock(file, join(PACKAGE_FOLDER, 'test/answers/locks', file), name)
+    compare(`pg, ${name}`, lock, model, calmPlanOf)
+  }
+  if (values.postgres) process.exit()
+  for (const { name, model } of PAIRS) compare(name, packageNamed(name), model, planOf)
   const rates: number[] = []
   for (let round = 0; round < MEASUREMENTS; round++) {
     const startMs = performance.now()

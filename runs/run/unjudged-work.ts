@@ -12,13 +12,17 @@ export const workWarnings = (
 ): readonly string[] => {
   const work = algorithm !== undefined && isLock(algorithm) ? algorithm.observedWork : undefined
   if (work === undefined) return []
-  const { requests, changesRedis, isSilent } = work
+  const { requests, changesRedis, changesDatabase = false, isSilent } = work
+  const stores = [
+    ...(changesRedis ? ['Redis'] : []),
+    ...(changesDatabase ? ['PostgreSQL'] : []),
+  ].join(' and ')
   if (!isUntested || requests.some(({ writes }) => writes)) {
-    return changesRedis
-      ? ['exclusion/effect does not cover the data that work changes in Redis']
-      : []
+    return stores === ''
+      ? []
+      : [`exclusion/effect does not cover the data that work changes in ${stores}`]
   }
-  if (changesRedis) return [`work changes only data in Redis; ${LIMIT}`]
+  if (stores !== '') return [`work changes only data in ${stores}; ${LIMIT}`]
   if (isSilent) return [`work makes no request; ${LIMIT}`]
   return [`work makes no successful write; ${LIMIT}`]
 }

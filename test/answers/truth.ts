@@ -42,9 +42,52 @@ export const ON_SIGTERM: readonly Truth[] = [
   { lock: 'closed-pool.mjs#late', ...OF_CONNECTION, fix: /tokens/ },
 ]
 
+const OF_LEASE = { limits: 'late', may: 'cut-off forgets failover clock' }
+// A server that loses its disk also ends its connections.
+const OF_SESSION = { ...OF_CONNECTION, may: `${OF_CONNECTION.may} forgets` }
+
+/** Real code on PostgreSQL. */
+const ON_POSTGRES: readonly Truth[] = [
+  { lock: 'pg-sessions.sim.mjs#advisory', ...OF_SESSION, fix: /tokens/ },
+  { lock: 'pg-sessions.sim.mjs#xact', ...OF_SESSION, fix: /tokens/ },
+  { lock: 'pg-sessions.sim.mjs#forUpdate', ...OF_SESSION, fix: /tokens/ },
+  // Jobs of one process get the same connection, on which the lock is reentrant.
+  {
+    lock: 'pg-sessions.sim.mjs#pooled',
+    defects: 'not-renewed not-released granted-twice',
+    also: 'ends-other without-lock',
+    may: ANY,
+    fix: /keep the connection that has the lock|unlock on the connection/,
+  },
+  { lock: 'pg-rows.sim.mjs#lease', ...OF_LEASE, fix: /tokens/ },
+  { lock: 'pg-rows.sim.mjs#aged', ...OF_LEASE, fix: /tokens/ },
+  { lock: 'pg-rows.sim.mjs#fenced', ...OF_LEASE, fix: /let the store check tokens/ },
+  { lock: 'pg-rows.sim.mjs#renewing', ...OF_ROW, fix: /tokens/ },
+  {
+    lock: 'pg-rows.sim.mjs#renewsAny',
+    defects: 'renews-other',
+    ...OF_ROW,
+    fix: /renew in one step/,
+  },
+  {
+    lock: 'pg-rows.sim.mjs#deletesAny',
+    defects: 'ends-other',
+    ...OF_LEASE,
+    fix: /delete in one step/,
+  },
+  {
+    lock: 'pg-rows.sim.mjs#racing',
+    defects: 'granted-twice',
+    also: 'never-expires not-released',
+    may: ANY,
+    fix: /check and take the lock in one step/,
+  },
+]
+
 /** All of them. */
 export const TRUTH: readonly Truth[] = [
   ...ON_SIGTERM,
+  ...ON_POSTGRES,
   {
     lock: 'dynamo-nowait.mjs#published',
     defects: 'never-expires',

@@ -6,6 +6,9 @@ import { run } from '../../runs/run/run-plan.ts'
 import type { RunResult } from '../../runs/run/run-plan.ts'
 import '../../runs/sandbox/node-host.ts'
 import { realLock } from '../../runs/sandbox/process/real-lock.ts'
+import { keyPlace } from '../../runs/sandbox/process/stores/redis-store.ts'
+
+const REDIS = ['redis:6379']
 
 export interface Simulated {
   /** The output before its first restart, line by line. */
@@ -28,13 +31,11 @@ export const simulate = (
     file,
     exportName: undefined,
     functions: new Set(['acquire', 'release']),
-    endpoints: ['redis:6379'],
-    voters: 1,
+    endpoints: { redis: REDIS, sql: [] },
+    tables: '',
+    place: keyPlace({ key: 'none', endpoints: REDIS, voters: 1 }),
     leaseMs: Infinity,
     renews: false,
-    key: 'none',
-    field: undefined,
-    hasManyKeys: false,
     sharesProcess: true,
     claims: [],
   })

@@ -9,7 +9,11 @@ import { isPathReference } from '../../plan/reference.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { fileHint, refuseMissing } from '../../sandbox/load/load-locks.ts'
 import { nameOfIndex } from '../../sandbox/load/index-name.ts'
-import { explainingStores, mayUseRedis, withStoreAdvice } from '../../sandbox/load/store-error.ts'
+import {
+  explainingStores,
+  mayUseSimulatedStore,
+  withStoreAdvice,
+} from '../../sandbox/load/store-error.ts'
 import { hasStoreAdvice } from '../../sandbox/process/other-stores.ts'
 import { packageNameOf } from '../../sandbox/process/package-file.ts'
 import { exportsOf } from '../../sandbox/process/module.ts'
@@ -239,7 +243,7 @@ const writeFor = async (target: Target, path: string): Promise<TriedModule> => {
     path,
     texts.map((text) => inLanguage(text, typescript)),
   )
-  if (tried.problem === undefined || mayUseRedis(file)) return tried
+  if (tried.problem === undefined || mayUseSimulatedStore(file)) return tried
   const problem = tried.problem.replace(relativeReference(resolve(path)), what)
   const message = withStoreAdvice(what, file, problem)
   if (!hasStoreAdvice(message)) return tried

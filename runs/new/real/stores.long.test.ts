@@ -111,11 +111,11 @@ describe('new --real for a lock on another store', () => {
     ['without one', []],
   ])('leaves no file for a package that depends on its client, %s', async (_what, clients) => {
     const folder = projectOf(
-      standIn('a-lock', CLASS, { peerDependencies: { pg: '*' } }),
+      standIn('a-lock', CLASS, { peerDependencies: { mysql2: '*' } }),
       ...clients,
     )
     const create = createRealLock({ what: 'a-lock', folder, javascript: true })
-    await expect(create).rejects.toThrow('a-lock: it uses the package pg. Locks on PostgreSQL')
+    await expect(create).rejects.toThrow('a-lock: it uses the package mysql2. Locks on MySQL')
     expect(readdirSync(folder)).toEqual(['node_modules'])
   })
 

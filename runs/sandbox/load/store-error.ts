@@ -1,4 +1,4 @@
-/** Explains the failure of real code whose lock is not on Redis. */
+/** Explains the failure of real code whose lock is on neither Redis nor PostgreSQL. */
 
 import { dirname } from 'node:path'
 import { installedManifest } from '../../files/manifest.ts'
@@ -13,7 +13,7 @@ import {
 import { packageWith } from '../process/package-file.ts'
 import { importsOf } from './imports.ts'
 
-const REDIS_PACKAGE = /redis|valkey|redlock/
+const SIMULATED_PACKAGE = /redis|valkey|redlock|^(?:pg|pg-pool|pg-promise|postgres)$/
 /** Code that gets its client as an argument may import no package for it. */
 const REDIS_CODE = /redis|\bNX\b|setnx/i
 const COMMENT = /\/\*[^]*?\*\/|(?<!:)\/\/.*/g
@@ -30,9 +30,9 @@ const packagesBehind = (file: string): readonly string[] => {
   return [...packages, ...needed]
 }
 
-/** Whether the code of a file may speak the protocol of Redis. */
-export const mayUseRedis = (file: string): boolean => {
-  const named = packagesBehind(file).filter((name) => REDIS_PACKAGE.test(name))
+/** Whether the code of a file may speak the protocol of Redis or PostgreSQL. */
+export const mayUseSimulatedStore = (file: string): boolean => {
+  const named = packagesBehind(file).filter((name) => SIMULATED_PACKAGE.test(name))
   // Code on the REST API of Upstash has the words of Redis, too.
   if (named.length > 0) return named.some((name) => storeOfPackage(name) === undefined)
   return importsOf(file).files.some((own) => REDIS_CODE.test(readCode(own).replace(COMMENT, '')))
@@ -49,14 +49,14 @@ const otherStoreIn = (file: string, message: string): string | undefined => {
 }
 
 /**
- * The message for real code that does not run. If it uses another store and nothing of Redis, no other advice can help, so the
+ * The message for real code that does not run. If it uses another store and neither of these, no other advice can help, so the
  * message about that store replaces the given one.
  *
  * @param path the file as the user wrote it
  */
 export const withStoreAdvice = (path: string, file: string, message: string): string => {
   const sign = hasStoreAdvice(message) ? undefined : otherStoreIn(file, message)
-  return sign === undefined || mayUseRedis(file) ? message : `${path}: ${sign}`
+  return sign === undefined || mayUseSimulatedStore(file) ? message : `${path}: ${sign}`
 }
 
 /** Runs `body`, which loads real code, and does that for its errors. */

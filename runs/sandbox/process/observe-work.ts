@@ -4,7 +4,10 @@ import type { ObservedWork } from '#algorithms'
 import type { TraceEvent } from '#sim'
 
 /** What happened between the first grant and its release. */
-export const workIn = (events: readonly TraceEvent[], changesRedis: boolean): ObservedWork => {
+export const workIn = (
+  events: readonly TraceEvent[],
+  changes: Pick<ObservedWork, 'changesRedis' | 'changesDatabase'>,
+): ObservedWork => {
   const from = events.findIndex(({ kind }) => kind === 'granted')
   const to = events.findIndex(({ kind }) => kind === 'releasing')
   const during = events.slice(from, to < 0 ? undefined : to + 1)
@@ -19,6 +22,6 @@ export const workIn = (events: readonly TraceEvent[], changesRedis: boolean): Ob
         afterMs: event.atMs - grantedMs,
       })),
     isSilent: !during.some(({ kind }) => kind === 'request-sent'),
-    changesRedis,
+    ...changes,
   }
 }

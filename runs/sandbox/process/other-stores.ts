@@ -1,4 +1,4 @@
-/** The stores other than Redis that hold locks: how to recognise each, and what to tell its users. */
+/** The stores other than Redis and PostgreSQL that hold locks: how to recognise each, and what to tell its users. */
 
 import { algorithms } from '#algorithms'
 import type { ServiceName } from '#sim'
@@ -22,13 +22,6 @@ export interface OtherStore {
 }
 
 const STORES: readonly OtherStore[] = [
-  {
-    name: 'PostgreSQL',
-    packages: ['pg', 'postgres', 'pg-promise'],
-    port: 5432,
-    service: 'sql',
-    prefix: 'postgres-',
-  },
   {
     name: 'MySQL',
     packages: ['mysql2', 'mysql', 'mariadb'],
@@ -110,6 +103,9 @@ export const storeOfCall = (
   return undefined
 }
 
+/** How the names of models begin that are only for one store. */
+const PREFIXES = ['postgres-', ...STORES.flatMap(({ prefix }) => prefix ?? [])]
+
 const isNamedAfter = (model: string, { prefix }: OtherStore): boolean =>
   prefix !== undefined && model.startsWith(prefix)
 
@@ -122,7 +118,7 @@ const modelsOf = (store: OtherStore): readonly string[] => {
     .map(({ name }) => name)
   return [
     ...names.filter((name) => isNamedAfter(name, store)),
-    ...names.filter((name) => !STORES.some((any) => isNamedAfter(name, any))),
+    ...names.filter((name) => !PREFIXES.some((prefix) => name.startsWith(prefix))),
   ]
 }
 

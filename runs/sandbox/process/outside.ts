@@ -23,8 +23,8 @@ export type Heard =
   /** `code` as in Node, e.g. `ECONNRESET`. */
   | { readonly kind: 'error'; readonly code: string }
 
-/** The peer of a connection: a Redis server, or the HTTP services of the user's module. */
-export type Peer = 'redis' | 'services'
+/** The peer of a connection: a server of a store, or the HTTP services of the user's module. */
+export type Peer = 'store' | 'services'
 
 /** A connection as its socket sees it. */
 export interface Pipe {

@@ -9,6 +9,8 @@ import { EPOCH_MS, Life } from './life.ts'
 import { namedExports } from './module.ts'
 import { theRealm } from './realm.ts'
 import type { Service } from './send-http.ts'
+import type { ServerFinder } from './stores/endpoints.ts'
+import type { StoreService } from './stores/real-store.ts'
 
 type Callable = (...given: readonly unknown[]) => unknown
 
@@ -27,12 +29,14 @@ export interface ProgramSource {
   readonly file: string
   /** The export that is the lock, if the module has several. */
   readonly exportName: string | undefined
-  /** Index of the server with this name, or undefined. */
-  readonly find: (machine: Machine, host: string, port: number) => number | undefined
+  readonly find: ServerFinder
 }
 
+/** The services of real code, as a type. A run has only those that the code uses. */
+export type RealNeeds = Readonly<Record<StoreService, number>>
+
 /** A client of real code. */
-export type RealClient<Session = undefined> = Client<{ readonly redis: number }, Session>
+export type RealClient<Session = undefined> = Client<RealNeeds, Session>
 
 /** The same before it has a session. */
 export type StartingClient = Omit<RealClient, 'session'>

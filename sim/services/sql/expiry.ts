@@ -1,29 +1,57 @@
 /** Rows that contain an expiry time: when the checkers have to read again because the server's clock has passed one. */
 
-import type { SqlState } from './memory.ts'
+import type { SqlState, Version } from './memory.ts'
+import type { Columns } from './values.ts'
 
-const timesOf = function* (
-  { tables, options: { expiryColumn } }: SqlState,
-  hold?: string,
-): Generator<number, undefined> {
-  for (const { committed } of tables.values()) {
-    for (const { columns, origin } of committed.values()) {
-      const time = columns[expiryColumn]
-      if (typeof time === 'number' && (hold ?? origin.hold) === origin.hold) yield time
-    }
-  }
+/** The names in each value of `expiryColumn`. */
+const names = new Map<string, readonly string[]>([['none', []]])
+
+const columnsOf = ({ options: { expiryColumn } }: SqlState): readonly string[] => {
+  const known = names.get(expiryColumn) ?? expiryColumn.split(',')
+  names.set(expiryColumn, known)
+  return known
 }
 
+/** When a row expires, on the wall clock; undefined if it has no such time. */
+const timeOf = (state: SqlState, columns: Columns): number | undefined => {
+  const { expiryUnitMs, expiryAfterMs, epochMs } = state.options
+  let latest = -Infinity
+  for (const name of columnsOf(state)) {
+    const time = columns[name]
+    if (typeof time === 'number' && time > latest) latest = time
+  }
+  return latest === -Infinity ? undefined : latest * expiryUnitMs + expiryAfterMs - epochMs
+}
+
+const hasExpiry = ({ options: { expiryTable } }: SqlState, table: string): boolean =>
+  expiryTable === '' || expiryTable === table
+
+const isWrittenFor = ({ origin, writers = {} }: Version, hold: string): boolean =>
+  origin.hold === hold || Object.values(writers).some((writer) => writer.origin.hold === hold)
+
 /** The expiry time of the row that a hold has written, on the wall clock; undefined if it has none. */
-export const expiryOf = (state: SqlState, hold: string): number | undefined =>
-  timesOf(state, hold).next().value
+export const expiryOf = (state: SqlState, hold: string): number | undefined => {
+  if (state.options.expiryColumn === 'none') return undefined
+  for (const { name, committed } of state.tables.values()) {
+    if (!hasExpiry(state, name)) continue
+    for (const version of committed.values()) {
+      const time = isWrittenFor(version, hold) ? timeOf(state, version.columns) : undefined
+      if (time !== undefined) return time
+    }
+  }
+  return undefined
+}
 
 /** The next expiry time of a row that the checkers have not seen pass, on the wall clock. */
 export const nextExpiryMs = (state: SqlState): number => {
   let nextMs = Infinity
   if (state.options.expiryColumn === 'none') return nextMs
-  for (const time of timesOf(state)) {
-    if (time > state.expiredUpToMs && time < nextMs) nextMs = time
+  for (const { name, committed } of state.tables.values()) {
+    if (!hasExpiry(state, name)) continue
+    for (const { columns } of committed.values()) {
+      const time = timeOf(state, columns) ?? Infinity
+      if (time > state.expiredUpToMs && time < nextMs) nextMs = time
+    }
   }
   return nextMs
 }
@@ -35,3 +63,15 @@ export const expiredOnes = (state: SqlState): boolean => {
   state.expiredUpToMs = wallMs
   return passed
 }
+
+/** Whether a change of this column only moves a lease that is still running, so that the row keeps its holder. */
+export const isRenewal = (
+  state: SqlState,
+  table: string,
+  column: string,
+  before: Columns,
+): boolean =>
+  state.options.expiryRenewedFor === 'holder' &&
+  hasExpiry(state, table) &&
+  columnsOf(state).includes(column) &&
+  (timeOf(state, before) ?? -Infinity) > state.wallMs()

@@ -1,0 +1,93 @@
+/** The contract of a store for real code: how its servers are reached, and where on them a lock can be. */
+
+import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim'
+import type { StoredGrant } from '../queue-grants.ts'
+
+/** The services that real code can use. */
+export type StoreService = 'redis' | 'sql'
+
+/** The servers of each store in a run. A store that the code does not use has no entry. */
+export type StoreViews = {
+  readonly [Service in StoreService]: readonly ServerView<ServiceViews[Service]>[]
+}
+
+/** The addresses to which the code connects, e.g. `redis-1:6379`, in the order of the servers. */
+export type Endpoints = Readonly<Record<StoreService, readonly string[]>>
+
+type Options = Readonly<Record<string, string | number>>
+
+/** The servers of a store. */
+export interface RealStore {
+  /** Number of independent servers behind these endpoints. A single one may have replicas. */
+  serversFor(endpoints: readonly string[]): number
+  /** The options of its service. `tables` is the setting of the module. */
+  options(tables: string): Options
+  /**
+   * Index of the server behind an endpoint; undefined if there is none.
+   *
+   * @param isComplete whether `endpoints` has all of them: otherwise they are still being observed
+   */
+  serverAt(
+    machine: Machine,
+    host: string,
+    endpoint: string,
+    endpoints: readonly string[],
+    isComplete: boolean,
+  ): number | undefined
+}
+
+/** Where a lock is, and how to read its holders. */
+export interface LockPlace {
+  readonly service: StoreService
+  /** Its name in the setting `key`. */
+  readonly name: string
+  /** Completes "The lock is …". */
+  readonly text: string
+  /** Options that its servers need, so that the checkers see it expire. */
+  readonly options?: Options
+  holders(views: StoreViews): readonly Origin[]
+  /** The requests that wrote it, whether or not they got the lock. */
+  writers(views: StoreViews): readonly Origin[]
+  /** Whether a server has it. */
+  exists(views: StoreViews): boolean
+  /** For a job queue: what the servers store of the grant. */
+  stored?(views: StoreViews): readonly StoredGrant[]
+  /** The same for a lock whose name changes over time; missing if it covers such names already. */
+  widened?(): LockPlace
+}
+
+/** What observation has found out about the lock. */
+export interface FoundPlace {
+  readonly place: LockPlace
+  /** How long it stays granted without a sign of life from its holder. */
+  readonly leaseMs: number
+  readonly endpoints: Endpoints
+}
+
+/** Something that existed when `acquire` had returned, and so may be the lock. */
+export interface PlaceCandidate {
+  /** Its name in the setting `key`. */
+  readonly name: string
+  /** Whether it still existed after the release. */
+  readonly isLeft: boolean
+  /** Whether it is named like a lock. */
+  readonly isNamedLock: boolean
+  readonly expires: boolean
+  /** Takes it as the lock. This may need further runs. */
+  choose(): FoundPlace
+}
+
+/** Follows the servers of one store through a run without faults. */
+export interface StoreWatch {
+  /** Called after each change of the servers. */
+  look(views: StoreViews, nowMs: number): void
+  see(event: TraceEvent): void
+}
+
+/** The watch of the first such run. */
+export interface CandidateWatch extends StoreWatch {
+  /** @param endpoints all that the run has connected to */
+  candidates(endpoints: Endpoints): readonly PlaceCandidate[]
+  /** Whether data besides the lock changed while it was held. */
+  changedBesides(place: LockPlace): boolean
+}
