@@ -5,6 +5,7 @@ import { consul } from './consul/index.ts'
 import { etcd } from './etcd/index.ts'
 import { kubernetes } from './kubernetes/index.ts'
 import { memcached } from './memcached/index.ts'
+import { postgresqlProtocol } from './postgresql-protocol/index.ts'
 import { redis } from './redis/index.ts'
 import { redisProtocol } from './redis-protocol/index.ts'
 import { mariadb, pgbouncer, postgresql } from './sql/index.ts'
@@ -18,6 +19,7 @@ export const comparisons: readonly AnyComparison[] = [
   kubernetes,
   consul,
   postgresql,
+  postgresqlProtocol,
   pgbouncer,
   mariadb,
   zookeeper,

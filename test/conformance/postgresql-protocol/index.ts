@@ -1,0 +1,37 @@
+/** SQL text and the protocol of PostgreSQL: what an unmodified `pg` client hears from the real and from the simulated server. */
+
+import { defineComparison } from '../comparison.ts'
+import type { Covered } from '../comparison.ts'
+import { POSTGRES_FOLDER } from '../sql/postgres.ts'
+import { subjects } from './draw.ts'
+import { examples } from './examples.ts'
+import { replay } from './replay.ts'
+import { start } from './server.ts'
+import type { Recording, Sequence } from './steps.ts'
+
+/** The first word of each text, and how it ended. */
+function* covers({ steps }: Recording): Iterable<Covered> {
+  for (const step of steps) {
+    const command = 'sql' in step ? /^[A-Z]+/.exec(step.sql)?.[0] : undefined
+    if (command === undefined) continue
+    const heard = step.heard[step.client] ?? []
+    const code = heard.map((line) => /^\d\w{4}(?= )/.exec(line)?.[0]).find(Boolean)
+    if (code !== undefined) yield [command, 'fails', code]
+    else yield [command, heard.length === 0 ? 'waits' : 'succeeds']
+  }
+}
+
+export const postgresqlProtocol = defineComparison<Sequence, Recording>({
+  name: 'postgresql-protocol',
+  server: 'PostgreSQL 15, through the client pg',
+  needs: { [POSTGRES_FOLDER]: 'postgresql' },
+  subjects,
+  examples,
+  lanes: 4,
+  known: [],
+  mistakes: [],
+  start,
+  replay,
+  lines: ({ steps }) => steps.map((step) => JSON.stringify(step)),
+  covers,
+})
