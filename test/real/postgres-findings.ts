@@ -57,7 +57,7 @@ export const postgresFindings: Readonly<Record<string, Finding>> = {
         'const client = await pool.connect()\nconst { rows } = await client.query(',
       ],
       ['return rows[0].granted && pool', 'return rows[0].granted ? client : client.release()'],
-      ["session.query('SELECT pg_advisory_unlock(42)')", 'session.release(true)'],
+      ["pg_advisory_unlock(42)')", "pg_advisory_unlock(42)').finally(() => session.release())"],
     ],
     isShownBy: violates('exclusion/effect'),
   },

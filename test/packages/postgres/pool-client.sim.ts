@@ -15,5 +15,5 @@ export const acquire = async (_: string, lost: (why: unknown) => void) => {
     throw error
   }
 }
-// Closing the connection releases the lock, even if the server does not answer.
-export const release = (client: pg.PoolClient) => client.release(true)
+export const release = (client: pg.PoolClient) =>
+  client.query('SELECT pg_advisory_unlock(42)').finally(() => client.release(true))
