@@ -142,7 +142,11 @@ describe('the error for real code on PostgreSQL', () => {
       { take: EXISTS.take, free: EXISTS.free },
       "the table locks does not exist; create it with `export const locksim = { tables: 'CREATE TABLE locks (…)' }`",
     ],
-    ['wrong tables', { ...EXISTS, table: '(name text,)' }, 'tables'],
+    [
+      'wrong tables',
+      { ...EXISTS, table: '(name text,)' },
+      'the SQL in `tables` fails: it uses SQL with a syntax error',
+    ],
     [
       'two locks',
       TWO,

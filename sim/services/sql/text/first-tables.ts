@@ -12,6 +12,16 @@ const ORIGIN = { client: 'tables', hold: 'tables', activity: 'acquiring' } as co
 /** The first entry of each table of delays is 0. */
 const AT_ONCE = { pick: () => 0 }
 
+/** Otherwise an error for SQL that is not modelled would seem to be about the code of the lock. */
+const namingTables = <Result>(body: () => Result): Result => {
+  try {
+    return body()
+  } catch (error) {
+    if (!(error instanceof SimulationError)) throw error
+    throw new SimulationError(`the SQL in \`tables\` fails: ${error.message}`)
+  }
+}
+
 /** A new server. Each of a group executes the text by itself, so all begin with the same data. */
 export const withTables = (
   config: ServerConfig<SqlOptions>,
@@ -31,7 +41,7 @@ export const withTables = (
   const body: Query = { kind: 'query', statement: sql, messages: [{ type: 'query', sql }] }
   const request: Request = { kind: 'request', connection, body, origin: ORIGIN }
   const session = newSession(alone, connection)
-  const { value: reply } = converse(alone, session, request, body).next()
+  const { value: reply } = namingTables(() => converse(alone, session, request, body).next())
   const error = reply?.ok
     ? reply.value.answers.find((each) => each.type === 'report' && each.severity === 'ERROR')
     : undefined

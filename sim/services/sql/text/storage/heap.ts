@@ -1,6 +1,7 @@
 /** The rows of tables that SQL text has defined: how statements find, lock and write them. Their keys are numbers without a meaning. */
 
 import type { Reply } from '../../../../kernel/index.ts'
+import { isRenewal } from '../../expiry.ts'
 import { tableOf } from '../../memory.ts'
 import type { Table, Version, Writer } from '../../memory.ts'
 import { lockRow, takeRow } from '../../postgres.ts'
@@ -12,7 +13,6 @@ import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
 import { raise, raiseFor } from '../errors.ts'
-import { isTime } from '../values/types.ts'
 import { isNewerThanSnapshot } from './catalog.ts'
 import type { TableDefinition } from './catalog.ts'
 
@@ -91,11 +91,10 @@ const writersAfter = (
 ): Readonly<Record<string, Writer>> => {
   const writers = { ...before?.writers }
   const order = Math.max(0, ...Object.values(writers).map((each) => each.order)) + 1
-  const nowMs = state.options.epochMs + state.wallMs()
-  for (const { name, type } of definition.columns) {
-    const old = before?.columns[name]
-    const isRenewal = isTime(type) && Number(old) > nowMs
-    if (old !== columns[name] && !isRenewal) writers[name] = { origin: request.origin, order }
+  for (const { name } of definition.columns) {
+    if (before?.columns[name] === columns[name]) continue
+    if (before !== undefined && isRenewal(state, definition.id, name, before.columns)) continue
+    writers[name] = { origin: request.origin, order }
   }
   return writers
 }
