@@ -295,10 +295,13 @@ describe('every source file', () => {
   })
 })
 
+/** Options whose value is SQL, or a name in it. */
+const FREE_TEXTS = ['tables', 'expiryTable', 'expiryColumn']
+
 describe.each(Object.values(services))('the service $name', ({ options, optionWords }) => {
   it('lists the words of every option that is a word, including its default', () => {
     for (const [name, byDefault] of Object.entries(options)) {
-      if (typeof byDefault !== 'string') continue
+      if (typeof byDefault !== 'string' || FREE_TEXTS.includes(name)) continue
       const words = (optionWords as Readonly<Record<string, readonly string[]>>)[name]
       expect([name, words]).toEqual([name, expect.arrayContaining([byDefault])])
     }

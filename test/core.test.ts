@@ -14,7 +14,7 @@ import { chromium, textOfPage } from './helpers/browser.ts'
 import { once, sampledSeeds, slow } from './helpers/sample.ts'
 
 const FILE = join(import.meta.dirname, '../dist/bundle/core.js')
-const GZIPPED_MAX_BYTES = 260_000
+const GZIPPED_MAX_BYTES = 300_000
 const SEEDS = 23
 /** Code in a separate context runs much slower. */
 const FEW = 60

@@ -43,6 +43,28 @@ export const examples: Readonly<Record<string, Sequence>> = {
     b('CREATE TABLE IF NOT EXISTS m (id int)'),
     a('COMMIT'),
   ),
+  'an INSERT waits for a row that an open transaction has inserted and deleted': waitsFor(
+    "INSERT INTO t VALUES ('z', 0); DELETE FROM t WHERE k = 'z'",
+    "INSERT INTO t VALUES ('z', 0)",
+  ),
+  'a row that waits at its second index is already in its first': withRows(
+    a('CREATE UNIQUE INDEX ON t (n)'),
+    a("BEGIN; DELETE FROM t WHERE k = 'x'"),
+    b("INSERT INTO t VALUES ('z', 1)"),
+    a("INSERT INTO t VALUES ('z', 3)"),
+  ),
+  'a row that was updated and then deleted counts as updated': withRows(
+    a('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1'),
+    b(bump('x')),
+    b('DELETE FROM t'),
+    a(bump('x')),
+  ),
+  'the channels at the end of a transaction decide which notifications arrive': withRows(
+    a('LISTEN old'),
+    a('BEGIN; UNLISTEN old; LISTEN fresh'),
+    b('NOTIFY old; NOTIFY fresh'),
+    a('COMMIT'),
+  ),
   'a deadlock of rows': withRows(
     a('BEGIN'),
     b('BEGIN'),

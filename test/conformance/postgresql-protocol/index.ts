@@ -5,6 +5,7 @@ import type { Covered } from '../comparison.ts'
 import { POSTGRES_FOLDER } from '../sql/postgres.ts'
 import { subjects } from './draw.ts'
 import { examples } from './examples.ts'
+import { mistakes } from './mistakes.ts'
 import { replay } from './replay.ts'
 import { start } from './server.ts'
 import type { Recording, Sequence } from './steps.ts'
@@ -29,7 +30,7 @@ export const postgresqlProtocol = defineComparison<Sequence, Recording>({
   examples,
   lanes: 4,
   known: [],
-  mistakes: [],
+  mistakes,
   start,
   replay,
   lines: ({ steps }) => steps.map((step) => JSON.stringify(step)),

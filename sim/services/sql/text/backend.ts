@@ -52,8 +52,8 @@ export interface Backend {
   /** Whether it skips messages up to the next Sync, after an error. */
   isSkipping: boolean
   readonly channels: Set<string>
-  /** Notifications that wait for the end of its transaction. */
-  readonly notifications: Answer[]
+  /** Notifications that wait for the end of its transaction. It gets those of the channels that it has then. */
+  readonly notifications: Extract<Answer, { type: 'notification' }>[]
 }
 
 /** A request in progress. */

@@ -201,7 +201,7 @@ const empty = (
   table: TableDefinition,
   after: TableDefinition | undefined,
 ): void => {
-  for (const { key } of newestRows(running, table)) deleteRow(running, table, key)
+  for (const row of newestRows(running, table)) deleteRow(running, table, row)
   putEntry(running, table.id, after, true)
 }
 

@@ -37,10 +37,11 @@ export const commitDeferred = ({ state, backend }: Running): void => {
     const { channel, payload } = action
     const answer = { type: 'notification', pid, channel, payload } as const
     for (const session of state.sessions.values()) {
-      if (session.backend?.channels.has(channel) !== true) continue
-      if (session.transaction === 'none' && session.execution === undefined)
-        pushTo(state, session, answer)
-      else session.backend.notifications.push(answer)
+      const listener = session.backend
+      if (listener === undefined || listener.channels.size === 0) continue
+      const isIdle = session.transaction === 'none' && session.execution === undefined
+      if (!isIdle) listener.notifications.push(answer)
+      else if (listener.channels.has(channel)) pushTo(state, session, answer)
     }
   }
 }

@@ -72,13 +72,13 @@ export const planDelete = (scope: Scope, tree: Delete): QueryPlan =>
       function* (evaluation) {
         if (!(yield* lockCurrent(evaluation, target.range, where, FOR_CHANGE))) return false
         const { running } = evaluation
-        const { key } = currentOf(evaluation, target)
+        const row = currentOf(evaluation, target)
         noteWrite(running, {
           table: tableOf(running.state, target.table.id),
-          key,
+          key: row.key,
           isIndexed: false,
         })
-        deleteRow(running, target.table, key)
+        deleteRow(running, target.table, row)
         return true
       },
   )

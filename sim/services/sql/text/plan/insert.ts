@@ -5,7 +5,7 @@ import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
 import { raise } from '../errors.ts'
 import type { Column, UniqueIndex } from '../storage/catalog.ts'
-import { concurrentChange, newKey, raiseForWait, turnOf } from '../storage/heap.ts'
+import { changeOf, concurrentChange, newKey, raiseForWait, turnOf } from '../storage/heap.ts'
 import type { StoredRow } from '../storage/heap.ts'
 import { findConflict } from '../storage/indexes.ts'
 import type { Insert, OnConflict, Term } from '../syntax/tree.ts'
@@ -169,7 +169,7 @@ const planResolve = (
     if (locked !== 'locked') {
       return turn.session.snapshot === undefined
         ? 'again'
-        : concurrentChange(turn.table.committed.has(key) ? 'update' : 'delete')
+        : concurrentChange(changeOf(running, version))
     }
     checkVisible(evaluation, target, other)
     rows[target.range.slot] = rowOf(other)

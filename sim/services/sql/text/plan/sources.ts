@@ -10,7 +10,7 @@ import { tableNamed } from '../storage/catalog.ts'
 import type { TableDefinition } from '../storage/catalog.ts'
 import { lockNewest } from '../storage/heap.ts'
 import type { StoredRow } from '../storage/heap.ts'
-import { entryFor, keysAt } from '../storage/indexes.ts'
+import { entriesOf, entryFor } from '../storage/indexes.ts'
 import { noteRead } from '../storage/serializable.ts'
 import { systemView } from '../storage/system-views.ts'
 import type { From, Relation, Term } from '../syntax/tree.ts'
@@ -99,7 +99,7 @@ export const scanOf = (
     const entry = entryFor(index, columnsFrom(columns, yield* valuesOf(evaluation, asked)))
     return entry === undefined
       ? []
-      : keysAt(tableOf(evaluation.running.state, table.id), table, entry)
+      : (entriesOf(tableOf(evaluation.running.state, table.id), table).get(entry) ?? [])
   }
   return {
     range,

@@ -9,7 +9,7 @@ import { raise, unmodelled } from '../errors.ts'
 import type { Column, TableDefinition } from '../storage/catalog.ts'
 import { writeRow } from '../storage/heap.ts'
 import type { StoredRow } from '../storage/heap.ts'
-import { addEntries, entryFor, findConflict, keyText } from '../storage/indexes.ts'
+import { addEntries, entriesOf, entryFor, findConflict, keyText } from '../storage/indexes.ts'
 import type { UsableIndex } from '../storage/indexes.ts'
 import { nextNumber } from '../storage/sequences.ts'
 import { noteWrite } from '../storage/serializable.ts'
@@ -179,19 +179,22 @@ export class Target {
         entryFor(index, old) !== entryFor(index, columns) ||
         index.covers(old) !== index.covers(columns),
     )
-    const conflict = yield* findConflict(running, table, changed, key, columns)
     noteWrite(running, { table: stored, key, isIndexed: changed.length > 0 })
-    if (conflict !== undefined) {
-      const { name } = conflict.index
-      const detail = `${keyText(table, conflict.index, columns)} already exists.`
-      raise('23505', `duplicate key value violates unique constraint "${name}"`, {
-        detail,
-        table: table.name,
-        constraint: name,
-      })
-    }
+    const entries = entriesOf(stored, table)
     const version = writeRow(running, table, key, before?.version, columns)
-    addEntries(stored, table, key, columns)
+    // While it waits at one index, other sessions already find it in those before.
+    for (const index of changed) {
+      if ((yield* findConflict(running, table, [index], key, columns)) !== undefined) {
+        const { name } = index
+        const detail = `${keyText(table, index, columns)} already exists.`
+        raise('23505', `duplicate key value violates unique constraint "${name}"`, {
+          detail,
+          table: table.name,
+          constraint: name,
+        })
+      }
+      addEntries(entries, [index], key, columns)
+    }
     written.add(`${table.id} ${key}`)
     rows[this.range.slot] = rowOf({ key, version })
   }

@@ -48,6 +48,10 @@ export const visibleIn = (running: Running, definition: TableDefinition): readon
 export const concurrentChange = (change = 'update'): never =>
   raise('40001', `could not serialize access due to concurrent ${change}`)
 
+/** What has replaced a version that is no longer the newest. */
+export const changeOf = ({ state }: Running, version: Version): string =>
+  state.deletedVersions.has(version) ? 'delete' : 'update'
+
 /** Fails a statement whose wait for a row has ended without the lock. */
 export const raiseForWait = (reply: Reply<never>): never => {
   const code = reply.ok ? '' : reply.code
@@ -69,7 +73,7 @@ export function* lockNewest(
   if (locked === 'skipped') return undefined
   if (!('ok' in locked)) return locked
   if (!locked.ok && locked.code === ERRORS.serialization.postgres) {
-    return concurrentChange(locking.isSelect || turn.table.committed.has(key) ? 'update' : 'delete')
+    return concurrentChange(locking.isSelect ? 'update' : changeOf(running, version))
   }
   if (locking.ifLocked !== 'nowait') return raiseForWait(locked)
   return raise('55P03', `could not obtain lock on row in relation "${definition.name}"`)
@@ -111,6 +115,7 @@ export const writeRow = (
   const { state, session, request, table } = turn
   const writers = writersAfter(running, definition, before, columns)
   const version = { columns, origin: request.origin, row: before?.row ?? state.rows++, writers }
+  if (before !== undefined) state.deletedVersions.delete(before)
   takeRow(turn, key)
   write(session, table, key, version)
   return version
@@ -120,5 +125,8 @@ export const writeRow = (
 export const deleteRow = (
   { state, session }: Running,
   { id }: TableDefinition,
-  key: string,
-): void => write(session, tableOf(state, id), key, undefined)
+  { key, version }: StoredRow,
+): void => {
+  state.deletedVersions.add(version)
+  write(session, tableOf(state, id), key, undefined)
+}

@@ -1,6 +1,6 @@
 /** Unique indexes: which rows have, had or are about to have the same values as a new one (manual, index-unique-checks). */
 
-import type { Table } from '../../memory.ts'
+import type { Table, Version } from '../../memory.ts'
 import { waitForEndOf } from '../../postgres.ts'
 import { newestOf } from '../../rows.ts'
 import type { Columns, Value } from '../../values.ts'
@@ -11,6 +11,8 @@ import { textOf } from '../values/types.ts'
 import type { TableDefinition, UniqueIndex } from './catalog.ts'
 import { turnOf } from './heap.ts'
 import type { StoredRow } from './heap.ts'
+
+type Entries = NonNullable<Table['entries']>
 
 /** An index with its condition. */
 export interface UsableIndex extends UniqueIndex {
@@ -26,15 +28,14 @@ export const entryFor = (
   return values.includes(undefined) ? undefined : JSON.stringify([name, ...values])
 }
 
-/** Adds a version of a row to the indexes of its table. */
+/** Adds a version of a row to some indexes. */
 export const addEntries = (
-  { entries }: Table,
-  { uniques }: TableDefinition,
+  entries: Entries,
+  indexes: readonly UniqueIndex[],
   key: string,
   columns: Columns | undefined,
 ): void => {
-  if (entries === undefined) return
-  for (const index of uniques) {
+  for (const index of indexes) {
     const entry = entryFor(index, columns)
     if (entry === undefined) continue
     const keys = entries.get(entry) ?? []
@@ -42,30 +43,24 @@ export const addEntries = (
   }
 }
 
-/** The rows of which some version has this entry. */
-export const keysAt = (
-  table: Table,
-  definition: TableDefinition,
-  entry: string,
-): readonly string[] => {
-  if (table.entries === undefined) {
-    table.entries = new Map()
-    for (const [key, { columns }] of table.committed) addEntries(table, definition, key, columns)
-    for (const [key, { version, session }] of table.pending) {
-      addEntries(table, definition, key, version?.columns)
-      // A rollback to a savepoint may bring these back.
-      for (const each of session.writes) {
-        if (each.table === table && each.key === key)
-          addEntries(table, definition, key, each.before?.version?.columns)
-      }
-    }
-  }
-  return table.entries.get(entry) ?? []
+/** All versions of a row that an open transaction has written, also those that it has replaced. */
+const openVersions = (table: Table, key: string): readonly (Version | undefined)[] => {
+  const pending = table.pending.get(key)
+  const writes =
+    pending?.session.writes.filter((each) => each.table === table && each.key === key) ?? []
+  return [pending?.version, ...writes.map(({ before }) => before?.version)]
 }
 
-/** A row that has the values of a new one. */
-export interface Conflict extends StoredRow {
-  readonly index: UniqueIndex
+/** For each entry, the rows of which some version has it. */
+export const entriesOf = (table: Table, { uniques }: TableDefinition): Entries => {
+  if (table.entries !== undefined) return table.entries
+  const entries: Entries = (table.entries = new Map())
+  for (const [key, { columns }] of table.committed) addEntries(entries, uniques, key, columns)
+  for (const key of table.pending.keys()) {
+    for (const version of openVersions(table, key))
+      addEntries(entries, uniques, key, version?.columns)
+  }
+  return entries
 }
 
 /** The first row other than `own` that conflicts with these values. It waits for the transactions on which that depends. */
@@ -75,7 +70,7 @@ export function* findConflict(
   indexes: readonly UsableIndex[],
   own: string,
   columns: Columns,
-): Execution<Conflict | undefined> {
+): Execution<StoredRow | undefined> {
   const turn = turnOf(running, definition)
   const { table, session } = turn
   for (const index of indexes) {
@@ -83,17 +78,17 @@ export function* findConflict(
     if (entry === undefined || !index.covers(columns)) continue
     const isSame = (other: Columns | undefined): boolean =>
       other !== undefined && entryFor(index, other) === entry && index.covers(other)
-    for (const key of keysAt(table, definition, entry)) {
+    for (const key of entriesOf(table, definition).get(entry) ?? []) {
       if (key === own) continue
       const version = newestOf(table, key, session)
       const pending = table.pending.get(key)
       const isOpen = pending !== undefined && pending.session !== session
-      if (isOpen && (isSame(pending.version?.columns) || isSame(version?.columns))) {
+      if (isOpen && [version, ...openVersions(table, key)].some((each) => isSame(each?.columns))) {
         const ending = yield* waitForEndOf(pending.session, turn, key)
         if (ending !== 'granted') raiseFor(ending)
         return yield* findConflict(running, definition, indexes, own, columns)
       }
-      if (version !== undefined && isSame(version.columns)) return { key, version, index }
+      if (version !== undefined && isSame(version.columns)) return { key, version }
     }
   }
   return undefined

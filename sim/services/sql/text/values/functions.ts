@@ -75,8 +75,9 @@ export const PURE_FUNCTIONS: Readonly<Record<string, readonly Overload[]>> = {
   floor: ofNumber((text) => wholeTowards(text, -1), Math.floor),
   round: ofNumber((text) => roundDecimal(text, 0), roundFloat),
 
-  lower: ofText('text', (text) => text.toLowerCase()),
-  upper: ofText('text', (text) => text.toUpperCase()),
+  // Only ASCII, as with the collation C.
+  lower: ofText('text', (text) => text.replace(/[A-Z]+/g, (word) => word.toLowerCase())),
+  upper: ofText('text', (text) => text.replace(/[a-z]+/g, (word) => word.toUpperCase())),
   length: ofText('int4', (text) => Array.from(text).length),
   left: [
     pure(['text', 'int4'], 'text', (text: string, count: number) =>
