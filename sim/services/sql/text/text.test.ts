@@ -30,7 +30,7 @@ describe('a lease in a row', () => {
   })
 
   it('keeps its writer when another client moves a time that is in the future', () => {
-    const { a, b, view } = smallPostgres(LOCKS)
+    const { a, b, view } = smallPostgres(LOCKS, { expiryColumn: 'until' })
     a(TAKE, ['x', 'a', '1500'])
     b("UPDATE locks SET until = now() + interval '1 hour'")
     const [row] = view.rows('locks').values()
