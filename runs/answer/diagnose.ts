@@ -1,6 +1,6 @@
 /** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
 
-import { isLock } from '#algorithms'
+import { isLock, runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -101,6 +101,13 @@ const limitOfWait = (examined: Examined, plan: Plan, fails: Fails): WayName | un
   return ending?.way === 'slow-takeover' ? ending.way : undefined
 }
 
+/** A worker of a queue, or `pg`, waits for a reply without a timeout, and sends nothing that would show that its connection is dead. */
+const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | undefined => {
+  if (way === 'job-stuck') return 'waits-for-dead-server'
+  const isOfPg = runsRealCode(algorithm) && algorithm.scales === 'sql'
+  return isOfPg && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
+}
+
 /** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
 const confirmed = (
   examined: Examined,
@@ -125,11 +132,9 @@ const confirmed = (
     const kept = withDurableServers(algorithm, { ...plan, faults })
     if (!fails(kept)) return limit(forgettingOf(algorithm, plan))
     plan = kept
-    // A worker waits in a blocking request, and sends nothing that would show that its connection is dead.
     const noticed = faults.map((one) => (one.kind === 'crash' ? omitted(one, 'silent') : one))
-    if (looksLike.way === 'job-stuck' && !fails({ ...plan, faults: noticed })) {
-      return limit('waits-for-dead-server')
-    }
+    const waiting = waitForDeadServer(algorithm, looksLike)
+    if (waiting !== undefined && !fails({ ...plan, faults: noticed })) return limit(waiting)
   }
   if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {
     return limit(plan.faults.every(hitsClient) ? 'paused' : 'cut-off')

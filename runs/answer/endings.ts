@@ -288,6 +288,15 @@ const WAYS = {
       brief: 'a socket timeout',
     },
   },
+  'waits-for-dead-database': {
+    name: 'stuck',
+    what: () => 'clients wait for a server that lost power',
+    fix: {
+      text: 'let the client find dead connections (in pg: keepAlive: true, keepAliveInitialDelayMillis: 10_000), or give each query a timeout',
+      brief: 'keepAlive in the client',
+      page: 'postgres.md',
+    },
+  },
   setting: {
     name: 'setting',
     what: ({ servers }) => `${servers} runs with a special setting`,

@@ -8,6 +8,7 @@ import { isProcessShared } from '../plan/shared-process.ts'
 import { planScenario } from '../scenarios/index.ts'
 import { isDefect } from './endings.ts'
 import type { Ending, Repair } from './endings.ts'
+import { natureOf } from './lock-nature.ts'
 import { observe } from './observe-run.ts'
 import type { Examined } from './observe-run.ts'
 import { PROBES } from './probe-plans.ts'
@@ -24,6 +25,12 @@ const repairFor = ({ sources: [module] }: AnyLock): Repair => ({
   text: `the jobs share an object or other state: give each its own. If yours have a lock each, create it in acquire() in ${module}`,
   brief: 'separate state for each job',
 })
+
+/** A session may take its advisory lock again, so jobs that get the same connection of a pool all have the lock. */
+const OWN_CONNECTION: Repair = {
+  text: 'the jobs share a connection, or the variable that has it: take one for each hold (in pg: pool.connect(), not pool.query()), and keep it until the release',
+  brief: 'a connection for each hold',
+}
 
 /**
  * The repair, if the defect needs a shared process. Separate processes also move requests and faults, so one run may hold by luck:
@@ -47,5 +54,6 @@ export const sharedStateRepair = (
     isGone(one) && isGone({ ...one, workload: { ...one.workload, clientsPerProcess: 1 } })
   const needsSharing =
     isGoneBothWays(plan) && aimedAt(lock, ending).every(isGone) && failing().every(isGoneBothWays)
-  return needsSharing ? repairFor(lock) : undefined
+  if (!needsSharing) return undefined
+  return natureOf(lock, plan.parameters).carrier === 'connection' ? OWN_CONNECTION : repairFor(lock)
 }

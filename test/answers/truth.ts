@@ -42,7 +42,9 @@ export const ON_SIGTERM: readonly Truth[] = [
   { lock: 'closed-pool.mjs#late', ...OF_CONNECTION, fix: /tokens/ },
 ]
 
-const OF_LEASE = { limits: 'late', may: 'cut-off forgets failover clock' }
+// Without keepalive, `pg` waits for ever for a server that has lost power.
+const OF_LEASE = { limits: 'late', may: 'cut-off forgets failover clock stuck' }
+const OF_RENEWED = { ...OF_LEASE, limits: 'late cut-off' }
 // A server that loses its disk also ends its connections.
 const OF_SESSION = { ...OF_CONNECTION, may: `${OF_CONNECTION.may} forgets` }
 
@@ -62,11 +64,11 @@ const ON_POSTGRES: readonly Truth[] = [
   { lock: 'pg-rows.sim.mjs#lease', ...OF_LEASE, fix: /tokens/ },
   { lock: 'pg-rows.sim.mjs#aged', ...OF_LEASE, fix: /tokens/ },
   { lock: 'pg-rows.sim.mjs#fenced', ...OF_LEASE, fix: /let the store check tokens/ },
-  { lock: 'pg-rows.sim.mjs#renewing', ...OF_ROW, fix: /tokens/ },
+  { lock: 'pg-rows.sim.mjs#renewing', ...OF_RENEWED, fix: /tokens/ },
   {
     lock: 'pg-rows.sim.mjs#renewsAny',
     defects: 'renews-other',
-    ...OF_ROW,
+    ...OF_RENEWED,
     fix: /renew in one step/,
   },
   {
