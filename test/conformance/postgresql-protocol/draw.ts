@@ -110,6 +110,14 @@ export const subjects = {
     q`SELECT k, n FROM t WHERE k = ${key} FOR ${strength}`,
     lockRows,
   ),
+  'shared rows': sessions(
+    FILLED,
+    q`BEGIN; SELECT n FROM t WHERE k = ${key} FOR SHARE`,
+    q`SELECT k, n FROM t ORDER BY k FOR SHARE${maybe(' NOWAIT', ' SKIP LOCKED')}`,
+    q`UPDATE t SET n = n + 1 WHERE k = ${key} RETURNING n`,
+    lockRows,
+    end,
+  ),
   'unique indexes': sessions(
     `CREATE TABLE u (id serial PRIMARY KEY, k text NOT NULL UNIQUE, owner text, n int DEFAULT 0 CHECK (n < 5)); CREATE UNIQUE INDEX one_active ON u (owner) WHERE n > 0`,
     begin,
@@ -140,7 +148,8 @@ export const subjects = {
   savepoints: sessions(
     FILLED,
     begin,
-    'BEGIN; SAVEPOINT p',
+    q`BEGIN; ${write}; SAVEPOINT p; ${oneOf(write, lockRows)}`,
+    'ROLLBACK TO p; SELECT k, n, owner FROM t ORDER BY k',
     end,
     savepoint,
     savepoint,
