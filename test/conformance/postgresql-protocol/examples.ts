@@ -65,6 +65,17 @@ export const examples: Readonly<Record<string, Sequence>> = {
     b('NOTIFY old; NOTIFY fresh'),
     a('COMMIT'),
   ),
+  'a duplicate after a wait is a failure to serialize': withRows(
+    ...[a, b].map((each) => each('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT count(*) FROM t')),
+    a(bump('x')),
+    b("INSERT INTO t VALUES ('x', 0)"),
+    a('COMMIT'),
+  ),
+  'the usual keys of advisory locks': withRows(
+    a("SELECT hashtext('job'), hashtextextended('a name of more than 12 bytes', -77)"),
+    a("SELECT ('x' || substr(md5($1), 1, 16))::bit(64)::bigint", { values: ['job'] }),
+    a("SELECT ('x' || md5($1))::bit(32)::int", { values: ['long'.repeat(20)] }),
+  ),
   'a deadlock of rows': withRows(
     a('BEGIN'),
     b('BEGIN'),

@@ -179,12 +179,15 @@ export class Target {
         entryFor(index, old) !== entryFor(index, columns) ||
         index.covers(old) !== index.covers(columns),
     )
-    noteWrite(running, { table: stored, key, isIndexed: changed.length > 0 })
+    const change = { table: stored, key, isIndexed: changed.length > 0 }
+    noteWrite(running, change)
     const entries = entriesOf(stored, table)
     const version = writeRow(running, table, key, before?.version, columns)
     // While it waits at one index, other sessions already find it in those before.
     for (const index of changed) {
       if ((yield* findConflict(running, table, [index], key, columns)) !== undefined) {
+        // After a wait, a failure to serialize goes first, because the client may try again then.
+        noteWrite(running, change)
         const { name } = index
         const detail = `${keyText(table, index, columns)} already exists.`
         raise('23505', `duplicate key value violates unique constraint "${name}"`, {

@@ -16,6 +16,7 @@ const STANDARD_NAMES = {
   dec: 'numeric',
   numeric: 'numeric',
   boolean: 'bool',
+  bit: 'bit',
   'character varying': 'varchar',
   'char varying': 'varchar',
   varchar: 'varchar',
@@ -38,7 +39,7 @@ export const namedType = (names: readonly string[], modifiers?: readonly number[
 
 /** Reads what follows the first words of a standard type. */
 const standardType = (reader: SqlReader, name: string): TypeName => {
-  const hasSize = /char|time|numeric/.test(name) && reader.sees('(')
+  const hasSize = /char|time|numeric|bit/.test(name) && reader.sees('(')
   const size = (): number[] =>
     name === 'numeric' ? reader.listInParentheses(whole) : [reader.inParentheses(whole)]
   const modifiers = hasSize ? size() : undefined
@@ -60,7 +61,7 @@ const scalarType = (reader: SqlReader): TypeName => {
     return namedType(names, reader.sees('(') ? reader.listInParentheses(whole) : undefined)
   }
   const type = withField(reader, name, standardType(reader, name))
-  return name === 'bpchar' ? { typmods: [wholeConstant(1)], ...type } : type
+  return name === 'bpchar' || name === 'bit' ? { typmods: [wholeConstant(1)], ...type } : type
 }
 
 export const typeName = (reader: SqlReader): TypeName => {
