@@ -25,7 +25,7 @@ import { usagesOf } from './usages.ts'
 import { knownPackage, packageText } from './packages.ts'
 import { installedLibraries, librariesOfFile, librariesOfPackage } from './client-libraries.ts'
 import { installedVersion } from './installed.ts'
-import { tablesText, withTablesAdvice } from './lock-tables.ts'
+import { tablesText } from './lock-tables.ts'
 import { connectionsOf, postgresCodeOf } from './postgres-lock.ts'
 import type { PostgresCode } from './postgres-lock.ts'
 import { knownPostgresPackage } from './postgres-packages.ts'
@@ -278,5 +278,5 @@ export const createRealLock = async (request: RealLockRequest): Promise<NewRealL
     problem === undefined
       ? [commandLine(['run', file, '--scenario', 'gc-pause']), commandLine(['fuzz', file])]
       : [`${commandLine(['run', file])}  # after you have completed it`]
-  return { file, lock, problem: problem && withTablesAdvice(problem, postgres?.tables), next }
+  return { file, lock, problem, next }
 }

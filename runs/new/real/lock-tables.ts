@@ -130,10 +130,3 @@ ${sql}  \`,
 
 `
 }
-
-/** Adds what to do, if the problem of a module is a table for which no statement was found. */
-export const withTablesAdvice = (problem: string, tables: LockTables | undefined): string => {
-  const table = tables?.missing.find((name) => problem.includes(`${name}" does not exist`))
-  if (table === undefined) return problem
-  return `the table ${table} does not exist, and neither the code nor a .sql file of its project creates it. Write its CREATE TABLE, with its keys, and any rows that the lock expects, into the module: export const locksim = { tables: 'CREATE TABLE ${table} (…)' }`
-}

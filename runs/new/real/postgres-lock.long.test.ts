@@ -140,14 +140,17 @@ describe('new --real for a lock on PostgreSQL', () => {
     expect(problem).toBeUndefined()
   })
 
-  it.each(['advisory-lock', 'knex'])('knows the package %s', async (name) => {
-    expect((await create(name)).problem).toBeUndefined()
-  })
+  it.each(['advisory-lock', 'knex', '@medusajs/locking-postgres'])(
+    'knows the package %s',
+    async (name) => {
+      expect((await create(name, ['pg', ...new Set(['knex', name])])).problem).toBeUndefined()
+    },
+  )
 
   it('names a table that it cannot find, and marks its place', async () => {
     const { problem, text } = await create({ 'lock.ts': LEASE })
     expect(text).toContain('-- TODO: CREATE TABLE leases (…);')
-    expect(problem).toContain('neither the code nor a .sql file of its project creates it')
+    expect(problem).toContain('the table leases does not exist; create it with')
   })
 
   it('asks for the file with the lock in place of the client itself', async () => {
