@@ -24,7 +24,7 @@ const rowLock = ({ take = TAKE, renew, free = DELETE }) => {
       const owner = randomUUID()
       const [row] = (await send(take, owner)).rows
       if (row === undefined) return false
-      const timer = renew && setInterval(() => send(renew, owner).catch(() => {}), 3_000)
+      const timer = renew && setInterval(() => void send(renew, owner).catch(() => {}), 3_000)
       return { owner, timer, token: row.token }
     },
     async release({ owner, timer }) {

@@ -16,7 +16,7 @@ export interface SeenRow {
 }
 
 /** A committed one. */
-export interface WrittenRow extends SeenRow {
+interface WrittenRow extends SeenRow {
   readonly version: RowVersion
 }
 

@@ -29,7 +29,7 @@ export interface RowMark {
 }
 
 /** The lease ends `afterMs` after the latest date in these columns. */
-export interface RowLease {
+interface RowLease {
   readonly columns: readonly string[]
   /** 1, or 1,000 if they count seconds. */
   readonly unitMs: number

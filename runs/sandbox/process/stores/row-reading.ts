@@ -14,7 +14,7 @@ export interface RowInHold extends SeenRow {
 type Samples<Row = RowInHold> = readonly [Row, ...Row[]]
 
 /** A column with a date that `acquire` has written. */
-export interface DateColumn {
+interface DateColumn {
   readonly name: string
   /** 1, or 1,000 if it counts seconds. */
   readonly unitMs: number
