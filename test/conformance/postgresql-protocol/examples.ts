@@ -71,6 +71,19 @@ export const examples: Readonly<Record<string, Sequence>> = {
     b("INSERT INTO t VALUES ('x', 0)"),
     a('COMMIT'),
   ),
+  'an INSERT that has waited for a deleted row fails to serialize': withRows(
+    ...[a, b].map((each) => each('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT count(*) FROM t')),
+    a("DELETE FROM t WHERE k = 'x'"),
+    b("INSERT INTO t VALUES ('x', 0)"),
+    a('COMMIT'),
+  ),
+  'a doomed transaction fails only when it finds a row': withRows(
+    ...[a, b].map((each) => each('BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT count(*) FROM t')),
+    a(bump('y')),
+    b(`${bump('x')}; COMMIT`),
+    a(bump('z')),
+    a(bump('y')),
+  ),
   'the usual keys of advisory locks': withRows(
     a("SELECT hashtext('job'), hashtextextended('a name of more than 12 bytes', -77)"),
     a("SELECT ('x' || substr(md5($1), 1, 16))::bit(64)::bigint", { values: ['job'] }),

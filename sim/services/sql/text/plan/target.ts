@@ -185,9 +185,10 @@ export class Target {
     const version = writeRow(running, table, key, before?.version, columns)
     // While it waits at one index, other sessions already find it in those before.
     for (const index of changed) {
-      if ((yield* findConflict(running, table, [index], key, columns)) !== undefined) {
-        // After a wait, a failure to serialize goes first, because the client may try again then.
-        noteWrite(running, change)
+      const conflict = yield* findConflict(running, table, [index], key, columns)
+      // Another transaction may have committed during the wait. A failure to serialize goes before a duplicate.
+      noteWrite(running, change)
+      if (conflict !== undefined) {
         const { name } = index
         const detail = `${keyText(table, index, columns)} already exists.`
         raise('23505', `duplicate key value violates unique constraint "${name}"`, {

@@ -112,6 +112,8 @@ export const noteRead = (
   const own = running.backend.serial
   if (own === undefined) return
   own.reads.push({ table, keys })
+  // PostgreSQL checks at each row that it fetches, so even a doomed transaction goes on if there is none.
+  if (keys?.length === 0) return
   for (const other of concurrent(running, own)) {
     const isMissed = other.writes.some(
       (each) => each.table === table && (keys?.includes(each.key) ?? true),
