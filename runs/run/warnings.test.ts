@@ -10,7 +10,7 @@ import { drawPlan } from '../draw/draw.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { run } from './run-plan.ts'
-import { remarksOf } from './warnings.ts'
+import { reasonOfEnd, remarksOf } from './warnings.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 
 const NO_LOCK = algorithmNamed('no-lock') as AnyLock
@@ -123,5 +123,14 @@ describe('a process that ended because of its own code', () => {
 
   once('is not confused with a crash that the plan asked for', () => {
     expect(remarksOf(plan, [crashed as never], end)).toEqual([])
+  })
+})
+
+describe('the short reason why a process has ended itself', () => {
+  once.each([
+    ['MaxRetriesPerRequestError: Reached the limit', 'MaxRetriesPerRequestError'],
+    ['Error: Connection terminated unexpectedly', 'Error: Connection terminated unexpectedly'],
+  ])('is for "%s": %s', (reason, brief) => {
+    expect(reasonOfEnd(`the process of client-1 ended itself at 12.5 ms: ${reason}`)).toBe(brief)
   })
 })

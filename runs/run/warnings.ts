@@ -96,9 +96,9 @@ const processEnded = (plan: Plan, facts: readonly FactEvent[]): readonly Remark[
   return [{ kind: 'process-ended', node, atMs, message }]
 }
 
-/** The kind of error in such a warning, or the whole reason if it is no error: `MaxRetriesPerRequestError`. */
+/** The kind of error in such a warning, such as `MaxRetriesPerRequestError`; the whole reason for a plain `Error`, or if it is none. */
 export const reasonOfEnd = (message: string): string =>
-  message.replace(/^.*? ended itself at [\d.]+ ms: /, '').replace(/^(\w*Error): .*/s, '$1')
+  message.replace(/^.*? ended itself at [\d.]+ ms: /, '').replace(/^(\w+Error): .*/s, '$1')
 
 /** The warnings about a run, from its facts and its end. */
 export const remarksOf = (
