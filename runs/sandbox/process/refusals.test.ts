@@ -93,10 +93,10 @@ exports.acquire = () => { try { require('node:fs').${call} } catch (error) { con
     })
 
   it('fails for a cache as on a read-only disk, so that the program can go on', () => {
-    expect(simulate(making("mkdirSync('/tmp/cache', { recursive: true })")).lines[0]).toBe('EROFS')
+    expect(simulate(making("mkdirSync('cache', { recursive: true })")).lines[0]).toBe('EROFS')
   })
 
   it('is refused if it could be a lock', () => {
-    expect(() => simulate(making("mkdirSync('/tmp/lock')"))).toThrow('called fs.mkdirSync()')
+    expect(() => simulate(making("mkdirSync('lock')"))).toThrow('called fs.mkdirSync()')
   })
 })

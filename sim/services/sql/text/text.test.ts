@@ -180,7 +180,7 @@ describe('a wait', () => {
 })
 
 describe('a session', () => {
-  it('loses its locks after its own idle_in_transaction_session_timeout, and is told why', () => {
+  it('loses its locks after its own idle_in_transaction_session_timeout, and gets the error 25P03', () => {
     const { a, b, at, pushed, closed } = smallPostgres('')
     a("SET idle_in_transaction_session_timeout = '5s'; BEGIN; SELECT pg_advisory_xact_lock(1)")
     at(4_999)
