@@ -21,7 +21,7 @@ export const databaseServiceMutants: readonly AnyMutant[] = [
   {
     fault: 'a second GET_LOCK does not release the first, before 5.7',
     file: 'sim/services/sql/advisory.ts',
-    find: 'if (single) release(state, session, ({ lock }) => lock.name !== key)',
+    find: 'release(state, session, ({ lock }) => lock.name !== key)',
     replace: 'void single',
     probe: { sequence: 'B12.1' },
   },

@@ -1,6 +1,6 @@
 /** The mutants: each changes one piece of the source, and has a probe that exists. `npm run mutants` checks whether it is detected. */
 
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
@@ -47,6 +47,9 @@ describe.each(named)('%s', (_name, mutant) => {
   it('replaces one piece of one line by something else', () => {
     const source = readFileSync(join(ROOT, mutant.file), 'utf8')
     expect(occurrences(source, mutant)).toBe(1)
+    // The compiler breaks some lines, and the edit is made in its output.
+    const compiled = join(ROOT, 'dist', mutant.file.replace(/ts$/, 'js'))
+    if (existsSync(compiled)) expect(occurrences(readFileSync(compiled, 'utf8'), mutant)).toBe(1)
     expect(mutant.find).not.toContain('\n')
     expect(mutant.replace).not.toBe(mutant.find)
   })
