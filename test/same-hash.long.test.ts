@@ -31,7 +31,8 @@ describe.skipIf(!existsSync(SCRIPT))('the hashes of drawn plans', () => {
   })
 
   it('are the same if each process has its own copies of the shared libraries', () => {
-    const users = ['ioredis-class', 'redis-lock', 'redis-semaphore-mutex', 'bull-connection']
+    const onRedis = ['ioredis-class', 'redis-lock', 'redis-semaphore-mutex', 'bull-connection']
+    const users = [...onRedis, 'postgres/advisory-lock', 'postgres/knex', 'postgres/pool-query']
     expect(sameIn(users, 16, 16)).toBe(users.length)
   })
 })
@@ -61,8 +62,34 @@ exports.release = () => undefined`
       'const { prototype } = require("redis-semaphore").Mutex',
       '1',
     ],
+    [
+      'the type parsers of pg',
+      '(parsed = types.getTypeParser(20)("1"), types.setTypeParser(20, () => "changed"), parsed)',
+      'const { types } = require("pg"); let parsed',
+      '1',
+    ],
+    ['the defaults of pg', '++defaults.port', 'const { defaults } = require("pg")', '5433'],
   ])('such as %s', (_, expression, before, expected) => {
     const lines = [1, 2].map(() => linesOf(expression, before)[0])
     expect(lines).toEqual([expected, expected])
+  })
+
+  it('such as the warning that pg gives once for sslmode=require', () => {
+    const connect = 'new Client("postgres://db/app?sslmode=require")'
+    const warnings = [1, 2].map(() =>
+      linesOf(`${connect} && ${connect}.host`, 'const { Client } = require("pg")').filter((line) =>
+        line.includes('SECURITY WARNING'),
+      ),
+    )
+    expect(warnings.map(({ length }) => length)).toEqual([1, 1])
+  })
+
+  it('but its own changes take effect in pg: a type parser of pg-types, and variables such as PGHOST', () => {
+    const before = `const { Client } = require("pg")
+require("pg-types").setTypeParser(20, Number)
+process.env.PGHOST = "db.internal"`
+    const expression = 'new Client().host, typeof new Client().getTypeParser(20)("1")'
+    expect(linesOf(expression, before)).toEqual(['db.internal number'])
+    expect(linesOf(expression, 'const { Client } = require("pg")')).toEqual(['localhost string'])
   })
 })

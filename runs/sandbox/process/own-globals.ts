@@ -182,6 +182,14 @@ export class OwnGlobals {
     return names.map((name) => (name in settings ? settings[name] : language.get(name)?.value))
   }
 
+  /** Lets a shared library, which keeps the current `process`, read the environment of whichever process calls it later. */
+  forwardEnvironment(): void {
+    const running = () => this.settings['process'] as { readonly env: unknown }
+    const kept = running()
+    const { env } = kept
+    Object.defineProperty(kept, 'env', { get: () => (running() === kept ? env : running().env) })
+  }
+
   /** Watches a module of Node, which all processes share and may change. */
   watch(module: unknown): void {
     // `process` and `console` are modules, too, but each process has its own.

@@ -12,7 +12,19 @@ const STATELESS = [
   'denque',
   'cluster-key-slot',
   'debug',
+  'pg',
+  'pg-connection-string',
+  'pg-pool',
+  'pg-protocol',
+  'pg-types',
 ]
+
+/** The exceptions: type parsers, a warning that is given once, and a buffer that older versions leave half written after an error. */
+const STATEFUL_FILE =
+  /[\\/](?:pg-types[\\/]index|pg-connection-string[\\/]index|pg-protocol[\\/]dist[\\/]serializer)\.js$/
+
+/** Whether each process needs its own copy of this file of a shared library. It must export only functions and constants. */
+export const isStateful = (file: string): boolean => STATEFUL_FILE.test(file)
 
 /**
  * Libraries with state, by the package that is known not to use it. Other code gets its own copies: with a shared
