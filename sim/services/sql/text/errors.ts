@@ -43,6 +43,11 @@ export const unmodelled = (what: string): never => {
   throw new SimulationError(unmodelledText(what))
 }
 
+/** The same for a name, which PostgreSQL may not know either. */
+export const unknownToModel = (what: string): never => {
+  throw new SimulationError(`${unmodelledText(what)}, or the name is misspelled`)
+}
+
 /** Fails a statement whose wait has ended without a grant. */
 export const raiseFor = (ending: Exclude<Ending, 'granted'>): never => {
   if (ending === 'deadlock') return raise('40P01', 'deadlock detected')

@@ -225,6 +225,14 @@ describe('what is not modelled', () => {
     )
   })
 
+  it.each([
+    ['CREATE TABLE t (n txet)', /the type txet, .* or the name is misspelled/],
+    ['SELECT pg_advisory_lok(1)', /pg_advisory_lok\(\), .* or the name is misspelled/],
+    ['CREATE TABEL t (n text)', /a syntax error or an unknown form at "TABEL"/],
+  ])('may be a typing mistake in %s', (text, message) => {
+    expect(() => smallPostgres('').a(text)).toThrow(message)
+  })
+
   it('is not confused with an error in the option `tables`', () => {
     expect(() => smallPostgres('INSERT INTO t VALUES (1)')).toThrow(
       'the SQL in `tables` fails: relation "t" does not exist',

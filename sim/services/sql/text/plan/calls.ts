@@ -1,7 +1,7 @@
 /** Plans calls of operators, functions and aggregates. */
 
 import type { Value } from '../../values.ts'
-import { raise, unmodelled } from '../errors.ts'
+import { raise, unknownToModel, unmodelled } from '../errors.ts'
 import { SERVER_FUNCTIONS } from '../server-functions.ts'
 import type { FunctionCall, Term } from '../syntax/tree.ts'
 import { DECIMAL } from '../values/decimals.ts'
@@ -82,7 +82,7 @@ const FUNCTIONS = new Map(Object.entries({ ...PURE_FUNCTIONS, ...SERVER_FUNCTION
 /** A function that is no aggregate. */
 export const functionCall = (name: string, given: readonly Planned[]): Planned => {
   if (name === 'concat' && given.length > 0) return concatenation(given)
-  const overloads = FUNCTIONS.get(name) ?? unmodelled(`the function ${name}()`)
+  const overloads = FUNCTIONS.get(name) ?? unknownToModel(`the function ${name}()`)
   const [best, another] = bestOverloads(
     overloads,
     given.map(({ type }) => type),

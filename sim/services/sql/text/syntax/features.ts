@@ -13,6 +13,12 @@ const MODIFIERS = setOf(
   'alter create discard drop or replace temp temporary unlogged materialized global local foreign',
 )
 
+/** The first words of the kinds of objects. After a modifier, any other word is a typing mistake. */
+const OBJECTS =
+  setOf(`access aggregate cast collation constraint conversion data database default domain event extension function group
+index language large operator owned plans policy procedure publication recursive role routine rule schema sequence
+sequences server statistics subscription system table tablespace text transform trigger type unique user view`)
+
 /** The first that fits is taken. */
 const PHRASES =
   `left join,right join,full join,inner join,cross join,natural join,left outer join,join,lateral,
@@ -35,7 +41,9 @@ export const featureAt = (
   const wordAt = (at: number): string => (tokens[at]?.kind === 'word' ? tokens[at].text : '')
   const command = [wordAt(first)]
   while (MODIFIERS.has(command.at(-1) ?? '')) command.push(wordAt(first + command.length))
-  if (COMMANDS.has(wordAt(first)) && stop < first + command.length)
+  const last = command.at(-1) ?? ''
+  const isKnown = command.length === 1 || last === '' || OBJECTS.has(last)
+  if (COMMANDS.has(wordAt(first)) && isKnown && stop < first + command.length)
     return command.join(' ').trim().toUpperCase()
   const covers = (words: readonly string[]): boolean =>
     words.some((_, before) => words.every((word, at) => wordAt(stop - before + at) === word))

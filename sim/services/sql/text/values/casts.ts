@@ -1,7 +1,7 @@
 /** Conversions between types, and where PostgreSQL applies them (pg_cast; manual, typeconv). */
 
 import type { Value } from '../../values.ts'
-import { raise, unmodelled } from '../errors.ts'
+import { raise, unknownToModel, unmodelled } from '../errors.ts'
 import type { TypeName } from '../syntax/tree.ts'
 import { decimalIn, roundDecimal } from './decimals.ts'
 import { inMicros } from './times.ts'
@@ -25,7 +25,7 @@ export const typeNamed = ({ names, typmods = [], arrayBounds }: TypeName): Sized
   const name = names.at(-1)?.String.sval ?? ''
   if (arrayBounds !== undefined) return unmodelled(`an array of ${name} other than in "= ANY (…)"`)
   if (!Object.hasOwn(TYPES, name))
-    return unmodelled(`the type ${name === 'bpchar' ? 'char' : name}`)
+    return unknownToModel(`the type ${name === 'bpchar' ? 'char' : name}`)
   return { type: name as Type, sizes: typmods.map(({ A_Const }) => A_Const.ival?.ival ?? 0) }
 }
 
