@@ -1,6 +1,7 @@
 /** A run without faults of code whose lock is not known yet, or not completely. */
 
 import type { AnyLock } from '#algorithms'
+import { sleep } from '#sim'
 import type { TraceEvent } from '#sim'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { run } from '../../run/run-plan.ts'
@@ -14,6 +15,8 @@ const SERVERS_MAX = 9
 const HORIZON_MS = 120_000
 /** Some locks refuse until they are connected. */
 const RETRY_MS = 1_000
+/** Time for a request that `release` does not wait for, even on a new connection. */
+const LATE_RELEASE_MS = 20
 
 /** How the clients of such a run behave. */
 interface CalmWorkload {
@@ -44,6 +47,11 @@ export const calmRun = <Watches extends readonly StoreWatch[]>(
   const watched = {
     ...plain,
     needs: { ...plain.needs, redis: SERVERS_MAX },
+    *release(...given: Parameters<AnyLock['release']>) {
+      const outcome = yield* plain.release(...given)
+      if (lock.freesLate === true) yield* sleep(LATE_RELEASE_MS)
+      return outcome
+    },
     holders: ({ redis = [], sql = [] }: Partial<StoreViews>) => {
       // A full trace also asks about each server alone.
       if (redis[0]?.node === redis[1]?.node) return []

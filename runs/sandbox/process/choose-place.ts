@@ -7,6 +7,9 @@ import { lineFor } from './module.ts'
 import type { Declared } from './module.ts'
 import type { CandidateWatch, FoundPlace, PlaceCandidate } from './stores/real-store.ts'
 
+/** All that `acquire` had taken still existed when `release` returned. */
+export class NotFreed extends InputError {}
+
 /** Among several that exist only while the lock is held, the one that is named like a lock; of several such, the one that expires. */
 const mostLikely = (all: readonly PlaceCandidate[]): readonly PlaceCandidate[] => {
   const named = all.filter(({ isNamedLock }) => isNamedLock)
@@ -90,5 +93,6 @@ export const choosePlace = (
     if (first === undefined) return missingTableIn(events) ?? words.none
     return names.length === 1 ? words.stays(first) : words.several(names)
   }
-  throw new InputError(`${path}: ${problem()}`)
+  const stays = key === undefined && !isQueue && held.length > 0 && candidates.length === 0
+  throw new (stays ? NotFreed : InputError)(`${path}: ${problem()}`)
 }

@@ -120,6 +120,25 @@ describe('the lock of real code on PostgreSQL', () => {
     expect(play(lock, { clients: 3, rounds: 4, workload }).held).toEqual(SAFE)
   })
 
+  it.each([
+    ['closes its connection', 'client.release(true)'],
+    [
+      'sends an unlock',
+      "void client.query('SELECT pg_advisory_unlock(1)').then(() => client.release())",
+    ],
+  ])('is observed if its release only %s', (_, release) => {
+    const lock = loaded(`import pg from 'pg'
+const pool = new pg.Pool()
+export const acquire = async () => {
+  const client = await pool.connect()
+  await client.query('SELECT pg_advisory_lock(1)')
+  return client
+}
+export const release = (client) => ${release}`)
+    expect(lock.steps).toContain('Its release returns before the lock is free.')
+    expect(play(lock, { clients: 3, rounds: 2 }).held).toEqual(SAFE)
+  })
+
   it('may be on Redis, while the code also uses the database', () => {
     const text = keyLock("import pg from 'pg'\nconst pool = new pg.Pool()")
     const lock = loaded(
