@@ -11,6 +11,7 @@ import type { Plan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
 import { loadAlgorithms } from '../runs/sandbox/load/load-locks.ts'
 import { planScenario, scenarioNamed } from '../runs/scenarios/index.ts'
+import { triedAdvice } from '../runs/story/advice.ts'
 import { findings, holdersIn } from './real/findings.ts'
 import type { Outcome } from './real/findings.ts'
 import { postgresFindings } from './real/postgres-findings.ts'
@@ -55,4 +56,14 @@ it('does not call it a defect that bottleneck removes a job whose expiration is 
   const algorithm = lock as AnyLock
   const plan = planScenario(scenarioNamed('gc-pause'), algorithm, 0) as Plan
   expect(diagnose({ algorithm, guarantee: 'exclusion/effect' }, plan)?.ending.way).toBe('paused')
+})
+
+it.each([
+  ['knex-first-start', 'give it a unique key'],
+  ['medusa-postgres-expire', 'take over a row whose expiry date has passed'],
+])('the advice on %s names its cause', async (name, words) => {
+  const plan = readPlan(join(ROOT, 'test/packages/plans', `${name}.json`))
+  await loadAlgorithms([plan.algorithm])
+  const advice = triedAdvice('deadlock-freedom', { ...run(plan), violated: ['deadlock-freedom'] })
+  expect(advice?.text).toContain(words)
 })

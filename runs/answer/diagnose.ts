@@ -12,6 +12,7 @@ import { ensembleOf } from '../scenarios/scenario.ts'
 import { omitted, without } from '../shrink/reduction.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { withLengths } from '../shrink/simpler-faults.ts'
+import { isInDatabase } from './database-repairs.ts'
 import { endingBy, isDefect } from './endings.ts'
 import type { Ending, WayName } from './endings.ts'
 import { natureOf } from './lock-nature.ts'
@@ -104,7 +105,7 @@ const limitOfWait = (examined: Examined, plan: Plan, fails: Fails): WayName | un
 /** A worker of a queue, or `pg`, waits for a reply without a timeout, and sends nothing that would show that its connection is dead. */
 const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | undefined => {
   if (way === 'job-stuck') return 'waits-for-dead-server'
-  const isOfPg = runsRealCode(algorithm) && algorithm.scales === 'sql'
+  const isOfPg = runsRealCode(algorithm) && isInDatabase(algorithm)
   return isOfPg && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
 }
 

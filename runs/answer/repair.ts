@@ -17,6 +17,7 @@ import { endsLike, observe } from './observe-run.ts'
 import { sharedStateRepair } from './shared-state.ts'
 import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
 import type { Examined } from './observe-run.ts'
+import { fittedRepair, isInDatabase } from './database-repairs.ts'
 import { drawnDefects } from './drawn-defects.ts'
 import { isDefect, namedRepair, TOKENS } from './endings.ts'
 import type { Ending, EndingName, Repair } from './endings.ts'
@@ -92,7 +93,7 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
 
 /** A database always does that, whatever a cache beside it does. */
 const disk: Candidates = ({ lock }) =>
-  lock.scales === 'sql'
+  isInDatabase(lock)
     ? []
     : [
         {
@@ -267,8 +268,8 @@ export const repairOf = (
       if (triedIn < TRIED_MIN) continue
       if (source === settings && isNoRepair(failed, candidate)) continue
       const { plan: _plan, lock: _lock, ...repair } = candidate
-      return { ...repair, triedIn }
+      return fittedRepair(examined, plan, ending, { ...repair, triedIn })
     }
   }
-  return namedRepair(ending)
+  return fittedRepair(examined, plan, ending, namedRepair(ending))
 }

@@ -5,6 +5,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { checkers } from '#checkers'
 import type { Repair } from '../answer/endings.ts'
 import type { GuaranteeName } from '#checkers'
+import { fittedRepair } from '../answer/database-repairs.ts'
 import { diagnose } from '../answer/diagnose.ts'
 import { isRegression, namedRepair } from '../answer/endings.ts'
 import { repairOf, sharingRepairOf } from '../answer/repair.ts'
@@ -92,7 +93,8 @@ export const quickAdvice = (guarantee: string, run: AdvisedRun): Advice | undefi
   if (found === undefined) return adviceOn(guarantee, run)
   const { examined, plan, ending } = found
   return isRegression(ending.name) || ending.name === 'stuck'
-    ? (sharingRepairOf(examined, plan, ending) ?? namedRepair(ending))
+    ? (sharingRepairOf(examined, plan, ending) ??
+        fittedRepair(examined, plan, ending, namedRepair(ending)))
     : adviceOn(guarantee, run)
 }
 

@@ -48,11 +48,13 @@ const OF_RENEWED = { ...OF_LEASE, limits: 'late cut-off' }
 // A server that loses its disk also ends its connections.
 const OF_SESSION = { ...OF_CONNECTION, may: `${OF_CONNECTION.may} forgets` }
 
+const ON_CONNECTION = /write on the connection that has the lock; .* tokens/
+
 /** Real code on PostgreSQL. */
 const ON_POSTGRES: readonly Truth[] = [
-  { lock: 'pg-sessions.sim.mjs#advisory', ...OF_SESSION, fix: /tokens/ },
-  { lock: 'pg-sessions.sim.mjs#xact', ...OF_SESSION, fix: /tokens/ },
-  { lock: 'pg-sessions.sim.mjs#forUpdate', ...OF_SESSION, fix: /tokens/ },
+  { lock: 'pg-sessions.sim.mjs#advisory', ...OF_SESSION, fix: ON_CONNECTION },
+  { lock: 'pg-sessions.sim.mjs#xact', ...OF_SESSION, fix: ON_CONNECTION },
+  { lock: 'pg-sessions.sim.mjs#forUpdate', ...OF_SESSION, fix: ON_CONNECTION },
   // Jobs of one process get the same connection, on which the lock is reentrant.
   {
     lock: 'pg-sessions.sim.mjs#pooled',
@@ -83,6 +85,20 @@ const ON_POSTGRES: readonly Truth[] = [
     also: 'never-expires not-released',
     may: ANY,
     fix: /check and take the lock in one step/,
+  },
+  {
+    lock: 'pg-rows.sim.mjs#flag',
+    defects: 'without-lock granted-twice',
+    also: 'ends-other never-expires not-released',
+    may: ANY,
+    fix: /check and take the lock in one statement/,
+  },
+  {
+    lock: 'pg-rows.sim.mjs#ignoresExpiry',
+    defects: 'never-expires',
+    also: 'not-released',
+    may: ANY,
+    fix: /take over a row whose expiry date has passed/,
   },
 ]
 

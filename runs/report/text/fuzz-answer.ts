@@ -1,6 +1,7 @@
 /** The answer of a campaign in words, which the brief report and the page share. */
 
 import { countOf } from '#checkers'
+import { OWN_CONNECTION_OR_TOKENS } from '../../answer/database-repairs.ts'
 import { isDefect, TOKENS } from '../../answer/endings.ts'
 import { hasProtectedData, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
@@ -26,7 +27,11 @@ export const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): read
   // The campaign ended before it could find a defect.
   if (stopped === 'found') return [`${name}: ${what}. This is a limit of its kind.`, sentence]
   const needsTokens = one.repair.brief === TOKENS.brief
-  const risk = needsTokens ? 'it does not protect your data on its own' : what
+  const data =
+    one.repair.text === OWN_CONNECTION_OR_TOKENS
+      ? 'data outside its own connection'
+      : 'your data on its own'
+  const risk = needsTokens ? `it does not protect ${data}` : what
   return [`${name}: no mistake found, but ${risk}.`, sentence]
 }
 

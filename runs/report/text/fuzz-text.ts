@@ -159,13 +159,17 @@ const STOPPED = {
 export const runsText = ({ runs, service, coverage: { contended }, stopped }: FuzzResult): string =>
   `${countOf(runs, 'run')}${withStatedText(service)}${STOPPED[stopped]}; clients competed in ${share(contended, runs)} of them`
 
+/** The errors with which `pg` reports that the server has closed a connection. */
+const LOST_BY_PG = /Connection terminated|terminating connection/
+const LISTEN = ' (in pg, listen to `error` on the pool and on each client)'
+
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
 export const endedText = (
   { processEnded: { first, runs: ended }, runs }: FuzzResult,
   { isBrief = false } = {},
 ): string | undefined =>
   first &&
-  `its own code ended a process in ${numeral(ended)} of ${countOf(runs, 'run')}: ${isBrief ? reasonOfEnd(first.message) : first.message}`
+  `its own code ended a process in ${numeral(ended)} of ${countOf(runs, 'run')}: ${isBrief ? reasonOfEnd(first.message) : first.message}${LOST_BY_PG.test(first.message) ? LISTEN : ''}`
 
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
 export const incompleteTexts = (result: FuzzResult): readonly string[] => {

@@ -8,7 +8,9 @@ pool.on('error', () => {})
 
 export const locksim = {
   tables: `CREATE TABLE locks (name text PRIMARY KEY, owner text, at timestamptz, token bigint DEFAULT 1);
-    CREATE TABLE unkeyed_locks (name text, owner text)`,
+    CREATE TABLE unkeyed_locks (name text, owner text);
+    CREATE TABLE flags (name text PRIMARY KEY, locked boolean);
+    INSERT INTO flags VALUES ('lock', false)`,
 }
 
 const TAKE = `INSERT INTO locks (name, owner, at) VALUES ('lock', $1, now() + interval '10 s')
@@ -61,3 +63,18 @@ export const racing = {
   },
   release: (owner) => pool.query('DELETE FROM unkeyed_locks WHERE owner = $1', [owner]),
 }
+
+/** Looks, and then sets a flag that has no owner. */
+export const flag = {
+  async acquire() {
+    if ((await pool.query('SELECT locked FROM flags')).rows[0].locked) return false
+    return pool.query('UPDATE flags SET locked = true')
+  },
+  release: () => pool.query('UPDATE flags SET locked = false'),
+}
+
+/** Writes an expiry date, which no statement reads. */
+export const ignoresExpiry = rowLock({
+  take: `INSERT INTO locks (name, owner, at) VALUES ('lock', $1, now() + interval '10 s')
+    ON CONFLICT DO NOTHING RETURNING token`,
+})
