@@ -45,11 +45,11 @@ const prepare = (mutant: AnyMutant): void => {
 
 describe.each(named)('%s', (_name, mutant) => {
   it('replaces one piece of one line by something else', () => {
-    const source = readFileSync(join(ROOT, mutant.file), 'utf8')
-    expect(occurrences(source, mutant)).toBe(1)
     // The compiler breaks some lines, and the edit is made in its output.
     const compiled = join(ROOT, 'dist', mutant.file.replace(/ts$/, 'js'))
-    if (existsSync(compiled)) expect(occurrences(readFileSync(compiled, 'utf8'), mutant)).toBe(1)
+    for (const file of [join(ROOT, mutant.file), ...[compiled].filter(existsSync)]) {
+      expect(occurrences(readFileSync(file, 'utf8'), mutant)).toBe(1)
+    }
     expect(mutant.find).not.toContain('\n')
     expect(mutant.replace).not.toBe(mutant.find)
   })
