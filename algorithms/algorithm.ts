@@ -25,6 +25,19 @@ export interface Gives {
   readonly validity: boolean
   /** Whether the holder may acquire the lock again; default false. */
   readonly reentry?: boolean
+  /** Whether a grant is for one due time only, so that the next one is granted even while this hold lasts; default false. */
+  readonly perDueTime?: boolean
+}
+
+/** When work is due. */
+export interface Due {
+  /** Work is due whenever the wall clock of a client reaches a multiple of this. */
+  readonly everyMs: number
+  /**
+   * How a client asks for the lock: `once` for each due time (the default), again `until-done` by any client, or `always`, so that only
+   * the lock can tell that the work is done.
+   */
+  readonly asks?: 'once' | 'until-done' | 'always' | undefined
 }
 
 /** What the protected store checks; see the plan's `store.fencing`. */
@@ -45,6 +58,8 @@ export interface Client<Needed extends Needs, Session> {
   readonly machine: Machine
   /** What `open` returned. */
   readonly session: Session
+  /** If work is due at certain times: the due time for which it asks, by its wall clock, and the time between two. */
+  readonly due?: { readonly atMs: number; readonly everyMs: number } | undefined
   /** The client and hold that it acts for. Requests carry it for the checkers; it does not affect the servers. */
   origin(): Origin
   /** A new unique value, e.g. `client-1.3`. */
@@ -161,6 +176,14 @@ export interface Algorithm<
    * `me.stopping` or `me.untilStopping`.
    */
   readonly reactsToStop?: boolean
+  /** For a scheduler: when its work is due, in every plan that does not say otherwise. */
+  readonly due?: Due | undefined
+  /** Whether a scheduler is also an ordinary lock. Then only half of its random plans have due times, and no other plan gets them. */
+  readonly worksWithoutDue?: boolean
+  /** The parameter that keeps the lock for some ms even if the work ends sooner. It is tried as a repair for work that runs twice. */
+  readonly keepParameter?: string
+  /** The date that its code reads when a wall clock shows 0, in ms; default 0. Due times are multiples of their period by this date. */
+  readonly epochMs?: number
   /** Whether this is real code, not a model. Its runs take longer. */
   readonly isRealCode?: boolean
   /**

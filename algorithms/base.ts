@@ -17,6 +17,7 @@ export type ClaimedGuarantee =
   | 'fairness'
   | 'reentrancy'
   | 'availability'
+  | 'once'
   | 'agreement'
   | 'commit-validity'
   | 'blocking'

@@ -16,12 +16,14 @@ import { dynamodbLease } from './dynamodb-lease.ts'
 import { etcdMutex } from './etcd-mutex.ts'
 import { hazelcastFencedLock } from './hazelcast-fenced-lock.ts'
 import { kubernetesLease } from './kubernetes-lease.ts'
+import { laravelScheduler } from './laravel-scheduler.ts'
 import { majorityCommit } from './majority-commit.ts'
 import { memcachedAdd } from './memcached-add.ts'
 import { mysqlGetLock } from './mysql-get-lock.ts'
 import { noLock } from './no-lock.ts'
 import { nodeRedlock } from './node-redlock.ts'
 import { postgresAdvisory } from './postgres-advisory.ts'
+import { redbeat } from './redbeat.ts'
 import { redisBlindDelete } from './redis-blind-delete.ts'
 import { redisQueue } from './redis-queue.ts'
 import { redisSemaphore } from './redis-semaphore.ts'
@@ -69,12 +71,14 @@ export const algorithms: readonly AnyAlgorithm[] = [
   etcdMutex,
   hazelcastFencedLock,
   kubernetesLease,
+  laravelScheduler,
   majorityCommit,
   memcachedAdd,
   mysqlGetLock,
   noLock,
   nodeRedlock,
   postgresAdvisory,
+  redbeat,
   redisBlindDelete,
   redisQueue,
   redisSemaphore,

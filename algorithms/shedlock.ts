@@ -68,7 +68,7 @@ export const shedlock = defineAlgorithm({
     'Release: UPDATE lock_until to now, or to locked_at + lockAtLeastFor if that is later, where locked_by is this host.',
   ],
   useWhen:
-    'For scheduled jobs on several nodes, if one run at a time is enough and an occasional second one does no harm. Not for correctness: if a job takes longer than lockAtMostFor, another node starts it as well, and the first is not told.',
+    'For scheduled jobs on several nodes, if one run at a time is enough and an occasional second one does no harm. Set lockAtLeastFor above the difference between the clocks, and lockAtMostFor below the time between two runs. Not for correctness: if a job takes longer than lockAtMostFor, another node starts it as well, and the first is not told.',
   claims: [
     { guarantee: 'exclusion/belief', from: `${README}: executed at most once at the same time` },
     { guarantee: 'deadlock-freedom', from: `${README}: lockAtMostFor` },
@@ -77,6 +77,9 @@ export const shedlock = defineAlgorithm({
   scales: 'sql',
   parameters,
   services: () => ({ sql: { expiryColumn: 'lock_until' } }),
+  due: { everyMs: 60_000 },
+  worksWithoutDue: true,
+  keepParameter: 'lockAtLeastForMs',
   gives: () => ({ token: false, validity: false }),
   leaseMs: ({ lockAtMostForMs }) => lockAtMostForMs,
   ttlParameter: () => ({ name: 'lockAtMostForMs' }),

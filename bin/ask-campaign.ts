@@ -1,10 +1,11 @@
 /** The options that `fuzz`, `diff` and `matrix` share. */
 
-import type { AnyAlgorithm } from '#algorithms'
+import type { AnyAlgorithm, Due } from '#algorithms'
 import type { PlanOptions } from '../runs/draw/draw.ts'
 import { faultKindsNamed } from '../runs/draw/kinds.ts'
 import { parametersFor } from '../runs/draw/request.ts'
 import { given } from '../runs/plan/defaults.ts'
+import { whyNoDue } from '../runs/plan/due.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { askFencing } from './lock-flags.ts'
 import { askService } from './service-flag.ts'
@@ -20,6 +21,7 @@ export interface CampaignFlags {
   readonly fencing?: string
   readonly set?: readonly string[]
   readonly service?: readonly string[]
+  readonly due?: Due
   readonly full?: boolean
   readonly html?: string
   readonly json?: boolean
@@ -32,18 +34,20 @@ export interface CampaignFlags {
  */
 export const askPlanOptions = (
   locks: readonly AnyAlgorithm[],
-  flags: Pick<CampaignFlags, 'faults' | 'fencing' | 'set' | 'service'>,
+  flags: Pick<CampaignFlags, 'faults' | 'fencing' | 'set' | 'service' | 'due'>,
 ): PlanOptions => {
-  const { faults, fencing, set: settings = [], service } = flags
+  const { faults, fencing, set: settings = [], service, due } = flags
   const lock = locks.length === 1 ? locks[0] : undefined
   if (settings.length > 0 && lock === undefined)
     throw new InputError('--set needs exactly one lock')
+  const why = due && lock && whyNoDue(lock)
+  if (why !== undefined) throw new InputError(`--due: not for ${lock?.name}; ${why}`)
   return {
     ...(settings.length === 0 || lock === undefined
       ? {}
       : { parameters: parametersFor(lock, { settings }) }),
     ...(faults === undefined ? {} : { faults: faultKindsNamed(faults.split(',')) }),
-    ...given({ fencing: askFencing(fencing) }),
+    ...given({ fencing: askFencing(fencing), due }),
     ...askService(service, locks),
   }
 }

@@ -105,7 +105,7 @@ describe('check, for people', () => {
     const line = ['check', own, '--workers', '1', '--runs', '5']
     const { code, out } = await locksim([...line, '--update'])
     expect(code).toBe(0)
-    expect(out).toContain(`recorded ${own}/redis-set-px.json\n  13 guarantees, of which`)
+    expect(out).toContain(`recorded ${own}/redis-set-px.json\n  14 guarantees, of which`)
     const again = await locksim(line)
     expect(again).toMatchObject({ code: 0, err: '' })
     expect(again.out).toMatch(

@@ -1,6 +1,7 @@
 /** The options that change one lock and its store, as the arguments that declare them. */
 
 import { oneOfWords } from '../runs/draw/request.ts'
+import { readDue } from '../runs/plan/due.ts'
 import { FENCING } from '../runs/plan/plan.ts'
 import { collected, durationOrMs } from './option-values.ts'
 
@@ -8,6 +9,12 @@ export const TTL_FLAG = [
   '--ttl <time>',
   'how long the lock lasts without renewal, e.g. 30s',
   durationOrMs,
+] as const
+
+export const DUE_FLAG = [
+  '--due <time>',
+  'clients ask only when work is due, e.g. 5m, or 5m,until-done to ask again',
+  readDue,
 ] as const
 
 export const FENCING_FLAG = [

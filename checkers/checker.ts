@@ -2,6 +2,28 @@
 
 import type { FactEvent, FactKind, FaultEffect } from '#sim'
 
+/** The nodes that a fault holds up. */
+export interface FaultReach {
+  readonly nodes: readonly string[]
+  /** Whether it hits one message, and has no end of its own. */
+  readonly isMomentary: boolean
+  /** How long messages may still be held up after it. */
+  readonly lingersMs: number
+}
+
+/** What a checker knows of work that is due at certain times. */
+export interface DueTimes {
+  readonly everyMs: number
+  /** Whether a client that is refused asks again before the next due time. */
+  readonly asksAgain: boolean
+  /** Whether the servers grant each due time on its own. */
+  readonly isGrantedApart: boolean
+  /** By the index of each fault; undefined for one that holds nobody up. */
+  readonly hindrances: readonly (FaultReach | undefined)[]
+  /** The number of the process of a client; -1 for any other node. */
+  processOf(node: string): number
+}
+
 /** What a checker knows of a run before it begins. The internals of the lock are not part of it. */
 export interface RunHeader {
   readonly clients: readonly string[]
@@ -23,6 +45,8 @@ export interface RunHeader {
   readonly progressWithinMs: number
   /** What each fault of the plan does to its nodes, by its index. */
   readonly faults: readonly FaultEffect[]
+  /** Left out if clients ask for the lock all the time. */
+  readonly due?: DueTimes | undefined
 }
 
 /** How a run ended. */

@@ -44,7 +44,7 @@ describe('checkers', () => {
   })
 
   it('find nothing wrong with a good run', () => {
-    const withoutItsCase = ['starvation', 'fairness', 'reentrancy', 'availability']
+    const withoutItsCase = ['starvation', 'fairness', 'reentrancy', 'availability', 'once']
     const verdicts = lockCheckers
       .filter(({ guarantee }) => !withoutItsCase.includes(guarantee))
       .map((checker) => judge(checker, goodRun).verdict)

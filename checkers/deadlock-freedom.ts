@@ -138,6 +138,12 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
           measures,
         )
       }
+      if (
+        header.due !== undefined &&
+        seen[(watch.waits.at(-1)?.to ?? 0) - 1]?.kind === 'finished'
+      ) {
+        return inconclusive(`${evidence}; no client got the lock for the last due time`, measures)
+      }
       if (holds.began() === undefined && !wasDenied) {
         return untested('no client had to wait', measures)
       }
@@ -151,7 +157,8 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
  * If a live client asks and no live client is in its critical section, some client gets the lock within the bound, counted from the
  * end of the last fault. A client asks from `acquiring` on, through denials, until it gets the lock, crashes, withdraws or finishes. A live
  * client in its critical section may block the others for as long as it takes, even if it was told that it had lost the lock. `boundMs` is
- * the longest such wait, `takeOverMs` the longest time from the crash of a holder to the next grant, counted from when a client asks.
+ * the longest such wait, `takeOverMs` the longest time from the crash of a holder to the next grant, counted from when a client asks. If work
+ * is due at certain times, only one grant is expected for each of them, and the bound is longer by the time between two.
  */
 export const deadlockFreedom = defineChecker({
   guarantee: 'deadlock-freedom',

@@ -136,6 +136,8 @@ const checkService = ({ facts, clients }: SharedHistory): Judgement => {
   }
 }
 
+const APART: Judgement = { see() {}, end: () => notOffered('each due time has a grant of its own') }
+
 /**
  * A grant lasts from service-granted to service-revoked, with one exception: if a server loses its data (a crash without
  * disk, a failover to a replica that was behind), the grant was not revoked. It counts until its holder calls release, its
@@ -162,5 +164,5 @@ export const exclusionService = defineChecker({
     'service-granted',
     'service-revoked',
   ],
-  start: (_header, history) => checkService(history),
+  start: ({ due }, history) => (due?.isGrantedApart === true ? APART : checkService(history)),
 })

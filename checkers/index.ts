@@ -14,6 +14,7 @@ import { exclusionValidity } from './exclusion-validity.ts'
 import { fairness } from './fairness.ts'
 import { fencing } from './fencing.ts'
 import { lostUpdate } from './lost-update.ts'
+import { once } from './once.ts'
 import { ownership } from './ownership.ts'
 import { reentrancy } from './reentrancy.ts'
 import { starvation } from './starvation.ts'
@@ -39,6 +40,7 @@ const registry = [
   reentrancy,
   availability,
   contention,
+  once,
   agreement,
   commitValidity,
   blocking,

@@ -6,6 +6,7 @@ import { FACT_KINDS } from '#sim'
 import type { FactEvent, FactKind } from '#sim'
 import type { RunHeader } from './checker.ts'
 import { commitMutants } from '../test/helpers/traces/commit-mutants.ts'
+import { dueHeader, dueRun } from '../test/helpers/traces/due-work.ts'
 import { judgeEvents } from '../test/helpers/traces/judge.ts'
 import { newHistory } from './shared-history.ts'
 import {
@@ -416,6 +417,26 @@ const mutants: Readonly<Record<GuaranteeName, readonly Mutant[]>> = {
       fault: 'takes a client for its own rival',
       change: (event) => (event.kind === 'acquiring' ? { ...event, node: event.hold } : event),
       trace: [did(0, one, 'acquiring'), did(1, 'client-1#2', 'acquiring')],
+    },
+  ],
+  once: [
+    {
+      fault: 'misses the end of the work',
+      change: blindTo('releasing'),
+      trace: dueRun('works').events,
+      header: dueHeader,
+    },
+    {
+      fault: 'misses due times',
+      change: blindTo('due'),
+      trace: dueRun('denied').events,
+      header: dueHeader,
+    },
+    {
+      fault: 'takes work whose write was refused for completed',
+      change: blindTo('write-refused'),
+      trace: dueRun('fails').events,
+      header: dueHeader,
     },
   ],
   ...commitMutants,

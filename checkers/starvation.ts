@@ -3,7 +3,7 @@
 import type { FactEvent } from '#sim'
 import { defineChecker } from './checker.ts'
 import type { Judgement, RunHeader, SharedHistory } from './checker.ts'
-import { held, inTraceOrder, untested, violated } from './verdict.ts'
+import { held, inTraceOrder, notOffered, untested, violated } from './verdict.ts'
 import { countOf, inMs, numeral } from './words.ts'
 
 /**
@@ -75,6 +75,7 @@ const checkStarvation = (header: RunHeader, { facts }: SharedHistory): Judgement
       }
     },
     end(end) {
+      if (header.due !== undefined) return notOffered('one client may do all work that is due')
       for (const client of [...waiting.keys()]) leave(client, end.atMs)
       let longestMs = 0
       let most = 0

@@ -13,6 +13,7 @@ import {
   refuses,
   writes,
 } from '../test/helpers/traces/traces.ts'
+import { EVERY_MINUTE } from '../test/helpers/traces/due-work.ts'
 import { lockCheckers } from './index.ts'
 
 const one = 'client-1#1'
@@ -50,7 +51,11 @@ describe.each(Object.entries(nothingWorked))('when %s', (_what, events) => {
   it.each(lockCheckers.filter(({ kind }) => kind !== 'coverage'))(
     '$guarantee is not held',
     (checker) => {
-      const header = { offersReentry: true, doorway: 'its entry is there' }
+      const header = {
+        offersReentry: true,
+        doorway: 'its entry is there',
+        ...(checker.guarantee === 'once' && { due: EVERY_MINUTE }),
+      }
       expect(judgeEvents(checker, events, header).verdict).toBe('untested')
     },
   )

@@ -37,13 +37,16 @@ export const WAIT_KINDS = [
 
 /**
  * A client asks from `acquiring` on, through denials, until it gets the lock, crashes, withdraws or finishes. A client that was told that it has
- * lost the lock may still be in its critical section, and may block the others until it leaves it.
+ * lost the lock may still be in its critical section, and may block the others until it leaves it. If work is due at certain times, one grant
+ * serves all clients, and no other is expected for that due time.
  */
 export const watchWaits = (facts: readonly FactEvent[]): WaitWatch => {
   const waits: Wait[] = []
   const asking = new Set<string>()
   const inside = new Set<string>()
   const entered = keepByClient<string>()
+  /** Due times whose work has begun. */
+  const begun = new Set<number>()
   let wait: Wait | undefined
 
   const update = (event: FactEvent): void => {
@@ -65,10 +68,14 @@ export const watchWaits = (facts: readonly FactEvent[]): WaitWatch => {
     see(event) {
       switch (event.kind) {
         case 'acquiring':
-          asking.add(event.node)
+          if (event.dueMs === undefined || !begun.has(event.dueMs)) asking.add(event.node)
           break
         case 'granted':
           asking.delete(event.node)
+          if (event.dueMs !== undefined) {
+            begun.add(event.dueMs)
+            asking.clear()
+          }
           inside.add(event.hold)
           entered.add(event.node, event.hold)
           break

@@ -28,6 +28,7 @@ const DRAW_OPTIONS: OptionNames<DrawOptions> = {
   parameters: true,
   fencing: true,
   service: true,
+  due: true,
   faults: true,
   under: true,
 }
@@ -39,6 +40,7 @@ const OVERRIDES: OptionNames<Overrides> = {
   rounds: true,
   fencing: true,
   service: true,
+  due: true,
 }
 
 const PAGE_OPTIONS: OptionNames<RunPageOptions> = { repeat: true, closest: true }

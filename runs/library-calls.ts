@@ -25,6 +25,7 @@ const PLAN_OPTIONS: OptionNames<PlanOptions> = {
   parameters: true,
   fencing: true,
   service: true,
+  due: true,
   faults: true,
 }
 

@@ -27,6 +27,7 @@ export type {
   Client,
   Coordinator,
   Fencing,
+  Due,
   Gives,
   Grant,
   Needs,

@@ -11,7 +11,7 @@ const sourceAt = (path: string): SourceFile => SourceFile.at(join(import.meta.di
 const GROUPS: Readonly<Record<string, string>> = {
   'Write a lock': `
     defineAlgorithm defineProtocol isProtocol duration count flag oneOf clock monotonic sleep all race spawn stop post receive note
-    Algorithm AnyAlgorithm Protocol Client Coordinator Outsider Grant Gives Claim Needs Fencing ReleaseOutcome
+    Algorithm AnyAlgorithm Protocol Client Coordinator Outsider Grant Gives Due Claim Needs Fencing ReleaseOutcome
     Process Effect Task Mailbox Reply Origin DurationParameter CountParameter FlagParameter ChoiceParameter ParameterValues`,
   'Who holds the lock': `
     redisOwners redisMajorityOwners redisQuorumOwners sqlRowOwners sqlAdvisoryOwners zookeeperFirstOwner zookeeperOwners

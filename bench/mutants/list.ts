@@ -12,6 +12,7 @@ import { redisMutants } from './redis-locks.ts'
 import { redisServiceMutants } from './redis-service.ts'
 import { redissonMutants } from './redisson.ts'
 import { redlockMutants } from './redlock.ts'
+import { schedulerMutants } from './schedulers.ts'
 import { worldMutants } from './world.ts'
 import { zooKeeperMutants } from './zookeeper.ts'
 
@@ -33,6 +34,7 @@ export const families: readonly MutantFamily[] = [
   { title: 'Consul', mutants: consulMutants },
   { title: 'Hazelcast', mutants: hazelcastMutants },
   { title: 'DynamoDB', mutants: dynamodbMutants },
+  { title: 'Schedulers', mutants: schedulerMutants },
   { title: 'Commit protocols', mutants: commitMutants },
   { title: 'The world and the store', mutants: worldMutants },
 ]

@@ -30,7 +30,7 @@ import type { DiffOptions } from '../ask-diff.ts'
 import { defineCommand } from '../command.ts'
 import { DOCS } from '../docs.ts'
 import { RUNS_MAX } from '../fuzz-budget.ts'
-import { FENCING_FLAG } from '../lock-flags.ts'
+import { DUE_FLAG, FENCING_FLAG } from '../lock-flags.ts'
 import { collected, duration, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { INTERRUPTED, writeJson } from '../io.ts'
@@ -148,6 +148,7 @@ export const command = defineCommand<DiffOptions>({
       .option(...FENCING_FLAG)
       .option('--set <name=value>', 'a parameter of both versions; repeatable', collected)
       .option(...SERVICE)
+      .option(...DUE_FLAG)
       .option('--full', 'each difference with its events and its command')
       .option('--html <folder>', 'write a page for each difference')
       .option('--markdown <file>', 'also write a comment for a pull request')

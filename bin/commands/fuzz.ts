@@ -25,7 +25,7 @@ import type { FuzzOptions } from '../ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../fuzz-budget.ts'
-import { FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
+import { DUE_FLAG, FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
 import { duration, wholeNumber } from '../option-values.ts'
 import { SERVICE } from '../service-flag.ts'
 import { TRUST } from '../trust.ts'
@@ -95,6 +95,7 @@ export const command = defineCommand<FuzzOptions>({
       .option(...FENCING_FLAG)
       .option(...SET_FLAG)
       .option(...SERVICE)
+      .option(...DUE_FLAG)
       .option('--full', 'each counterexample with its command, and the coverage')
       .option('--json', 'print the result as JSON')
   },

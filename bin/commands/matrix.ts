@@ -23,12 +23,14 @@ import { loadWarily } from '../../runs/sandbox/threads/load-warily.ts'
 import { askPlanOptions } from '../ask-campaign.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
-import { FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
+import { DUE_FLAG, FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
 import { collected, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
 import { SERVICE } from '../service-flag.ts'
 import { skippedText, withTokens } from '../with-tokens.ts'
+import type { Due } from '#algorithms'
+import { dueText } from '../../runs/plan/due.ts'
 
 interface MatrixOptions {
   readonly seeds?: number
@@ -38,6 +40,7 @@ interface MatrixOptions {
   readonly fencing?: string
   readonly set?: readonly string[]
   readonly service?: readonly string[]
+  readonly due?: Due
   readonly format?: string
   readonly json?: boolean
 }
@@ -73,6 +76,7 @@ export const command = defineCommand<MatrixOptions>({
       .option(...FENCING_FLAG)
       .option(...SET_FLAG)
       .option(...SERVICE)
+      .option(...DUE_FLAG)
       .option('--format <format>', `one of ${FORMATS.join(', ')}`, 'text')
       .option('--json', 'the same as --format json')
   },
@@ -87,7 +91,7 @@ export const command = defineCommand<MatrixOptions>({
         : [...new Set(options.under)].map(faultClassNamed)
     const [lock] = asNamed
     const overrides = { parameters: {}, ...askPlanOptions(asNamed, options) }
-    const { parameters, fencing, service } = overrides
+    const { parameters, fencing, service, due } = overrides
     if (lock !== undefined) parametersOf(lock, parameters)
     const { able: locks, skipped } = withTokens(asNamed, { everyLock, ...overrides })
 
@@ -96,6 +100,7 @@ export const command = defineCommand<MatrixOptions>({
       ...(fencing === undefined ? [] : ['--fencing', fencing]),
       ...(options.set ?? []).flatMap((setting) => ['--set', setting]),
       ...serviceFlags(service),
+      ...(due === undefined ? [] : ['--due', dueText(due)]),
     ]
     const isTable = format === 'text' && locks.length > 1
     const table = matrixTable(

@@ -14,7 +14,7 @@ import type { Fails } from '../shrink/shrink-plan.ts'
 import { withLengths } from '../shrink/simpler-faults.ts'
 import { isInDatabase } from './database-repairs.ts'
 import { endingBy, isDefect } from './endings.ts'
-import type { Ending, WayName } from './endings.ts'
+import type { Ending, EndingName, WayName } from './endings.ts'
 import { natureOf } from './lock-nature.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { Examined } from './observe-run.ts'
@@ -109,6 +109,13 @@ const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | 
   return isOfPg && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
 }
 
+/** The limit that a defect with due work turns out to be, whichever fault it needs. */
+const OF_DUE_WORK: { readonly [Name in EndingName]?: WayName } = {
+  'runs-twice': 'repeated',
+  'misses-run': 'missed',
+  'lasts-too-long': 'missed',
+}
+
 /** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
 const confirmed = (
   examined: Examined,
@@ -119,7 +126,13 @@ const confirmed = (
   const { algorithm } = examined
   const fails = endsLike(examined, looksLike)
   let plan = reduced(drawn, landed, fails)
-  const limit = (way: WayName): Diagnosis => ({ ending: endingBy(way), plan, looksLike })
+  const limit = (way: WayName): Diagnosis => ({
+    ending: endingBy(
+      OF_DUE_WORK[looksLike.name] ?? (examined.guarantee === 'once' ? 'repeated' : way),
+    ),
+    plan,
+    looksLike,
+  })
   const needed = limitIn(algorithm, plan)
   // No data were lost: the new leader would grant the lock, if anybody asked it.
   if (needed === 'failover' && looksLike.name === 'nobody-gets-it')

@@ -15,9 +15,11 @@ const PLANS_MAX = 1_000
 /** Each defect with the settings of this plan once, as it is found. `undefined` stands for a run in which the lock's own code failed. */
 export function* drawnDefects(
   lock: AnyLock,
-  { parameters, statedOptions: service = {} }: Plan,
+  { parameters, statedOptions: service = {}, workload: { due } }: Plan,
 ): Generator<EndingName | undefined, void, void> {
-  const draw = planDrawer(lock, { parameters, service }) as (seed: number) => Plan
+  const draw = planDrawer(lock, { parameters, service, ...(due && { due }) }) as (
+    seed: number,
+  ) => Plan
   const found = new Set<EndingName>()
   for (let seed = 0, spent = 0; seed < PLANS_MAX && spent < EVENTS; seed++) {
     try {

@@ -12,10 +12,15 @@ const DEFECTS = [
   'granted-twice',
   'same-token',
   'nobody-gets-it',
+  'runs-twice',
+  'misses-run',
+  'lasts-too-long',
 ] as const
 
 /** What a correct lock of the same kind suffers too, in the order of reports. */
 export const LIMITS = [
+  'repeated',
+  'missed',
   'late',
   'connection',
   'cut-off',
@@ -216,6 +221,49 @@ const WAYS = {
     what: () => 'no worker has the job, and the queue gives it to none',
     fix: 'move the job between its states in one step; when its worker is gone, put it back and clear all that marks it as taken',
   },
+  'ends-too-soon': {
+    name: 'runs-twice',
+    what: ({ client }) => `the lock of ${client} ends while others still ask for the same due time`,
+    fix: 'keep the lock after the work until all clients have asked, or lock a key that names the due time and leave it there',
+  },
+  'due-time-shared': {
+    name: 'runs-twice',
+    what: () => 'two clients take the same due time',
+    fix: 'compare and write the last due time in one step',
+  },
+  'outlasts-period': {
+    name: 'lasts-too-long',
+    what: ({ client }) => `the lock of ${client} lasts until the next due time, which is missed`,
+    fix: 'let the lock expire well before the next due time, and renew it during longer work',
+  },
+  'all-refused': {
+    name: 'misses-run',
+    what: () => 'all clients are refused at a due time, although none of them works',
+    fix: 'let a client that is refused leave nothing that stops another one, or ask again until the work is done',
+  },
+  repeated: {
+    name: 'repeated',
+    what: () => 'a fault can make due work run twice',
+    fix: {
+      text: 'make the work idempotent: store its due time with its result, under a unique key',
+      brief: 'idempotent work',
+      page: 'schedulers.md',
+    },
+  },
+  missed: {
+    name: 'missed',
+    what: () => 'a fault can make all clients miss due work',
+    fix: {
+      text: 'let each run catch up: do the work of all due times that have no result',
+      brief: 'catch up in the next run',
+      page: 'schedulers.md',
+    },
+  },
+  'overlaps-next': {
+    name: 'late',
+    what: () => 'work lasts until the next due time',
+    fix: TOKENS,
+  },
   paused: { name: 'late', what: () => 'a client is paused until its lease ends', fix: TOKENS },
   delayed: { name: 'late', what: () => 'a write arrives after its hold has ended', fix: TOKENS },
   'slow-takeover': {
@@ -327,6 +375,10 @@ export const endingBy = (way: WayName, parties: Pick<Ending, 'client' | 'by'> = 
 /** Whether it is a defect of this lock, and not a limit of its kind. */
 export const isDefect = (name: EndingName | undefined): boolean =>
   DEFECTS.some((defect) => defect === name)
+
+/** Whether work that was due was not done. */
+export const isMiss = (name: EndingName | undefined): boolean =>
+  name === 'misses-run' || name === 'lasts-too-long' || name === 'missed'
 
 /** Whether every lock with a lease has this limit, even if its servers never fail. */
 export const isOfAnyLease = (name: EndingName | undefined): boolean =>

@@ -17,6 +17,7 @@ import { endingOf, explainedBy } from './how-it-ended.ts'
 /** The guarantees whose violations harm the user of a lock. For a defect, the first one tells the clearest story. */
 export const HARMFUL: readonly GuaranteeName[] = [
   'ownership',
+  'once',
   'exclusion/effect',
   'deadlock-freedom',
 ]

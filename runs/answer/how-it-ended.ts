@@ -7,6 +7,8 @@ import { lockSetupOf } from '../plan/lock-setup.ts'
 import { optionsInRun } from '../plan/service-options.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { durable } from '../scenarios/scenario.ts'
+import { dueTimesOfHolds, whyMissed, whyTwice } from './due-failures.ts'
+import type { DueRun } from './due-failures.ts'
 import { endingBy, isDefect } from './endings.ts'
 import type { Ending } from './endings.ts'
 import { faultSpansOf } from './hindrances.ts'
@@ -19,11 +21,14 @@ import { forgettingOf } from './sturdier-plans.ts'
 
 type Reader = (run: FailedRun, witness: Witness) => Ending | undefined
 
+const holdNames = ({ events }: Pick<Witness, 'events'>): readonly string[] => [
+  ...new Set(events.flatMap((event) => ('hold' in event ? [event.hold] : []))),
+]
+
 /** The holds that some events name, each once, as the servers knew them at this time. */
 const holdsIn = ({ facts }: FailedRun, events: readonly FactEvent[], atMs: number) => {
   const holds = holdRecordsAt(facts, atMs)
-  const names = new Set(events.flatMap((event) => ('hold' in event ? [event.hold] : [])))
-  return [...names].flatMap((name) => {
+  return holdNames({ events }).flatMap((name) => {
     const hold = holds.get(name)
     return hold === undefined ? [] : [withOwnGrant(holds, hold)]
   })
@@ -81,6 +86,34 @@ const READERS: { readonly [Guarantee in GuaranteeName]?: Reader } = {
   'deadlock-freedom': whyBlocked,
 }
 
+/** Work was repeated if the witness has grants, and missed otherwise. */
+const dueWork = (run: DueRun, witness: Witness): Ending => {
+  const { events } = witness
+  const [first, second] = events.filter(({ kind }) => kind === 'granted')
+  if (first === undefined || second === undefined) return whyMissed(run, witness)
+  const isAtOnce = events[1] === second
+  return whyTwice(
+    run,
+    holdNames(witness),
+    isAtOnce ? whoWasWithout(run, events, [second.atMs]) : undefined,
+  )
+}
+
+/** A lock that grants each due time on its own does not keep the holds of different ones apart. */
+const readWithDue = (
+  run: DueRun,
+  guarantee: GuaranteeName,
+  witness: Witness,
+): Ending | undefined => {
+  if (guarantee === 'once') return dueWork(run, witness)
+  if (guarantee === 'deadlock-freedom') return whyMissed(run, witness)
+  const ending = READERS[guarantee]?.(run, witness)
+  if (!run.isPerDueTime || !guarantee.startsWith('exclusion/')) return ending
+  const holds = holdNames(witness)
+  const isShared = new Set(dueTimesOfHolds(run, holds)).size === 1
+  return isShared ? whyTwice(run, holds, ending) : endingBy('overlaps-next')
+}
+
 /** The guarantee whose violation explains that of another: an update is lost because two holds interfered. */
 export const explainedBy = (guarantee: GuaranteeName): GuaranteeName =>
   guarantee === 'lost-update' ? 'exclusion/effect' : guarantee
@@ -115,8 +148,7 @@ export const endingOf = (
   const { algorithm, plan, setup, verdicts } = result
   const guarantee = explainedBy(violated)
   const witness = verdicts.find((one) => one.guarantee === guarantee)?.witness
-  const read = READERS[guarantee]
-  if (witness === undefined || read === undefined || !isLock(algorithm)) return undefined
+  if (witness === undefined || !isLock(algorithm)) return undefined
   const run = {
     nature: natureOf(algorithm, plan.parameters),
     plan,
@@ -125,7 +157,15 @@ export const endingOf = (
     isDurable: isDurableIn(result),
     forgetting: forgettingOf(algorithm, plan),
   }
-  const ending = read(run, witness)
+  const { due } = setup
+  const ending =
+    due === undefined
+      ? READERS[guarantee]?.(run, witness)
+      : readWithDue(
+          { ...run, everyMs: due.everyMs, isPerDueTime: due.perDueTime },
+          guarantee,
+          witness,
+        )
   const isChecked = guarantee === 'exclusion/effect' && setup.fencing === 'all'
   return isChecked && ending !== undefined && isTokenBlamed(ending)
     ? endingBy('same-token')

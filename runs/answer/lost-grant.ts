@@ -48,7 +48,8 @@ export const serverFailure = (
   return nature.renews ? 'cut-off' : 'delayed'
 }
 
-const hasWrongClock = ({ plan, spans }: FailedRun, untilMs: number): boolean =>
+/** Whether a clock was wrong by this time. */
+export const hasWrongClock = ({ plan, spans }: FailedRun, untilMs: number): boolean =>
   Object.keys(plan.clocks).length > 0 ||
   spans.some(({ fault, fromMs }) => fault.kind === 'clock' && fromMs <= untilMs)
 

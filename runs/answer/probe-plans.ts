@@ -16,6 +16,8 @@ export interface Probe {
   readonly seeds?: number
   /** Whether a lock of this kind can have the ending; any can if left out. */
   readonly affects?: (nature: LockNature) => boolean
+  /** Whether only plans with due times can have it. */
+  readonly isOfDueWork?: boolean
 }
 
 const GRANTED = { node: 'client-1', event: 'granted' } as const
@@ -154,4 +156,7 @@ export const PROBES: readonly Probe[] = [
     seeds: 40,
     affects: reacts,
   },
+  { finds: 'repeated', under: 'client-pause', isOfDueWork: true },
+  { finds: 'repeated', under: 'server-loss', isOfDueWork: true },
+  { finds: 'missed', under: 'lost-reply', isOfDueWork: true },
 ]

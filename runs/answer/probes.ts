@@ -9,6 +9,7 @@ import { drawPlan, planDrawer } from '../draw/draw.ts'
 import type { PlanOptions } from '../draw/draw.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
 import { given } from '../plan/defaults.ts'
+import { declaredDue } from '../plan/due.ts'
 import { currentHost } from '../plan/host.ts'
 import type { Plan } from '../plan/plan.ts'
 import { statedFor } from '../plan/service-options.ts'
@@ -56,8 +57,8 @@ const HORIZON_WAITS = 3
 const EVENTS_MAX = 40_000
 
 function* plansOf(lock: AnyLock, probe: Probe, options: ProbeOptions): Generator<Plan, void, void> {
-  const { parameters, fencing, service, runs, known = [] } = options
-  const overrides = given({ parameters, fencing, service })
+  const { parameters, fencing, service, due, runs, known = [] } = options
+  const overrides = given({ parameters, fencing, service, due })
   const { aimed, seeds = 1, under, finds } = probe
   const plan = aimed && planScenario({ summary: '', source: '', ...aimed }, lock, 0, overrides)
   if (plan !== undefined && !('skip' in plan)) {
@@ -91,6 +92,7 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
     const isAllowed =
       (needed.length === 0 || needed.some((kind) => kinds.includes(kind))) &&
       faultClass.ruledOut?.(stated) === undefined
+    if (probe.isOfDueWork === true && (options.due ?? declaredDue(lock)) === undefined) continue
     if (!isAllowed || affects?.(nature) === false || only?.includes(finds) === false) continue
     for (const plan of plansOf(lock, probe, options)) {
       if (isShown(finds)) break

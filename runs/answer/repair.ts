@@ -7,10 +7,11 @@ import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
 import { ttlOf } from '../plan/ttl-parameter.ts'
 import { changedLock } from '../plan/changed-lock.ts'
+import { dueOf } from '../plan/due.ts'
 import { spokenDuration } from '../plan/fault-words.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
-import { parametersOf } from '../plan/resolve.ts'
+import { leaseOf, parametersOf } from '../plan/resolve.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { endsLike, observe } from './observe-run.ts'
@@ -145,6 +146,31 @@ const longerLease: Candidates = ({ lock, plan, ending }) => {
   return [{ text, brief, options, plan: (one) => withParameters(one, { [name]: value }) }]
 }
 
+/** A TTL of half the period, for a lock that outlasts it. */
+const shorterLease: Candidates = ({ lock, plan, ending }) => {
+  const ttl = ttlOf(lock, plan.parameters)
+  const due = dueOf(plan, lock)
+  if (ttl === undefined || due === undefined) return []
+  const value = Math.floor(due.everyMs / 2 / ttl.unitMs)
+  const brief = `a TTL of ${spokenDuration(value * ttl.unitMs)}`
+  const options = `--set ${ttl.name}=${value}`
+  const { text } = namedRepair(ending)
+  return [{ text, brief, options, plan: (one) => withParameters(one, { [ttl.name]: value }) }]
+}
+
+/** A parameter that keeps the lock after the work, set to a part of the lease and of the period. */
+const keptLonger: Candidates = ({ lock, plan, ending }) => {
+  const due = dueOf(plan, lock)
+  const name = lock.keepParameter
+  if (name === undefined || due === undefined || ending.way !== 'ends-too-soon') return []
+  const ms = Math.floor(Math.min(due.everyMs, leaseOf(lock, plan.parameters)) / 2)
+  const text = 'keep the lock after the work until all clients have asked'
+  const options = `--set ${name}=${ms}`
+  return [
+    { text, brief: `${name}=${ms}`, options, plan: (one) => withParameters(one, { [name]: ms }) },
+  ]
+}
+
 /** What to try, in this order. Other defects try the settings of the lock; for `not-renewed` a setting may only delay the next client. */
 const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
   late: [tokens],
@@ -156,6 +182,10 @@ const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
   stuck: [keepalive],
   setting: [],
   'not-renewed': [longerLease],
+  'runs-twice': [keptLonger, settings],
+  'lasts-too-long': [shorterLease],
+  repeated: [],
+  missed: [],
 }
 
 /** Similar plans for a change of the surroundings. */

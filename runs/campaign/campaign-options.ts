@@ -5,7 +5,8 @@ import { guaranteeNames } from '#checkers'
 import { FAULT_KINDS } from '../draw/kinds.ts'
 import type { CampaignOptions, PlanSource } from '../explore/campaign.ts'
 import { given } from '../plan/defaults.ts'
-import { FENCING, setting, statedSchema } from '../plan/plan.ts'
+import { dueText } from '../plan/due.ts'
+import { dueSchema, FENCING, setting, statedSchema } from '../plan/plan.ts'
 import type { OptionNames } from '../plan/unknown-names.ts'
 
 export type CampaignOption = keyof CampaignOptions
@@ -18,6 +19,7 @@ export const CAMPAIGN_FIELDS = {
   guarantee: v.exactOptional(v.picklist(guaranteeNames)),
   parameters: v.exactOptional(v.record(v.string(), setting)),
   service: v.exactOptional(statedSchema),
+  due: v.exactOptional(dueSchema),
 } satisfies Record<CampaignOption, v.GenericSchema>
 
 export const CAMPAIGN_OPTIONS = Object.keys(CAMPAIGN_FIELDS) as readonly CampaignOption[]
@@ -50,6 +52,7 @@ export const wordsOfOption = (
 ): readonly string[] => {
   const value = options[name]
   if (value === undefined) return []
+  if (name === 'due' && options.due !== undefined) return [flagOf(name), dueText(options.due)]
   const values =
     typeof value !== 'object' || Array.isArray(value)
       ? [[value].flat().join(',')]

@@ -13,6 +13,7 @@ export type Chosen = Omit<Violation, 'source'>
 
 /** For a limit, the run that harms the data comes first. */
 const rankOf = ({ guarantee, ending }: HoldFailure | NamedRun): number => {
+  if (ending === 'repeated' && guarantee === 'once') return -2
   if (!isDefect(ending) && guarantee === 'exclusion/effect') return -1
   return HARMFUL.includes(guarantee) ? HARMFUL.indexOf(guarantee) : HARMFUL.length
 }

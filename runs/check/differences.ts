@@ -132,7 +132,8 @@ const ofFile = (one: Case, file: Rechecked, context: CheckBasis): readonly Check
 const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
   const { guarantee, recorded, now, files, decides, isDoubtful, smallest, violated } = one
   const { record, budget } = context
-  if (now === recorded) return []
+  // Records from before a guarantee existed have no verdict on it.
+  if (now === (recorded ?? (guarantee === 'once' ? 'not offered' : undefined))) return []
   const was = `${guarantee} ${wasRecorded(one, context)}`
   // Without a record, only guarantees that decide count.
   if (smallest !== undefined) {

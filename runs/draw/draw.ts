@@ -4,17 +4,19 @@
 // counterexamples have to be made again: `npm run table`, then `npm run corpus`.
 
 import { runsRealCode } from '#algorithms'
-import type { AnyAlgorithm, Fencing } from '#algorithms'
+import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import { pickOne, randomChoice } from '#sim'
 import type { Stream } from '#sim'
 import { allFaultClasses, faultClassNamed } from './classes/index.ts'
 import type { FaultClass } from './classes/index.ts'
+import { drawDue, drawDuePlan, drawScale } from './due-times.ts'
 import { FAULT_KINDS, usualKindsOf } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
 import type { Shape } from './shape.ts'
 import { drawSwarm } from './swarm.ts'
 import type { Menu } from './swarm.ts'
 import { filledPlan } from '../plan/defaults.ts'
+import { declaredDue, whyNoDue } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -31,6 +33,8 @@ export interface ClassOverrides {
   readonly fencing?: Fencing
   /** What the user's servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
   readonly service?: StatedOptions
+  /** When work is due, e.g. `{ everyMs: 60_000 }`. By default only schedulers have due times. */
+  readonly due?: Due
 }
 
 /** Options for the plans of a campaign. */
@@ -145,14 +149,19 @@ export const planDrawer = (
   const { parameters = {}, fencing } = options
   const usual = lockSetupOf(algorithm, parametersOf(algorithm, parameters))
   const stated = statedFor(algorithm, options.service)
+  const mayBeDue =
+    whyNoDue(algorithm) === undefined && (options.due ?? declaredDue(algorithm)) !== undefined
   const menu = menuOf(usual, options, stated)
   if ('skip' in menu) return menu
   // A fault class is drawn for the lock with its default number of servers.
   const setups = menu.isOneClass ? [usual] : setupsOf(algorithm, usual)
   return (seed) => {
-    const stream = randomChoice(seed).stream(`plan/${algorithm.drawnAs ?? algorithm.name}`)
+    const choice = randomChoice(seed)
+    const stream = choice.stream(`plan/${algorithm.drawnAs ?? algorithm.name}`)
     const setup = pickOne(stream, setups)
-    const { shape, drawn } = drawSwarm(stream, setup, menu)
+    const ofDue = mayBeDue ? choice.stream('plan-of-due-times') : smallest
+    const due = mayBeDue ? drawDue(ofDue, algorithm, options.due) : undefined
+    const { shape, drawn } = drawSwarm(stream, due ? drawScale(ofDue, setup, due) : setup, menu)
     const plan = filledPlan({
       format: PLAN_FORMAT,
       algorithm: referenceOf(algorithm),
@@ -168,7 +177,7 @@ export const planDrawer = (
       ...(fencing === undefined ? {} : { store: { fencing } }),
       ...drawLimits(stream, setup, shape),
     })
-    return onStatedServers(plan, stated)
+    return onStatedServers(due ? drawDuePlan(ofDue, plan, algorithm, due) : plan, stated)
   }
 }
 

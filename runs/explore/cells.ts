@@ -2,7 +2,7 @@
 
 import type { GuaranteeName, VerdictName } from '#checkers'
 import type { AnyAlgorithm } from '#algorithms'
-import { checkersOf, decides } from '../run/outcome.ts'
+import { checkersOf, decidesWith } from '../run/outcome.ts'
 import type { FaultClass } from '../draw/classes/index.ts'
 import type { Example } from './examples.ts'
 import type { CampaignSum, FailingRun, VerdictCounts } from './sum.ts'
@@ -72,16 +72,17 @@ const cellOf = (
   const failing = tally?.smallest ?? recorded?.guarantees[guarantee]?.smallest
   const byRecordedSeed = broken === 0 && failing !== undefined
   const drawn = result === undefined ? 'untested' : verdictOfRuns(counts)
+  const verdict = example !== undefined || byRecordedSeed ? 'violated' : drawn
   return {
     algorithm: algorithm.name,
     guarantee,
     fault: fault.name,
-    verdict: example !== undefined || byRecordedSeed ? 'violated' : drawn,
+    verdict,
     runs: result?.runs ?? 0,
     tested: broken + kept,
     violated: broken,
     landed: result?.landed ?? 0,
-    decides: decides(algorithm, guarantee),
+    decides: decidesWith(algorithm, { guarantee, verdict }),
     failing,
     byRecordedSeed,
     example,

@@ -78,10 +78,11 @@ const shrunkViolation = (
   const { source, run = 0, guarantee, asDrawn = false } = violation
   const drawn = planOfViolation(algorithm, violation)
   const kinds = ('faults' in source ? source.faults : undefined) ?? usualKindsOf(algorithm)
-  const isAllowed: Fails = ({ faults }) => {
+  const isAllowed: Fails = ({ faults, workload }) => {
     begun(run)
     // Shrinking replaces faults with calmer kinds, which may be kinds that the user did not ask for.
-    return faults.every(({ kind }) => kinds.includes(kind))
+    const keepsDue = source.due === undefined || workload.due !== undefined
+    return keepsDue && faults.every(({ kind }) => kinds.includes(kind))
   }
   const options = { keep: askedFor(source), ...(asDrawn ? { triesMax: 0 } : {}) }
   const examined = { algorithm, guarantee }

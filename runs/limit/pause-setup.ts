@@ -3,6 +3,7 @@
 import { isLock, runsRealCode } from '#algorithms'
 import type { AnyAlgorithm, AnyLock, Fencing } from '#algorithms'
 import type { FactKind } from '#sim'
+import { neededDue } from '../plan/due.ts'
 import { InputError } from '../plan/errors.ts'
 import { fencingOf } from '../plan/fencing.ts'
 import type { Parameters } from '../plan/fencing.ts'
@@ -91,6 +92,11 @@ export const pauseSetupOf = (lock: AnyAlgorithm, options: PauseOptions): PauseSe
   if (!isLock(lock)) {
     throw new InputError(
       `${lock.name} is a commit protocol; limit needs a lock (see \`npx locksim list\`)`,
+    )
+  }
+  if (neededDue(lock) !== undefined) {
+    throw new InputError(
+      `${lock.name} is a scheduler, and limit needs clients that keep asking for the lock; \`fuzz --faults pause\` shows what pauses do to it`,
     )
   }
   refuseForOwnWork(lock, options)

@@ -13,6 +13,9 @@ export const PLAN_FORMAT = 'locksim-plan/1'
 /** What the store can check. */
 export const FENCING = ['off', 'writes', 'all', 'compare'] as const
 
+/** How a client asks for the lock when work is due. */
+export const ASKS = ['once', 'until-done', 'always'] as const
+
 const ms = v.pipe(
   v.number('a number of ms'),
   v.finite('a finite number of ms'),
@@ -42,6 +45,21 @@ export const statedSchema = v.record(
   v.string(),
   setting,
   'options by name, e.g. { "persistence": "always" }',
+)
+
+/** When work is due. */
+export const dueSchema = v.strictObject(
+  {
+    /** Work is due whenever the wall clock of a client reaches a multiple of this. */
+    everyMs: v.pipe(
+      v.number('a whole number of ms'),
+      v.safeInteger('a whole number of ms'),
+      v.minValue(1, 'a whole number of ms, 1 or more'),
+    ),
+    /** How a client asks: "once" for each due time (the default), again "until-done" by any client, or "always". */
+    asks: v.optional(v.picklist(ASKS, '"once", "until-done" or "always"')),
+  },
+  'an object such as { everyMs: 60000 }',
 )
 
 const fault = v.variant(
@@ -78,12 +96,12 @@ export const planSchema = v.strictObject({
   clients: v.optional(whole(1, 10_000), 2),
   /** Number of servers, if the lock allows different ones. */
   servers: v.optional(whole(1, 101)),
-  /** How often each client takes the lock. */
+  /** How often each client takes the lock; with due times, how many of them it has. */
   rounds: v.optional(whole(1, 1_000_000), 1),
   /** What the clients do. */
   workload: v.optional(
     v.strictObject({
-      /** When each client begins, in ms; the last value applies to all further clients. */
+      /** When each client begins, in ms; the last value applies to all further clients. With due times: how long after each it asks. */
       startMs: v.optional(msList, [0]),
       /** Time between reading the store and writing it. */
       workMs: v.optional(ms, 100),
@@ -101,6 +119,8 @@ export const planSchema = v.strictObject({
       storeTimeoutMs: v.optional(ms, 30_000),
       /** The work of the first rounds, one entry per round, in ms. Further rounds take `workMs`. */
       roundsWorkMs: v.optional(msList),
+      /** Clients ask for the lock only when work is due. Default: as a scheduler declares it; for other locks, all the time. */
+      due: v.optional(dueSchema),
     }),
     {},
   ),

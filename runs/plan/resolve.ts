@@ -1,9 +1,10 @@
 /** Resolves a plan: looks up names, reads parameters, lists nodes. Mistakes are reported here, before the run. */
 
 import { algorithms } from '#algorithms'
-import type { AnyAlgorithm, Fencing, ParameterDefinition } from '#algorithms'
+import type { AnyAlgorithm, Due, Fencing, ParameterDefinition } from '#algorithms'
 import { FACT_KINDS, faults, services } from '#sim'
 import type { AnyService } from '#sim'
+import { dueOf, whyNoDue } from './due.ts'
 import { didYouMean, InputError, unknownName } from './errors.ts'
 import { fencingOf } from './fencing.ts'
 import type { Parameters } from './fencing.ts'
@@ -18,6 +19,7 @@ import { checkOption, checkStated } from './service-options.ts'
 export interface ResolvedPlan extends LockWithClients {
   readonly plan: Plan
   readonly fencing: Fencing
+  readonly due: Due | undefined
 }
 
 /**
@@ -132,7 +134,10 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
   }
   checkStated('statedOptions', [algorithm], plan.statedOptions)
   const fencing = fencingOf(algorithm, parameters, plan.store.fencing)
-  return { ...setup, plan, fencing }
+  const due = dueOf(plan, algorithm)
+  const why = due && whyNoDue(algorithm)
+  if (why !== undefined) throw new InputError(`workload.due: not for ${algorithm.name}; ${why}`)
+  return { ...setup, plan, fencing, due }
 }
 
 const checkFaults = (

@@ -4,6 +4,9 @@ import { services, SimulationError, wordsOf } from '#sim'
 import type { Node, Origin, RevokeCause, Server, ServiceClients, World } from '#sim'
 import type { AnyLock, Client, Needs } from '#algorithms'
 import { checkedOrigins } from './check-returns.ts'
+import { dueLife } from './due-life.ts'
+import type { Timetable } from './due-life.ts'
+import { firstDueMs } from '../plan/due.ts'
 import type { Plan } from '../plan/plan.ts'
 import { watchProlonged } from './prolonged-grants.ts'
 import { startOf } from './run-context.ts'
@@ -22,7 +25,7 @@ const DRAIN_MS = 1_000
 /** Sets up everything that a lock needs besides its servers. */
 export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
   const { world, resolved, clients } = context
-  const { plan, parameters, fencing } = resolved
+  const { plan, parameters, fencing, due } = resolved
   const [store] = world.addServers(services.store, 1, { fencing }) as [Server]
   const members = clients.map((node, index) => makeMember(world, node, index, plan))
   const grants = watchGrants(world, lock, resolved, members)
@@ -42,8 +45,18 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
     roundsLeft: plan.clients * plan.rounds,
     inboxes: new Map(),
   }
-  const lifeOf = (member: ClientState, first: boolean) =>
-    crew === undefined ? clientLife(shared, member, first) : workerLife(shared, crew, member, first)
+  const timetable: Timetable | undefined = due && {
+    ...due,
+    firstMs: firstDueMs(lock, due),
+    done: new Set(),
+    lastMs: new Map(),
+  }
+  const lifeOf = (member: ClientState, first: boolean) => {
+    if (timetable !== undefined) return dueLife(shared, timetable, member)
+    return crew === undefined
+      ? clientLife(shared, member, first)
+      : workerLife(shared, crew, member, first)
+  }
   const drain = (): void => {
     if (store.underWay === 0) world.kernel.halt()
     else world.kernel.at(world.kernel.nowMs + DRAIN_MS, { fire: drain }, 0, undefined)

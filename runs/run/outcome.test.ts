@@ -30,12 +30,13 @@ const outcome = (
 }
 
 describe('a lock that documents nothing', () => {
-  it('is held to exclusion at the store, to ownership, and to letting somebody in', () => {
+  it('is held to exclusion at the store, to ownership, to letting somebody in, and to work that is due', () => {
     const held = lockCheckers.filter(({ guarantee }) => decides(lockThat(), guarantee))
     expect(held.map(({ guarantee }) => guarantee)).toEqual([
       'exclusion/effect',
       'deadlock-freedom',
       'ownership',
+      'once',
     ])
     expect(outcome(lockThat(), { 'deadlock-freedom': 'violated' }).exitCode).toBe(1)
     expect(outcome(lockThat(), { ownership: 'violated' }).exitCode).toBe(1)

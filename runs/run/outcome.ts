@@ -49,7 +49,7 @@ export interface Claims {
 }
 
 /** Guarantees that every user of a lock or of a commit protocol needs. */
-const NEEDED_BY_ALL: readonly string[] = ['exclusion/effect', 'agreement']
+const NEEDED_BY_ALL: readonly string[] = ['once', 'exclusion/effect', 'agreement']
 
 /** Further guarantees that decide if the lock documents none. Most locks of users document none. */
 const NEEDED_WITHOUT_CLAIMS: readonly string[] = ['ownership', 'deadlock-freedom']
@@ -68,6 +68,16 @@ export const decides = (lock: Claims, guarantee: string, asked?: string): boolea
   isClaimed(lock, guarantee) ||
   (lock.claims.length === 0 && NEEDED_WITHOUT_CLAIMS.includes(guarantee))
 
+/** The same for a verdict. Without due times `once` is not offered, and decides nothing. */
+export const decidesWith = (
+  lock: Claims,
+  { guarantee, verdict }: Judged,
+  asked?: string,
+): boolean =>
+  guarantee === 'once' && verdict === 'not offered'
+    ? guarantee === asked
+    : decides(lock, guarantee, asked)
+
 /** Whether only runs made for this guarantee test it. */
 const isOccasional = (guarantee: string): boolean =>
   checkers.find((checker) => checker.guarantee === guarantee)?.occasional === true
@@ -78,7 +88,12 @@ export const isDoubtful = (
   { guarantee, verdict }: Judged,
   asked?: string,
 ): boolean => {
-  if (verdict === 'held' || verdict === 'violated' || !decides(lock, guarantee, asked)) return false
+  if (
+    verdict === 'held' ||
+    verdict === 'violated' ||
+    !decidesWith(lock, { guarantee, verdict }, asked)
+  )
+    return false
   return verdict !== 'untested' || guarantee === asked || !isOccasional(guarantee)
 }
 
@@ -143,7 +158,10 @@ const hanging = (remarks: readonly Remark[]): readonly string[] =>
 const unfinished = ({ plan, why }: EndedRun): readonly string[] => {
   const { drawn, clients, rounds, horizonMs, workload } = plan
   const workMs = totalWorkMs(workload, rounds)
-  const neededMs = Math.max(workMs + rounds * workload.thinkMs, clients * workMs)
+  const neededMs = Math.max(
+    workMs + rounds * (workload.due?.everyMs ?? workload.thinkMs),
+    clients * workMs,
+  )
   return why === 'horizon' && !drawn && horizonMs === DEFAULTS.horizonMs && neededMs > horizonMs
     ? [
         `${inMs(horizonMs)} are too short for ${countOf(rounds, 'round')} of ${countOf(clients, 'client')} (horizonMs in the plan)`,
@@ -178,7 +196,11 @@ export const mainViolation = (
 ): Verdict<string> | undefined =>
   [...broken, ...undocumented].find(({ guarantee }) => guarantee === asked) ??
   [broken, undocumented]
-    .map((some) => some.find(({ guarantee }) => NEEDED_BY_ALL.includes(guarantee)) ?? some[0])
+    .map(
+      (some) =>
+        NEEDED_BY_ALL.flatMap((name) => some.filter(({ guarantee }) => guarantee === name))[0] ??
+        some[0],
+    )
     .find((one) => one !== undefined)
 
 /** The exit code for several runs: bug, then bad input, then a violated guarantee, then inconclusive. */

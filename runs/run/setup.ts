@@ -2,14 +2,15 @@
 
 import { isProtocol } from '#algorithms'
 import type { AnyLock, Gives } from '#algorithms'
-import type { RunHeader } from '#checkers'
+import type { DueTimes, RunHeader } from '#checkers'
 import { faults } from '#sim'
 import * as v from 'valibot'
 import type { ReadonlyDeep } from '../plan/issues.ts'
-import { FENCING, setting } from '../plan/plan.ts'
+import { dueSchema, FENCING, setting } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import type { ResolvedPlan } from '../plan/resolve.ts'
+import { reachOf } from './fault-reach.ts'
 
 const names = v.array(v.string())
 
@@ -45,6 +46,14 @@ export const SETUP = {
   }),
   /** What the protected store checks. */
   fencing: v.picklist(FENCING),
+  /** When work is due; left out if clients ask all the time. */
+  due: v.exactOptional(
+    v.object({
+      ...dueSchema.entries,
+      /** Whether the servers grant each due time on its own. */
+      perDueTime: v.boolean(),
+    }),
+  ),
 } as const
 
 const schema = v.object(SETUP)
@@ -67,6 +76,7 @@ export const setupOf = ({
   jobs,
   stores,
   fencing,
+  due,
 }: ResolvedPlan): RunSetup => {
   const { name, claims } = algorithm
   const protocol = isProtocol(algorithm)
@@ -74,6 +84,7 @@ export const setupOf = ({
     token,
     validity,
     reentry = false,
+    perDueTime = false,
   } = protocol ? NO_GRANTS : algorithm.gives(parameters as never)
   const leaseMs = protocol ? Infinity : removableAfterMs(algorithm, parameters)
   return {
@@ -93,20 +104,38 @@ export const setupOf = ({
       stores,
     },
     fencing,
+    ...(due === undefined ? {} : { due: { ...due, perDueTime } }),
   }
 }
 
+const dueTimesOf = (
+  { workload, faults: planned }: Plan,
+  { due, nodes }: RunSetup,
+): DueTimes | undefined =>
+  due && {
+    everyMs: due.everyMs,
+    asksAgain: (due.asks ?? 'once') !== 'once',
+    isGrantedApart: due.perDueTime,
+    hindrances: planned.map(reachOf),
+    processOf: (node) => Math.floor(nodes.clients.indexOf(node) / workload.clientsPerProcess),
+  }
+
 /** What a checker gets before the run begins. */
-export const headerOf = (plan: Plan, { lock, nodes, fencing }: RunSetup): RunHeader => ({
-  clients: nodes.clients,
-  offersToken: lock.gives.token,
-  offersValidity: lock.gives.validity,
-  offersReentry: lock.gives.reentry,
-  doorway: lock.doorway ?? undefined,
-  servers: nodes.servers.flatMap((group) => group.nodes),
-  fencing,
-  // Some servers compare with the time at which a client sent its request.
-  leaseMs: (lock.leaseMs ?? Infinity) - plan.network.latencyMs.maxMs,
-  progressWithinMs: plan.progressWithinMs,
-  faults: plan.faults.map(({ kind }) => faults[kind].effect ?? 'harm'),
-})
+export const headerOf = (plan: Plan, setup: RunSetup): RunHeader => {
+  const { lock, nodes, fencing, due } = setup
+  return {
+    clients: nodes.clients,
+    offersToken: lock.gives.token,
+    offersValidity: lock.gives.validity,
+    offersReentry: lock.gives.reentry,
+    doorway: lock.doorway ?? undefined,
+    servers: nodes.servers.flatMap((group) => group.nodes),
+    fencing,
+    // Some servers compare with the time at which a client sent its request.
+    leaseMs: (lock.leaseMs ?? Infinity) - plan.network.latencyMs.maxMs,
+    // A due time that was lost is followed by no grant until the next one.
+    progressWithinMs: plan.progressWithinMs + (due?.everyMs ?? 0),
+    faults: plan.faults.map(({ kind }) => faults[kind].effect ?? 'harm'),
+    due: dueTimesOf(plan, setup),
+  }
+}

@@ -138,10 +138,12 @@ export function* opened(shared: Shared, member: ClientState): Process<OpenClient
 }
 
 /** Begins an attempt to get the lock, and returns the name of its hold. */
-export function* askForLock(member: ClientState): Process<string> {
+export function* askForLock(member: ClientState, dueMs?: number): Process<string> {
   const hold = `${member.name}#${++member.attempts}`
   member.lostWhy = undefined
-  yield* mark({ kind: 'acquiring', hold }, actFor(member, hold, 'acquiring'))
+  const fact: Fact =
+    dueMs === undefined ? { kind: 'acquiring', hold } : { kind: 'acquiring', hold, dueMs }
+  yield* mark(fact, actFor(member, hold, 'acquiring'))
   return hold
 }
 
@@ -149,25 +151,40 @@ export function* askForLock(member: ClientState): Process<string> {
 export const holdAfter = (hold: string): string =>
   hold.replace(/\d+$/, (attempt) => `${Number(attempt) + 1}`)
 
+/** How long a client waits before it asks again. */
+export const retryDelay = ({ plan, stream }: Shared, { name }: ClientState): number => {
+  const { retryMs } = plan.workload
+  return retryMs + (retryMs > 0 ? stream('retry', name).pick(Math.floor(retryMs) + 1) : 0)
+}
+
+/** A hold for work that is due. */
+interface DueHold {
+  /** The latest due time by the clock of the client. */
+  readonly dueMs: number
+  /** Called before the release. */
+  readonly worked: (isComplete: boolean) => void
+}
+
 /** From the grant to the end of the release. Returns whether the round is done. */
 export function* holdLock(
   shared: Shared,
   { member, me, store }: OpenClient,
   hold: string,
   held: AnyGrant,
+  due?: DueHold,
 ): Process<boolean> {
   const { algorithm, parameters } = shared
   shared.acquired(me)
   member.believes = hold
   watchValidity(shared.world, member, hold, held)
-  yield* mark(grantedFact(hold, held), actFor(member, hold, 'holding'))
+  const granted = grantedFact(hold, held)
+  yield* mark(due ? { ...granted, dueMs: due.dueMs } : granted, actFor(member, hold, 'holding'))
 
-  let changedSince = false
+  let use: StoreUse = 'written'
   if (algorithm.work === undefined) {
-    changedSince = yield* useStore(member, store, hold, held, shared, () =>
-      enterAgain(shared, me, hold),
-    )
+    use = yield* useStore(member, store, hold, held, shared, () => enterAgain(shared, me, hold))
   } else yield* checkedGenerator('work', algorithm.work(me, held, parameters))
+  due?.worked(use === 'written')
 
   // A worker of a queue may have begun another hold meanwhile.
   if (member.origin.hold === hold) {
@@ -180,13 +197,13 @@ export function* holdLock(
   )
   yield* mark({ kind: 'released', hold, outcome }, actFor(member, hold, 'opening'))
   // A client that lost the race for a compare-and-set has done nothing, and repeats the round.
-  return !changedSince
+  return use !== 'changed'
 }
 
 /** One life of a client's process, from its start to its last round. */
 export function* clientLife(shared: Shared, member: ClientState, first: boolean): Process {
   const { plan, algorithm, parameters } = shared
-  const { thinkMs, retryMs } = plan.workload
+  const { thinkMs } = plan.workload
   if (first && member.startMs > 0) yield* sleep(member.startMs)
   const client = yield* opened(shared, member)
   const { me } = client
@@ -200,8 +217,7 @@ export function* clientLife(shared: Shared, member: ClientState, first: boolean)
       yield* mark({ kind: 'denied', hold })
       if (node.isStopping) break
       rest(node)
-      const retry = shared.stream('retry', member.name)
-      yield* sleep(retryMs + (retryMs > 0 ? retry.pick(Math.floor(retryMs) + 1) : 0))
+      yield* sleep(retryDelay(shared, member))
       continue
     }
     if (yield* holdLock(shared, client, hold, held)) member.roundsDone++
@@ -212,7 +228,7 @@ export function* clientLife(shared: Shared, member: ClientState, first: boolean)
   yield* leave(node, member.roundsDone >= plan.rounds)
 }
 
-const grantedFact = (hold: string, grant: Grant): Fact => {
+const grantedFact = (hold: string, grant: Grant): Extract<Fact, { kind: 'granted' }> => {
   const { token, validUntilMs, validityClock = 'wall' } = grant
   if (validUntilMs === undefined) {
     return token === undefined ? { kind: 'granted', hold } : { kind: 'granted', hold, token }
@@ -257,10 +273,10 @@ function* enterAgain(
   yield* mark({ kind: 'left-inner', hold, outcome })
 }
 
-/**
- * The critical section: read the counter, work, write it back incremented. Returns whether the store refused the write
- * because another client had written since.
- */
+/** `changed`: the store refused the write because another client had written since. */
+type StoreUse = 'written' | 'changed' | 'failed'
+
+/** The critical section: read the counter, work, write it back incremented. */
 function* useStore(
   member: ClientState,
   store: ServiceClients['store'],
@@ -268,13 +284,13 @@ function* useStore(
   held: Grant,
   { plan, fencing }: Shared,
   again: () => Process,
-): Process<boolean> {
+): Process<StoreUse> {
   const { storeTimeoutMs, careful, nested } = plan.workload
   const workMs = workMsOfRound(plan.workload, member.roundsDone)
   const read = yield* store.read(held.token, storeTimeoutMs)
   if (!read.ok) {
     yield* mark({ kind: 'read-failed', hold, why: read.code })
-    return false
+    return 'failed'
   }
   yield* mark({ kind: 'read-returned', hold, value: read.value })
   if (nested) yield* again()
@@ -284,7 +300,7 @@ function* useStore(
     const why = yield* whyNotWrite(member, held)
     if (why !== undefined) {
       yield* mark({ kind: 'write-skipped', hold, why })
-      return false
+      return 'failed'
     }
   }
   const value = read.value + 1
@@ -297,7 +313,8 @@ function* useStore(
   else if (written.why === 'refused')
     yield* mark({ kind: 'write-refused', hold, why: written.code })
   else yield* mark({ kind: 'write-unknown', hold })
-  return compares && !written.ok && written.why === 'refused'
+  if (written.ok) return 'written'
+  return compares && written.why === 'refused' ? 'changed' : 'failed'
 }
 
 /** What a careful client checks right before it writes. A pause can still come after the check. */

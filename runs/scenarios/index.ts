@@ -1,9 +1,10 @@
 /** The registry of scenarios: one line per scenario. */
 
 import { isJobQueue, isProtocol } from '#algorithms'
-import type { AnyAlgorithm, Fencing } from '#algorithms'
+import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import { WORKERS_NETWORK, WORKERS_START_MS } from '../plan/worker-plan.ts'
 import { withMoreWork } from '../plan/defaults.ts'
+import { neededDue, scaledToPeriod, whyNoDue, withDue } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { entryNamed } from '../plan/names.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
@@ -86,6 +87,8 @@ export interface Overrides {
   readonly fencing?: Fencing
   /** What the user's servers are like, e.g. `{ persistence: 'always' }`. */
   readonly service?: StatedOptions
+  /** When work is due. */
+  readonly due?: Due
 }
 
 /** The longest lease for which the default times of a plan are enough. Up to here they stay, so that a scenario keeps its plan. */
@@ -101,6 +104,23 @@ const withWorkers = (plan: ScenarioPlan): ScenarioPlan => {
   return { network: WORKERS_NETWORK, ...plan, workload: { ...plan.workload, startMs } }
 }
 
+/** The other clients ask this much later than client-1, at most, so that it gets the lock first. */
+const LATE_MS = 50
+/** The due time with the fault, and two for its consequences. */
+const DUE_ROUNDS = 3
+
+/** The same timeline for work that is due at certain times. */
+const withDueTimes = (plan: Plan, algorithm: AnyAlgorithm, due: Due): Plan => {
+  const { rounds, workload } = plan
+  const startMs = workload.startMs.map((ms) => Math.min(ms, LATE_MS))
+  const timed = {
+    ...plan,
+    rounds: Math.max(rounds, DUE_ROUNDS),
+    workload: { ...workload, startMs },
+  }
+  return withDue(timed, algorithm, due)
+}
+
 /** The plan of a scenario for a lock, or the reason why it does not apply to the lock. */
 export const planScenario = (
   scenario: Scenario,
@@ -109,7 +129,10 @@ export const planScenario = (
   overrides: Overrides = {},
 ): Plan | { readonly skip: string } => {
   const given = overrides.parameters ?? {}
-  const setup = lockSetupOf(algorithm, parametersOf(algorithm, given), overrides.servers)
+  const usual = lockSetupOf(algorithm, parametersOf(algorithm, given), overrides.servers)
+  const due =
+    whyNoDue(algorithm) === undefined ? (overrides.due ?? neededDue(algorithm)) : undefined
+  const setup = due === undefined ? usual : scaledToPeriod(usual, due)
   const about = isProtocol(algorithm) ? 'commits' : 'locks'
   if ((scenario.about ?? 'locks') !== about) {
     return { skip: `it is for ${about === 'commits' ? 'locks' : 'commit protocols'}` }
@@ -131,5 +154,6 @@ export const planScenario = (
     ...(servers === undefined ? {} : { servers }),
     ...(fencing === undefined ? {} : { store: { fencing } }),
   })
-  return parsePlan(withMoreWork(onStatedServers(planned, stated), overrides))
+  const timed = due === undefined ? planned : withDueTimes(planned, algorithm, due)
+  return parsePlan(withMoreWork(onStatedServers(timed, stated), overrides))
 }

@@ -107,6 +107,10 @@ export const plainerWork: Reduction = function* (plan) {
   const { workload } = plan
   const { careful, clientsPerProcess, nested, startMs } = workload
   yield { ...plan, workload: DEFAULTS.workload }
+  if (workload.due !== undefined) {
+    yield withWork(plan, { ...DEFAULTS.workload, due: workload.due })
+    yield { ...plan, workload: omitted(workload, 'due') }
+  }
   if (careful) yield withWork(plan, { careful: false })
   if (nested) yield withWork(plan, { nested: false })
   if (clientsPerProcess > 1) yield withWork(plan, { clientsPerProcess: 1 })

@@ -1,6 +1,7 @@
 /** All plans that are one step weaker than a plan: one fault less, one client less, a shorter pause, a rounder time. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { neededDue } from '../plan/due.ts'
 import type { Plan } from '../plan/plan.ts'
 import { leavesNobody } from './unrecoverable.ts'
 import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
@@ -47,13 +48,20 @@ const parts: readonly Reduction[] = [
   rounderSeed,
 ]
 
+/** A scheduler runs on its own due times if the plan has none, and those may be others than the plan had. */
+const keepsDue = (weaker: Plan, { workload }: Plan, algorithm: AnyAlgorithm): boolean =>
+  neededDue(algorithm) === undefined ||
+  workload.due === undefined ||
+  weaker.workload.due !== undefined
+
 /** These reductions, without plans that are not simpler than the original. So repeated weakening ends. */
 export const weakeningsByPart: readonly Reduction[] = parts.map(
   (part) =>
     function* (plan, algorithm) {
       const isSimpler = simplerThan(plan, algorithm)
       for (const weaker of part(plan, algorithm)) {
-        if (isSimpler(weaker) && !leavesNobody(weaker, plan)) yield weaker
+        if (isSimpler(weaker) && !leavesNobody(weaker, plan) && keepsDue(weaker, plan, algorithm))
+          yield weaker
       }
     },
 )

@@ -43,7 +43,16 @@ const isSignalToOthers = ({ fault, affected = [] }: Row, { nodes }: Clash): bool
 const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
   const clashing = clashingRows(rows, clash)
   // What never happens has no last event: later faults may be the reason.
-  const last = isLiveness(clash.guarantee) ? rows.length : (clashing.at(-1) ?? rows.length)
+  const isMissed = clashing.some((index) => rows[index]?.kind === 'due')
+  const lastOfMiss = rows.findIndex(
+    ({ kind }, at) => kind === 'due' && at > (clashing.at(-1) ?? 0) && rows[at - 1]?.kind !== 'due',
+  )
+  const last =
+    isMissed && lastOfMiss >= 0
+      ? lastOfMiss
+      : isMissed || isLiveness(clash.guarantee)
+        ? rows.length
+        : (clashing.at(-1) ?? rows.length)
   const isAbout = ({ actor, client = actor }: Row): boolean => clash.nodes.includes(client)
   /** Whether this client takes the lock once more before the violation. */
   const isRepeated = ({ actor }: Row, index: number): boolean =>
@@ -57,6 +66,8 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
     if (index > last) return isOneOf(['store-refused'], row) ? 2 : undefined
     if (isSignalToOthers(row, clash)) return 4
     if (row.tone === 'fault') return rankOfFault(row)
+    if (isMissed && (row.kind === 'service-granted' || row.kind === 'request-sent'))
+      return row.kind === 'request-sent' ? 5 : 3
     if (!isAbout(row)) return undefined
     if (isOneOf(['lost', 'service-revoked', 'service-prolonged'], row)) return 2
     if (isOneOf(TURNS, row)) return row.kind === 'granted' && isRepeated(row, index) ? 3 : 2

@@ -149,7 +149,7 @@ const isEffectOf = (fault: TraceEvent, next: TraceEvent | undefined): next is Tr
 /** All rows of a run, before repetitions are merged. */
 const allRows = (
   plan: Plan,
-  { fencing }: RunSetup,
+  { fencing, due }: RunSetup,
   events: readonly TraceEvent[],
   explaining: ExplainingRequests,
 ): Draft[] => {
@@ -161,6 +161,8 @@ const allRows = (
     overwrites: overwritesOf(events),
     promptWrites: promptWritesOf(events),
     comparesValues: fencing === 'compare',
+    hasDueTimes: due !== undefined,
+    isPerDueTime: due?.perDueTime === true,
   }
   const rows: Draft[] = []
   /** The code line of the last request of each client. A grant is shown with the same line. */

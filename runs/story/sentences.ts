@@ -32,6 +32,10 @@ export interface SentenceContext {
   readonly promptWrites: ReadonlySet<string>
   /** Whether the store compares values instead of tokens. */
   readonly comparesValues: boolean
+  /** Whether work is due at certain times. A release then often leaves the lock as it is. */
+  readonly hasDueTimes: boolean
+  /** Whether the grant for one due time replaces that for the one before. */
+  readonly isPerDueTime: boolean
 }
 
 type Revoked = Extract<TraceEvent, { kind: 'service-revoked' }>
@@ -139,7 +143,7 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
     case 'lost':
       return does(node, `learns that the lock may be lost: ${event.why}`)
     case 'releasing':
-      return does(node, 'releases the lock')
+      return does(node, context.hasDueTimes ? 'ends its work' : 'releases the lock')
     case 'released': {
       const text = releasedText[event.outcome] ?? ''
       return text === '' ? undefined : does(node, text)
@@ -168,6 +172,7 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
     case 'service-prolonged':
       return { ...does(event.by.client, `renews the lock of ${event.client}`), mergeable: true }
     case 'service-revoked':
+      if (context.isPerDueTime && event.cause === 'request') return undefined
       return {
         ...states(node, revokedText(event)),
         ...(isOwnRelease(event) || event.cause === 'reassigned' ? { tone: 'quiet' } : {}),
@@ -220,6 +225,8 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
       return event.why === undefined
         ? undefined
         : { ...its(node, `process ends: ${event.why}`), tone: 'fault' }
+    case 'due':
+      return { ...its(node, `clock reaches the due time ${numeral(event.dueMs)}`), tone: 'quiet' }
     case 'withdrew':
       return { ...does(node, 'takes no more work'), tone: 'quiet' }
     case 'restarted':

@@ -1,7 +1,7 @@
 /** `toHold`: a lock holds a guarantee in many runs with faults. */
 
 import { isLock, isProtocol } from '#algorithms'
-import type { AnyAlgorithm, Fencing } from '#algorithms'
+import type { Due, AnyAlgorithm, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { fuzzHere } from '../campaign/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../campaign/fuzz-request.ts'
@@ -40,6 +40,8 @@ export interface HoldOptions {
   readonly fencing?: Fencing
   /** What your servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
   readonly service?: StatedOptions
+  /** When work is due, e.g. `{ everyMs: 60_000 }`. By default only schedulers have due times. */
+  readonly due?: Due
 }
 
 /** The result of a matcher, in the form that vitest expects. */
@@ -57,16 +59,16 @@ const whole = (name: string, value: number, minimum: number): number => {
   )
 }
 
-const KNOWN = ['under', 'runs', 'seed', 'parameters', 'fencing', 'service'] as const
+const KNOWN = ['under', 'runs', 'seed', 'parameters', 'fencing', 'service', 'due'] as const
 
 /** The options of a matcher as a request. */
 export const requestOf = (
   matcher: string,
   algorithm: AnyAlgorithm,
   options: HoldOptions,
-): Pick<FuzzRequest, 'runs' | 'seed' | 'parameters' | 'faults' | 'fencing' | 'service'> => {
+): Pick<FuzzRequest, 'runs' | 'seed' | 'parameters' | 'faults' | 'fencing' | 'service' | 'due'> => {
   for (const name of Object.keys(options)) oneOfWords(matcher, name, KNOWN)
-  const { under, runs = RUNS, seed = 0, parameters = {}, fencing, service } = options
+  const { under, runs = RUNS, seed = 0, parameters = {}, fencing, service, due } = options
   parametersOf(algorithm, parameters)
   checkStated('service', [algorithm], service)
   const faults = under === undefined ? undefined : faultKindsNamed(under)
@@ -77,6 +79,7 @@ export const requestOf = (
     ...(faults === undefined ? {} : { faults }),
     ...(fencing === undefined ? {} : { fencing: oneOfWords('fencing', fencing, FENCING) }),
     ...(service === undefined ? {} : { service }),
+    ...(due === undefined ? {} : { due }),
   }
 }
 

@@ -91,7 +91,11 @@ const ofFault = {
  */
 export const FACTS = {
   /** The client asks for the lock. */
-  acquiring: hold,
+  acquiring: {
+    ...hold,
+    /** The due time for which it asks, if work is due at certain times. */
+    dueMs: v.exactOptional(number),
+  },
   /** `acquire` returned a grant: from here on the client believes that it holds the lock. */
   granted: {
     ...hold,
@@ -99,6 +103,8 @@ export const FACTS = {
     /** End of the validity that the client computed, on its own `validityClock`; null if it never ends. */
     validUntilMs: v.exactOptional(endless),
     validityClock: v.exactOptional(v.picklist(['wall', 'monotonic'])),
+    /** The latest due time by its wall clock, if work is due at certain times. */
+    dueMs: v.exactOptional(number),
   },
   /** `acquire` returned without the lock. */
   denied: hold,
@@ -229,6 +235,8 @@ export const FACTS = {
   stopping: {},
   /** The client no longer asks for the lock, because its process is going to end. */
   withdrew: {},
+  /** The wall clock of the client has reached a due time (stated by the world; the client may be paused or busy). */
+  due: { dueMs: number },
 } as const satisfies EventTable
 
 const sent = { message: number, to: text }

@@ -63,6 +63,8 @@ export const mixFact = (hash: RollingHash, fact: Fact, nowMs: number, site: numb
       return hash.mixText(fact.cause)
     case 'transaction-ended':
       return hash.mixText(fact.outcome)
+    case 'due':
+      return hash.mixNumber(fact.dueMs)
     case 'clock-changed':
       hash.mixNumber(fact.byMs)
       return hash.mixNumber(fact.driftPpm)

@@ -6,12 +6,16 @@ import type { Fact, FactEvent } from '../kernel/index.ts'
 export const stampedFact = (fact: Fact, atMs: number, node: string): FactEvent => {
   switch (fact.kind) {
     case 'acquiring':
+      return fact.dueMs === undefined
+        ? { atMs, node, kind: 'acquiring', hold: fact.hold }
+        : { atMs, node, ...fact }
     case 'denied':
     case 'releasing':
       return { atMs, node, kind: fact.kind, hold: fact.hold }
     case 'granted': {
       const { hold, validUntilMs, validityClock } = fact
-      return fact.token === undefined && validUntilMs !== undefined && validityClock !== undefined
+      const isPlain = fact.token === undefined && fact.dueMs === undefined
+      return isPlain && validUntilMs !== undefined && validityClock !== undefined
         ? { atMs, node, kind: 'granted', hold, validUntilMs, validityClock }
         : { atMs, node, ...fact }
     }

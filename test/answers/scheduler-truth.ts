@@ -30,7 +30,8 @@ export const SCHEDULER_TRUTH: readonly SchedulerTruth[] = [
     fix: /in one step/,
   },
   { lock: 'schedulers.mjs#advances' },
-  { lock: 'schedulers.mjs#longTtl', ...TOO_LONG },
+  // Without a fault, if the work ends less than 5 s before the next due time.
+  { lock: 'schedulers.mjs#longTtl', ...TOO_LONG, needsNoFault: true },
   { lock: 'schedulers.mjs#shortTtl' },
 
   { lock: 'cron.sim.mjs#ordinary', ...TOO_SOON },

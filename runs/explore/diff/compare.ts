@@ -11,7 +11,8 @@ import { answeringGuarantees, HARMFUL } from '../../answer/hold-failures.ts'
 import { planDrawer } from '../../draw/draw.ts'
 import type { FaultKindName } from '../../draw/kinds.ts'
 import { withoutMissing } from '../../draw/request.ts'
-import { given } from '../../plan/defaults.ts'
+import { given, isSame } from '../../plan/defaults.ts'
+import { neededDue } from '../../plan/due.ts'
 import { fencingOf } from '../../plan/fencing.ts'
 import { currentHost } from '../../plan/host.ts'
 import { parsePlan } from '../../plan/plan.ts'
@@ -22,6 +23,7 @@ import { checkersOf, decides, isClaimed } from '../../run/outcome.ts'
 import { reactsToStop } from '../../run/reacts-to-stop.ts'
 import { run } from '../../run/run-plan.ts'
 import type { RunResult } from '../../run/run-plan.ts'
+import { omitted } from '../../shrink/reduction.ts'
 import { signatureOf } from '../../shrink/signature.ts'
 import { preparedPlans } from './prepared.ts'
 import { fencingFor } from './tokens.ts'
@@ -118,10 +120,16 @@ export const comparedPlans = (
       ]),
   )
   const prepared = [...distinct.values()]
+  const hasOwnDue =
+    options.due === undefined &&
+    both.every(neededDue) &&
+    !isSame(neededDue(versions.before), neededDue(versions.after))
   return (number) => {
     const draw = draws[number % draws.length] as (seed: number) => Plan
     const plan = prepared[number] ?? draw(seedOfRun(seed, number) % PLAN_SEEDS)
-    return both.reduce(withoutMissing, plan)
+    // Each scheduler then has its own due times: changing them is a change of the lock.
+    const common = hasOwnDue ? { ...plan, workload: omitted(plan.workload, 'due') } : plan
+    return both.reduce(withoutMissing, common)
   }
 }
 

@@ -4,6 +4,7 @@ import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { ClassOverrides } from '../../draw/draw.ts'
 import { given } from '../../plan/defaults.ts'
+import { neededDue } from '../../plan/due.ts'
 import { referenceOf } from '../../plan/loaded.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { algorithmNamed, leaseOf } from '../../plan/resolve.ts'
@@ -41,15 +42,17 @@ const adapted = (plan: Plan, algorithm: AnyAlgorithm, overrides: ClassOverrides)
 /** All of them. Those of sequences can name nodes that the lock does not have. */
 export const preparedPlans = (
   algorithm: AnyAlgorithm,
-  { parameters = {}, fencing, service }: ClassOverrides,
+  { parameters = {}, fencing, service, due }: ClassOverrides,
 ): readonly Plan[] => {
-  const overrides = { parameters, ...given({ fencing, service }) }
+  const overrides = { parameters, ...given({ fencing, service, due }) }
   const stated = statedFor(algorithm, service)
   return [
     ...scenarios
       .map((scenario) => planScenario(scenario, algorithm, 0, overrides))
       .flatMap((plan) => ('skip' in plan ? [] : [plan])),
+    // The times of a sequence fit only its own period, or clients that keep asking.
     ...sequences.flatMap((sequence) =>
+      (due ?? neededDue(algorithm) ?? sequence.plan.workload?.due) === undefined &&
       isSimilar(algorithm, algorithmNamed(sequence.lock))
         ? [onStatedServers(adapted(planSequence(sequence, 0), algorithm, overrides), stated)]
         : [],

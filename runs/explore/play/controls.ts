@@ -5,6 +5,7 @@ import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { CLIENT_AIMS, faults, whenWords } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { commitAims } from '../../draw/aims.ts'
+import { neededDue, whyNoDue } from '../../plan/due.ts'
 import { ttlOf } from '../../plan/ttl-parameter.ts'
 import { inSeconds } from '../../plan/fault-words.ts'
 import { settingsForFencing } from '../../plan/fencing.ts'
@@ -40,6 +41,8 @@ export interface Controls {
     /** Parameters that the lock needs to give tokens; missing if it cannot give any. */
     readonly parameters?: Readonly<Record<string, boolean | string>>
   }
+  /** Whether the lock needs due times, or can have them; missing if it cannot. */
+  readonly due?: 'needed' | 'possible'
   readonly faults: readonly FaultText[]
   readonly aims: readonly AimText[]
 }
@@ -97,6 +100,7 @@ export const controlsOf = (
             ...(needed === undefined ? {} : { parameters: needed }),
           },
         }),
+    ...(whyNoDue(algorithm) === undefined && { due: neededDue(algorithm) ? 'needed' : 'possible' }),
     faults: plan.faults.map((fault, index) => ({
       text: inSeconds(faults[fault.kind].text(fault)),
       ...(typeof fault.at === 'number' ? {} : { after: withoutDelay(fault.at) }),

@@ -36,7 +36,7 @@ export interface Found {
 
 /** What to search. */
 export interface FindRequest {
-  /** Its lock, parameters, stated options, fencing and seed are used. */
+  /** Its lock, parameters, stated options, fencing, due times and seed are used. */
   readonly plan: unknown
   /** Continues an earlier search after so many runs. */
   readonly from?: number
@@ -49,11 +49,13 @@ const STEP_RUNS = 20
 /** Tries between two reports. */
 const STEP_TRIES = 20
 
+const WORST: readonly GuaranteeName[] = ['once', 'exclusion/effect']
+
 const worstIn = (algorithm: AnyAlgorithm, { guarantees }: CampaignSum) => {
   const violated = checkersOf(algorithm)
     .map(({ guarantee }) => guarantee)
     .filter((name) => decides(algorithm, name) && guarantees[name]?.smallest !== undefined)
-  const guarantee = violated.find((name) => name === 'exclusion/effect') ?? violated[0]
+  const guarantee = WORST.find((name) => violated.includes(name)) ?? violated[0]
   const run = guarantee && guarantees[guarantee]?.smallest?.run
   return guarantee === undefined || run === undefined ? undefined : { guarantee, run }
 }
@@ -85,12 +87,13 @@ export const findCounterexample = (
   { plan: given, from = 0 }: FindRequest,
   report: (progress: FindProgress) => void,
 ): Found => {
-  const { algorithm: name, seed, parameters, store, statedOptions } = parsePlan(given)
+  const { algorithm: name, seed, parameters, store, statedOptions, workload } = parsePlan(given)
   const algorithm = algorithmNamed(name)
   const source: PlanSource = {
     seed,
     ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
     ...(store.fencing === undefined ? {} : { fencing: store.fencing }),
+    ...(workload.due && { due: workload.due }),
     ...(statedOptions === undefined ? {} : { service: statedOptions }),
   }
   const of = from + FIND_RUNS

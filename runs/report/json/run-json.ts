@@ -7,7 +7,7 @@ import * as v from 'valibot'
 import { VERDICTS } from '#checkers'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
-import { decides, isClaimed, outcomeOf } from '../../run/outcome.ts'
+import { decidesWith, isClaimed, outcomeOf } from '../../run/outcome.ts'
 import type { EndedRun } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { factEvent } from '../../run/trace.ts'
@@ -193,7 +193,7 @@ export const runJson = (
     guarantee,
     verdict,
     claimed: isClaimed(lock, guarantee),
-    decides: decides(lock, guarantee, asked),
+    decides: decidesWith(lock, { guarantee, verdict }, asked),
     evidence,
     witness: witness ?? null,
     measures: measured,

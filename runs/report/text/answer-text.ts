@@ -36,7 +36,8 @@ export const answerText = (
   { guarantee, ending }: Omit<AnsweredViolation, 'repair'>,
 ): string => {
   const what = endingText(algorithm, ending)
-  return isDefect(ending.name) ? what : `${harmOf(guarantee)} when ${what}`
+  const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
+  return namesHarm ? what : `${harmOf(guarantee)} when ${what}`
 }
 
 /** The line with a repair. `docs` is the folder of the documentation. */

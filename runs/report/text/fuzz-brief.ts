@@ -114,6 +114,7 @@ const coverageLines = (
 /** People take the pause of such a story for the shortest. */
 const isOverwriteAfterPause = ({ guarantee, counterexample }: ViolatedGuarantee): boolean =>
   guarantee === 'exclusion/effect' &&
+  counterexample.plan.workload?.due === undefined &&
   (counterexample.plan.faults ?? []).some(({ kind }) => kind === 'pause')
 
 /** The lines that lead to more: the page, the next option, and the command itself. */

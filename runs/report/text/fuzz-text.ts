@@ -30,6 +30,7 @@ import { highlightsOf } from '../../story/highlights.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
+import { isMiss } from '../../answer/endings.ts'
 
 export interface FuzzReportInput {
   readonly result: FuzzResult
@@ -54,8 +55,10 @@ const share = (part: number, whole: number): string =>
 /** Width of the column with the names of guarantees. */
 export const GUARANTEE_COLUMNS = 20
 
-export const signOfFound = ({ guarantee, decides }: ViolatedGuarantee): Sign =>
-  signOf({ guarantee, verdict: 'violated' }, decides)
+export const signOfFound = ({ guarantee, decides, ending }: ViolatedGuarantee): Sign => {
+  if (isMiss(ending?.name)) return decides ? 'stuck' : 'stuckAside'
+  return signOf({ guarantee, verdict: 'violated' }, decides)
+}
 
 const planLine = (reference: string, plan: unknown, options: readonly string[] = []): string =>
   commandLine(['run', reference, '--plan', JSON.stringify(plan), ...options])

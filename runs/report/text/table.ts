@@ -5,6 +5,7 @@ import { commitCheckers, lockCheckers } from '#checkers'
 import type { Checker, Verdict } from '#checkers'
 import { checkersOf, EXIT } from '../../run/outcome.ts'
 import type { Outcome } from '../../run/outcome.ts'
+import { dueOf } from '../../plan/due.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { aboutOf, signLegend, signOf, signOfOutcome, wordOf } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
@@ -26,7 +27,9 @@ export type TableRow =
   | { readonly algorithm: AnyAlgorithm; readonly error: string; readonly repeat: string }
 
 const KINDS_MIN = 16
-const END_COLUMNS = 10
+/** The longest word for an outcome, and the same with a gap. */
+const WORD_COLUMNS = 8
+const END_COLUMNS = WORD_COLUMNS + 2
 
 const shorten = (text: string, columns: number): string =>
   text.length <= columns ? text : `${text.slice(0, columns - 1)}…`
@@ -40,7 +43,7 @@ const block = (
 ) => {
   const { paint, columns } = style
   const codes = guarantees.map((guarantee) => GUARANTEE_CODES[guarantee])
-  const table = signTable(names, codes, style, END_COLUMNS)
+  const table = signTable(names, codes, style, WORD_COLUMNS)
   const room = columns - table.indent
   const behind = room - table.signColumns - END_COLUMNS
   const seen: Sign[] = []
@@ -59,7 +62,9 @@ const block = (
     const whole = signOfOutcome(row.outcome)
     seen.push(...signs, ...(whole === 'aside' ? [whole] : []))
     const kinds = [...new Set(row.plan.faults.map(({ kind }) => kind))].join(', ') || 'no faults'
-    const end = wordOf(whole, style, END_COLUMNS)
+    const end = wordOf(whole, style, behind < KINDS_MIN ? 0 : END_COLUMNS)
+    if (table.signColumns + WORD_COLUMNS > room)
+      return table.line(`${name}  ${wordOf(whole, style, 0)}`, signs)
     return table.line(
       name,
       signs,
@@ -75,7 +80,10 @@ export const runTable = (rows: readonly TableRow[], style: Style): string => {
   const names = rows.map(({ algorithm }) => algorithm.name)
   const kinds = [lockCheckers, commitCheckers].flatMap((checkers) => {
     const own = rows.filter(({ algorithm }) => checkersOf(algorithm) === checkers)
-    const guarantees = checkers.map(({ guarantee }) => guarantee)
+    const hasDueTimes = own.some((row) => 'plan' in row && dueOf(row.plan, row.algorithm))
+    const guarantees = checkers
+      .map(({ guarantee }) => guarantee)
+      .filter((name) => name !== 'once' || hasDueTimes)
     return own.length === 0 ? [] : [{ guarantees, ...block(own, guarantees, names, style) }]
   })
   const violated = rows.flatMap((row) =>

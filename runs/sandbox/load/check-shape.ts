@@ -7,7 +7,7 @@ import * as v from 'valibot'
 import { didYouMean, InputError } from '../../plan/errors.ts'
 import { describeValue, explainIssue } from '../../plan/issues.ts'
 import { withClaimNames } from '../../plan/old-names.ts'
-import { statedSchema } from '../../plan/plan.ts'
+import { dueSchema, statedSchema } from '../../plan/plan.ts'
 import { ttlOf } from '../../plan/ttl-parameter.ts'
 import { fieldsIn, generator, plain, text } from './lock-fields.ts'
 import { mistakeInServices, needs } from './service-shape.ts'
@@ -85,6 +85,9 @@ const lockSchema = v.looseObject({
   answerTimeoutMs: v.optional(plain),
   fencing: v.optional(plain),
   reactsToStop: v.optional(v.boolean('true or false')),
+  due: v.optional(dueSchema),
+  worksWithoutDue: v.optional(v.boolean('true or false')),
+  keepParameter: v.optional(v.string('the name of a parameter')),
   doorway: v.optional(
     v.looseObject({ name: text('the step that enters its queue'), waiting: plain }),
   ),

@@ -59,7 +59,7 @@ const unclearInQueue = (names: readonly string[]): string =>
   `it is not clear which key exists only while a worker has the job; the handler saw ${names.join(', ') || 'none'}; add ${ANY_KEY}`
 
 /**
- * The place of the lock.
+ * The place of the lock, and whether it is still there after the release. `mayStay` says whether that is no mistake.
  *
  * @throws InputError with the line to add, if there is none or more than one
  */
@@ -67,17 +67,18 @@ export const choosePlace = (
   path: string,
   { watches, endpoints, events }: CalmResult<readonly [CandidateWatch, CandidateWatch]>,
   { key }: Declared,
-  isQueue: boolean,
-): FoundPlace => {
+  { isQueue, mayStay }: { readonly isQueue: boolean; readonly mayStay: boolean },
+): FoundPlace & { readonly stays: boolean } => {
   const [redis, postgres] = watches
   const keys = redis.candidates(endpoints)
   const held = [...keys, ...(isQueue ? [] : postgres.candidates(endpoints))]
+  const freed = held.filter(({ isLeft }) => !isLeft)
   const candidates =
     key === undefined
-      ? mostLikely(held.filter(({ isLeft }) => !isLeft))
+      ? mostLikely(mayStay && freed.length === 0 ? held : freed)
       : held.filter(({ name }) => name === key)
   const [found, ...others] = candidates
-  if (found !== undefined && others.length === 0) return found.choose()
+  if (found !== undefined && others.length === 0) return { ...found.choose(), stays: found.isLeft }
 
   const shown = candidates.length > 0 ? candidates : held
   const names = shown.map(({ name }) => name)

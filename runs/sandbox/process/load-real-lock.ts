@@ -35,11 +35,17 @@ const nameFrom = (file: string): string => {
  */
 export const loadRealLock = (path: string, file: string, exportName?: string): LoadedRealLock => {
   const [lock, files] = theRealm().modules.withFiles(() => {
-    const { declared, functions } = inspectModule(path, file, exportName)
+    const { declared, due, functions } = inspectModule(path, file, exportName)
     const name = declared.name ?? nameFrom(file)
-    const seen = observe(path, file, declared, { name, functions, exportName })
+    const seen = observe(path, file, declared, {
+      name,
+      functions,
+      exportName,
+      periodMs: due?.everyMs,
+    })
     const observed = realLock({
       ...seen,
+      due,
       reactsToStop: declared.reactsToStop ?? reactsToStop(realLock(seen)),
     })
     const { service: statedOptions } = declared

@@ -11,7 +11,7 @@ const CLIENTS = 3
 const WORK_MS = 2
 /** A day after the first run, because some keys have the date in their name. */
 const START_MS = 86_400_000
-const HORIZON_MS = START_MS + 5_000
+const LENGTH_MS = 5_000
 
 /** The result of the run. */
 interface SharedProcess {
@@ -63,27 +63,30 @@ const watchClients = () => {
 }
 
 /** Runs the lock with several clients in one process. */
-export const observeShared = (lock: RealLock): SharedProcess => {
-  const clients = watchClients()
+export const observeShared = (
+  lock: RealLock,
+  { clients = CLIENTS, rounds = 4, startMs = START_MS } = {},
+): SharedProcess => {
+  const watch = watchClients()
   const plan = parsePlan({
     format: 'locksim-plan/1',
     algorithm: lock.name,
-    clients: CLIENTS,
-    rounds: 4,
+    clients,
+    rounds,
     workload: {
-      clientsPerProcess: CLIENTS,
-      startMs: Array.from({ length: CLIENTS }, () => START_MS),
+      clientsPerProcess: clients,
+      startMs: [startMs],
       workMs: WORK_MS,
       retryMs: WORK_MS,
     },
-    horizonMs: HORIZON_MS,
+    horizonMs: startMs + LENGTH_MS,
   })
   try {
     const algorithm = realLock({ ...lock, sharesProcess: true })
-    run(plan, { algorithm, checkers: [], fact: (event) => clients.see(event) })
+    run(plan, { algorithm, checkers: [], fact: (event) => watch.see(event) })
   } catch (error) {
     // The first run that the user starts reports the same error.
     if (!(error instanceof SimulationError)) throw error
   }
-  return clients.end()
+  return watch.end()
 }

@@ -49,6 +49,28 @@ const deadNode = (lockAtMostForMs: number): SequencePlan => ({
   faults: [HOLDER_DIES],
 })
 
+/** A task of 10 s every hour. The clock of the second node is 3 min behind. */
+const behind = (parameters: NonNullable<SequencePlan['parameters']>): SequencePlan => ({
+  clients: 2,
+  network: ONE_MS,
+  parameters: { time: 'database', lockAtMostForMs: 600_000, ...parameters },
+  workload: { workMs: 10_000, due: { everyMs: 3_600_000 } },
+  clocks: { 'client-2': { offsetMs: -180_000 } },
+  horizonMs: 400_000,
+})
+
+/** A task every 30 min. */
+const deadAtNine = (lockAtMostForMs: number): SequencePlan => ({
+  clients: 2,
+  rounds: 3,
+  network: ONE_MS,
+  parameters: { lockAtMostForMs, lockAtLeastForMs: 60_000 },
+  workload: { startMs: [0, 50], workMs: 10_000, due: { everyMs: 1_800_000 } },
+  faults: [HOLDER_DIES],
+  horizonMs: 7_200_000,
+  progressWithinMs: 3_600_000,
+})
+
 /** ShedLock's core and providers, its issues 74, 231 and 2583, and what follows from them. */
 export const b13 = defineSequences('B13', 'ShedLock', [
   {
@@ -63,7 +85,7 @@ export const b13 = defineSequences('B13', 'ShedLock', [
       plan: skewed('database'),
       shows: { 'exclusion/belief': 'held', 'exclusion/effect': 'held' },
     },
-    note: 'A task that ends before the other node wakes up simply runs twice, one run after the other: this violates the schedule, not the exclusion.',
+    note: 'A task that ends before the other node wakes up runs twice, one run after the other: see B13.6.',
   },
   {
     row: 'B13.2',
@@ -126,6 +148,32 @@ export const b13 = defineSequences('B13', 'ShedLock', [
       how: 'a lockAtMostFor of 30 s',
       plan: deadNode(30_000),
       shows: { 'deadlock-freedom': 'held', 'exclusion/belief': 'held' },
+    },
+  },
+  {
+    row: 'B13.6',
+    tells:
+      'clocks differ by 3 min and lockAtLeastFor is 2 min: both nodes run the task of the same hour, one after the other',
+    lock: 'shedlock',
+    plan: behind({ lockAtLeastForMs: 120_000 }),
+    shows: { once: 'violated' },
+    repaired: {
+      how: 'a lockAtLeastFor of 5 min',
+      plan: behind({ lockAtLeastForMs: 300_000 }),
+      shows: { once: 'held' },
+    },
+  },
+  {
+    row: 'B13.7',
+    tells:
+      'the holder crashes at 9:00, its lock lasts until 9:40, and nobody runs the task of 9:30',
+    lock: 'shedlock',
+    plan: deadAtNine(2_400_000),
+    shows: { once: 'violated' },
+    repaired: {
+      how: 'a lockAtMostFor of 20 min',
+      plan: deadAtNine(1_200_000),
+      shows: { once: 'held', 'deadlock-freedom': 'held' },
     },
   },
 ])

@@ -45,6 +45,7 @@ import { b14 } from './b14-spring.ts'
 import { b15 } from './b15-kubernetes.ts'
 import { b16 } from './b16-fenced-lock.ts'
 import { b16Memcached } from './b16-memcached.ts'
+import { b17 } from './b17-schedulers.ts'
 import type { Sequence, SequencePlan, SequenceSection } from './sequence.ts'
 
 export type { Sequence, SequenceSection, Shows } from './sequence.ts'
@@ -92,6 +93,7 @@ export const sections: readonly SequenceSection[] = [
   b15,
   b16Memcached,
   b16,
+  b17,
 ]
 
 /** The sequences of all sections. */

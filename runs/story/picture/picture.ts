@@ -6,7 +6,7 @@ import type { Checker, RunEnd, Verdict, VerdictName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import type { Plan, PlanInput } from '../../plan/plan.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
-import { decides, isClaimed, mainViolation, outcomeOf } from '../../run/outcome.ts'
+import { decidesWith, isClaimed, mainViolation, outcomeOf } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import type { Remark } from '../../run/warnings.ts'
 import { quickAdvice } from '../advice.ts'
@@ -27,6 +27,7 @@ import { messagesOf } from './message-lines.ts'
 import type { Message } from './message-lines.ts'
 import { operationsOf } from './operations.ts'
 import type { Operation } from './operations.ts'
+import type { Span } from './span.ts'
 import { votesOf } from './votes.ts'
 import type { Vote } from './votes.ts'
 
@@ -68,6 +69,8 @@ export interface Picture extends Holds, Transactions {
   readonly advice?: Advice
   readonly verdicts: readonly PictureVerdict[]
   readonly disturbances: readonly Disturbance[]
+  /** When the clock of each client reached a due time; left out if no work is due. */
+  readonly dues?: readonly (Span & { readonly node: string })[]
   readonly operations: readonly Operation[]
   readonly messages: readonly Message[]
   readonly votes: readonly Vote[]
@@ -152,13 +155,18 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
       evidence,
       kind: checkers.find((checker) => checker.guarantee === guarantee)?.kind ?? 'safety',
       isDocumented: isClaimed(setup.lock, guarantee),
-      decides: decides(setup.lock, guarantee, asked),
+      decides: decidesWith(setup.lock, { guarantee, verdict }, asked),
       proof: witness?.proof ?? [],
       clash: clashOf(guarantee),
     })),
     ...holds,
     ...transactionsOf(events, endMs),
     disturbances: disturbancesOf(plan, events, endMs),
+    ...(setup.due && {
+      dues: events.flatMap(({ kind, node, atMs }) =>
+        kind === 'due' ? [{ node, fromMs: atMs, toMs: atMs }] : [],
+      ),
+    }),
     operations,
     messages: messagesOf(events),
     votes: votesOf(events, endMs),

@@ -17,6 +17,7 @@ import { OwnClock } from './own-clock.tsx'
 import { ParticipantLane } from './participant-lane.tsx'
 import { Pauses } from './pauses.tsx'
 import { ServerLane } from './server-lane.tsx'
+import { DueMarks } from './due-marks.tsx'
 import { Signals } from './signals.tsx'
 
 const Hatch = ({ id, colour }: { readonly id: string; readonly colour: string }) => (
@@ -99,6 +100,7 @@ export const Chart = ({
       <Overlaps drawing={drawing} />
       {lock && <DoubleGrants drawing={drawing} lane={lock} />}
       <Pauses drawing={drawing} />
+      <DueMarks drawing={drawing} />
       <Signals drawing={drawing} />
       {data && <Writes drawing={drawing} lane={data} />}
       {drawing.view.messages && <Messages drawing={drawing} />}

@@ -106,3 +106,21 @@ export const withCareful = (plan: PlanInput, careful: boolean): PlanInput => ({
   ...plan,
   workload: { ...plan.workload, careful },
 })
+
+/** Clients have at least so many due times, and a run lasts for so long after the last one. */
+const DUE_TIMES_MIN = 3
+const AFTER_DUE_MS = 180_000
+
+/** Sets the time between two due times; undefined lets clients ask all the time. */
+export const withPeriod = (plan: PlanInput, ms: number | undefined): PlanInput => {
+  const { due, ...workload } = plan.workload ?? {}
+  if (ms === undefined) return { ...plan, workload }
+  const everyMs = Math.max(1, Math.round(toTick(ms)))
+  const rounds = Math.max(plan.rounds ?? 1, DUE_TIMES_MIN)
+  return {
+    ...plan,
+    rounds,
+    workload: { ...workload, due: { ...due, everyMs } },
+    horizonMs: (rounds + 1) * everyMs + AFTER_DUE_MS,
+  }
+}

@@ -1,10 +1,11 @@
-/** What can be changed without looking at single faults: the pause, the lease, fencing, and what clients check. */
+/** What can be changed without looking at single faults: the pause, the lease, fencing, due times, and what clients check. */
 
 import type { PlanInput } from '../../core.ts'
 import {
   withCareful,
   withFencing,
   withLength,
+  withPeriod,
   withSettings,
   withTokensChecked,
 } from './edit-plan.ts'
@@ -13,6 +14,8 @@ import { Slider } from './slider.tsx'
 
 /** Changes the plan; a draft is followed by another change. */
 export type Edit = (change: (plan: PlanInput) => PlanInput, isDraft?: boolean) => void
+
+const USUAL_PERIOD_MS = 60_000
 
 const Switch = ({
   label,
@@ -43,7 +46,8 @@ const Switch = ({
 
 export const Settings = ({ run, edit }: { readonly run: PlayedRun; readonly edit: Edit }) => {
   const { picture, controls } = run
-  const { lease, fencing } = controls
+  const { lease, fencing, due } = controls
+  const everyMs = picture.setup.due?.everyMs
   const faults = picture.plan.faults ?? []
   const pause = faults.findIndex(({ kind }) => kind === 'pause' || kind === 'suspend')
   const pauseMs = (faults[pause] as { readonly forMs?: number } | undefined)?.forMs
@@ -69,6 +73,13 @@ export const Settings = ({ run, edit }: { readonly run: PlayedRun; readonly edit
           }
         />
       )}
+      {everyMs !== undefined && (
+        <Slider
+          label="Due every"
+          ms={everyMs}
+          onChange={(ms, isDraft) => edit((plan) => withPeriod(plan, ms), isDraft)}
+        />
+      )}
       {fencing !== undefined && (
         <Switch
           label="Fencing"
@@ -91,6 +102,13 @@ export const Settings = ({ run, edit }: { readonly run: PlayedRun; readonly edit
             isCareful && !gives.validity ? `${name} does not tell them when it expires` : undefined
           }
           onChange={(isOn) => edit((plan) => withCareful(plan, isOn))}
+        />
+      )}
+      {due === 'possible' && (
+        <Switch
+          label="Work is due at certain times"
+          isOn={everyMs !== undefined}
+          onChange={(isOn) => edit((plan) => withPeriod(plan, isOn ? USUAL_PERIOD_MS : undefined))}
         />
       )}
     </div>

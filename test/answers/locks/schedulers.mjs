@@ -68,7 +68,7 @@ if last and tonumber(last) >= tonumber(ARGV[1]) then return 0 end
 redis.call('set', KEYS[1], ARGV[1]) return 1`
 
 export const advances = lastRun('advances', function* (redis, key, minute) {
-  const advanced = yield* redis.evaluate(ADVANCE, [key], [String(minute)])
+  const advanced = yield* redis.eval(ADVANCE, [key], [String(minute)])
   return advanced.ok && advanced.value === 1
 })
 

@@ -3,6 +3,7 @@
 import type { FactEvent, RevokeCause } from '#sim'
 import type { GuaranteeName } from '../../../checkers/index.ts'
 import { commitExamples } from './commits.ts'
+import { dueRun } from './due-work.ts'
 import { at, finished, header } from './example.ts'
 import type { Example } from './example.ts'
 
@@ -291,5 +292,6 @@ export const examples: Readonly<
   },
   availability: { holds: struck(500), breaks: struck(90_200) },
   contention: { holds: goodRun, breaks: loneRun },
+  once: { holds: dueRun('denied'), breaks: dueRun('works') },
   ...commitExamples,
 }

@@ -4,6 +4,7 @@ import { SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
 import { parsePlan, PLAN_FORMAT } from '../../../plan/plan.ts'
 import { run } from '../../../run/run-plan.ts'
+import { EPOCH_MS } from '../life.ts'
 import { lineFor } from '../module.ts'
 import { realLock } from '../real-lock.ts'
 import type { RealLock } from '../real-lock.ts'
@@ -52,6 +53,13 @@ const searchAge = (lock: RealLock, grantMs: number, forMs: number): number | und
   return roundestIn(early - grantMs, late + forMs)
 }
 
+/** Whether a row of the first hold is taken over at this age because the next due time has come, and not because it has a lease. */
+const isNextDueTime = ({ periodMs }: RealLock, ageMs: number, promptMs: number): boolean => {
+  if (periodMs === undefined) return false
+  const nextMs = periodMs - (EPOCH_MS % periodMs)
+  return Math.abs(ageMs - nextMs) <= nextMs * (PRECISION - 1) + promptMs
+}
+
 /**
  * The row with its lease.
  *
@@ -79,6 +87,8 @@ export const withLease = (
     return leased(aheadMs)
   if (!isTakenOver(plain, LEASE_MAX_MS, PATIENCE_MS)) return leased(Infinity)
   const ageMs = searchAge(plain, grantMs, promptMs)
+  if (ageMs !== undefined && isNextDueTime(lock, ageMs, promptMs))
+    return { place: plain.place, leaseMs: Infinity }
   if (ageMs !== undefined) return leased(ageMs)
   // A timer removes the rows whose date has passed.
   if (aheadMs > 0) return leased(aheadMs)

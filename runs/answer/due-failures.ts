@@ -1,0 +1,88 @@
+/** Why work that was due was done twice, or by nobody. */
+
+import type { Witness } from '#checkers'
+import { isClient } from '../plan/lock-setup.ts'
+import { reachOf } from '../run/fault-reach.ts'
+import { endingBy, isDefect } from './endings.ts'
+import type { Ending } from './endings.ts'
+import type { FaultSpan } from './hindrances.ts'
+import { holdRecordsAt, isGranted } from './hold-records.ts'
+import { hasWrongClock } from './lost-grant.ts'
+import type { FailedRun } from './lost-grant.ts'
+
+/** A run with due times. */
+export interface DueRun extends FailedRun {
+  readonly everyMs: number
+  /** Whether each due time is granted on its own. */
+  readonly isPerDueTime: boolean
+}
+
+/** The due times for which these holds asked, or which had come when they got the lock. */
+export const dueTimesOfHolds = (
+  { facts }: FailedRun,
+  holds: readonly string[],
+): readonly number[] =>
+  facts.flatMap((one) =>
+    'dueMs' in one && 'hold' in one && holds.includes(one.hold) ? [one.dueMs] : [],
+  )
+
+/** When the last request that a fault has held up arrives. A client that stays down sends none. */
+const lastEffectMs = ({ fault, fromMs, toMs }: FaultSpan): number => {
+  const isOfProcess = fault.kind === 'stop' || (fault.kind === 'crash' && isClient(fault.node))
+  if (isOfProcess) return toMs === Infinity ? fromMs : toMs
+  return fault.kind === 'clock' ? Infinity : toMs + (reachOf(fault)?.lingersMs ?? 0)
+}
+
+/** Whether a fault may explain what happened in a period. */
+const isDisturbed = (run: DueRun, fromMs: number, toMs: number): boolean =>
+  hasWrongClock(run, toMs) ||
+  run.spans.some((span) => span.fromMs <= toMs && lastEffectMs(span) >= fromMs)
+
+/** A client finds a broken connection only when it next asks, and its pool may have a second one. */
+const PERIODS_TO_RECOVER = 2
+
+/**
+ * Why two holds did the work for one due time. `overlap` is how the first of them ended, if they worked at the same time: it may name a
+ * defect of the lock itself.
+ */
+export const whyTwice = (run: DueRun, holds: readonly string[], overlap?: Ending): Ending => {
+  const records = holdRecordsAt(run.facts, Infinity)
+  const [first, second] = holds.flatMap((name) => records.get(name) ?? [])
+  if (first === undefined || second === undefined) return endingBy('repeated')
+  const isOfLock = !run.isPerDueTime || overlap?.way === 'never-had-it'
+  if (overlap !== undefined && isDefect(overlap.name) && isOfLock) return overlap
+  const [fromMs, toMs] = [Math.min(first.askedMs, second.askedMs), second.releasingMs ?? Infinity]
+  // After a lease, or a period, no client may rely on what it knew before the fault.
+  const recoveryMs = Math.min(run.nature.leaseMs, run.everyMs)
+  if (isDisturbed(run, fromMs - recoveryMs, toMs)) return endingBy('repeated')
+  return endingBy(run.isPerDueTime ? 'due-time-shared' : 'ends-too-soon', { client: first.client })
+}
+
+/** From the first client that had a due time to the last refusal for it. An attempt that never returned has no end. */
+const turnsOf = ({ facts }: FailedRun, dueMs: number) => {
+  const own = facts.filter((one) => 'dueMs' in one && one.dueMs === dueMs)
+  const refusals = new Map(
+    facts.flatMap((one) => (one.kind === 'denied' ? [[one.hold, one.atMs] as const] : [])),
+  )
+  const times = own.map((one) => ('hold' in one ? (refusals.get(one.hold) ?? Infinity) : one.atMs))
+  return { fromMs: own[0]?.atMs ?? 0, toMs: Math.max(0, ...times) }
+}
+
+/** Why nobody began the work for the last due time in these events. */
+export const whyMissed = (run: DueRun, { events }: Witness): Ending => {
+  const refused = events.flatMap((one) => (one.kind === 'denied' ? [one.hold] : []))
+  const named = events.flatMap((one) => ('dueMs' in one ? [one.dueMs] : []))
+  const dueMs = dueTimesOfHolds(run, refused)[0] ?? named.at(-1) ?? Infinity
+  const { fromMs, toMs } = turnsOf(run, dueMs)
+  const { leaseMs, carrier } = run.nature
+  const blocker = [...holdRecordsAt(run.facts, fromMs).values()].find(
+    (hold) => isGranted(hold) && dueTimesOfHolds(run, [hold.name]).every((ms) => ms < dueMs),
+  )
+  const canOutlast = carrier !== 'connection' && leaseMs >= run.everyMs && !run.isPerDueTime
+  if (blocker !== undefined && canOutlast && !hasWrongClock(run, toMs)) {
+    return endingBy('outlasts-period', { client: blocker.client })
+  }
+  const isLeftByFault = blocker !== undefined && carrier === 'connection' && run.spans.length > 0
+  const sinceMs = fromMs - PERIODS_TO_RECOVER * run.everyMs
+  return endingBy(isLeftByFault || isDisturbed(run, sinceMs, toMs) ? 'missed' : 'all-refused')
+}
