@@ -42,13 +42,13 @@ export const laravelScheduler = defineAlgorithm({
   needs: { redis: 1 },
   scales: 'redis',
   parameters: {
-    withoutOverlapping: flag(true, 'skip the task while an earlier run of it has its key'),
-    expiresAtMs: duration(MINUTES_OF_DAY * MINUTE_MS, 'TTL of the key of the task'),
     exists: oneOf(
       ['take', 'read'],
       'take',
-      'how the filter looks for that key: by taking it, or with GET, as #50330 proposes',
+      'how the filter looks for the key of the task: by taking it, or with GET, as #50330 proposes',
     ),
+    withoutOverlapping: flag(true, 'skip the task while an earlier run of it has its key'),
+    expiresAtMs: duration(MINUTES_OF_DAY * MINUTE_MS, 'TTL of the key of the task'),
   },
   due: { everyMs: MINUTE_MS },
   gives: ({ withoutOverlapping }) => ({

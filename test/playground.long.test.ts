@@ -99,6 +99,15 @@ describePages('the playground', (pages) => {
     await showsRun(page, hash)
   })
 
+  it('gives a lock due times with a switch, and shows the work that ran twice', async () => {
+    const page = await open('#lock=shedlock&scenario=gc-pause&seed=1')
+    expect(await page.locator('line.due').count()).toBe(0)
+    await page.getByLabel('Work is due at certain times').click()
+    await page.locator('h1', { hasText: 'both did the work that was due' }).waitFor()
+    await page.getByText('Client 2 asked 33 s after each due time').waitFor()
+    expect(await page.locator('line.due').count()).toBe(6)
+  })
+
   it('shows the same run as Node for an address, after Back and Forward too', async () => {
     const locks = ['redlock', 'zk-sequential', 'etcd-mutex', 'two-phase-commit']
     const drawn = locks.map((name, seed) => drawPlan(algorithmNamed(name), seed + 7))

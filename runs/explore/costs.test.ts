@@ -6,6 +6,14 @@ import { costsOf } from './costs.ts'
 
 const costs = (name: string) => costsOf(algorithmNamed(name))
 
+it('a scheduler is measured at its due times', () => {
+  expect(costs('redbeat')).toMatchObject({
+    releaseRequests: 0,
+    takeOverMs: expect.closeTo(60_050, -2),
+  })
+  expect(costs('laravel-scheduler').takeOverMs).toBeGreaterThanOrEqual(86_400_000)
+})
+
 describe('the time to take over after the death of a holder', () => {
   it('is that of a lease, however its holder died, where only a lease frees the lock', () => {
     const { takeOverMs, takeOverSilentMs } = costs('redis-set-px')

@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { FactEvent } from '#sim'
+import { dueEndMs, neededDue } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
@@ -35,9 +36,20 @@ export interface LockCosts {
 const ROUNDS = 4
 const CROWD = 10
 
+type Input = Omit<PlanInput, 'format' | 'algorithm'>
+
+/** A scheduler is measured with one attempt for each due time, and with time for all of them. */
+const onceEach = (algorithm: AnyAlgorithm, input: Input): Input => {
+  const due = neededDue(algorithm)
+  if (due === undefined) return input
+  const { everyMs } = due
+  const horizonMs = dueEndMs(algorithm, due, (input.rounds ?? 1) + 1)
+  return { ...input, workload: { ...input.workload, due: { everyMs } }, horizonMs }
+}
+
 const runOf = (
   algorithm: AnyAlgorithm,
-  input: Omit<PlanInput, 'format' | 'algorithm'>,
+  input: Input,
   fact: (event: FactEvent) => void = () => undefined,
 ): RunResult =>
   run(
@@ -45,7 +57,7 @@ const runOf = (
       format: PLAN_FORMAT,
       algorithm: referenceOf(algorithm),
       network: { latencyMs: { minMs: 1, maxMs: 1 } },
-      ...input,
+      ...onceEach(algorithm, input),
     }),
     { algorithm, fact },
   )
@@ -53,11 +65,39 @@ const runOf = (
 const per = (amount: number, count: number): number =>
   count === 0 ? 0 : Math.round((10 * amount) / count) / 10
 
+/** The second client of a scheduler asks this much later than the first. */
+const LATE_MS = 50
+
+/** For a scheduler, the next client gets the lock at a due time. */
+const takeOverOfDueWork = (
+  algorithm: AnyAlgorithm,
+  leaseMs: number,
+  everyMs: number,
+  silent: boolean,
+): number | undefined => {
+  let crashedMs = Infinity
+  let takeOverMs: number | undefined
+  const input: Input = {
+    rounds: Math.ceil(leaseMs / everyMs) + ROUNDS,
+    workload: { startMs: [0, LATE_MS] },
+    faults: [
+      { kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' }, silent },
+    ],
+  }
+  runOf(algorithm, input, ({ kind, atMs }) => {
+    if (kind === 'crashed') crashedMs = atMs
+    else if (kind === 'granted' && atMs > crashedMs) takeOverMs ??= atMs - crashedMs
+  })
+  return takeOverMs
+}
+
 const takeOver = (
   algorithm: AnyAlgorithm,
   leaseMs: number,
   silent: boolean,
 ): number | undefined => {
+  const due = neededDue(algorithm)
+  if (due !== undefined) return takeOverOfDueWork(algorithm, leaseMs, due.everyMs, silent)
   const { verdicts } = runOf(algorithm, {
     workload: { startMs: [0, leaseMs / 20], workMs: leaseMs / 2, retryMs: leaseMs / 100 },
     horizonMs: leaseMs * 11,

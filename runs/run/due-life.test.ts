@@ -88,6 +88,17 @@ describe('a client with due times', () => {
     ])
   })
 
+  it('has no due times while it is down', () => {
+    const { once } = ran({
+      rounds: 3,
+      faults: [
+        { kind: 'stop', node: 'client-1', at: 1_000 },
+        { kind: 'crash', node: 'client-2', at: 1_000, forMs: 60_000 },
+      ],
+    })
+    expect(once?.measures).toMatchObject({ dueTimes: 1, missed: 0 })
+  })
+
   it('catches up after a restart only if it asks again', () => {
     const faults = [{ kind: 'crash', node: 'client-1', at: 9_000, forMs: 3_000 }] as const
     expect(alone({ faults: [...faults] })).toEqual([
@@ -121,6 +132,32 @@ describe('a client with due times', () => {
     expect([verdictOf('until-done'), verdictOf('always')]).toEqual(['held', 'violated'])
   })
 })
+
+describe.each(['no-lock', 'shedlock', 'redbeat', 'laravel-scheduler'])(
+  'once in drawn runs of %s',
+  (name) => {
+    it('agrees with a count of the completed holds for each due time', () => {
+      const wrong = Array.from({ length: 60 }, (_, seed) => seed).filter((seed) => {
+        const facts: FactEvent[] = []
+        const plan = drawPlan(algorithmNamed(name), seed, { due: { everyMs: 60_000 } })
+        const { verdicts } = run(plan, { fact: (event) => facts.push(event) })
+        const { twice = 0 } = verdicts.find(({ guarantee }) => guarantee === 'once')?.measures ?? {}
+        const ofHold = (hold: string) => facts.filter((one) => 'hold' in one && one.hold === hold)
+        // For each completed hold: the due time that it asked for, and the one at its grant.
+        const times = facts
+          .flatMap((one) => (one.kind === 'releasing' ? [ofHold(one.hold)] : []))
+          .filter((own) => own.some(({ kind }) => kind === 'store-written'))
+          .map((own) => own.flatMap((one) => ('dueMs' in one ? [one.dueMs] : [])))
+        const repeats = (some: typeof times) => some.length - new Set(some.map(([ms]) => ms)).size
+        return (
+          twice < repeats(times.filter(([asked, granted]) => asked === granted)) ||
+          twice > repeats(times)
+        )
+      })
+      expect(wrong).toEqual([])
+    })
+  },
+)
 
 describe('the exit code', () => {
   it('is 1 if work is done twice, although the lock does not document once', () => {

@@ -47,7 +47,7 @@ class DueTimer {
     this.isOver = this.nextMs > this.lastMs
     const { incarnation } = node
     const alarm = world.alarm(node, 'wall', () => {
-      if (node.incarnation !== incarnation) return
+      if (!node.up || node.incarnation !== incarnation) return
       this.ring()
       if (!this.isOver) alarm.set(this.nextMs)
     })
@@ -132,6 +132,7 @@ export function* dueLife(shared: Shared, table: Timetable, member: ClientState):
   const { node } = member
   const timer = new DueTimer(shared, table, member)
   const client = yield* opened(shared, member)
+  rest(node)
   const isFinished = (): boolean => timer.isLast && timer.pendingMs === undefined
   while (!isFinished() && !node.isStopping) {
     const dueMs = timer.pendingMs

@@ -68,15 +68,16 @@ export const decides = (lock: Claims, guarantee: string, asked?: string): boolea
   isClaimed(lock, guarantee) ||
   (lock.claims.length === 0 && NEEDED_WITHOUT_CLAIMS.includes(guarantee))
 
+const lacksDueTimes = ({ guarantee, verdict }: Judged): boolean =>
+  guarantee === 'once' && verdict === 'not offered'
+
 /** The same for a verdict. Without due times `once` is not offered, and decides nothing. */
 export const decidesWith = (
   lock: Claims,
   { guarantee, verdict }: Judged,
   asked?: string,
 ): boolean =>
-  guarantee === 'once' && verdict === 'not offered'
-    ? guarantee === asked
-    : decides(lock, guarantee, asked)
+  lacksDueTimes({ guarantee, verdict }) ? guarantee === asked : decides(lock, guarantee, asked)
 
 /** Whether only runs made for this guarantee test it. */
 const isOccasional = (guarantee: string): boolean =>
@@ -109,7 +110,10 @@ export const weigh = <One extends Judged>(
     undocumented: violated.filter(({ guarantee }) => !decides(lock, guarantee, asked)),
     whyInconclusive: verdicts
       .filter((one) => isDoubtful(lock, one, asked))
-      .map(({ guarantee, verdict }) => `${guarantee} is ${verdict}`),
+      .map(
+        (one) =>
+          `${one.guarantee} is ${one.verdict}${lacksDueTimes(one) ? ' without due times (--due)' : ''}`,
+      ),
   }
 }
 

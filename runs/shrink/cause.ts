@@ -50,6 +50,18 @@ const workWords = (
       ]
 }
 
+/** Timers that fire up to this long after a due time are normal. */
+const USUAL_LATE_MS = 1_000
+
+const lateWords = ({ clients, workload: { due, startMs } }: Plan): readonly string[] =>
+  startMs
+    .slice(0, clients)
+    .flatMap((ms, index) =>
+      due === undefined || ms <= USUAL_LATE_MS
+        ? []
+        : [`client-${index + 1} asked ${spokenDuration(ms)} after each due time`],
+    )
+
 const serviceWords = ({ services }: Plan): readonly string[] =>
   Object.entries(services).flatMap(([service, options]) =>
     Object.entries(options).map(([name, value]) => `${service} ran with ${name} = ${value}`),
@@ -132,6 +144,7 @@ const clausesOf = (
 ): CauseAndHarm => ({
   wrong: [
     ...clockWords(plan),
+    ...lateWords(plan),
     ...serviceWords(plan),
     ...workWords(plan, limits),
     ...withoutRepetition(faults, (fault) => wordsOf(fault, limits.leaseMs)),

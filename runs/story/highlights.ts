@@ -40,19 +40,27 @@ const isSignalToOthers = ({ fault, affected = [] }: Row, { nodes }: Clash): bool
   faults[fault]?.isSignal === true &&
   !affected.some((node) => nodes.includes(node))
 
+/** The last row that can explain a clash. What never happens has no last event, so later faults may be the reason: for missed work, up to the next due time. */
+const lastRowOf = (
+  rows: readonly Row[],
+  { guarantee }: Clash,
+  clashing: readonly number[],
+  isMissed: boolean,
+): number => {
+  const last = clashing.at(-1) ?? rows.length
+  if (!isMissed) return isLiveness(guarantee) ? rows.length : last
+  const next = rows.findIndex(({ kind }, at) => kind === 'due' && at > last)
+  return next < 0 ? rows.length : next
+}
+
 const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
   const clashing = clashingRows(rows, clash)
-  // What never happens has no last event: later faults may be the reason.
   const isMissed = clashing.some((index) => rows[index]?.kind === 'due')
-  const lastOfMiss = rows.findIndex(
-    ({ kind }, at) => kind === 'due' && at > (clashing.at(-1) ?? 0) && rows[at - 1]?.kind !== 'due',
+  const last = lastRowOf(rows, clash, clashing, isMissed)
+  // The grant that stood when work was due, and those that failed attempts got.
+  const standing = rows.findLastIndex(
+    ({ kind }, at) => kind === 'service-granted' && at < (clashing[0] ?? 0),
   )
-  const last =
-    isMissed && lastOfMiss >= 0
-      ? lastOfMiss
-      : isMissed || isLiveness(clash.guarantee)
-        ? rows.length
-        : (clashing.at(-1) ?? rows.length)
   const isAbout = ({ actor, client = actor }: Row): boolean => clash.nodes.includes(client)
   /** Whether this client takes the lock once more before the violation. */
   const isRepeated = ({ actor }: Row, index: number): boolean =>
@@ -66,8 +74,9 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
     if (index > last) return isOneOf(['store-refused'], row) ? 2 : undefined
     if (isSignalToOthers(row, clash)) return 4
     if (row.tone === 'fault') return rankOfFault(row)
-    if (isMissed && (row.kind === 'service-granted' || row.kind === 'request-sent'))
-      return row.kind === 'request-sent' ? 5 : 3
+    if (isMissed && row.kind === 'service-granted' && index >= standing) return 3
+    if (clash.guarantee === 'once' && !isMissed && row.kind === 'service-revoked' && isAbout(row))
+      return 2
     if (!isAbout(row)) return undefined
     if (isOneOf(['lost', 'service-revoked', 'service-prolonged'], row)) return 2
     if (isOneOf(TURNS, row)) return row.kind === 'granted' && isRepeated(row, index) ? 3 : 2

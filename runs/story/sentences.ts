@@ -226,7 +226,10 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
         ? undefined
         : { ...its(node, `process ends: ${event.why}`), tone: 'fault' }
     case 'due':
-      return { ...its(node, `clock reaches the due time ${numeral(event.dueMs)}`), tone: 'quiet' }
+      return {
+        ...its(node, `clock reaches the due time ${numeral(event.dueMs)} ms`),
+        tone: 'quiet',
+      }
     case 'withdrew':
       return { ...does(node, 'takes no more work'), tone: 'quiet' }
     case 'restarted':

@@ -5,6 +5,7 @@ import { runsRealCode } from '#algorithms'
 import { isMiss } from '../../runs/answer/endings.ts'
 import { runCampaign } from '../../runs/explore/campaign.ts'
 import { adviceText } from '../../runs/story/advice.ts'
+import { shared } from '../helpers/share.ts'
 import { answerOf, lockNamed } from './answer-of.ts'
 import { SCHEDULER_TRUTH } from './scheduler-truth.ts'
 
@@ -18,34 +19,37 @@ const cases = SCHEDULER_TRUTH.map((truth) => ({
   ),
 }))
 
-describe.each(cases)('the scheduler $title', ({ lock: name, parameters = {}, ...truth }) => {
-  it(`${truth.needsNoFault ? 'violates' : 'holds'} once without any fault`, async () => {
-    const lock = await lockNamed(name)
-    const { guarantees } = runCampaign(lock, { under: 'none', parameters }, { from: 0, to: 200 })
-    const { held = 0, violated = 0 } = guarantees.once?.counts ?? {}
-    expect(violated > 0).toBe(truth.needsNoFault === true)
-    expect(held).toBeGreaterThan(0)
-    // Several misses in a row are a wait.
-    const waits = truth.mistake === 'misses-run' ? undefined : guarantees['deadlock-freedom']
-    expect(waits?.counts.violated).toBeUndefined()
-  })
-
-  it(`gets the answer: ${truth.mistake ?? 'no mistake'}`, async () => {
-    const lock = await lockNamed(name)
-    const { defects } = answerOf(lock, {
-      parameters,
-      runs: runsRealCode(lock) ? RUNS_OF_REAL_CODE : RUNS,
+describe.each(shared(cases))(
+  'the scheduler $title',
+  ({ lock: name, parameters = {}, ...truth }) => {
+    it(`${truth.needsNoFault ? 'violates' : 'holds'} once without any fault`, async () => {
+      const lock = await lockNamed(name)
+      const { guarantees } = runCampaign(lock, { under: 'none', parameters }, { from: 0, to: 200 })
+      const { held = 0, violated = 0 } = guarantees.once?.counts ?? {}
+      expect(violated > 0).toBe(truth.needsNoFault === true)
+      expect(held).toBeGreaterThan(0)
+      // Several misses in a row are a wait.
+      const waits = truth.mistake === 'misses-run' ? undefined : guarantees['deadlock-freedom']
+      expect(waits?.counts.violated).toBeUndefined()
     })
-    // ShedLock and Laravel also release locks that are not theirs, which `truth.ts` is about.
-    const own = defects.filter(
-      ({ guarantee }) => guarantee !== 'ownership' || name.includes('.mjs'),
-    )
-    const found = own.map(({ ending, repair }) => ({
-      mistake: isMiss(ending.name) ? 'misses-run' : ending.name,
-      fix: adviceText(repair, ''),
-    }))
-    const { mistake, fix = /./ } = truth
-    const expected = { mistake, fix: expect.stringMatching(fix) }
-    expect(found).toEqual(mistake ? [expected] : [])
-  })
-})
+
+    it(`gets the answer: ${truth.mistake ?? 'no mistake'}`, async () => {
+      const lock = await lockNamed(name)
+      const { defects } = answerOf(lock, {
+        parameters,
+        runs: runsRealCode(lock) ? RUNS_OF_REAL_CODE : RUNS,
+      })
+      // ShedLock and Laravel also release locks that are not theirs, which `truth.ts` is about.
+      const own = defects.filter(
+        ({ guarantee }) => guarantee !== 'ownership' || name.includes('.mjs'),
+      )
+      const found = own.map(({ ending, repair }) => ({
+        mistake: isMiss(ending.name) ? 'misses-run' : ending.name,
+        fix: adviceText(repair, ''),
+      }))
+      const { mistake, fix = /./ } = truth
+      const expected = { mistake, fix: expect.stringMatching(fix) }
+      expect(found).toEqual(mistake ? [expected] : [])
+    })
+  },
+)

@@ -271,7 +271,8 @@ export const TRUTH: readonly Truth[] = [
   {
     lock: 'shedlock',
     defects: 'ends-other',
-    limits: 'late clock',
+    also: 'runs-twice',
+    limits: 'late clock repeated missed',
     may: 'forgets failover cut-off stuck',
     fix: /new owner value for each acquire/,
   },

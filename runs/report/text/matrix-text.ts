@@ -147,6 +147,7 @@ const HARMS: { readonly [Guarantee in GuaranteeName]?: string } = {
   'exclusion/validity': 'two clients at once',
   'exclusion/effect': 'two clients at once',
   'deadlock-freedom': 'nobody gets in',
+  once: 'due work runs twice or not at all',
   agreement: 'participants disagree',
   blocking: 'participants are blocked',
 }

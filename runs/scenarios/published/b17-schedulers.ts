@@ -1,4 +1,4 @@
-/** Sequences of RedBeat and of Laravel's scheduler: work that is due every minute, and runs twice or not at all. */
+/** Sequences of RedBeat and of Laravel's scheduler: work that is due every minute or two, and runs twice or not at all. */
 
 import { defineSequences } from './sequence.ts'
 import type { SequencePlan } from './sequence.ts'
@@ -18,7 +18,7 @@ const twoBeats = (
   rounds: 3,
   network: ONE_MS,
   parameters,
-  workload: { retryMs: 5_000, due: { everyMs: MINUTE_MS, asks: 'always' } },
+  workload: { retryMs: 5_000, due: { everyMs: 2 * MINUTE_MS, asks: 'always' } },
   faults,
   horizonMs: HORIZON_MS,
 })
