@@ -179,13 +179,17 @@ const findChances = (
     )
   }
   const all = [...diaries]
+  // Most due times have a hold that can count for no other one.
+  const served = new Set(
+    [...works.values()].flatMap(({ firstMs, lastMs }) => (firstMs === lastMs ? [firstMs] : [])),
+  )
   const chances = new Map<number, Turn>()
   const open = new Set<number>()
   for (const turn of all.flatMap(([, { turns }]) => turns)) {
     const { dueMs } = turn.due
     if (chances.has(dueMs)) continue
     if (!all.every(([client, diary]) => hasPassed(client, diary, dueMs))) open.add(dueMs)
-    else if (wasAble(turn)) chances.set(dueMs, turn)
+    else if (!served.has(dueMs) && wasAble(turn)) chances.set(dueMs, turn)
   }
   return { chances, open }
 }
@@ -272,9 +276,11 @@ const checkOnce = (
   if (end.why !== 'finished' && [...open].some((dueMs) => !done.has(dueMs))) {
     return inconclusive(`${evidence}; work was still due when the run was cut off`, measures)
   }
-  return [...done.keys()].some((dueMs) => (clientsAt.get(dueMs)?.size ?? 0) > 1)
+  const isShared = ({ firstMs }: Work): boolean => (clientsAt.get(firstMs)?.size ?? 0) > 1
+  if (done.size === 0) return untested(`${evidence}; no work was completed`, measures)
+  return begun.some(isShared)
     ? held(evidence, measures)
-    : untested(`${evidence}; no work was done that was due for two clients`, measures)
+    : untested(`${evidence}; no work was begun that was due for two clients`, measures)
 }
 
 /**
