@@ -34,7 +34,7 @@ export const laravelScheduler = defineAlgorithm({
     'Filter: skip the task if its key exists. To find that out, take the key and release it at once.',
     'onOneServer: SET NX a key that names the hour and the minute, for one hour. It is never deleted.',
     'withoutOverlapping: SET NX the key of the task, for 24 hours. If that fails, skip the task.',
-    'Release: delete the key of the task, whoever owns it.',
+    'Release: delete the key of the task, without comparing its owner.',
   ],
   useWhen:
     'For tasks that can wait for their next due time. With withoutOverlapping, choose an expiry below the time between two runs, and expect a run to be skipped now and then, even without any fault.',

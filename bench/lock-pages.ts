@@ -97,7 +97,8 @@ const overview = (): string =>
     'Locks',
     `Every lock has a page with its sources, documented guarantees, parameters and violations. Set a parameter with \`--set name=value\`, or
 under \`parameters\` in a [plan](../plans.md). A run fails if a lock violates a guarantee that it documents, or \`exclusion/effect\`, which
-every user of a lock needs. For a commit protocol, each client of a plan is a coordinator and each round a transaction; every user needs
+every user of a lock needs, or \`once\` if [work is due](../schedulers.md).
+For a commit protocol, each client of a plan is a coordinator and each round a transaction; every user needs
 its \`agreement\`, and its participants are a [service](services.md#participant).`,
     [matrixOverview(recordedRows(), (lock) => `locks/${lock}.md`)],
   )

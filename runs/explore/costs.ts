@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { FactEvent } from '#sim'
-import { dueEndMs, neededDue } from '../plan/due.ts'
+import { dueEndMs, neededDue, OTHERS_LATE_MS } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
@@ -65,9 +65,6 @@ const runOf = (
 const per = (amount: number, count: number): number =>
   count === 0 ? 0 : Math.round((10 * amount) / count) / 10
 
-/** The second client of a scheduler asks this much later than the first. */
-const LATE_MS = 50
-
 /** For a scheduler, the next client gets the lock at a due time. */
 const takeOverOfDueWork = (
   algorithm: AnyAlgorithm,
@@ -79,7 +76,7 @@ const takeOverOfDueWork = (
   let takeOverMs: number | undefined
   const input: Input = {
     rounds: Math.ceil(leaseMs / everyMs) + ROUNDS,
-    workload: { startMs: [0, LATE_MS] },
+    workload: { startMs: [0, OTHERS_LATE_MS] },
     faults: [
       { kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' }, silent },
     ],

@@ -30,7 +30,7 @@ export const whyNoDue = (algorithm: AnyAlgorithm): string | undefined => {
 
 /** The first due time from 0 on, by a wall clock. */
 export const firstDueMs = (algorithm: AnyAlgorithm, { everyMs }: Due): number => {
-  const epochMs = (isLock(algorithm) && algorithm.epochMs) || 0
+  const epochMs = isLock(algorithm) ? (algorithm.epochMs ?? 0) : 0
   return (everyMs - (epochMs % everyMs)) % everyMs
 }
 
@@ -44,6 +44,9 @@ export const scaledToPeriod = (setup: LockSetup, { everyMs }: Due): LockSetup =>
   leaseMs: Math.min(setup.leaseMs, everyMs),
   holdMaxMs: setup.holdMaxMs === Infinity ? Infinity : Math.min(setup.holdMaxMs, everyMs),
 })
+
+/** In a plan that is not drawn, other clients ask this much later than client-1, so that it gets the lock first. */
+export const OTHERS_LATE_MS = 50
 
 /** Clients that ask again do so at most this often in a period, so that a nightly job needs no more events than another. */
 const ASKS_PER_PERIOD = 12

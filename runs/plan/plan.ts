@@ -59,7 +59,8 @@ export const dueSchema = v.strictObject(
     /** How a client asks: "once" for each due time (the default), again "until-done" by any client, or "always". */
     asks: v.optional(v.picklist(ASKS, '"once", "until-done" or "always"')),
   },
-  'an object such as { everyMs: 60000 }',
+  ({ expected }) =>
+    expected === 'Object' ? 'an object such as { everyMs: 60000 }' : 'a whole number of ms',
 )
 
 const fault = v.variant(

@@ -80,14 +80,16 @@ class DueTimer {
   }
 }
 
+/** A client with its timer, for one life of its process. */
+interface DueClient {
+  readonly shared: Shared
+  readonly table: Timetable
+  readonly client: OpenClient
+  readonly timer: DueTimer
+}
+
 /** One attempt for a due time, with its work. */
-function* attempt(
-  shared: Shared,
-  table: Timetable,
-  client: OpenClient,
-  timer: DueTimer,
-  dueMs: number,
-): Process {
+function* attempt({ shared, table, client, timer }: DueClient, dueMs: number): Process {
   const { member, me } = client
   const hold = yield* askForLock(member, dueMs)
   const acquiring = checkedGenerator('acquire', shared.algorithm.acquire(me, shared.parameters))
@@ -104,13 +106,8 @@ function* attempt(
 }
 
 /** Asks for the lock for one due time: once, or again until its work is done or its period is over. */
-function* takeTurn(
-  shared: Shared,
-  table: Timetable,
-  client: OpenClient,
-  timer: DueTimer,
-  dueMs: number,
-): Process {
+function* takeTurn(scheduled: DueClient, dueMs: number): Process {
+  const { shared, table, client, timer } = scheduled
   const { member } = client
   const { asks = 'once', everyMs, done } = table
   const isOn = (): boolean =>
@@ -119,7 +116,7 @@ function* takeTurn(
   Object.assign(client.me, { due: { atMs: dueMs, everyMs } })
   while (!member.node.isStopping) {
     member.node.isWorking = true
-    yield* attempt(shared, table, client, timer, dueMs)
+    yield* attempt(scheduled, dueMs)
     rest(member.node)
     if (asks === 'once' || !isOn()) return
     yield* receive(timer.inbox, retryDelay(shared, member))
@@ -138,7 +135,7 @@ export function* dueLife(shared: Shared, table: Timetable, member: ClientState):
     const dueMs = timer.pendingMs
     timer.pendingMs = undefined
     if (dueMs === undefined) yield* receive(timer.inbox)
-    else yield* takeTurn(shared, table, client, timer, dueMs)
+    else yield* takeTurn({ shared, table, client, timer }, dueMs)
   }
   yield* leave(node, isFinished())
 }

@@ -4,7 +4,7 @@ import { isJobQueue, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import { WORKERS_NETWORK, WORKERS_START_MS } from '../plan/worker-plan.ts'
 import { withMoreWork } from '../plan/defaults.ts'
-import { neededDue, scaledToPeriod, whyNoDue, withDue } from '../plan/due.ts'
+import { neededDue, OTHERS_LATE_MS, scaledToPeriod, whyNoDue, withDue } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { entryNamed } from '../plan/names.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
@@ -104,15 +104,13 @@ const withWorkers = (plan: ScenarioPlan): ScenarioPlan => {
   return { network: WORKERS_NETWORK, ...plan, workload: { ...plan.workload, startMs } }
 }
 
-/** The other clients ask this much later than client-1, at most, so that it gets the lock first. */
-const LATE_MS = 50
 /** The due time with the fault, and two for its consequences. */
 const DUE_ROUNDS = 3
 
 /** The same timeline for work that is due at certain times. */
 const withDueTimes = (plan: Plan, algorithm: AnyAlgorithm, due: Due): Plan => {
   const { rounds, workload } = plan
-  const startMs = workload.startMs.map((ms) => Math.min(ms, LATE_MS))
+  const startMs = workload.startMs.map((ms) => Math.min(ms, OTHERS_LATE_MS))
   const timed = {
     ...plan,
     rounds: Math.max(rounds, DUE_ROUNDS),
