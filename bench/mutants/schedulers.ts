@@ -43,6 +43,6 @@ export const schedulerMutants: readonly AnyMutant[] = [
     file: 'runs/run/due-life.ts',
     find: "asks === 'once' || !isOn()",
     replace: '!isOn()',
-    probe: { sequence: 'B17.3' },
+    probe: { sequence: 'B13.7' },
   },
 ]
