@@ -334,6 +334,14 @@ describe('locksim show', () => {
     },
   )
 
+  it('judges work that is due as the run did', async () => {
+    const path = join(folder, 'due.jsonl')
+    const ran = await locksim(`run shedlock --sequence B13.6 --full --trace ${path}`)
+    const shown = await locksim(`show ${path} --full`)
+    expect(shown.out).toMatch(/✗ once .*violated/)
+    expect(shown.out.split('again:')[0]).toBe(ran.out.replace(' (tried)', '').split('again:')[0])
+  })
+
   it('says how to run a plan that was given in place of a trace', async () => {
     const path = join(folder, 'plan-not-trace.json')
     await locksim(`run redlock --scenario calm --save ${path}`)

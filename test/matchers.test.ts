@@ -125,6 +125,15 @@ describe('toHold', () => {
     expect(unwrapped(other)).toContain('from seed 9000')
   })
 
+  slow('gives due times to a lock that is no scheduler', () => {
+    const options = { under: [], runs: RUNS, due: { everyMs: 60_000 } }
+    const message = said(() => expect(myLock).toHold('once', options))
+    expect(unwrapped(message)).toContain('both did the work that was due')
+    expect(repeatOf(message)).toContain('"due":{"everyMs":60000}')
+    expect(algorithmNamed('laravel-scheduler')).toHold('once', options)
+    expect(myLock).not.toBeNoWorseThan(algorithmNamed('laravel-scheduler'), options)
+  })
+
   slow('passes behind not only for a guarantee that was violated', () => {
     expect(myLock).not.toHold('exclusion/effect', { under: ['pause'] })
     const message = said(() =>

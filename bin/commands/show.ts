@@ -10,6 +10,7 @@ import { eventList } from '../../runs/report/text/event-lines.ts'
 import { runBrief } from '../../runs/report/text/run-brief.ts'
 import { runReport } from '../../runs/report/text/run-report.ts'
 import { runTimeline } from '../../runs/report/text/timeline.ts'
+import { setupIn } from '../../runs/run/setup.ts'
 import { loadWarily } from '../../runs/sandbox/threads/load-warily.ts'
 import { storyOf } from '../../runs/story/story.ts'
 import { defineCommand } from '../command.ts'
@@ -46,8 +47,8 @@ export const command = defineCommand<{
     const { needsLock, plan: saved } = readFirstLine(path)
     if (needsLock) await loadWarily([saved.algorithm], { trust })
     const trace = readTrace(path)
-    const { plan, events, end, lock, nodes, fencing } = trace
-    const result = { ...end, ...judgeTrace(trace), plan, setup: { lock, nodes, fencing } }
+    const { plan, events, end, lock } = trace
+    const result = { ...end, ...judgeTrace(trace), plan, setup: setupIn(trace) }
     const repeat = commandLine(['replay', path])
     const html = await htmlWanted(page, lock.name)
     const place =

@@ -22,7 +22,7 @@ import { linesOf } from './read-text.ts'
 import { CHUNK_CHARACTERS, draftOf, fileError, writeAll } from './text-file.ts'
 import { endOf, eventLine, readEvent, TRACE_FORMAT, traceEnd, traceHeader } from '../run/trace.ts'
 import type { TraceEnd } from '../run/trace.ts'
-import { setupOf } from '../run/setup.ts'
+import { setupIn, setupOf } from '../run/setup.ts'
 import type { RunSetup } from '../run/setup.ts'
 import { VERSION } from './version.ts'
 
@@ -161,8 +161,8 @@ const firstLine = (path: string, text: string | undefined): FirstLine => {
     return { locksim, plan: read, setup: () => setupOf(resolvePlan(read)), needsLock: true }
   }
   const header = readBySchema(traceHeader, upToDate(where, value, TRACE_FORMAT), options)
-  const { locksim, plan, lock, nodes, fencing } = header
-  return { locksim, plan: planOf(plan), setup: () => ({ lock, nodes, fencing }), needsLock: false }
+  const { locksim, plan } = header
+  return { locksim, plan: planOf(plan), setup: () => setupIn(header), needsLock: false }
 }
 
 /** Reads the first line of a trace, and whether its lock must be loaded before the others can be read. */

@@ -60,6 +60,9 @@ const schema = v.object(SETUP)
 
 export type RunSetup = ReadonlyDeep<v.InferOutput<typeof schema>>
 
+/** The fields of a setup among others, such as those of a trace. */
+export const setupIn = (whole: RunSetup): RunSetup => v.parse(schema, whole)
+
 /** A commit protocol gives no grants. */
 const NO_GRANTS: Gives = { token: false, validity: false }
 
