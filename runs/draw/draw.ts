@@ -177,7 +177,7 @@ export const planDrawer = (
       ...(fencing === undefined ? {} : { store: { fencing } }),
       ...drawLimits(stream, setup, shape),
     })
-    return onStatedServers(due ? drawDuePlan(ofDue, plan, algorithm, due) : plan, stated)
+    return onStatedServers(due ? drawDuePlan(ofDue, plan, setup, due) : plan, stated)
   }
 }
 

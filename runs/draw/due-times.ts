@@ -3,7 +3,7 @@
 import type { AnyAlgorithm, Due } from '#algorithms'
 import { pickMs, pickOne } from '#sim'
 import type { Stream } from '#sim'
-import { declaredDue, neededDue, scaledToPeriod, withDue } from '../plan/due.ts'
+import { declaredDue, neededDue, scaledToPeriod, withDue, WORK_PERIODS_MAX } from '../plan/due.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 
@@ -29,27 +29,30 @@ const ROUNDS = [2, 3, 4, 5] as const
 /** Clients that ask again send more requests than those that wait for a release. */
 const TIMES_MORE_EVENTS = 3
 
+/** In one of so many plans the work is still going on at the next due time, if the lock lasts for two periods. */
+const OVERRUNS_ONE_IN = 8
+
+const drawOverrun = (stream: Stream, { holdMaxMs }: LockSetup, { everyMs }: Due): boolean =>
+  holdMaxMs >= 2 * everyMs && stream.pick(OVERRUNS_ONE_IN) === 0
+
 /** A drawn plan with these due times. */
-export const drawDuePlan = (
-  stream: Stream,
-  plan: Plan,
-  algorithm: AnyAlgorithm,
-  due: Due,
-): Plan => {
+export const drawDuePlan = (stream: Stream, plan: Plan, setup: LockSetup, due: Due): Plan => {
   const lateMs = Math.min(pickOne(stream, LATE_MS), LATE_PERIODS_MAX * due.everyMs)
   const clients = Math.max(2, plan.clients)
   const { workload, eventsMax, horizonMs, progressWithinMs } = plan
   const startMs = Array.from({ length: clients }, (_, index) =>
     index === 0 ? 0 : pickMs(stream, 0, lateMs),
   )
-  const workMs = stream.pick(3) === 0 ? Math.min(BRIEF_WORK_MS, workload.workMs) : workload.workMs
+  const usualMs = stream.pick(3) === 0 ? Math.min(BRIEF_WORK_MS, workload.workMs) : workload.workMs
+  const rounds = pickOne(stream, ROUNDS)
+  const workMs = drawOverrun(stream, setup, due) ? WORK_PERIODS_MAX * due.everyMs : usualMs
   const timed = {
     ...plan,
     clients,
-    rounds: pickOne(stream, ROUNDS),
+    rounds,
     workload: { ...workload, startMs, workMs },
     horizonMs: horizonMs + progressWithinMs,
     eventsMax: TIMES_MORE_EVENTS * eventsMax,
   }
-  return withDue(timed, algorithm, due)
+  return withDue(timed, setup.algorithm, due)
 }

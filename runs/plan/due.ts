@@ -51,7 +51,7 @@ export const OTHERS_LATE_MS = 50
 /** Clients that ask again do so at most this often in a period, so that a nightly job needs no more events than another. */
 const ASKS_PER_PERIOD = 12
 /** Work may reach into the next period, but no further. */
-const WORK_PERIODS_MAX = 1.5
+export const WORK_PERIODS_MAX = 1.5
 
 /** A plan that was made without due times, with them. Its faults count from the first one. */
 export const withDue = (plan: Plan, algorithm: AnyAlgorithm, due: Due): Plan => {

@@ -192,6 +192,15 @@ describe('plans', () => {
     expect(withDueTimes('shedlock')).toBeLessThan(30)
   })
 
+  it('have work that reaches into the next period, if the lock lasts that long', () => {
+    const everyMs = 10 * 60_000
+    const overruns = (name: string) =>
+      SEEDS.map((seed) => drawPlan(algorithmNamed(name), seed, { due: { everyMs } })).some(
+        ({ workload }) => workload.workMs > everyMs,
+      )
+    expect(['zk-ephemeral', 'redis-set-px'].map(overruns)).toEqual([true, false])
+  })
+
   it('without due times get those of a scheduler that needs them', () => {
     const { result } = ran({ algorithm: 'redbeat', workload: { due: undefined } })
     expect(result.setup.due).toMatchObject({ everyMs: 60_000, asks: 'always' })
