@@ -13,6 +13,7 @@ interface Where {
   readonly others: readonly string[]
   /** Whether it is a client. Without its servers no lock works for long. */
   readonly isClient: boolean
+  /** The stores that it uses in this run. A scheduler that is always refused uses none. */
   readonly stores: readonly string[]
 }
 
@@ -101,8 +102,8 @@ export const NEW_FAULTS: readonly NewFault[] = [
 
 const LEASE_FOR_EVER_MS = 10_000
 
-/** While a client works, or else while any client holds the lock. */
-const momentOf = ({ beliefs, operations, doubts, endMs }: Picture, node: string): At => {
+/** While a client works, or when it asks for work that is due, or else while any client holds the lock. */
+const momentOf = ({ beliefs, operations, doubts, endMs, setup }: Picture, node: string): At => {
   const read = operations.find(({ kind, client }) => kind === 'read' && client === node)
   const hold = beliefs.find((belief) => belief.hold === read?.hold)
   const next = operations.find(({ kind, hold: of }) => kind !== 'read' && of === read?.hold)
@@ -111,6 +112,8 @@ const momentOf = ({ beliefs, operations, doubts, endMs }: Picture, node: string)
     const afterMs = Math.floor((untilMs - read.atMs) / 2)
     return { node, event: 'read-returned', ...(afterMs > 0 ? { afterMs } : {}) }
   }
+  if (setup.due !== undefined && setup.nodes.clients.includes(node))
+    return { node, event: 'acquiring' }
   const { fromMs, toMs } = beliefs[0] ?? doubts[0] ?? { fromMs: 0, toMs: endMs / 2 }
   return Math.floor(fromMs + Math.min(toMs - fromMs, LEASE_FOR_EVER_MS) / 2)
 }
@@ -129,16 +132,16 @@ export const newFault = (
   picture: Picture,
   at = momentOf(picture, node),
 ): Fault => {
-  const { nodes, lock } = picture.setup
+  const { nodes, lock, due } = picture.setup
   const isClient = nodes.clients.includes(node)
   const servers = nodes.servers.flatMap((group) => group.nodes)
   const needed = servers.length === 0 ? nodes.stores : servers
   return kind.make({
     node,
     at,
-    leaseMs: lock.leaseMs ?? LEASE_FOR_EVER_MS,
+    leaseMs: Math.min(lock.leaseMs ?? LEASE_FOR_EVER_MS, due?.everyMs ?? Infinity),
     others: isClient ? needed : [...nodes.clients, ...servers].filter((name) => name !== node),
     isClient,
-    stores: nodes.stores,
+    stores: picture.operations.some(({ client }) => client === node) ? nodes.stores : [],
   })
 }
