@@ -130,8 +130,8 @@ describe('toHold', () => {
     const message = said(() => expect(myLock).toHold('once', options))
     expect(unwrapped(message)).toContain('both did the work that was due')
     expect(repeatOf(message)).toContain('"due":{"everyMs":60000}')
-    expect(algorithmNamed('laravel-scheduler')).toHold('once', options)
-    expect(myLock).not.toBeNoWorseThan(algorithmNamed('laravel-scheduler'), options)
+    expect(algorithmNamed('redbeat')).toHold('once', options)
+    expect(myLock).not.toBeNoWorseThan(algorithmNamed('redbeat'), options)
   })
 
   slow('passes behind not only for a guarantee that was violated', () => {

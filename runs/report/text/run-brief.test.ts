@@ -9,7 +9,7 @@ import { repeatLine } from '../../plan/repeat.ts'
 import type { RunRequest } from '../../plan/repeat.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
-import { outcomeOf } from '../../run/outcome.ts'
+import { mainViolation, outcomeOf } from '../../run/outcome.ts'
 import { run } from '../../run/run-plan.ts'
 import { scenarios } from '../../scenarios/index.ts'
 import { highlightsOf } from '../../story/highlights.ts'
@@ -92,8 +92,11 @@ describe('the brief report of a run that violated something', () => {
     )
     const useless = advised.filter(({ result, request }) => {
       const repaired = runOf(result.algorithm, { plan: result.plan, ...request })
-      const effect = repaired?.verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
-      return effect?.verdict !== 'held' && effect?.verdict !== 'untested'
+      const verdictOn = (name: string) =>
+        repaired?.verdicts.find(({ guarantee }) => guarantee === name)?.verdict
+      const main = mainViolation(outcomeOf(result.setup.lock, result))
+      if (main?.guarantee === 'once') return verdictOn('once') !== 'held'
+      return !['held', 'untested'].includes(verdictOn('exclusion/effect') ?? '')
     })
     expect(useless.map(({ what }) => what)).toEqual([])
   })
