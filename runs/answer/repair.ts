@@ -7,7 +7,7 @@ import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
 import { ttlOf } from '../plan/ttl-parameter.ts'
 import { changedLock } from '../plan/changed-lock.ts'
-import { dueOf } from '../plan/due.ts'
+import { declaredDue, dueOf } from '../plan/due.ts'
 import { spokenDuration } from '../plan/fault-words.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -248,9 +248,7 @@ const breaksCalmRun = ({ lock, plan }: FailingPlan, candidate: Candidate): boole
 }
 
 /** Whether a setting only takes away this way to the defect, or brings a defect that the lock did not have. */
-const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
-  if (breaksCalmRun(failed, candidate)) return true
-  const { lock, plan, ending } = failed
+const leavesDefect = ({ lock, plan, ending }: FailingPlan, candidate: Candidate): boolean => {
   let known: readonly unknown[] | undefined
   for (const name of drawnDefects(lock, candidate.plan(plan))) {
     if (name === ending.name) return true
@@ -258,6 +256,14 @@ const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
     if (!known.includes(name)) return true
   }
   return false
+}
+
+/** A lock that is no scheduler must still work without due times: a holder that keeps it for ever also does all due work once. */
+const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
+  if (breaksCalmRun(failed, candidate) || leavesDefect(failed, candidate)) return true
+  const { due, ...workload } = failed.plan.workload
+  if (due === undefined || declaredDue(failed.lock) !== undefined) return false
+  return leavesDefect({ ...failed, plan: { ...failed.plan, workload } }, candidate)
 }
 
 /** The repair for a defect that needs jobs which share a process; undefined for any other ending. */

@@ -53,3 +53,15 @@ describe.each(shared(cases))(
     })
   },
 )
+
+describe('an ordinary lock that is given due times', () => {
+  it('is not told to use a setting with which its holder keeps it for ever', async () => {
+    const lock = await lockNamed('redisson-lock')
+    const { defects } = answerOf(lock, { due: { everyMs: 300_000 }, runs: 30 })
+    const fixes = defects
+      .filter(({ ending }) => ending.name === 'runs-twice')
+      .map(({ repair }) => adviceText(repair, ''))
+    expect(fixes).toEqual([expect.stringMatching(/^keep the lock after the work/)])
+    expect(fixes[0]).not.toContain('releasedBy')
+  })
+})
