@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 
-const TIME_MAX_MS = 600_000
+const TIME_MAX_MS = 300_000
 
 /** The words after `node check.mjs`: the checkout, and the options. */
 export const {
@@ -42,7 +42,7 @@ export const openProject = (kit) => {
   const packages = join(folder, 'node_modules')
   mkdirSync(join(packages, '@types'), { recursive: true })
   symlinkSync(root, join(packages, 'locksim'), 'junction')
-  for (const name of ['ioredis', 'vitest', '@types/node']) {
+  for (const name of ['ioredis', 'pg', 'vitest', '@types/node']) {
     symlinkSync(join(root, 'node_modules', name), join(packages, name), 'junction')
   }
 
