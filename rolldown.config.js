@@ -152,6 +152,8 @@ const inside = defineConfig({
   output: {
     dir: 'dist/bundle/inside',
     format: 'cjs',
+    // These modules change their realm when they are loaded. By default, shared chunks would run before all of an entry.
+    strictExecutionOrder: true,
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name]-[hash].cjs',
   },
