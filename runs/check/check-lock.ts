@@ -181,24 +181,30 @@ const updateOf = (
   files: readonly Rechecked[],
   cases: readonly Case[],
   endings: readonly EndingCase[],
-): LockUpdate => ({
-  record: {
-    locksim: VERSION,
-    ...budget,
-    ...(Object.keys(service).length === 0 ? {} : { service }),
-    guarantees: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
-    endings: [...namesToRecord(endings)],
-  },
-  rewritten: files.flatMap(({ path, counterexample: { guarantee }, recheck: found }) =>
-    found.outcome === 'still broken' && !found.identical
-      ? [{ path, why: found.message, counterexample: shrunk(algorithm, guarantee, found.plan) }]
-      : [],
-  ),
-  removed: files.flatMap(({ path, recheck: found }) =>
-    found.outcome === 'still broken' ? [] : [{ path, why: found.message }],
-  ),
-  added: addedOf(cases, endings),
-})
+): LockUpdate => {
+  const added = addedOf(cases, endings)
+  // A probe may violate a guarantee that none of the fresh runs did.
+  const verdictOf = ({ guarantee, now }: Case): VerdictName =>
+    added.some((one) => one.guarantee === guarantee) ? 'violated' : now
+  return {
+    record: {
+      locksim: VERSION,
+      ...budget,
+      ...(Object.keys(service).length === 0 ? {} : { service }),
+      guarantees: Object.fromEntries(cases.map((one) => [one.guarantee, verdictOf(one)])),
+      endings: [...namesToRecord(endings)],
+    },
+    rewritten: files.flatMap(({ path, counterexample: { guarantee }, recheck: found }) =>
+      found.outcome === 'still broken' && !found.identical
+        ? [{ path, why: found.message, counterexample: shrunk(algorithm, guarantee, found.plan) }]
+        : [],
+    ),
+    removed: files.flatMap(({ path, recheck: found }) =>
+      found.outcome === 'still broken' ? [] : [{ path, why: found.message }],
+    ),
+    added,
+  }
+}
 
 /** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
 const compared = (
