@@ -9,6 +9,8 @@ export default {
     'runs/report/**/*.ts',
     '!**/*.test.ts',
   ],
+  // Tests run the compiled files.
+  buildCommand: 'npm run build',
   testRunner: 'vitest',
   vitest: { configFile: 'bench/drawn-mutants/vitest.config.ts', related: false },
   plugins: ['@stryker-mutator/vitest-runner', './dist/bench/drawn-mutants/plugin.js'],
@@ -18,5 +20,5 @@ export default {
   timeoutMS: 60_000,
   // There is no such file: the tool would rewrite tsconfig.json with a TypeScript older than ours.
   tsconfigFile: 'none.json',
-  ignorePatterns: ['dist', 'docs', 'coverage'],
+  ignorePatterns: ['dist', 'coverage'],
 }

@@ -20,7 +20,7 @@ export const sentence = (text: string): string => {
 export const page = (title: string, about: string, sections: readonly string[]): string =>
   [
     `# ${title}`,
-    '<!-- Generated from the registries by `UPDATE=1 npx vitest run test/docs.test.ts`. Edit the sources. -->',
+    '<!-- Generated from the registries by `npm run docs`. Edit the sources. -->',
     about,
     ...sections,
   ]

@@ -33,7 +33,7 @@ export const shrunkElsewhere = async (
   const { rehearseSimilar } = await import('../runs/sandbox/threads/rehearse.ts')
   const similar = { ...failed, plan, wanted: 'smallest', options } as const
   const ended = await rehearseSimilar(plan.algorithm, similar)
-  if (ended === undefined || !('mishap' in ended)) return ended?.smallest
+  if (!('mishap' in ended)) return ended.smallest
   throw new SimulationError(`${plan.algorithm}: under a smaller plan, its code ${ended.mishap}`)
 }
 

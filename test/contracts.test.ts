@@ -93,6 +93,14 @@ const registries: Readonly<Record<string, Registry>> = {
   },
 }
 
+it.each(Object.values(registries).filter(({ folder }) => /algorithms|services/.test(folder)))(
+  'the registry in $folder is in alphabetical order',
+  ({ entries }) => {
+    const names = entries.map(({ name }) => name)
+    expect(names).toEqual(names.toSorted())
+  },
+)
+
 describe.each(Object.entries(registries))(
   'the registry of %s',
   (_name, { entries, folder, define, fileOf }) => {
@@ -103,13 +111,6 @@ describe.each(Object.entries(registries))(
       expect(new Set(names).size).toBe(names.length)
       for (const name of names) for (const word of name.split('/')) expect(word).toMatch(KEBAB_CASE)
     })
-
-    it.runIf(['algorithms', 'services'].includes(folder.split('/').at(-1) ?? ''))(
-      'is in alphabetical order',
-      () => {
-        expect(names).toEqual([...names].sort())
-      },
-    )
 
     it('lists everything that is defined in its folder', () => {
       const definitions = defining.flatMap((path) => [

@@ -1,18 +1,25 @@
-/** The questions of somebody with a class of their own. Each is answered by one command of the README, on one screen. */
+/** The quick start, then the questions of somebody with a class of their own. Each is answered by one command of the README, on one screen. */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { installCommands } from '../runs/new/install.ts'
 import { blocksOf } from './helpers/markdown.ts'
-import { notBuilt, outsideProject } from './helpers/outside-project.ts'
+import { outsideProject } from './helpers/outside-project.ts'
 import type { OutsideProject } from './helpers/outside-project.ts'
 
 const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8')
 
+const README = blocksOf(read(import.meta.dirname, '../README.md'))
+
+// The quick start: its commands, and the lines of output that it shows.
+const blocks = README.filter(({ marks }) => marks.has('outside'))
+const [written = [], shown = []] = blocks.map(({ text }) => text.trimEnd().split('\n'))
+const commands = written.map((line) => line.replace(/\s+#.*/, ''))
+
 /** The commands of the README by their questions. */
 const COMMANDS = new Map(
-  blocksOf(read(import.meta.dirname, '../README.md'))
-    .filter(({ marks }) => marks.has('questions'))
+  README.filter(({ marks }) => marks.has('questions'))
     .flatMap(({ text }) => text.trimEnd().split('\n'))
     .map((line) => line.split(/\s+# /).toReversed() as [string, string]),
 )
@@ -25,6 +32,9 @@ const BLIND = CLASS.replace(
 )
 const FACTS = "export const locksim = { service: { persistence: 'always', replication: 'none' } }\n"
 
+/** Only the quick start runs at full size. */
+const FEW_RUNS = '--runs 20'
+
 /** The lines that a text takes in a terminal of 80 columns. */
 const rowsOf = (text: string): readonly string[] =>
   text
@@ -32,7 +42,7 @@ const rowsOf = (text: string): readonly string[] =>
     .split('\n')
     .flatMap((line) => line.match(/.{1,80}/g) ?? [''])
 
-describe.skipIf(notBuilt)('locksim in a project with a lock class', () => {
+describe('locksim in a project with a lock class', () => {
   let project: OutsideProject
   const commit = (): void => {
     const line = 'git add . && git -c user.name=a -c user.email=a@example.com commit -qm change'
@@ -51,29 +61,42 @@ describe.skipIf(notBuilt)('locksim in a project with a lock class', () => {
   }
   beforeAll(() => {
     project = outsideProject(['ioredis'])
-    project.write('my-lock.ts', BLIND)
+    project.write('my-lock.ts', CLASS)
     project.write('.gitignore', 'node_modules\n')
-    project.shell('git init -q && npx locksim new --real ./my-lock.ts')
-    commit()
+    project.shell('git init -q')
   })
   afterAll(() => project.remove())
 
+  it('is installed and tested with the commands of the README', () => {
+    const [create = '', find = '', ...more] = commands.slice(installCommands().length)
+    expect(commands.slice(0, -2)).toEqual(installCommands())
+    expect(more).toEqual([])
+    expect(project.shell(create)).toMatchObject({ status: 0, err: '' })
+    const { status, out } = project.shell(find)
+    expect(status).toBe(1)
+    expect(out).toMatch(/\(my-lock\.ts:\d+\)/)
+    const lines = out.split('\n')
+    expect(shown.filter((line) => line !== '…' && !lines.includes(line))).toEqual([])
+  })
+
   it('is it safe?', () => {
-    const { status, text } = ask('is it safe?')
+    project.write('my-lock.ts', BLIND)
+    commit()
+    const { status, text } = ask('is it safe?', FEW_RUNS)
     expect(text).toMatch(/^✗ my-lock has a mistake: client-\d removes the lock of client-\d/)
     expect(text).toContain('Limits of its kind:')
     expect(status).toBe(1)
   })
 
   it('what do I change?', () => {
-    const { text } = ask('what do I change?')
+    const { text } = ask('what do I change?', `${FEW_RUNS} --faults pause`)
     expect(text).toMatch(/del → redis: 1 \(my-lock\.ts:37\)/i)
     expect(text).toContain('fix: compare the owner and delete in one step')
   })
 
   it('did it help?', () => {
     project.write('my-lock.ts', CLASS)
-    const { status, text } = ask('did it help?', '--runs 200')
+    const { status, text } = ask('did it help?', '--runs 150 --faults pause')
     expect(text).toMatch(/^✓ my-lock is no worse than HEAD .* no longer has the mistake ends-other/)
     expect(status).toBe(0)
     commit()
@@ -112,14 +135,14 @@ describe.skipIf(notBuilt)('locksim in a project with a lock class', () => {
   })
 
   it('reports on one screen that a change made the lock worse', () => {
-    const { status, text } = ask('did it help?', '--runs 200')
+    const { status, text } = ask('did it help?', '--runs 150 --faults pause')
     expect(text).toMatch(/^✗ my-lock is worse than HEAD: it has the mistake ends-other/)
     expect(status).toBe(1)
     project.write('my-lock.ts', CLASS)
   })
 
   it('what do I show my team?', () => {
-    const { text } = ask('what do I show my team?', '--runs 100 --out found')
+    const { text } = ask('what do I show my team?', `${FEW_RUNS} --out found`)
     const answer = 'my-lock: no mistake found, but it does not protect your data on its own.'
     expect(text).toMatch(new RegExp(`^✗ ${answer} .* html: report/index.html `))
     expect(read(project.folder, 'report/index.html')).toContain(answer)
@@ -157,5 +180,18 @@ describe.skipIf(notBuilt)('locksim in a project with a lock class', () => {
     expect(err).toMatch(/my-lock\.sim\.ts: locksim\.service .*did you mean "persistence"/)
     expect(status).toBe(2)
     expect(existsSync(join(project.folder, 'other'))).toBe(false)
+  })
+
+  it('reports a loop that never ends, even while the lock is held', () => {
+    project.write(
+      'loop.sim.ts',
+      `import { Redis } from 'ioredis'
+const redis = new Redis()
+export const acquire = async () => { await redis.ping(); for (;;); }
+export const release = () => undefined`,
+    )
+    const { status, out, err } = project.shell('npx locksim run ./loop.sim.ts')
+    expect({ status, out }).toEqual({ status: 2, out: '' })
+    expect(err).toMatch(/^locksim: \.\/loop\.sim\.ts: .*does it contain an endless loop\?\n$/)
   })
 })

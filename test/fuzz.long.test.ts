@@ -13,7 +13,6 @@ import { makeFolder, moduleOf } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
 
 const EXECUTABLE = 'bin/locksim.js'
-const built = existsSync('dist/bin/main.js')
 const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined }
 
 const words = (runs: number, ...more: readonly string[]): readonly string[] => [
@@ -32,7 +31,7 @@ afterAll(() => {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 })
 
-describe.skipIf(!built)('a campaign', () => {
+describe('a campaign', () => {
   it('is the same for any number of threads', () => {
     const outputs = ['1', '2', '3'].map(
       (workers) =>
@@ -80,7 +79,7 @@ describe.skipIf(!built)('a campaign', () => {
   })
 })
 
-describe.skipIf(!built)('a campaign of a user’s lock', () => {
+describe('a campaign of a user’s lock', () => {
   const modules = makeFolder()
   afterAll(() => modules.clear())
 

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { BUILT, makeFolder, moduleOf, outside } from './helpers/planted.ts'
+import { makeFolder, moduleOf, outside } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { PlansResult, PlansTask } from '../runs/sandbox/threads/plans-task.ts'
@@ -158,7 +158,7 @@ const ROWS = [...STEPS, ...SERVERS, ...LOST, ...LOADING]
 const planOf = (algorithm: string, seed: number) =>
   parsePlan({ format: 'locksim-plan/1', algorithm, seed, rounds: 2 })
 
-describe.skipIf(!BUILT)('a module that (needs `npm run build`)', () => {
+describe('a module that', () => {
   const folder = makeFolder()
   const write = (name: string, plant: Plant): string => folder.write(name, moduleOf(name, plant))
   let said: readonly (string | null)[]

@@ -2,7 +2,6 @@
 
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -110,25 +109,22 @@ describe('a matrix', () => {
     )
   })
 
-  it.skipIf(!existsSync(join(ROOT, 'dist/bin/main.js')))(
-    'is the same whatever the number of threads',
-    () => {
-      const words = 'bin/locksim.js matrix redis-set-px db-insert --seeds 60 --json --workers'
-      const outputs = ['1', '3'].map(
-        (workers) =>
-          spawnSync('node', [...words.split(' '), workers], {
-            cwd: ROOT,
-            encoding: 'utf8',
-            maxBuffer: 1e9,
-          }).stdout,
-      )
-      expect(outputs[0]?.length).toBeGreaterThan(1_000)
-      expect(new Set(outputs).size).toBe(1)
-    },
-  )
+  it('is the same whatever the number of threads', () => {
+    const words = 'bin/locksim.js matrix redis-set-px db-insert --seeds 60 --json --workers'
+    const outputs = ['1', '3'].map(
+      (workers) =>
+        spawnSync('node', [...words.split(' '), workers], {
+          cwd: ROOT,
+          encoding: 'utf8',
+          maxBuffer: 1e9,
+        }).stdout,
+    )
+    expect(outputs[0]?.length).toBeGreaterThan(1_000)
+    expect(new Set(outputs).size).toBe(1)
+  })
 })
 
-describe.skipIf(!existsSync(join(ROOT, 'dist/bin/main.js')))('a matrix that is interrupted', () => {
+describe('a matrix that is interrupted', () => {
   it.each(['1', '2'])('stops and reports what was run, with %s threads', async (workers) => {
     const words = ['matrix', '--seeds', '250', '--under', 'none', '--workers', workers]
     const child = spawn('node', ['bin/locksim.js', ...words], { cwd: ROOT })

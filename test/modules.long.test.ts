@@ -2,10 +2,11 @@
 
 import { spawnSync } from 'node:child_process'
 import {
+  appendFileSync,
   cpSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   symlinkSync,
@@ -17,7 +18,6 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { createLock } from '../runs/new/create-model.ts'
 
 const ROOT = join(import.meta.dirname, '..')
-const built = existsSync(join(ROOT, 'dist/bin/main.js'))
 const top = mkdtempSync(join(tmpdir(), 'locksim-project-'))
 afterAll(() => rmSync(top, { recursive: true, force: true }))
 
@@ -56,7 +56,7 @@ const project = (name: string, installed: 'linked' | 'copied' | 'not'): string =
   return folder
 }
 
-describe.skipIf(!built)('a lock in a project of its own', () => {
+describe('a lock in a project of its own', () => {
   it('gives the same results however locksim is installed, and in any language', () => {
     const hashes = (['linked', 'copied', 'not'] as const).flatMap((installed) => {
       const folder = project(`hash-${installed}`, installed)
@@ -73,6 +73,24 @@ describe.skipIf(!built)('a lock in a project of its own', () => {
     })
     expect(hashes).toHaveLength(6)
     expect(new Set(hashes).size).toBe(1)
+  })
+
+  it('may change a variable of the environment while it is loaded', () => {
+    const folder = project('environment', 'linked')
+    write(folder, true)
+    appendFileSync(join(folder, 'my-lock.mjs'), "process.env.TZ = 'CET'\nprocess.env.TZ = 'UTC'\n")
+    expect(locksim(folder, 'run ./my-lock.mjs --scenario calm')).toMatchObject({ code: 0, err: '' })
+  })
+
+  it('does not keep the pages of a built-in lock from naming its lines', () => {
+    const folder = project('beside', 'linked')
+    write(folder, true)
+    const line = 'fuzz ./my-lock.mjs redis-blind-delete --until found --workers 1 --html pages'
+    expect(locksim(folder, line)).toMatchObject({ code: 1, err: '' })
+    const pages = readdirSync(join(folder, 'pages'), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.html'))
+      .map((name) => readFileSync(join(folder, 'pages', name), 'utf8'))
+    expect(pages.some((page) => /redis-[\w-]+\.ts:\d+/.test(page))).toBe(true)
   })
 
   it('is loaded by each thread of a matrix, whose number does not affect the result', () => {
@@ -146,7 +164,7 @@ describe.skipIf(!built)('a lock in a project of its own', () => {
     symlinkSync(join(ROOT, 'node_modules/vitest'), join(folder, 'node_modules/vitest'))
     write(folder, name.endsWith('.mjs'))
     const vitest = join(ROOT, 'node_modules/vitest/vitest.mjs')
-    const { code, out } = node(folder, vitest, 'run', '--testTimeout', '3600000')
+    const { code, out } = node(folder, vitest, 'run', '--testTimeout', '0')
     expect(out).toMatch(/Tests\s+2 passed \(2\)/)
     expect(code).toBe(0)
   })

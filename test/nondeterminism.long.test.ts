@@ -1,7 +1,7 @@
 /** Nondeterminism in users' modules is detected, and reported with the call or with the first event that differs. */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { BUILT, makeFolder, moduleOf, outside } from './helpers/planted.ts'
+import { makeFolder, moduleOf, outside } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { AuditRequest, Nondeterminism } from '../runs/sandbox/threads/audit.ts'
@@ -208,7 +208,7 @@ const auditAll = (requests: readonly AuditRequest[]): readonly (readonly Nondete
     requests,
   ) as readonly (readonly Nondeterminism[])[]
 
-describe.skipIf(!BUILT)('the audit of determinism (needs `npm run build`)', () => {
+describe('the audit of determinism', () => {
   const folder = makeFolder()
   let findings: readonly (readonly Nondeterminism[])[]
   beforeAll(() => {

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { blocksOf } from './helpers/markdown.ts'
-import { notBuilt, outsideProject } from './helpers/outside-project.ts'
+import { outsideProject } from './helpers/outside-project.ts'
 import type { Ended, OutsideProject } from './helpers/outside-project.ts'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -28,7 +28,7 @@ describe('the tutorial', () => {
   })
 })
 
-describe.skipIf(notBuilt)('a project of one’s own', () => {
+describe('a project of one’s own', () => {
   let project: OutsideProject
   beforeAll(() => {
     project = outsideProject()

@@ -1,10 +1,10 @@
 /** The package as it is published: packed, installed into an empty project, and used there. */
 
 import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join, posix } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { linksOf } from './helpers/markdown.ts'
-import { notBuilt, outsideProject } from './helpers/outside-project.ts'
+import { outsideProject } from './helpers/outside-project.ts'
 import type { OutsideProject } from './helpers/outside-project.ts'
 
 const MY_LOCK = readFileSync(join(import.meta.dirname, 'examples/my-lock.ts'), 'utf8')
@@ -15,8 +15,17 @@ const TYPED = ['renewing-lock.ts', 'sql-lease.ts']
 
 const HASH = `run(parsePlan({ format: 'locksim-plan/1', algorithm: 'redlock', seed: 1 })).hash`
 
-// Without `npm run build` there is nothing to pack.
-describe.skipIf(notBuilt)('the package', () => {
+/** The links from the pages of the package to its files. */
+const linksIn = ({ folder, packed }: OutsideProject) =>
+  packed
+    .filter(({ path }) => path.endsWith('.md'))
+    .flatMap(({ path: page }) =>
+      linksOf(readFileSync(join(folder, 'node_modules/locksim', page), 'utf8'))
+        .filter((link) => !/^(?:https?:|#)/.test(link))
+        .map((link) => ({ page, target: posix.join(page, '..', link.replace(/#.*/, '')) })),
+    )
+
+describe('the package', () => {
   let project: OutsideProject
   beforeAll(() => {
     project = outsideProject()
@@ -41,6 +50,16 @@ describe.skipIf(notBuilt)('the package', () => {
     expect(code).toContain('dist/bundle/library.js')
   })
 
+  it('contains no test of its own, and only sources of locks or from folders that its pages link to', () => {
+    const paths = project.packed.map(({ path }) => path)
+    expect(paths.filter((path) => path.includes('.test.'))).toEqual([
+      'test/examples/my-lock.test.ts',
+    ])
+    const linked = linksIn(project).map(({ target }) => posix.dirname(target))
+    const sources = paths.filter((path) => /^(?!dist\/|algorithms\/).*\.tsx?$/.test(path))
+    expect(sources.filter((path) => !linked.includes(posix.dirname(path)))).toEqual([])
+  })
+
   it('contains only the declarations that its exports lead to', () => {
     const paths = project.packed.map(({ path }) => path)
     expect(paths).toContain('dist/runs/plan/plan.d.ts')
@@ -56,14 +75,11 @@ describe.skipIf(notBuilt)('the package', () => {
 
   it('contains every file that its pages link to', () => {
     const home = join(project.folder, 'node_modules/locksim')
-    const pages = project.packed.filter(({ path }) => path.endsWith('.md'))
-    expect(pages.length).toBeGreaterThan(50)
-    const dead = pages.flatMap(({ path }) =>
-      linksOf(readFileSync(join(home, path), 'utf8'))
-        .filter((link) => !/^(?:https?:|#)/.test(link))
-        .filter((link) => !existsSync(join(home, dirname(path), link.replace(/#.*/, ''))))
-        .map((link) => `${path} links to ${link}: add it to "files" in package.json`),
-    )
+    const links = linksIn(project)
+    expect(new Set(links.map(({ page }) => page)).size).toBeGreaterThan(50)
+    const dead = links
+      .filter(({ target }) => !existsSync(join(home, target)))
+      .map(({ page, target }) => `${page} links to ${target}: add it to "files" in package.json`)
     expect(dead).toEqual([])
   })
 

@@ -7,9 +7,9 @@ import { writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { BUILT, makeFolder, moduleOf } from './helpers/planted.ts'
+import { makeFolder, moduleOf } from './helpers/planted.ts'
 
-describe.skipIf(!BUILT)('locksim play with a lock of the user', () => {
+describe('locksim play with a lock of the user', () => {
   const folder = makeFolder()
   const path = folder.write('my-lock', moduleOf('mine', {}))
   let program: ChildProcess

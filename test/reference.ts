@@ -262,7 +262,7 @@ An option is set with [\`--service persistence=always\`](../fuzzing.md#your-serv
           `- Nodes: ${name === 'store' ? 'always the one node `store`' : `\`${nodeName}\`, or \`${nodeName}-1\`, \`${nodeName}-2\` … if there are several`}`,
           `- Clock: its own ${clock} clock${name === 'redis' ? ', unless an option changes it' : ''}`,
           `- Based on: ${sources.join('; ')}`,
-          `- Source: ${link(path)}`,
+          `- Source: \`${path}\``,
           ...(neededServices.some((each) => each.name === name)
             ? [`- Client: [what a lock can ask of it](services/${name}.md)`]
             : []),

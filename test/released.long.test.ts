@@ -37,6 +37,13 @@ interface Break {
 
 const SILENT: readonly Break[] = [
   {
+    what: 'a seed draws another plan',
+    find: /"plan-of-due-times"/,
+    replace: '"due-times"',
+    release: 'd63b989f',
+    part: 'seeds',
+  },
+  {
     what: 'a corrected default changes again',
     find: /(?<=sdkAttempts: \S+\()4,/,
     replace: '5,',

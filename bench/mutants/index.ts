@@ -6,6 +6,7 @@ import type { Killing } from './kill.ts'
 import { families } from './list.ts'
 import type { AnyMutant } from './mutant.ts'
 import { wrap } from '../../runs/report/text/style.ts'
+import { watch } from '../../test/runner/watchdog.ts'
 
 const MARKS = { killed: '✓', equivalent: '≡', survived: '✗', unfit: '!' } as const
 const FAULT_COLUMNS = 37
@@ -69,6 +70,7 @@ const main = async (words: readonly string[]): Promise<number> => {
     for (const mutant of chosen.toSorted((one, other) => (one.file < other.file ? -1 : 1))) {
       if (mutant.file !== file) console.log(`  in ${mutant.file}`)
       ;({ file } = mutant)
+      if (!isFuzz) watch(`the mutant "${mutant.fault}"`)
       const killing = await (isFuzz ? fuzz(mutant) : kill(mutant))
       console.log(line(mutant, killing))
       countUp(outcomes, killing.outcome)

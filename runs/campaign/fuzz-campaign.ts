@@ -14,7 +14,6 @@ import { parametersOf } from '../plan/resolve.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { auditDeterminism } from '../sandbox/threads/audit.ts'
 import type { PlansPool } from '../sandbox/threads/plans-pool.ts'
-import { canGuard } from '../sandbox/threads/pool.ts'
 import { takeLoadedThread } from '../sandbox/threads/rehearse.ts'
 import { watchCode } from './code.ts'
 import type { WatchedCode } from './code.ts'
@@ -152,7 +151,7 @@ const auditedCampaign = async (
   const state = new FuzzState(algorithm, request)
   const limits = startTimeLimits(request)
   try {
-    const isSuspect = canGuard && isReachable(algorithm) && !isTrusted(algorithm)
+    const isSuspect = isReachable(algorithm) && !isTrusted(algorithm)
     const loaded = isSuspect ? takeLoadedThread(referenceOf(algorithm)) : undefined
     const audit = isSuspect ? nondeterminismOf(algorithm, request, loaded) : Promise.resolve([])
     const guarded = loaded === undefined ? workers : workerOf(loaded)

@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises'
 import type { AnyAlgorithm } from '#algorithms'
 import { isReachable, isTrusted, referenceOf } from '../plan/loaded.ts'
 import { lockOf } from '../sandbox/threads/load-in-thread.ts'
-import { canGuard, openPool } from '../sandbox/threads/pool.ts'
+import { openPool } from '../sandbox/threads/pool.ts'
 import type { TaskEnd, GuardedPool, TaskEntry } from '../sandbox/threads/pool.ts'
 import type { PlansPool } from '../sandbox/threads/plans-pool.ts'
 import { until } from './deadline.ts'
@@ -131,5 +131,5 @@ export const workerOf = (loaded: PlansPool): Workers =>
 export const openWorkers = (algorithms: readonly AnyAlgorithm[], count: number): Workers => {
   const reachable = algorithms.filter(isReachable)
   const wantsThreads = count > 1 ? reachable.length > 0 : !reachable.every(isTrusted)
-  return canGuard && wantsThreads ? newThreads(count) : thisThread
+  return wantsThreads ? newThreads(count) : thisThread
 }

@@ -30,7 +30,6 @@ import {
   withClockRead,
   withRoundTrip,
 } from '../../test/helpers/edited-locks.ts'
-import { once, sampledRuns, slow } from '../../test/helpers/sample.ts'
 import { readCounterexample, writeCounterexample } from '../files/counterexample-file.ts'
 import { OWNER } from '../files/leftovers.ts'
 import { replay } from '../files/replay-file.ts'
@@ -79,7 +78,7 @@ const FILE = 'redis-set-px.exclusion-effect.json'
 const RECORD = 'redis-set-px.json'
 
 describe('checking a folder in which nothing is recorded', () => {
-  once('fails for as long as a counterexample violates its guarantee', async () => {
+  it('fails for as long as a counterexample violates its guarantee', async () => {
     const result = await checked(freshFolder())
     expect(differencesOf(result)).toContainEqual({
       kind: 'broken',
@@ -91,7 +90,7 @@ describe('checking a folder in which nothing is recorded', () => {
     expect(found?.message).toBe('exclusion/effect should hold: still violated, by the same run')
   })
 
-  once('reads counterexamples with comments, and with any spelling of the extension', async () => {
+  it('reads counterexamples with comments, and with any spelling of the extension', async () => {
     const folder = freshFolder()
     const text = readFileSync(join(folder, FILE), 'utf8')
     writeFileSync(join(folder, 'commented.jsonc'), `// Found in production.\n${text}`)
@@ -100,19 +99,19 @@ describe('checking a folder in which nothing is recorded', () => {
     expect(files).toEqual(expect.arrayContaining([FILE, 'commented.jsonc', 'OLD.JSON']))
   })
 
-  once('is green once the lock has been repaired', async () => {
+  it('is green once the lock has been repaired', async () => {
     const folder = freshFolder()
     const result = await whileEdited(repaired, () => checked(folder))
     expect(differencesOf(result)).toEqual([])
     expect(result.locks[0]?.verdicts).toMatchObject({ 'exclusion/effect': 'held' })
   })
 
-  slow('is green once the verdict has been accepted', async () => {
+  it('is green once the verdict has been accepted', async () => {
     const folder = await recordedFolder()
     expect(differencesOf(await checked(folder))).toEqual([])
   })
 
-  slow('is red where nothing puts the guarantee to the test any more', async () => {
+  it('is red where nothing puts the guarantee to the test any more', async () => {
     const folder = freshFolder()
     const result = await whileEdited(refusing, () => checked(folder))
     expect(differencesOf(result)).toContainEqual({
@@ -124,7 +123,7 @@ describe('checking a folder in which nothing is recorded', () => {
 })
 
 describe('checking a folder against what is recorded', () => {
-  slow('fails when a counterexample no longer violates its guarantee', async () => {
+  it('fails when a counterexample no longer violates its guarantee', async () => {
     const folder = await recordedFolder()
     const result = await whileEdited(repaired, () => checked(folder))
     expect(differencesOf(result)).toContainEqual({
@@ -134,7 +133,7 @@ describe('checking a folder against what is recorded', () => {
     })
   })
 
-  slow('fails when a counterexample does not apply any more', async () => {
+  it('fails when a counterexample does not apply any more', async () => {
     const folder = await recordedFolder()
     const result = await whileEdited(refusing, () => checked(folder))
     expect(differencesOf(result)).toContainEqual({
@@ -144,21 +143,18 @@ describe('checking a folder against what is recorded', () => {
     })
   })
 
-  once(
-    'fails when a guarantee is recorded as violated and holds now, even without a counterexample',
-    async () => {
-      const folder = await recordedFolder()
-      rmSync(join(folder, FILE))
-      const result = await whileEdited(repaired, () => checked(folder))
-      expect(differencesOf(result)).toContainEqual({
-        kind: 'no longer broken',
-        guarantee: 'exclusion/effect',
-        file: undefined,
-      })
-    },
-  )
+  it('fails when a guarantee is recorded as violated and holds now, even without a counterexample', async () => {
+    const folder = await recordedFolder()
+    rmSync(join(folder, FILE))
+    const result = await whileEdited(repaired, () => checked(folder))
+    expect(differencesOf(result)).toContainEqual({
+      kind: 'no longer broken',
+      guarantee: 'exclusion/effect',
+      file: undefined,
+    })
+  })
 
-  once('fails when a guarantee that held is violated, with a counterexample', async () => {
+  it('fails when a guarantee that held is violated, with a counterexample', async () => {
     const folder = await recordedFolder()
     rmSync(join(folder, FILE))
     const record = join(folder, RECORD)
@@ -171,7 +167,7 @@ describe('checking a folder against what is recorded', () => {
     expect(found?.counterexample?.story.length).toBeGreaterThan(3)
   })
 
-  slow('fails when a guarantee that held is no longer tested', async () => {
+  it('fails when a guarantee that held is no longer tested', async () => {
     const folder = await recordedFolder()
     const result = await whileEdited(refusing, () => checked(folder))
     expect(differencesOf(result)).toContainEqual({
@@ -181,7 +177,7 @@ describe('checking a folder against what is recorded', () => {
     })
   })
 
-  once('passes when an edit leaves everything as it was but for the run', async () => {
+  it('passes when an edit leaves everything as it was but for the run', async () => {
     const folder = await recordedFolder()
     for (const lock of [withRoundTrip, withClockRead]) {
       const result = await whileEdited(lock, () => checked(folder))
@@ -193,7 +189,7 @@ describe('checking a folder against what is recorded', () => {
     }
   })
 
-  once('fails when the lock’s own code does, and names the seed', async () => {
+  it('fails when the lock’s own code does, and names the seed', async () => {
     const folder = await recordedFolder()
     const result = await whileEdited(throwing, () => checked(folder))
     const [first] = result.locks[0]?.differences ?? []
@@ -203,28 +199,22 @@ describe('checking a folder against what is recorded', () => {
     )
   })
 
-  slow(
-    'writes and removes nothing of a lock whose own code fails, even with --update',
-    async () => {
-      const folder = await recordedFolder()
-      const before = textsOf(folder)
-      const result = await whileEdited(throwing, () => checked(folder, { update: true }))
-      expect(result.locks[0]?.differences.map(({ kind }) => kind)).toEqual(['fails'])
-      expect(result.changes).toEqual([])
-      expect(textsOf(folder)).toEqual(before)
-    },
-  )
+  it('writes and removes nothing of a lock whose own code fails, even with --update', async () => {
+    const folder = await recordedFolder()
+    const before = textsOf(folder)
+    const result = await whileEdited(throwing, () => checked(folder, { update: true }))
+    expect(result.locks[0]?.differences.map(({ kind }) => kind)).toEqual(['fails'])
+    expect(result.changes).toEqual([])
+    expect(textsOf(folder)).toEqual(before)
+  })
 
-  once(
-    'with other runs takes only violations for a difference, not what they never tested',
-    async () => {
-      const folder = await recordedFolder()
-      const result = await checked(folder, { runs: 1, seed: 900 })
-      expect(differencesOf(result).filter(({ kind }) => kind === 'changed')).toEqual([])
-    },
-  )
+  it('with other runs takes only violations for a difference, not what they never tested', async () => {
+    const folder = await recordedFolder()
+    const result = await checked(folder, { runs: 1, seed: 900 })
+    expect(differencesOf(result).filter(({ kind }) => kind === 'changed')).toEqual([])
+  })
 
-  slow('names the locksim that recorded it, if that was another', async () => {
+  it('names the locksim that recorded it, if that was another', async () => {
     const folder = await recordedFolder()
     const path = join(folder, RECORD)
     writeFileSync(
@@ -239,36 +229,33 @@ describe('checking a folder against what is recorded', () => {
 })
 
 describe('--update', () => {
-  once(
-    'moves the verdicts of release 7df8c2d, which had one file for all locks, to the file of the lock',
-    async () => {
-      const folder = join(root, 'first-release')
-      cpSync(
-        join(import.meta.dirname, `../../test/released/7df8c2d/project/counterexamples`),
-        folder,
-        {
-          recursive: true,
-        },
-      )
-      const before = await checked(folder)
-      expect(before.locks[0]?.recorded).toMatchObject({
-        'lost-update': 'violated',
-        fencing: 'not offered',
-      })
-      expect(before.locks[0]?.files).toHaveLength(5)
-      const { changes } = await checked(folder, { update: true })
-      expect(changes).toContainEqual({
-        what: 'removed',
-        path: slashed(join(folder, 'verdicts.json')),
-        why: 'each lock has its own file now',
-      })
-      const after = await checked(folder)
-      expect(after.locks[0]?.differences).toEqual([])
-      expect(after.locks[0]?.recordPath).toBe(slashed(join(folder, RECORD)))
-    },
-  )
+  it('moves the verdicts of release 7df8c2d, which had one file for all locks, to the file of the lock', async () => {
+    const folder = join(root, 'first-release')
+    cpSync(
+      join(import.meta.dirname, `../../test/released/7df8c2d/project/counterexamples`),
+      folder,
+      {
+        recursive: true,
+      },
+    )
+    const before = await checked(folder)
+    expect(before.locks[0]?.recorded).toMatchObject({
+      'lost-update': 'violated',
+      fencing: 'not offered',
+    })
+    expect(before.locks[0]?.files).toHaveLength(5)
+    const { changes } = await checked(folder, { update: true })
+    expect(changes).toContainEqual({
+      what: 'removed',
+      path: slashed(join(folder, 'verdicts.json')),
+      why: 'each lock has its own file now',
+    })
+    const after = await checked(folder)
+    expect(after.locks[0]?.differences).toEqual([])
+    expect(after.locks[0]?.recordPath).toBe(slashed(join(folder, RECORD)))
+  })
 
-  slow('removes what holds now, records it, and says so line by line', async () => {
+  it('removes what holds now, records it, and says so line by line', async () => {
     const folder = await recordedFolder()
     const { changes } = await whileEdited(repaired, () => checked(folder, { update: true }))
     expect(changes).toContainEqual({
@@ -284,35 +271,29 @@ describe('--update', () => {
     expect(existsSync(join(folder, FILE))).toBe(false)
   })
 
-  slow(
-    'rewrites a counterexample that only another run violates, so that it is the same run again',
-    async () => {
-      const folder = await recordedFolder()
-      await whileEdited(withRoundTrip, async () => {
-        const { changes } = await checked(folder, { update: true })
-        expect(changes).toContainEqual(
-          expect.objectContaining({ what: 'rewritten', path: join(folder, FILE) }),
-        )
-        const again = await checked(folder)
-        expect(again.locks[0]?.files[0]?.recheck).toMatchObject({ identical: true })
-      })
-      expect(readCounterexample(join(folder, FILE)).hash).not.toBe(counterexample.hash)
-    },
-  )
+  it('rewrites a counterexample that only another run violates, so that it is the same run again', async () => {
+    const folder = await recordedFolder()
+    await whileEdited(withRoundTrip, async () => {
+      const { changes } = await checked(folder, { update: true })
+      expect(changes).toContainEqual(
+        expect.objectContaining({ what: 'rewritten', path: join(folder, FILE) }),
+      )
+      const again = await checked(folder)
+      expect(again.locks[0]?.files[0]?.recheck).toMatchObject({ identical: true })
+    })
+    expect(readCounterexample(join(folder, FILE)).hash).not.toBe(counterexample.hash)
+  })
 
-  slow(
-    'writes counterexamples from fresh runs into the file of the lock, and replaces no file',
-    async () => {
-      const folder = freshFolder()
-      writeFileSync(join(folder, RECORD), '{ "format": "locksim-plan/1" }')
-      const { changes } = await checked(folder, { update: true, runs: 200 })
-      const added = changes.filter(({ what }) => what === 'added').map(({ path }) => path)
-      expect(added).toContain(join(folder, 'redis-set-px.2.json#exclusion-belief.pause'))
-      for (const path of added) expect(replay(path).result.hash).toBe(readCounterexample(path).hash)
-    },
-  )
+  it('writes counterexamples from fresh runs into the file of the lock, and replaces no file', async () => {
+    const folder = freshFolder()
+    writeFileSync(join(folder, RECORD), '{ "format": "locksim-plan/1" }')
+    const { changes } = await checked(folder, { update: true, runs: 200 })
+    const added = changes.filter(({ what }) => what === 'added').map(({ path }) => path)
+    expect(added).toContain(join(folder, 'redis-set-px.2.json#exclusion-belief.pause'))
+    for (const path of added) expect(replay(path).result.hash).toBe(readCounterexample(path).hash)
+  })
 
-  slow('removes and rewrites those where they are', async () => {
+  it('removes and rewrites those where they are', async () => {
     const folder = freshFolder()
     await checked(folder, { update: true, runs: 200 })
     rmSync(join(folder, FILE))
@@ -329,7 +310,7 @@ describe('--update', () => {
     for (const path of removed) expect(() => readCounterexample(path)).toThrow(/has no counter/)
   })
 
-  once('writes nothing when nothing has changed', async () => {
+  it('writes nothing when nothing has changed', async () => {
     const folder = await recordedFolder()
     const before = textsOf(folder)
     const { changes } = await checked(folder, { update: true })
@@ -337,7 +318,7 @@ describe('--update', () => {
     expect(textsOf(folder)).toEqual(before)
   })
 
-  once('can record a lock of which the folder holds nothing yet', async () => {
+  it('can record a lock of which the folder holds nothing yet', async () => {
     const folder = freshFolder()
     await checked(folder, { update: true, only: ['no-lock'] })
     const { verdicts, counterexamples } = readRecord(join(folder, 'no-lock.json'))
@@ -362,13 +343,14 @@ describe('--update', () => {
           rmSync(folder, { recursive: true })
         },
       ),
-      sampledRuns(6),
+      // In the example, only a probe violates deadlock-freedom.
+      { numRuns: 7, examples: [[refusing, 0, 1]] },
     )
   })
 })
 
 describe('a folder that cannot be checked', () => {
-  once.each([
+  it.each([
     [
       'is not there',
       () => join(root, 'nowhere'),
@@ -394,7 +376,7 @@ describe('a folder that cannot be checked', () => {
     await expect(checked(folder)).rejects.toThrow(message)
   })
 
-  once('names every file that is wrong, before anything is run', async () => {
+  it('names every file that is wrong, before anything is run', async () => {
     const folder = freshFolder()
     writeFileSync(join(folder, 'a.json'), '{')
     writeFileSync(join(folder, 'b.json'), '{ "format": "locksim-counterexample/2" }')
@@ -403,7 +385,7 @@ describe('a folder that cannot be checked', () => {
     )
   })
 
-  once('names the file of a lock that is gone', async () => {
+  it('names the file of a lock that is gone', async () => {
     const gone = {
       ...counterexample,
       algorithm: 'redis-gone',
@@ -414,14 +396,14 @@ describe('a folder that cannot be checked', () => {
     )
   })
 
-  once('names the file whose guarantee is not one of its lock', async () => {
+  it('names the file whose guarantee is not one of its lock', async () => {
     const foreign = { ...counterexample, guarantee: 'agreement' }
     await expect(checked(freshFolder(foreign))).rejects.toThrow(
       /redis-set-px\.agreement\.json: guarantee: found "agreement", which is not a guarantee of redis-set-px/,
     )
   })
 
-  once('names both files in which a lock is recorded', async () => {
+  it('names both files in which a lock is recorded', async () => {
     const folder = await recordedFolder()
     copyFileSync(join(folder, RECORD), join(folder, 'copy.json'))
     await expect(checked(folder)).rejects.toThrow(
@@ -429,7 +411,7 @@ describe('a folder that cannot be checked', () => {
     )
   })
 
-  once('takes no notice of plans and of files that are no business of its own', async () => {
+  it('takes no notice of plans and of files that are no business of its own', async () => {
     const folder = freshFolder()
     writeFileSync(join(folder, 'plan.json'), JSON.stringify({ format: 'locksim-plan/1' }))
     writeFileSync(join(folder, '.state.json'), 'none of it')
@@ -437,13 +419,13 @@ describe('a folder that cannot be checked', () => {
     expect((await checked(folder)).locks).toHaveLength(1)
   })
 
-  once('names the locks that there are when asked for another', async () => {
+  it('names the locks that there are when asked for another', async () => {
     await expect(checked(freshFolder(), { only: ['redis-set'] })).rejects.toThrow(
       /there is no lock "redis-set" in .* \(did you mean redis-set-px\?\); it contains redis-set-px/,
     )
   })
 
-  once.skipIf(getuid?.() === 0)('says so where it cannot be written', async () => {
+  it.skipIf(getuid?.() === 0)('says so where it cannot be written', async () => {
     const folder = freshFolder()
     chmodSync(folder, 0o500)
     await expect(checked(folder, { update: true })).rejects.toThrow(
@@ -453,7 +435,7 @@ describe('a folder that cannot be checked', () => {
 })
 
 describe('--update on a full disk', () => {
-  slow('removes no counterexample if the record that replaces it cannot be written', async () => {
+  it('removes no counterexample if the record that replaces it cannot be written', async () => {
     const folder = await recordedFolder()
     const before = textsOf(folder)
     // Prevents that the new text of the record is written.
@@ -470,7 +452,7 @@ describe('--update on a full disk', () => {
 })
 
 describe('--update while another process writes to the folder', () => {
-  once('keeps a counterexample that was replaced since it was checked', async () => {
+  it('keeps a counterexample that was replaced since it was checked', async () => {
     const folder = await recordedFolder()
     const found = pausedInHold(1, { seed: 5 })
     expect(found.hash).not.toBe(counterexample.hash)
@@ -481,7 +463,7 @@ describe('--update while another process writes to the folder', () => {
     expect(guarantees).toMatchObject({ 'exclusion/effect': 'held' })
   })
 
-  slow('adds to the file of the lock if the other process has just written it', async () => {
+  it('adds to the file of the lock if the other process has just written it', async () => {
     const [one, other] = [freshFolder(), freshFolder()]
     await checked(other, { update: true, runs: 200, seed: 1 })
     const theirs = readRecord(join(other, RECORD)).counterexamples
@@ -498,7 +480,7 @@ describe('--update while another process writes to the folder', () => {
 })
 
 describe('a folder that cannot be written into', () => {
-  once('says so, and leaves no half of a file', async () => {
+  it('says so, and leaves no half of a file', async () => {
     const folder = freshFolder()
     // Prevents that anything is written into the folder.
     const lock = (): void => {
@@ -513,7 +495,7 @@ describe('a folder that cannot be written into', () => {
 })
 
 describe('an interrupted check', () => {
-  slow('reports the locks that are done, in order, and writes nothing', async () => {
+  it('reports the locks that are done, in order, and writes nothing', async () => {
     const other = { ...counterexample }
     const folder = freshFolder(other)
     await checked(folder, { update: true, only: ['no-lock', 'redis-set-px', 'redlock'] })

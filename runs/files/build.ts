@@ -7,12 +7,12 @@ import { fileURLToPath } from 'node:url'
 import { VERSION } from './version.ts'
 
 const HERE = fileURLToPath(new URL('.', import.meta.url))
-/** The package runs one folder with bundles. Tests run the folders of the sources. */
+/** The package runs one folder with bundles. Tests also run the folders of the compiled files. */
 const FOLDERS =
   basename(HERE) === 'bundle'
     ? [HERE]
     : ['sim', 'algorithms', 'checkers', 'runs'].map((name) => join(HERE, '../..', name))
-const CODE = /^(?!.*\.(?:test|d)\.).*\.[cm]?[jt]s$/
+const CODE = /\.c?js$/
 const HASH_DIGITS = 8
 
 let build: string | undefined

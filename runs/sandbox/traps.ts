@@ -25,8 +25,8 @@ const isSet = (): boolean => depth > 0 && !isLifted
 /** `at f (file:///home/me/my-lock.ts:12:5)`, with or without the function and the scheme. */
 const FRAME = /^ *at (?:.*\()?(?:file:\/\/)?((?:\/|[A-Za-z]:[\\/]).*:\d+:\d+)\)?$/
 const FOREIGN_FRAME = /[\\/]node_modules[\\/]/
-/** Folders of locksim's own code, compiled or as sources. */
-const OWN_FOLDERS = ['dist', 'runs'].map((folder) => join(PACKAGE_FOLDER, folder, sep))
+/** The folder of locksim's own code. */
+const OWN_FOLDER = join(PACKAGE_FOLDER, 'dist', sep)
 const THIS_FILE = [import.meta.url, fileURLToPath(import.meta.url)]
 
 /** The lines of a stack, starting at the caller of the trapped function. */
@@ -51,7 +51,7 @@ const directCallerOf = (stack: string | undefined): string | undefined => {
     framesOf(stack).find((frame) => !frame.includes('(<anonymous>)')) ?? '',
   )?.[1]
   if (path === undefined || FOREIGN_FRAME.test(path)) return undefined
-  return OWN_FOLDERS.some((folder) => path.startsWith(folder)) ? undefined : path
+  return path.startsWith(OWN_FOLDER) ? undefined : path
 }
 
 /** Ends the run because the lock used this function or value. */
@@ -95,6 +95,8 @@ const replacementFor = (trap: Trap): unknown => {
         check()
         return Reflect.get(target, key) as unknown
       },
+      // By default the proxy would be the receiver, which process.env refuses for a variable that exists.
+      set: (target, key, value) => Reflect.set(target, key, value),
       has(target, key) {
         check()
         return Reflect.has(target, key)

@@ -10,7 +10,6 @@ import { outcomeOf } from '../run/outcome.ts'
 import { run } from '../run/run-plan.ts'
 import { planScenario, scenarioNamed, scenarios } from '../scenarios/index.ts'
 import { closestHeld } from './closest.ts'
-import { once, sampled, sampledLeast } from '../../test/helpers/sample.ts'
 
 const violatedBy = (algorithm: AnyAlgorithm, plan: Plan): readonly string[] =>
   run(plan, { algorithm }).verdicts.flatMap(({ guarantee, verdict }) =>
@@ -37,7 +36,7 @@ const pairs = algorithms.flatMap((algorithm) =>
 )
 
 /** Scenarios that make a lock violate something, with the first guarantee that it violates. */
-const failures = sampled(pairs).flatMap(({ algorithm, scenario }) => {
+const failures = pairs.flatMap(({ algorithm, scenario }) => {
   const plan = planScenario(scenario, algorithm, 42)
   if ('skip' in plan) return []
   const violated = violatedBy(algorithm, plan)
@@ -47,18 +46,13 @@ const failures = sampled(pairs).flatMap(({ algorithm, scenario }) => {
 })
 
 describe('the closest run that did not fail', () => {
-  once(
-    'of a client that is paused for longer than its lease has a shorter pause, in which both clients still compete',
-    () => {
-      const plan = planOf('redlock', 'gc-pause')
-      const closest = closestHeld(algorithmNamed('redlock'), plan, 'exclusion/effect')
-      expect(closest?.difference).toMatch(/^client-1 is paused for 10[.,]\d+ m?s instead of 15 s$/)
-      const { verdicts } = run(closest?.plan ?? plan)
-      expect(verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')?.verdict).toBe(
-        'held',
-      )
-    },
-  )
+  it('of a client that is paused for longer than its lease has a shorter pause, in which both clients still compete', () => {
+    const plan = planOf('redlock', 'gc-pause')
+    const closest = closestHeld(algorithmNamed('redlock'), plan, 'exclusion/effect')
+    expect(closest?.difference).toMatch(/^client-1 is paused for 10[.,]\d+ m?s instead of 15 s$/)
+    const { verdicts } = run(closest?.plan ?? plan)
+    expect(verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')?.verdict).toBe('held')
+  })
 
   it('exists for almost every scenario and lock, differs in one field, and violates nothing that was violated', () => {
     const found = failures.flatMap(({ name, algorithm, plan, guarantee, violated }) => {
@@ -76,11 +70,11 @@ describe('the closest run that did not fail', () => {
       return isRight ? [] : [`${name}: ${closest.difference}`]
     })
     expect(wrong).toEqual([])
-    expect(failures.length).toBeGreaterThan(sampledLeast(200))
+    expect(failures.length).toBeGreaterThan(200)
     expect(found.length / failures.length).toBeGreaterThan(0.95)
   })
 
-  once.each([
+  it.each([
     ['redis-set-px', 'crash-restart', 'without the crash'],
     ['redis-set-px', 'slow-holder', /^a lease of 1[12](\.\d)? s instead of 10 s$/],
     [
@@ -108,7 +102,7 @@ describe('the closest run that did not fail', () => {
   const planWith = (input: Partial<PlanInput>): Plan =>
     parsePlan({ format: PLAN_FORMAT, algorithm: 'redis-setnx-getset', ...input })
 
-  once('says which fault is left out if there are several of its kind', () => {
+  it('says which fault is left out if there are several of its kind', () => {
     const crash = { kind: 'crash', losesDisk: true, forMs: 1 } as const
     const plan = planWith({
       algorithm: 'redis-set-px',
@@ -121,7 +115,7 @@ describe('the closest run that did not fail', () => {
     expect(differenceOf(plan)).toBe('without the second crash')
   })
 
-  once('has a smaller error of a clock that is wrong from the start', () => {
+  it('has a smaller error of a clock that is wrong from the start', () => {
     const plan = planWith({
       clocks: { 'client-2': { offsetMs: 61_000 } },
       workload: { startMs: [0, 1_000], workMs: 5_000 },
@@ -131,7 +125,7 @@ describe('the closest run that did not fail', () => {
     )
   })
 
-  once('is none in which the lock’s own code fails', () => {
+  it('is none in which the lock’s own code fails', () => {
     const lock = algorithmNamed('redis-set-px') as AnyLock
     const strict: AnyLock = {
       ...lock,
@@ -146,7 +140,7 @@ describe('the closest run that did not fail', () => {
     expect(closestHeld(strict, plan, 'exclusion/effect')?.difference).toMatch(/^work of /)
   })
 
-  once('does not exist if the run did not fail, or if the clients never exclude each other', () => {
+  it('does not exist if the run did not fail, or if the clients never exclude each other', () => {
     expect(differenceOf(planOf('redlock', 'calm'))).toBeUndefined()
     expect(differenceOf(planOf('no-lock', 'calm'))).toBeUndefined()
   })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import { isDefect } from '../../runs/answer/endings.ts'
 import { fuzzHere } from '../../runs/campaign/fuzz-campaign.ts'
-import type { FuzzRequest } from '../../runs/campaign/fuzz-request.ts'
+import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { isAnswered } from '../../runs/report/text/answer-text.ts'
 import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
@@ -20,12 +20,9 @@ export const referenceIn = (lock: string): string =>
 export const lockNamed = async (lock: string): Promise<AnyAlgorithm> =>
   (await loadAlgorithms([referenceIn(lock)]))[0] as AnyAlgorithm
 
-/** The defects and limits that a campaign finds, and its screen. */
-export const answerOf = (
-  algorithm: AnyAlgorithm,
-  request: Omit<FuzzRequest, 'seed'> & { seed?: number },
-) => {
-  const result = fuzzHere(algorithm, { seed: 0, ...request })
+/** The defects and limits in the result of a campaign, and its screen. */
+export const answerIn = (result: FuzzResult) => {
+  const { algorithm } = result
   const answered = result.found.filter(isAnswered)
   const screen = fuzzBrief(
     {
@@ -47,8 +44,20 @@ export const answerOf = (
   }
 }
 
+export type Answer = ReturnType<typeof answerIn>
+
+/** A way to get the answer of a campaign. Its seed is that of `fuzz`, unless the request has one. */
+export type AnswerOf = (
+  algorithm: AnyAlgorithm,
+  request: Omit<FuzzRequest, 'seed'> & { seed?: number },
+) => Answer
+
+/** Runs the whole campaign. */
+export const wholeAnswerOf: AnswerOf = (algorithm, request) =>
+  answerIn(fuzzHere(algorithm, { seed: 0, ...request }))
+
 /** The names of these defects or limits. */
-export const namesOf = (some: ReturnType<typeof answerOf>['limits']): readonly string[] =>
+export const namesOf = (some: Answer['limits']): readonly string[] =>
   some.map(({ ending }) => ending.name)
 
 /** A text in one line. */

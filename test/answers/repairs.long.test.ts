@@ -1,144 +1,36 @@
-/** `diff` and `check` understand repairs: from the published lock to its repair and back, and with new or lost tokens. */
+/** Published locks and their repairs, without the search of `diff`. */
 
-import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
-import { locksim } from '../helpers/on-a-page.ts'
-import { shared } from '../helpers/share.ts'
-import { referenceIn, unwrapped } from './answer-of.ts'
-import { TRUTH } from './truth.ts'
+import { describe, expect, it } from 'vitest'
+import type { EndingName } from '../../runs/answer/endings.ts'
+import { worseHere } from '../../runs/campaign/diff-here.ts'
+import { explainJob } from '../../runs/campaign/diff-jobs.ts'
+import { sortedDifferences } from '../../runs/campaign/diff-outcome.ts'
+import { lockNamed } from './answer-of.ts'
+import { PAIRS, savedRepairs } from './repair-pairs.ts'
+import { restoredPlan } from './saved-file.ts'
 
-const diff = async (before: string, after: string, ...options: readonly string[]) => {
-  const runs = after.includes('.sim.') ? '200' : '600'
-  const words = ['diff', referenceIn(before), referenceIn(after), '--runs', runs, '--workers', '1']
-  const { code, out } = await locksim([...words, ...options])
-  return { code, out: unwrapped(out) }
-}
-
-const PAIRS = [
-  ...TRUTH.flatMap(({ lock, defects = '' }) => {
-    const repaired = lock.replace('#published', '#repaired')
-    const isPair = repaired !== lock && TRUTH.some((other) => other.lock === repaired)
-    return isPair ? [{ published: lock, repaired, defect: defects }] : []
-  }),
-  { published: 'plain-del.sim.mjs', repaired: 'renewing.sim.mjs', defect: 'ends-other' },
-  { published: 'bare-pexpire.sim.mjs', repaired: 'renewing.sim.mjs', defect: 'renews-other' },
-  { published: 'unrenewed.sim.mjs', repaired: 'renewing.sim.mjs', defect: 'not-renewed' },
-]
-
-describe.each(shared(PAIRS))('$published and its repair', ({ published, repaired, defect }) => {
-  it('is no worse with the repair, which is named', async () => {
-    const { code, out } = await diff(published, repaired)
-    expect(out).toMatch(new RegExp(`no longer has the mistakes? [\\w, -]*${defect}`))
-    expect(code).toBe(0)
-  })
-
-  it('is worse without it', async () => {
-    const { code, out } = await diff(repaired, published)
-    expect(out).toMatch(new RegExp(`is worse than \\S+ it has the mistakes? [\\w, -]*${defect}`))
-    expect(code).toBe(1)
-  })
-})
-
-describe('diff', () => {
-  it('does not fail for a defect that the repair uncovers, nor for the limits of a lease', async () => {
-    const { code, out } = await diff('dynamo-nowait.mjs#published', 'dynamo-nowait.mjs#repaired')
-    expect(out).toMatch(/a mistake that was hidden in \S+ not-renewed/)
-    expect(out).toContain('a new limit, cut-off')
-    expect(code).toBe(0)
-  })
-
-  it('calls new tokens a change, and lost ones a regression', async () => {
-    const added = await diff('renewing.sim.mjs', 'tokens.sim.mjs')
-    expect(added).toMatchObject({
-      code: 0,
-      out: expect.stringContaining('new: it gives fencing tokens'),
+describe.each(PAIRS)('$published and its repair', ({ published, repaired, defect }) => {
+  it('is worse without the repair, by its saved plan', async () => {
+    const [before, after] = [await lockNamed(repaired), await lockNamed(published)]
+    const group = {
+      failing: 'after',
+      about: defect,
+      ending: defect as EndingName,
+      suspects: [],
+    } as const
+    const differences = savedRepairs.read(published).flatMap(({ guarantee, plan }) => {
+      const own = { guarantee, plan: restoredPlan(plan, after) }
+      return (
+        explainJob.work(after, { ...group, own, options: { seed: 0 }, timeMs: undefined }, [
+          before,
+        ]) ?? []
+      )
     })
-    const lost = await diff('tokens.sim.mjs', 'renewing.sim.mjs')
-    expect(lost).toMatchObject({
-      code: 1,
-      out: expect.stringContaining('no longer gives fencing tokens'),
-    })
+    expect(sortedDifferences(differences).found).toMatchObject([{ ending: { name: defect } }])
   })
 
-  it('shows with --fencing all that tokens end the harm of a pause, but not that of lost data', async () => {
-    const { code, out } = await diff('renewing.sim.mjs', 'tokens.sim.mjs', '--fencing', 'all')
-    expect(out).toMatch(/no longer found:.* ✓ late two clients get in when a client is paused/)
-    expect(out).not.toMatch(/✓ (forgets|failover)/)
-    expect(code).toBe(0)
-  })
-
-  it('fails for a lock that can newly lose its grant in a failover', async () => {
-    const { code, out } = await diff('redlock', 'redis-set-px')
-    expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)
-    expect(code).toBe(1)
-  })
-
-  it('finishes examining its candidate when the time is over', async () => {
-    const versions = ['renewing.sim.mjs', 'plain-del.sim.mjs'].map(referenceIn)
-    const { code, out } = await locksim(['diff', ...versions, '--time', '1ms', '--workers', '1'])
-    expect(unwrapped(out)).toContain('it has the mistake ends-other')
-    expect(code).toBe(1)
-  })
-})
-
-/** A process loads each module once, so an edit needs a new one. */
-const inProcess = (words: readonly string[]) => {
-  const bin = join(import.meta.dirname, '../../bin/locksim.js')
-  const { status, stdout, stderr } = spawnSync('node', [bin, ...words], { encoding: 'utf8' })
-  return { code: status, out: unwrapped(stdout + stderr) }
-}
-
-describe('check', () => {
-  const root = mkdtempSync(join(import.meta.dirname, '.edited-'))
-  const records = mkdtempSync(join(tmpdir(), 'locksim-answers-'))
-  afterAll(() =>
-    [root, records].forEach((folder) => rmSync(folder, { recursive: true, force: true })),
-  )
-
-  /** Records one version of a lock, and checks another one in its place. */
-  const checkAfterEdit = (before: string, after: string) => {
-    const name = `${before}-${after}`.replaceAll(/\W/g, '-')
-    const [module, folder] = [join(root, `${name}.mjs`), join(records, name)]
-    const check = (version: string, ...options: readonly string[]) => {
-      const [file = '', exported] = version.split('#')
-      // A module of real code has to define its functions itself.
-      const source =
-        exported === undefined
-          ? readFileSync(referenceIn(file), 'utf8').replace('./lock.mjs', '../locks/lock.mjs')
-          : `export { ${exported} as lock } from '../locks/${file}'\n`
-      writeFileSync(module, source)
-      return inProcess(['check', folder, '--only', `./${relative('.', module)}`, ...options])
-    }
-    mkdirSync(folder)
-    expect(check(before, '--update')).toMatchObject({ code: 0 })
-    return check(after)
-  }
-
-  it('calls new tokens a change, and lost ones a regression', () => {
-    const added = checkAfterEdit('renewing.sim.mjs', 'tokens.sim.mjs')
-    expect(added).toMatchObject({
-      code: 0,
-      out: expect.stringContaining('new: it gives fencing tokens'),
-    })
-    const lost = checkAfterEdit('tokens.sim.mjs', 'renewing.sim.mjs')
-    expect(lost).toMatchObject({ code: 1, out: expect.stringContaining('no longer gives tokens') })
-  })
-
-  it('finds a new defect, although its guarantee was violated before', () => {
-    const { code, out } = checkAfterEdit(
-      'redbeat-error.mjs#repaired',
-      'redbeat-error.mjs#published',
-    )
-    expect(out).toMatch(/a new mistake, without-lock: .* fix: do not work without the lock/)
-    expect(code).toBe(1)
-  })
-
-  it('names the repair, and does not blame the defect that it uncovers', () => {
-    const { out } = checkAfterEdit('dynamo-nowait.mjs#published', 'dynamo-nowait.mjs#repaired')
-    expect(out).toContain('the mistake never-expires is no longer found')
-    expect(out).not.toMatch(/a new (mistake|limit)|Fix the lock/)
+  it('is no worse with the repair in the first plans', async () => {
+    const versions = { before: await lockNamed(published), after: await lockNamed(repaired) }
+    expect(worseHere(versions, { seed: 0, runs: 50 }).found).toEqual([])
   })
 })

@@ -1,7 +1,7 @@
 /** The contract of a comparison between a model and the real server. */
 
 // The real server plays a drawn sequence, and its answers are recorded with their times. A pure function replays a recording on the model
-// and returns the first difference. Live runs and `npm test`, which has no servers, use the same function.
+// and returns the first difference. Live runs and the tests, which have no servers, use the same function.
 
 import type { Arbitrary } from 'fast-check'
 import type { Needs } from './installation.ts'

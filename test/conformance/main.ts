@@ -1,6 +1,7 @@
 /** `npm run conformance`: plays drawn sequences on real servers and compares the answers with those of the models. */
 
 import { parseArgs } from 'node:util'
+import { watch } from '../runner/watchdog.ts'
 import type { AnyComparison, Difference } from './comparison.ts'
 import { comparisons } from './index.ts'
 import { howToInstall, missingPackages } from './installation.ts'
@@ -16,7 +17,7 @@ Services: ${comparisons.map(({ name }) => name).join(', ')}; all if none is name
 
   --runs <n>    sequences per service (default 1000)
   --seed <n>    the first sequence; a difference names its own (default 1)
-  --record      save about 300 of them, with the answers, for npm test
+  --record      save about 300 of them, with the answers, for the tests
   --mistakes    plant mistakes in the models and say when each is found
   --missing     only print the Debian packages that are not installed
   --conda-forge with --missing: those of conda-forge, for servers that Debian lacks`
@@ -52,6 +53,7 @@ const plantMistakes = async (
 ): Promise<boolean> => {
   let isAllFound = true
   for (const mistake of comparison.mistakes) {
+    watch(`the mistake "${mistake.fault}"`)
     const found = await findMistake(comparison, mistake, recordings)
     if (typeof found !== 'number') isAllFound = false
     const text = found === undefined ? `not found in ${recordings.length}` : `found after ${found}`
@@ -62,17 +64,20 @@ const plantMistakes = async (
 
 /** Runs one comparison and prints the result. Returns whether everything was as expected. */
 const compare = async (comparison: AnyComparison, settings: Settings): Promise<boolean> => {
+  watch(`the start of ${comparison.name}`)
   const server = await comparison.start()
   try {
     const selection = new Selection(comparison, RECORDED_MAX)
     if (settings.record) {
       for (const [title, sequence] of Object.entries(comparison.examples)) {
+        watch(`the example "${title}"`)
         const recording = await server.play(sequence, { lane: 0, alone: true })
         selection.offer({ title, isExample: true, recording })
       }
     }
     const recordings: unknown[] = []
     const result = await survey(comparison, server, settings, (played) => {
+      watch(`a sequence on ${comparison.name}`)
       const { subject, recording, difference } = played
       if (settings.mistakes) recordings.push(recording)
       if (settings.record && difference === undefined) {
@@ -148,7 +153,7 @@ const main = async (words: readonly string[]): Promise<number> => {
   for (const comparison of asked) {
     const installation = howToInstall(comparison.needs)
     if (installation !== undefined) {
-      console.log(`${comparison.name}: skipped; to install it: ${installation}`)
+      console.log(`not tested: the real ${comparison.name}; to install it: ${installation}`)
       continue
     }
     try {

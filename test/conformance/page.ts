@@ -81,7 +81,7 @@ export const conformancePage = (): string =>
   page(
     'Comparison with real servers',
     `The simulated servers are compared with the real ones. Sequences of requests are drawn, with clocks, restarts, lost
-connections and failovers in between; a real server plays them, and everything that it answers is recorded. \`npm test\` replays
+connections and failovers in between; a real server plays them, and everything that it answers is recorded. \`npm run test:long\` replays
 the recordings on the models and needs no server. This plays new sequences:
 
 \`\`\`sh

@@ -3,13 +3,19 @@
 import fc from 'fast-check'
 import { hostileNumber, hostileText } from './hostile-traces.ts'
 
+/** Deeper than any file of locksim. An earlier edit may have planted a value that is too deep for the stack. */
+const DEPTH_MAX = 20
+
 /** Every place in a JSON value: the object or list, and the key in it. */
-const placesIn = (value: unknown): readonly (readonly [holder: object, key: string])[] =>
-  typeof value !== 'object' || value === null
+const placesIn = (
+  value: unknown,
+  depth = 0,
+): readonly (readonly [holder: object, key: string])[] =>
+  typeof value !== 'object' || value === null || depth > DEPTH_MAX
     ? []
     : Object.keys(value).flatMap((key) => [
         [value, key] as const,
-        ...placesIn((value as Record<string, unknown>)[key]),
+        ...placesIn((value as Record<string, unknown>)[key], depth + 1),
       ])
 
 /** Sets a field to a copy. An assignment to `__proto__` would change the prototype instead. */

@@ -1,16 +1,13 @@
 /** A project outside this repository in which locksim is installed from its tarball, without a network. */
 
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import { neededBy } from './needed-packages.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
-
-/** Whether the build is missing, so that locksim cannot be packed. */
-export const notBuilt = !existsSync(join(ROOT, 'dist/runs/library.js'))
 
 /** The result of a command. */
 export interface Ended {
@@ -127,7 +124,7 @@ export const outsideProject = (installed: readonly string[] = []): OutsideProjec
         'node',
         join(ROOT, 'node_modules/vitest/vitest.mjs'),
         // The default of 5 s is too short on a busy machine.
-        ...['run', path, '--testTimeout', '3600000'],
+        ...['run', path, '--testTimeout', '0'],
       ),
     write,
     remove: () => rmSync(above, { recursive: true, force: true }),

@@ -21,8 +21,8 @@ export interface Pages {
   readonly problems: readonly string[]
 }
 
-/** Only to end a test that hangs: the machine may be busy. */
-const PATIENCE_MS = 300_000
+/** Long, because the machine may be busy, but with room for a second attempt of the test. */
+const PATIENCE_MS = 120_000
 const ANSWER_MAX_MS = 20_000
 const STALLED = 'Chromium has stopped drawing a page that still answers'
 

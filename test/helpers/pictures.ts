@@ -32,8 +32,11 @@ interface Case {
 }
 
 /** Every lock under every scenario that applies to it, with these seeds. */
-export const everyScenario = (seeds: readonly number[]): readonly Case[] =>
-  algorithms.flatMap((algorithm) =>
+export const everyScenario = (
+  seeds: readonly number[],
+  locks: readonly AnyAlgorithm[] = algorithms,
+): readonly Case[] =>
+  locks.flatMap((algorithm) =>
     scenarios.flatMap((scenario) =>
       seeds.flatMap((seed) => {
         const plan = planScenario(scenario, algorithm, seed, {})

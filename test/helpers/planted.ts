@@ -1,14 +1,11 @@
 /** Locks of users, as text: a small Redis lock with a planted mistake, in a folder from which it finds locksim. */
 
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { asProject } from './as-project.ts'
-
-/** Threads load only compiled files. Without `npm run build` these tests are skipped. */
-export const BUILT = existsSync('dist/runs/sandbox/threads/thread.js')
 
 /** The code to plant. */
 export interface Plant {

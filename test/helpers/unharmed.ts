@@ -7,7 +7,6 @@ import fc from 'fast-check'
 import { expect } from 'vitest'
 import { locksim } from './on-a-page.ts'
 import type { Printed } from './on-a-page.ts'
-import { sharedRuns } from './share.ts'
 
 /** The documented exit codes, without that of a bug. */
 const CODES = [0, 1, 2, 4]
@@ -93,7 +92,7 @@ interface Trial {
   readonly path: string
   readonly texts: fc.Arbitrary<string | Buffer>
   readonly commands: readonly (readonly string[])[]
-  /** Number of cases, of which each test run tries its share. */
+  /** Number of cases. */
   readonly cases: number
   /** Called after each case. */
   readonly after?: (code: number, words: readonly string[]) => void
@@ -109,7 +108,7 @@ export const unharmedByFiles = async ({
   after,
 }: Trial): Promise<readonly number[]> => {
   const seen: number[] = []
-  const tried = sharedRuns(cases)
+  const tried = { numRuns: Math.ceil(cases) }
   await fc.assert(
     fc.asyncProperty(texts, fc.constantFrom(...commands), async (text, words) => {
       writeFileSync(path, text)

@@ -15,6 +15,7 @@ import { headerOf } from '../../runs/run/setup.ts'
 import type { RunSetup } from '../../runs/run/setup.ts'
 import { loadAlgorithms } from '../../runs/sandbox/load/load-locks.ts'
 import { howToInstall } from '../conformance/installation.ts'
+import { watch } from '../runner/watchdog.ts'
 import { POSTGRES, REDIS } from './backends.ts'
 import type { RealBackend } from './backends.ts'
 import { differenceOf } from './compare.ts'
@@ -169,7 +170,8 @@ const prepareAll = async (
   const rest = [...trials.entries()]
   const next = async (): Promise<void> => {
     for (let one = rest.shift(); one !== undefined; one = rest.shift()) {
-      const [index, { plan, setup }] = one
+      const [index, { title, plan, setup }] = one
+      watch(`the start of ${title}`)
       runs[index] = await RealRun.prepare(plan, setup, backend)
     }
   }
@@ -183,6 +185,7 @@ const playAll = async (
   backend: RealBackend,
 ): Promise<readonly boolean[]> => {
   const runs = await prepareAll(trials, backend)
+  watch('a trial with real processes that is not listed above')
   const play = async ({ title, problemsOf }: Trial, index: number): Promise<boolean> => {
     const real = runs[index] as RealRun
     const problems = problemsOf(await real.play())
@@ -240,7 +243,7 @@ const main = async (names: readonly string[]): Promise<number> => {
     if (installation === undefined) failures.push(...(await play(isAsked)))
     else
       console.log(
-        `real processes on ${title}: skipped; to install what is missing: ${installation}`,
+        `not tested: real processes on ${title}; to install what is missing: ${installation}`,
       )
   }
   const failed = failures.filter(Boolean).length

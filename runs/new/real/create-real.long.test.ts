@@ -15,7 +15,6 @@ import { isLock } from '#algorithms'
 import type { AnyLock } from '#algorithms'
 import { lockSource } from '../../../test/helpers/lock-source.ts'
 import { INSTALLED, projectWith } from '../../../test/helpers/project-with.ts'
-import { once, sampled, slow } from '../../../test/helpers/sample.ts'
 import { InputError } from '../../plan/errors.ts'
 import { parsePlan } from '../../plan/plan.ts'
 import { run } from '../../run/run-plan.ts'
@@ -469,11 +468,11 @@ describe('createRealLock, for code of the user’s', () => {
     isComplete: !readFileSync(file, 'utf8').includes('TODO'),
   })
 
-  it.each(sampled(TYPED))('finds out how to use %s', async (_what, text) => {
+  it.each(TYPED)('finds out how to use %s', async (_what, text) => {
     expect(seenOf(await adapterFor(text))).toEqual(WORKS)
   })
 
-  it.each(sampled(UNTYPED))('finds out how to use %s', async (_what, name, text) => {
+  it.each(UNTYPED)('finds out how to use %s', async (_what, name, text) => {
     expect(seenOf(await adapterFor(text, name))).toEqual(WORKS)
   })
 
@@ -481,23 +480,20 @@ describe('createRealLock, for code of the user’s', () => {
   const isGivenKey = ([what]: readonly string[]): boolean =>
     what?.includes('given its key') === true
 
-  slow(
-    'creates an object for each job if the lock is given its key when it is created',
-    async () => {
-      const made = [
-        ...TYPED.filter(isGivenKey).map(([, text]) => [text, 'my-lock.ts'] as const),
-        ...UNTYPED.filter(isGivenKey).map(([, name, text]) => [text, name] as const),
-      ]
-      expect(made).toHaveLength(5)
-      for (const [text, name] of made) {
-        const adapter = await adapterFor(text, name)
-        expect(seenOf(adapter)).toEqual(WORKS)
-        expect(readFileSync(adapter.file, 'utf8')).toMatch(IN_ACQUIRE)
-      }
-    },
-  )
+  it('creates an object for each job if the lock is given its key when it is created', async () => {
+    const made = [
+      ...TYPED.filter(isGivenKey).map(([, text]) => [text, 'my-lock.ts'] as const),
+      ...UNTYPED.filter(isGivenKey).map(([, name, text]) => [text, name] as const),
+    ]
+    expect(made).toHaveLength(5)
+    for (const [text, name] of made) {
+      const adapter = await adapterFor(text, name)
+      expect(seenOf(adapter)).toEqual(WORKS)
+      expect(readFileSync(adapter.file, 'utf8')).toMatch(IN_ACQUIRE)
+    }
+  })
 
-  once('does so in JavaScript too, if that is asked for', async () => {
+  it('does so in JavaScript too, if that is asked for', async () => {
     const what = join(project('ioredis'), 'my-lock.ts')
     writeFileSync(what, TYPED.find(isGivenKey)?.[1] ?? '')
     const adapter = await createRealLock({ what, javascript: true })
@@ -505,12 +501,12 @@ describe('createRealLock, for code of the user’s', () => {
     expect(readFileSync(adapter.file, 'utf8')).toMatch(IN_ACQUIRE)
   })
 
-  once('shares one object if acquire takes the key, and says how to change that', async () => {
+  it('shares one object if acquire takes the key, and says how to change that', async () => {
     const { file } = await adapterFor(`${CLASS}module.exports = Locks`, 'locks.cjs')
     expect(readFileSync(file, 'utf8')).toMatch(/^\/\/ create it in acquire.*\nconst lock = new/m)
   })
 
-  once('creates an object for each job if release takes nothing, not even the key', async () => {
+  it('creates an object for each job if release takes nothing, not even the key', async () => {
     const text = CLASS.replace('{\n    return', '{\n    this.key = lockName\n    return').replace(
       /releaseLock.*/,
       'releaseLock() { await this.redis.del(this.key) }',
@@ -520,14 +516,14 @@ describe('createRealLock, for code of the user’s', () => {
     expect(readFileSync(adapter.file, 'utf8')).toMatch(IN_ACQUIRE)
   })
 
-  once('gives each hold an owner of its own, not the name of the lock', async () => {
+  it('gives each hold an owner of its own, not the name of the lock', async () => {
     const text = readFileSync((await adapterFor(WITH_OWNER)).file, 'utf8')
     expect(text).toMatch(
       /const owner = crypto\.randomUUID\(\)[^]*release\(held\.name, held\.owner\)/,
     )
   })
 
-  once('names the lock in index.js after its package', async () => {
+  it('names the lock in index.js after its package', async () => {
     const folder = project('ioredis')
     writeFileSync(join(folder, 'package.json'), '{ "name": "@acme/job-lock" }')
     writeFileSync(join(folder, 'index.js'), `${CLASS}module.exports = Locks`)
@@ -539,7 +535,7 @@ describe('createRealLock, for code of the user’s', () => {
     expect(file).toMatch(/job-lock\.sim\.mjs$/)
   })
 
-  slow('writes what compiles in a strict project', async () => {
+  it('writes what compiles in a strict project', async () => {
     const files: string[] = []
     for (const [, text] of TYPED) files.push(resolve((await adapterFor(text)).file))
     mkdirSync(join(top, 'node_modules'), { recursive: true })
@@ -568,7 +564,7 @@ describe('createRealLock, for code of the user’s', () => {
 })
 
 describe('a function that does its work only if it gets the lock', () => {
-  once('is asked again where it did not', async () => {
+  it('is asked again where it did not', async () => {
     const { lock, problem } = await created(`import { Redis } from 'ioredis'
 const redis = new Redis()
 export const runOnce = async (key: string, job: () => Promise<void>) => {
@@ -589,7 +585,7 @@ export const runOnce = async (key: string, job: () => Promise<void>) => {
 })
 
 describe('a module that locksim runs', () => {
-  once('finds other modules by the paths of the project', async () => {
+  it('finds other modules by the paths of the project', async () => {
     const folder = project('ioredis')
     mkdirSync(join(folder, 'source'))
     writeFileSync(
@@ -626,7 +622,7 @@ describe('createRealLock, where it cannot be of use', () => {
     return 'it was written'
   }
 
-  once.each([
+  it.each([
     ['nothing', undefined, 'cannot load ./my-lock.ts: there is no such file'],
     ['a model', lockSource(), './my-lock.ts is a model of a lock'],
     [
@@ -640,19 +636,19 @@ describe('createRealLock, where it cannot be of use', () => {
     expect(await refusal(text)).toContain(expected)
   })
 
-  once('asks for a client library where the lock needs one', async () => {
+  it('asks for a client library where the lock needs one', async () => {
     const text =
       'export class MyLock { constructor(redis) {} async acquire() {} async release() {} }'
     expect(await refusal(text, { packages: [] })).toContain('npm install ioredis')
   })
 
-  once('says which package is not installed', async () => {
+  it('says which package is not installed', async () => {
     const folder = project()
     const create = createRealLock({ what: 'redlock', folder, javascript: false })
     await expect(create).rejects.toThrow('npm install redlock')
   })
 
-  once('overwrites nothing', async () => {
+  it('overwrites nothing', async () => {
     const folder = project('ioredis')
     const what = join(folder, 'my-lock.ts')
     writeFileSync(what, 'export class MyLock { async acquire() {} async release() {} }')
@@ -662,7 +658,7 @@ describe('createRealLock, where it cannot be of use', () => {
     expect(readFileSync(join(folder, 'my-lock.sim.ts'), 'utf8')).toBe('precious')
   })
 
-  slow('notices where nobody can tell whether the lock was got', async () => {
+  it('notices where nobody can tell whether the lock was got', async () => {
     const { problem } = await created(`export class MyLock {
   constructor(private readonly redis, private readonly key) {}
   async acquire() { await this.redis.set(this.key, '1', 'PX', 10_000, 'NX') }
@@ -671,7 +667,7 @@ describe('createRealLock, where it cannot be of use', () => {
     expect(problem).toContain('two clients had the lock at once in a run without faults')
   })
 
-  once('notices where acquire returns a truthy value when it stops waiting', async () => {
+  it('notices where acquire returns a truthy value when it stops waiting', async () => {
     const { problem } = await created(`export const takeLock = async (redis, key) => {
   for (let tries = 0; tries < 30; tries++) {
     if (await redis.set(key, '1', 'PX', 10_000, 'NX')) return 'taken'
@@ -683,7 +679,7 @@ export const unlock = (redis, key) => redis.del(key)`)
     expect(problem).toContain('two clients had the lock at once in a run without faults')
   })
 
-  once('notices where it does not return without the lock', async () => {
+  it('notices where it does not return without the lock', async () => {
     const { problem } = await created(`import { Redis } from 'ioredis'
 const redis = new Redis()
 export const takeLock = async (key: string) =>
@@ -692,7 +688,7 @@ export const unlock = async (key: string) => redis.del(key)`)
     expect(problem).toContain('in a run without faults the lock was free and no client got it')
   })
 
-  once('writes what is to be completed where no lock is seen', async () => {
+  it('writes what is to be completed where no lock is seen', async () => {
     const { problem, lock, file, next } = await created('export const answer = 42')
     expect(lock).toBeUndefined()
     expect(next).toEqual([`npx locksim run ${file}  # after you have completed it`])

@@ -37,7 +37,7 @@ describe('the data of the table', () => {
   })
 
   it('name a run that violates the guarantee', () => {
-    // Every thirtieth: test/corpus.test.ts repeats all.
+    // Every thirtieth: test/corpus.long.test.ts repeats all.
     const some = cells.filter(({ violated }) => violated.length > 0).filter((_, n) => n % 30 === 0)
     for (const { lock, under, violated } of some) {
       const [first] = violated

@@ -21,9 +21,6 @@ const LOADING_MS_MAX = 30_000
 /** Share of a period in which an idle thread may work. */
 const IDLE = 0.1
 
-/** Whether this file is compiled. Node would not find this copy if it runs on its sources. */
-const isCompiled = import.meta.url.endsWith('.js')
-
 const manifestOf = (from: string): string | undefined => {
   try {
     return realpathSync(createRequire(from).resolve('locksim/package.json'))
@@ -33,8 +30,7 @@ const manifestOf = (from: string): string | undefined => {
 }
 
 /** Whether Node would resolve `locksim` in a module to this copy. */
-const findsThisCopy = (file: string): boolean =>
-  isCompiled && manifestOf(file) === manifestOf(import.meta.url)
+const findsThisCopy = (file: string): boolean => manifestOf(file) === manifestOf(import.meta.url)
 
 /** Whether Node knows the type of the module. If it has to guess, it prints a warning. */
 const isTyped = (file: string): boolean => {

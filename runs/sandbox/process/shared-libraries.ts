@@ -49,7 +49,7 @@ export type Sharing = (
   importer: string | undefined,
 ) => 'public' | 'private' | undefined
 
-/** The libraries that are shared. `test/same-hash.long.test.ts` compares their runs with those of separate copies. */
+/** The libraries that are shared. `test/searches/same-hash.ts` compares their runs with those of separate copies. */
 export const sharingOf: Sharing = (file, importer) => {
   const name = packageIn(file)
   if (STATELESS.includes(name)) return 'public'

@@ -6,7 +6,7 @@ import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { lockLineOf } from './lock-lines.ts'
 import { isPackageFile, packageWith } from './package-file.ts'
 
-const OWN = ['runs', 'dist', 'sim'].map((folder) => `${PACKAGE_FOLDER}${sep}${folder}${sep}`)
+const OWN = `${PACKAGE_FOLDER}${sep}dist${sep}`
 
 type Frames = readonly NodeJS.CallSite[]
 
@@ -39,7 +39,7 @@ const fileOf = (frame: NodeJS.CallSite): string | undefined => {
   return name.startsWith('file:') ? pathOfUrl(name) : isAbsolute(name) ? name : undefined
 }
 
-const isOwn = (file: string): boolean => OWN.some((folder) => file.startsWith(folder))
+const isOwn = (file: string): boolean => file.startsWith(OWN)
 
 /** A line of the user's code on the current stack. */
 export interface SourceLine {

@@ -4,7 +4,7 @@ import { SimulationError } from '#sim'
 import type { PauseAnswer } from '../../limit/pause-answer.ts'
 import { isPathReference } from '../../plan/reference.ts'
 import type { LimitTask } from './limit-task.ts'
-import { canGuard, loadingError, openPool } from './pool.ts'
+import { loadingError, openPool } from './pool.ts'
 
 /**
  * The answer. The caller has checked that the module may be loaded.
@@ -14,7 +14,7 @@ import { canGuard, loadingError, openPool } from './pool.ts'
  */
 export const askLimit = async (task: LimitTask): Promise<PauseAnswer> => {
   const { reference } = task
-  if (!canGuard || !isPathReference(reference)) {
+  if (!isPathReference(reference)) {
     return (await import('./limit-task.ts')).answerLimit(task)
   }
   const pool = openPool<LimitTask, PauseAnswer>({

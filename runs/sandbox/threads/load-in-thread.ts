@@ -6,7 +6,6 @@ import { absoluteReference } from '../../files/module-path.ts'
 import { InputError } from '../../plan/errors.ts'
 import { loadAlgorithms } from '../load/load-locks.ts'
 import { isPathReference } from '../../plan/reference.ts'
-import { canGuard } from './pool.ts'
 import { armLastingTraps, whileLoading } from '../traps.ts'
 
 /** A lock, and the trapped functions that its module called while it was loaded. */
@@ -24,8 +23,7 @@ const load = async (reference: string): Promise<AnyAlgorithm> => {
 const loaded = new Map<string, Promise<LoadedLock>>()
 
 const loadGuarded = async (reference: string): Promise<LoadedLock> => {
-  // Uncompiled sources share the thread with a test runner.
-  if (canGuard) await armLastingTraps()
+  await armLastingTraps()
   const { result, calls } = await whileLoading(() => load(reference))
   return { lock: result, calls }
 }

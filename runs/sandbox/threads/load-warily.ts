@@ -6,7 +6,6 @@ import { refuseUntrusted } from '../load/refuse-untrusted.ts'
 import type { Consent } from '../load/refuse-untrusted.ts'
 import { isPathReference } from '../../plan/reference.ts'
 import { armLastingTraps } from '../traps.ts'
-import { canGuard } from './pool.ts'
 import type { Limits } from './watch.ts'
 
 /**
@@ -22,8 +21,7 @@ export const loadWarily = async (
 ): Promise<readonly AnyAlgorithm[]> => {
   refuseUntrusted(references, consent)
   const paths = references.filter(isPathReference)
-  // Uncompiled sources have no threads, and share their process with a test runner.
-  if (canGuard && paths.length > 0) {
+  if (paths.length > 0) {
     const { rehearseLoading } = await import('./rehearse.ts')
     await rehearseLoading(paths, limits)
     await armLastingTraps()

@@ -55,9 +55,6 @@ export interface GuardedPool<Task, Answer> {
 /** Memory at which V8 itself ends a thread, as a multiple of its limit. High, because one array that exceeds it ends the whole process. */
 const HARD_LIMIT = 4
 
-/** Whether threads are available. They are not if locksim runs on its sources, as in its own tests. */
-export const canGuard = import.meta.url.endsWith('.js')
-
 const rebuilt = ({ kind, message, stack }: Thrown): Error => {
   const error =
     kind === 'input'
@@ -113,7 +110,6 @@ export const openPool = <Task, Answer>({
   heapMb = 512,
   ...firstEntry
 }: PoolOptions): GuardedPool<Task, Answer> => {
-  if (!canGuard) throw new LocksimBug('threads cannot load sources that were not compiled')
   let threads: readonly Worker[] = []
   const opening = openThreads(workers, heapMb).then((pool) => {
     ;({ threads } = pool)

@@ -6,7 +6,7 @@ import { InputError } from '../../plan/errors.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { openPlansPool } from './plans-pool.ts'
 import type { PlansPool } from './plans-pool.ts'
-import { canGuard, loadingError } from './pool.ts'
+import { loadingError } from './pool.ts'
 import type { PlanToShrink, SimilarFound, SimilarPlans } from './similar-runs.ts'
 import type { Limits } from './watch.ts'
 
@@ -60,8 +60,6 @@ export const rehearse = async (
   plan: Plan,
   limits: Limits = {},
 ): Promise<InputError | SimulationError | undefined> => {
-  // Uncompiled sources have no threads.
-  if (!canGuard) return undefined
   const pool = poolForRuns(limits)
   const named = `${plan.algorithm}, seed ${plan.seed}`
   try {
@@ -90,14 +88,12 @@ export type SimilarEnded =
 
 /**
  * Runs plans that are similar to one that violated a guarantee in a guarded thread: the lock may hang in them, although it did not before.
- * Undefined if there are no threads.
  */
 export const rehearseSimilar = async (
   reference: string,
   similar: SimilarPlans | PlanToShrink,
   limits: Limits = {},
-): Promise<SimilarEnded | undefined> => {
-  if (!canGuard) return undefined
+): Promise<SimilarEnded> => {
   const pool = poolForRuns(limits)
   try {
     const ended = await pool.run({ reference, plans: [], traced: [], similar })

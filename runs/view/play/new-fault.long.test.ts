@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
-import { once, sampled } from '../../../test/helpers/sample.ts'
 import { lockChoiceOf } from '../../explore/play/lock-menu.ts'
 import { playRun } from '../../explore/play/play-run.ts'
 import { withAddedFault } from './edit-plan.ts'
@@ -10,13 +9,13 @@ import { NEW_FAULTS, newFault, nodesFor } from './new-fault.ts'
 import type { NewFault } from './new-fault.ts'
 
 /** A quiet run of each lock. */
-const runs = sampled(algorithms).map((algorithm) => {
+const runs = algorithms.map((algorithm) => {
   const scenario = lockChoiceOf(algorithm).scenarios[0]?.name ?? ''
   return [algorithm.name, playRun({ request: { lock: algorithm.name, scenario } })] as const
 })
 
 describe('a fault that is added', () => {
-  once('can stall the disk of a server that waits for it', () => {
+  it('can stall the disk of a server that waits for it', () => {
     const { picture } = playRun({ request: { lock: 'etcd-mutex', scenario: 'calm' } })
     const kind = NEW_FAULTS.find(({ of }) => of === 'servers') as NewFault
     expect(nodesFor(kind, picture)).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])

@@ -1,0 +1,132 @@
+/** The timeline of every lock under every scenario: it fits the page, and what it draws as true was true. */
+
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { algorithms, isProtocol } from '#algorithms'
+import type { TraceEvent } from '#sim'
+import { drawPlan } from '../../draw/draw.ts'
+import { planFor } from '../../draw/request.ts'
+import type { Plan } from '../../plan/plan.ts'
+import { repeatLine } from '../../plan/repeat.ts'
+import type { RunRequest } from '../../plan/repeat.ts'
+import { algorithmNamed } from '../../plan/resolve.ts'
+import { run } from '../../run/run-plan.ts'
+import { scenarios } from '../../scenarios/index.ts'
+import { pictureOf } from '../../story/picture/picture.ts'
+import { storyOf } from '../../story/story.ts'
+import { asciiGlyphs, plainStyle, unicodeGlyphs } from './style.ts'
+import type { Style } from './style.ts'
+import { chartOf } from './timeline/timeline-chart.ts'
+import { clientLane } from './timeline/lanes.ts'
+import { runTimeline } from './timeline.ts'
+
+/** A terminal of 24 lines, with one for the prompt. */
+const LINES_MAX = 23
+
+/** Five nodes, a headline of three lines, and sentences that need two. The brief report is longer, too. */
+const LONGER = ['three-phase-commit under pre-commit-partition']
+
+const recorded = (plan: Plan) => {
+  const events: TraceEvent[] = []
+  const result = run(plan, { record: (event) => events.push(event) })
+  return { ...result, events, story: storyOf({ ...result, events }) }
+}
+
+const pairs = algorithms.flatMap((algorithm) =>
+  scenarios.map(({ name: scenario }) => ({ algorithm, scenario })),
+)
+
+const runs = pairs.flatMap(({ algorithm, scenario }) => {
+  const request: RunRequest = { scenario }
+  const plan = planFor(algorithm, request)
+  if ('skip' in plan) return []
+  const repeat = repeatLine(plan, request)
+  const what = `${algorithm.name} under ${scenario}`
+  return [{ what, input: { ...recorded(plan), repeat, docs: 'docs/' } }]
+})
+
+const timelines = (style: Style) =>
+  runs.map(({ what, input }) => ({ what, lines: runTimeline(input, style).trimEnd().split('\n') }))
+
+const usual = timelines(plainStyle)
+
+describe('the timeline of a run', () => {
+  it.each([50, 80])('has no line that is longer than a page of %i columns', (columns) => {
+    const all = columns === plainStyle.columns ? usual : timelines({ ...plainStyle, columns })
+    expect(all.length).toBeGreaterThan(350)
+    // The command at the end is not wrapped, so that it can be copied.
+    const longer = all.flatMap(({ what, lines }) =>
+      lines.slice(0, -1).flatMap((line) => (line.length > columns ? [`${what}: ${line}`] : [])),
+    )
+    expect(longer).toEqual([])
+  })
+
+  it('fits a terminal of 80 columns and 24 lines', () => {
+    const longer = usual.filter(({ lines }) => lines.length > LINES_MAX)
+    expect(longer.map(({ what }) => what).filter((what) => !LONGER.includes(what))).toEqual([])
+  })
+
+  it('is drawn in ASCII where a terminal supports only that', () => {
+    const drawn = new Set(Object.values(unicodeGlyphs).filter((glyph) => /\P{ASCII}/u.test(glyph)))
+    const others = timelines({ ...plainStyle, glyphs: asciiGlyphs }).filter(({ lines }) =>
+      Array.from(lines.join('')).some((character) => drawn.has(character)),
+    )
+    expect(others.map(({ what }) => what)).toEqual([])
+  })
+
+  it('never draws a false belief as a true one', () => {
+    const locks = algorithms.filter((algorithm) => !isProtocol(algorithm))
+    let falseBeliefs = 0
+    const law = fc.property(fc.constantFrom(...locks), fc.nat(), (lock, seed) => {
+      const { story, algorithm: _algorithm, ...result } = recorded(drawPlan(lock, seed))
+      const picture = pictureOf(result)
+      const chart = chartOf(picture, story.rows.slice(0, 9), plainStyle, 70)
+      for (const { client, fromMs, toMs, truths } of chart.picture.beliefs) {
+        const lane = clientLane(chart, client).text()
+        const edges = [fromMs, ...truths.flatMap((truth) => [truth.fromMs, truth.toMs]), toMs]
+        edges.forEach((edge, index) => {
+          const atMs = (edge + (edges[index + 1] ?? edge)) / 2
+          const isFalse = !truths.some((truth) => truth.fromMs <= atMs && atMs <= truth.toMs)
+          if (!isFalse || atMs === toMs) return
+          falseBeliefs++
+          expect(lane[chart.columnOf(atMs)]).not.toBe(plainStyle.glyphs.believes)
+        })
+      }
+    })
+    fc.assert(law, { numRuns: 150 })
+    expect(falseBeliefs).toBeGreaterThan(20)
+  })
+
+  it('shows how a paused client overwrites the value of another', () => {
+    const request: RunRequest = { scenario: 'gc-pause', seed: 42 }
+    const plan = planFor(algorithmNamed('redlock'), request)
+    if ('skip' in plan) throw new Error(plan.skip)
+    const input = { ...recorded(plan), repeat: repeatLine(plan, request), docs: 'docs/' }
+    expect(runTimeline(input, plainStyle)).toMatchInlineSnapshot(`
+      "✗ redlock: client-1 was paused for 15 s, longer than its lease; then it
+        overwrote the value that client-2 had written
+
+      lock      █ client-1 ██████████████·········█client-2█···············
+      client-1  █ has it █║█ paused 15 s ▒ still believes it ▒▒▒▒▒▒▒▒▒▒▒║▒▒▒
+      client-2  ──────────────────────────────────█ has it █──────────────│
+      data      ─ 0 ────────────────────────────────────────▼─ 1 ─────────✗─ 1, not 2
+                1  2      3              4        5         6             7
+                2 ms      504 ms         10 s     11 s      12 s          15.5 s
+
+      1      2.125    client-1  gets the lock, valid until 9,898
+      2      3.125  ✗ client-1  reads 0
+      3    504.375  ▶ client-1 is paused for 15,000 ms
+      4 10,002        redis-2   the lease of client-1 expires
+      5 11,002.25     client-2  gets the lock too, valid until 20,898
+      6 12,005.875  ✗ client-2  writes 1 over 0
+      7 15,505.875  ✗ client-1  writes 1 over 1
+
+      ✓ held: exclusion/service, exclusion/validity, deadlock-freedom, ownership
+      ~ violated, but not guaranteed by redlock: exclusion/belief, lost-update
+      ✗ violated: exclusion/effect
+      fix:   let the store check tokens: --set tokenCounter=true --fencing all (tried)
+      again: npx locksim run redlock --scenario gc-pause --seed 42
+      "
+    `)
+  })
+})

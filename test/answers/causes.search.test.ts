@@ -1,0 +1,4 @@
+import { describeCauses } from './causes.ts'
+import { searchedAnswers } from './saved-answers.ts'
+
+describeCauses(searchedAnswers('causes'))

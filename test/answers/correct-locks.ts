@@ -1,0 +1,59 @@
+/** Long campaigns meet rare runs, in which a correct lock may seem to have a defect. */
+
+import { describe, expect, it } from 'vitest'
+import { parsePlan } from '../../runs/plan/plan.ts'
+import type { Plan } from '../../runs/plan/plan.ts'
+import { lockNamed, namesOf } from './answer-of.ts'
+import type { Answer } from './answer-of.ts'
+import type { AnswerOf } from './answer-of.ts'
+import { mistakesIn } from './mistakes.ts'
+import { TRUTH } from './truth.ts'
+import type { Truth } from './truth.ts'
+
+/** The seed of the campaigns whose runs are saved. */
+export const SAVED_SEED = 1
+
+type Answered = Answer['limits'][number]
+type Faults = Plan['faults']
+
+const repeatsRequest = (faults: Faults): boolean =>
+  faults.some((one) => one.kind === 'message' && one.action === 'duplicate')
+
+/** An entry that two of three servers have acknowledged is lost if one loses its disk and the other one is away. */
+const losesMajority = (faults: Faults): boolean =>
+  faults.length > 1 && faults.some((one) => one.kind === 'crash' && one.losesDisk === true)
+
+/** Failures of correct locks that are real, and take thousands of runs to meet. Each counts only with the faults that explain it. */
+const RARE: Record<string, Record<string, (faults: Faults) => boolean>> = {
+  'postgres-advisory': { 'without-lock': repeatsRequest, 'ends-other': repeatsRequest },
+  'zk-sequential': { forgets: losesMajority },
+  'etcd-mutex': { forgets: losesMajority },
+}
+
+/** The tests, for whole campaigns or for their saved runs. */
+export const describeCorrectLocks = (answerOf: AnswerOf, seed: number): void => {
+  describe('a correct lock', () => {
+    const CORRECT = [
+      'redis-set-px',
+      'renewing.sim.mjs',
+      'postgres-advisory',
+      'zk-sequential',
+      'etcd-mutex',
+      'redlock',
+    ]
+
+    it.each(CORRECT)('%s is not accused falsely in thousands of runs', async (name) => {
+      const usual = TRUTH.find(({ lock }) => lock === name) as Truth
+      const answer = answerOf(await lockNamed(name), { runs: 10_000, seed })
+      const isReal = ({ ending, counterexample }: Answered): boolean =>
+        RARE[name]?.[ending.name]?.(parsePlan(counterexample.plan).faults) === true
+      const defects = namesOf(answer.defects.filter(isReal)).join(' ')
+      const truth = {
+        ...usual,
+        may: [usual.may, ...namesOf(answer.limits.filter(isReal))].join(' '),
+        ...(defects === '' ? {} : { defects, fix: /send each unlock only once/ }),
+      }
+      expect(mistakesIn(truth, answer)).toEqual([])
+    })
+  })
+}

@@ -1,0 +1,4 @@
+import { describeDeploys } from './deploys.ts'
+import { searchedAnswers } from './saved-answers.ts'
+
+describeDeploys(searchedAnswers('deploys'))

@@ -1,0 +1,3 @@
+import { describeEdits } from './edits.ts'
+
+describeEdits({ model: 200, realCode: 150, check: 30 })

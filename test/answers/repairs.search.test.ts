@@ -1,0 +1,43 @@
+/** Whole comparisons of published locks with their repairs, in both directions. */
+
+import { describe, expect, it } from 'vitest'
+import { diffWith, FULL_RUNS, PAIRS, savedRepairs } from './repair-pairs.ts'
+import { isSaving, savedPlanOf } from './saved-file.ts'
+
+const diff = diffWith(FULL_RUNS)
+
+const save = async ({ published, repaired, defect }: (typeof PAIRS)[number]): Promise<void> => {
+  const { worse } = JSON.parse((await diff(repaired, published, '--json')).out)
+  const { guarantee, plan } = worse.find(
+    (one: { ending?: { name: string } }) => one.ending?.name === defect,
+  )
+  savedRepairs.write(published, [{ guarantee, plan: savedPlanOf(plan) }])
+}
+
+describe.each(PAIRS)('$published and its repair', ({ published, repaired, defect }) => {
+  it('is no worse with the repair, which is named', async () => {
+    const { code, out } = await diff(published, repaired)
+    expect(out).toMatch(new RegExp(`no longer has the mistakes? [\\w, -]*${defect}`))
+    expect(code).toBe(0)
+  })
+
+  it('is worse without it', async () => {
+    const { code, out } = await diff(repaired, published)
+    expect(out).toMatch(new RegExp(`is worse than \\S+ it has the mistakes? [\\w, -]*${defect}`))
+    expect(code).toBe(1)
+    if (isSaving) await save({ published, repaired, defect })
+  })
+})
+
+describe('diff', () => {
+  it('fails for a lock that can newly lose its grant in a failover', async () => {
+    const { code, out } = await diff('redlock', 'redis-set-px')
+    expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)
+    expect(code).toBe(1)
+  })
+
+  it('does not blame a version for a failover that cannot happen', async () => {
+    const { out } = await diff('redlock', 'redis-set-px', '--service', 'replication=none')
+    expect(out).not.toContain('failover')
+  })
+})

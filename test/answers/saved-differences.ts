@@ -1,0 +1,42 @@
+/** What makes a version of a lock worse: found by a whole comparison, or confirmed with the plan that such a comparison has saved. */
+
+import type { GuaranteeName } from '#checkers'
+import { worseHere } from '../../runs/campaign/diff-here.ts'
+import type { Versions } from '../../runs/explore/diff/compare.ts'
+import { differenceOf } from '../../runs/explore/diff/difference.ts'
+import { currentHost } from '../../runs/plan/host.ts'
+import type { Counterexample } from '../../runs/shrink/counterexample.ts'
+import { counterexampleOf } from '../../runs/shrink/explain.ts'
+import { isSaving, restoredPlan, savedFile, savedPlanOf } from './saved-file.ts'
+import type { SavedPlan } from './saved-file.ts'
+
+/** A way to get a run in which only the new version violates a guarantee. */
+export type RegressionOf = (
+  versions: Versions,
+  guarantee: GuaranteeName,
+) => Counterexample | undefined
+
+/** The first plans are prepared ones, which show most defects. */
+const RUNS = 100
+
+/** Compares the versions. With UPDATE=1, it saves what `savedRegressions` needs. */
+export const searchedRegressions =
+  (topic: string): RegressionOf =>
+  (versions, guarantee) => {
+    const { found } = worseHere(versions, { seed: 0, runs: RUNS, guarantee })
+    const plans = found.map(({ counterexample }) => savedPlanOf(counterexample.plan))
+    if (isSaving) savedFile(topic).write(`${versions.after.name} ${guarantee}`, plans)
+    return found[0]?.counterexample
+  }
+
+/** Examines the saved plan as `diff` examines a suspect. */
+export const savedRegressions =
+  (topic: string): RegressionOf =>
+  ({ before, after }, guarantee) => {
+    const [saved] = savedFile<SavedPlan>(topic).read(`${after.name} ${guarantee}`)
+    if (saved === undefined) return undefined
+    const difference = currentHost().guarded(() =>
+      differenceOf({ failing: after, other: before, guarantee }, restoredPlan(saved, after)),
+    )
+    return difference && counterexampleOf({ algorithm: after, guarantee, ...difference })
+  }

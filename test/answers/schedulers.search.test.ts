@@ -1,0 +1,4 @@
+import { describeSchedulers } from './schedulers.ts'
+import { searchedAnswers } from './saved-answers.ts'
+
+describeSchedulers(searchedAnswers('schedulers'), { calmRuns: 200 })

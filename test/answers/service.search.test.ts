@@ -1,0 +1,4 @@
+import { describeClassInServices } from './service.ts'
+import { searchedAnswers } from './saved-answers.ts'
+
+describeClassInServices(searchedAnswers('service'))

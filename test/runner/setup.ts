@@ -1,0 +1,14 @@
+/** Seeds random cases, and keeps temporary files apart. */
+
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { env } from 'node:process'
+import fc from 'fast-check'
+import { inject } from 'vitest'
+
+fc.configureGlobal({ seed: inject('seed') })
+
+// One for each worker: a test can list its temporary folder while another one uses its own. Child processes inherit it.
+const folder = join(inject('temporaryFolder'), env['VITEST_POOL_ID'] ?? '0')
+mkdirSync(folder, { recursive: true })
+for (const name of ['TMPDIR', 'TEMP', 'TMP']) env[name] = folder

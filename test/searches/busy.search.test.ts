@@ -1,0 +1,3 @@
+import { describeBusyMachine } from './busy.ts'
+
+describeBusyMachine(10)

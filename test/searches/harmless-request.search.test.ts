@@ -1,0 +1,3 @@
+import { describeHarmlessRequest } from './harmless-request.ts'
+
+describeHarmlessRequest(10_000)

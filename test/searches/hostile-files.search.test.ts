@@ -1,0 +1,3 @@
+import { describeHostileFiles } from './hostile-files.ts'
+
+describeHostileFiles(4_000)

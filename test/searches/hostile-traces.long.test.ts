@@ -1,0 +1,3 @@
+import { describeHostileTraces } from './hostile-traces.ts'
+
+describeHostileTraces(200)

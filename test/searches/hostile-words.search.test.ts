@@ -1,0 +1,3 @@
+import { describeHostileWords } from './hostile-words.ts'
+
+describeHostileWords(4_000)

@@ -1,0 +1,3 @@
+import { describeModelsAndPackages } from './models-and-packages.ts'
+
+describeModelsAndPackages(100)

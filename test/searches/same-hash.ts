@@ -1,0 +1,41 @@
+/** Real code gives the same hash for the same plan: in any order, in new and used threads, in any folder, and with libraries of its own. */
+
+import { spawnSync } from 'node:child_process'
+import { readdirSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+
+const SCRIPT = 'dist/bench/real-code/hashes.js'
+
+/** The number of locks for which the script has found the same hashes. */
+const sameIn = (names: readonly string[], plans: number, fresh: number): number => {
+  const { stdout, stderr, status } = spawnSync(
+    process.execPath,
+    [SCRIPT, ...names, '--plans', String(plans), '--modules', String(fresh)],
+    { encoding: 'utf8' },
+  )
+  const lines = stdout.split('\n')
+  const differences = lines.filter((line) => line.includes(' differ '))
+  expect({ status, stderr, differences }).toEqual({ status: 0, stderr: '', differences: [] })
+  return lines.filter((line) => line.includes(`: ${plans} plans, digest `)).length
+}
+
+/** Runs so many plans of each package. */
+export const describeSameHashes = ({
+  plans,
+  withOwnCopies,
+}: Readonly<Record<'plans' | 'withOwnCopies', number>>): void => {
+  describe('the hashes of drawn plans', () => {
+    it('are the same everywhere for each lock of test/packages', () => {
+      const packages = ['test/packages', 'test/packages/postgres']
+        .flatMap((folder) => readdirSync(folder))
+        .filter((file) => file.endsWith('.sim.ts'))
+      expect(sameIn([], plans, 0)).toBe(packages.length)
+    })
+
+    it('are the same if each process has its own copies of the shared libraries', () => {
+      const onRedis = ['ioredis-class', 'redis-lock', 'redis-semaphore-mutex', 'bull-connection']
+      const users = [...onRedis, 'postgres/advisory-lock', 'postgres/knex', 'postgres/pool-query']
+      expect(sameIn(users, withOwnCopies, withOwnCopies)).toBe(users.length)
+    })
+  })
+}

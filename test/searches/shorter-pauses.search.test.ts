@@ -1,0 +1,3 @@
+import { describeShorterPauses } from './shorter-pauses.ts'
+
+describeShorterPauses(1_000)

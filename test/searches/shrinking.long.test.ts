@@ -1,0 +1,3 @@
+import { describeShrinking } from './shrinking.ts'
+
+describeShrinking(50)

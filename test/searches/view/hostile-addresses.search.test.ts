@@ -1,0 +1,3 @@
+import { describeHostileAddresses } from './hostile-addresses.ts'
+
+describeHostileAddresses(10_000)
