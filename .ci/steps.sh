@@ -1,0 +1,39 @@
+# shellcheck shell=bash
+# Runs the steps of a script, and ends its output with their times and with all that they could not test.
+
+scratch=$(mktemp -d)
+touch "$scratch/times" "$scratch/output"
+
+# step NAME COMMAND…
+step() {
+  local name=$1 began=$SECONDS code=0 result=passed
+  shift
+  echo "== $name"
+  "$@" 2>&1 | tee -a "$scratch/output" || code=$?
+  [ "$code" = 0 ] || result=FAILED
+  printf '%5d s  %s  %s\n' $((SECONDS - began)) "$result" "$name" >>"$scratch/times"
+  return "$code"
+}
+
+# A step names what it left out in lines that begin with "not tested: ".
+summary() {
+  local code=$?
+  wait
+  printf '\n== summary\n'
+  cat "$scratch/times"
+  printf '%5d s  in all\n' "$SECONDS"
+  if grep -a '^not tested: ' "$scratch/output"; then
+    if [ "${strict:-}" = yes ]; then
+      echo 'FAILED: --strict needs everything to be tested.'
+      code=1
+    fi
+  elif [ "$code" = 0 ]; then
+    echo 'Everything was tested.'
+  fi
+  [ "$code" = 0 ] || echo 'Steps that are not listed did not run.'
+  rm -rf "$scratch"
+  exit "$code"
+}
+trap summary EXIT
+trap 'exit 130' INT
+trap 'exit 143' TERM
