@@ -1,7 +1,7 @@
 /** Version and folder of this package. */
 
 import { createRequire } from 'node:module'
-import { dirname } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 
 const require = createRequire(import.meta.url)
 
@@ -9,3 +9,8 @@ const require = createRequire(import.meta.url)
 export const { version: VERSION } = require('locksim/package.json') as { readonly version: string }
 
 export const PACKAGE_FOLDER = dirname(require.resolve('locksim/package.json'))
+
+const BUILD_FOLDER = join(PACKAGE_FOLDER, 'dist', sep)
+
+/** Whether a file is part of the code of locksim that runs. */
+export const isOwnCode = (file: string): boolean => file.startsWith(BUILD_FOLDER)

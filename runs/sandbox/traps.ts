@@ -2,12 +2,12 @@
 
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
-import { join, resolve, sep } from 'node:path'
+import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promiseHooks } from 'node:v8'
 import { SimulationError } from '#sim'
 import type { Place } from '#sim'
-import { PACKAGE_FOLDER } from '../files/version.ts'
+import { isOwnCode } from '../files/version.ts'
 import { TRAPS } from './trap-table.ts'
 import type { Trap } from './trap-table.ts'
 
@@ -25,8 +25,6 @@ const isSet = (): boolean => depth > 0 && !isLifted
 /** `at f (file:///home/me/my-lock.ts:12:5)`, with or without the function and the scheme. */
 const FRAME = /^ *at (?:.*\()?(?:file:\/\/)?((?:\/|[A-Za-z]:[\\/]).*:\d+:\d+)\)?$/
 const FOREIGN_FRAME = /[\\/]node_modules[\\/]/
-/** The folder of locksim's own code. */
-const OWN_FOLDER = join(PACKAGE_FOLDER, 'dist', sep)
 const THIS_FILE = [import.meta.url, fileURLToPath(import.meta.url)]
 
 /** The lines of a stack, starting at the caller of the trapped function. */
@@ -51,7 +49,7 @@ const directCallerOf = (stack: string | undefined): string | undefined => {
     framesOf(stack).find((frame) => !frame.includes('(<anonymous>)')) ?? '',
   )?.[1]
   if (path === undefined || FOREIGN_FRAME.test(path)) return undefined
-  return path.startsWith(OWN_FOLDER) ? undefined : path
+  return isOwnCode(path) ? undefined : path
 }
 
 /** Ends the run because the lock used this function or value. */

@@ -3,6 +3,7 @@
 import { isBuiltin } from 'node:module'
 import { basename, dirname, sep } from 'node:path'
 import { readCode } from '../../files/read-text.ts'
+import { isOwnCode } from '../../files/version.ts'
 import { isPackageFile, packageNameOf } from '../process/package-file.ts'
 import { packageOf, resolveImport } from '../process/resolve-import.ts'
 
@@ -78,6 +79,8 @@ export const filesBehind = (module: string, read: ReadonlySet<string>): readonly
   )
   const isData = (file: string): boolean =>
     !file.includes(PACKAGES) &&
+    // locksim loads parts of itself for the first module.
+    !isOwnCode(file) &&
     // Read for every module, to learn its type.
     basename(file) !== 'package.json' &&
     [...projects].some((folder) => file.startsWith(folder))

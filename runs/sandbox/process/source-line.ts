@@ -2,11 +2,9 @@
 
 import { basename, isAbsolute, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { PACKAGE_FOLDER } from '../../files/version.ts'
+import { isOwnCode } from '../../files/version.ts'
 import { lockLineOf } from './lock-lines.ts'
 import { isPackageFile, packageWith } from './package-file.ts'
-
-const OWN = `${PACKAGE_FOLDER}${sep}dist${sep}`
 
 type Frames = readonly NodeJS.CallSite[]
 
@@ -39,8 +37,6 @@ const fileOf = (frame: NodeJS.CallSite): string | undefined => {
   return name.startsWith('file:') ? pathOfUrl(name) : isAbsolute(name) ? name : undefined
 }
 
-const isOwn = (file: string): boolean => file.startsWith(OWN)
-
 /** A line of the user's code on the current stack. */
 export interface SourceLine {
   /** E.g. `my-lock.ts:12`. */
@@ -59,7 +55,7 @@ export const followCode = (root: string): (() => SourceLine | undefined) => {
     let calls = false
     for (const frame of framesNow().slice(0, -depth)) {
       const file = fileOf(frame)
-      if (file === undefined || isOwn(file)) continue
+      if (file === undefined || isOwnCode(file)) continue
       if (!isPackageFile(file)) {
         return {
           text: `${relative(root, file).replaceAll(sep, '/')}:${frame.getLineNumber()}`,
