@@ -32,7 +32,7 @@ const nested = (depth: number): unknown => (depth === 0 ? 0 : [nested(depth - 1)
 
 const FIELDS = ['__proto__', 'constructor', 'prototype', 'toString', 'format', 'algorithm']
 
-/** A value of any type, some of them very large or deep. */
+/** A value of any type, some of them very large or deep. `structuredClone` fails for much deeper ones. */
 const anyValue = fc.oneof(
   { weight: 6, arbitrary: hostileNumber },
   { weight: 4, arbitrary: hostileText },
@@ -40,7 +40,7 @@ const anyValue = fc.oneof(
     weight: 4,
     arbitrary: fc.constantFrom<unknown>(null, true, false, [], {}, [null], [[]], { length: 1e9 }),
   },
-  { weight: 1, arbitrary: fc.constantFrom(90, 2_000).map(nested) },
+  { weight: 1, arbitrary: fc.constantFrom(90, 1_000).map(nested) },
   { weight: 1, arbitrary: fc.constant(Array.from({ length: 3_000 }, () => 0)) },
 )
 
