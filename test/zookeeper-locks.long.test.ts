@@ -30,6 +30,38 @@ const servers = ['zookeeper-1', 'zookeeper-2', 'zookeeper-3']
 describe('zk-sequential', () => {
   const algorithm = 'zk-sequential'
 
+  it('does not blame one client for the delete of another, if a new leader commits both at once', () => {
+    const story: Story = {
+      seed: 1745949938,
+      clients: 3,
+      rounds: 3,
+      workload: { workMs: 5100, thinkMs: 0 },
+      network: { latencyMs: { minMs: 1, maxMs: 25 } },
+      faults: [
+        {
+          kind: 'crash',
+          node: 'zookeeper-1',
+          at: { node: 'client-2', event: 'releasing', nth: 2 },
+          forMs: 74000,
+        },
+        {
+          kind: 'pause',
+          node: 'zookeeper-2',
+          at: { node: 'client-2', event: 'releasing', nth: 2, afterMs: 74490 },
+          forMs: 11000,
+        },
+        {
+          kind: 'crash',
+          node: 'zookeeper-3',
+          at: { node: 'client-1', event: 'releasing' },
+          forMs: 86000,
+        },
+      ],
+      progressWithinMs: 90000,
+    }
+    expect(verdictsOf({ algorithm, ...story })).toMatchObject({ ownership: 'held' })
+  })
+
   it('excludes on one, three and five servers', () => {
     for (const count of [1, 3, 5]) {
       expect(verdictsOf({ algorithm: 'zk-sequential', servers: count })).toMatchObject({

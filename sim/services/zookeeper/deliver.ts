@@ -115,6 +115,7 @@ export const syncAt = (
 }
 
 const deliver = (state: ZooKeeperState, entry: Entry, out: Outbox): void => {
+  out.nextCommand?.()
   const { command } = entry
   const { change } = command
   const tell = (type: WatchType, path: string): void => {
