@@ -13,7 +13,11 @@ if (process.argv.includes('--if-stale')) {
 
 rmSync('dist', { recursive: true, force: true })
 try {
-  execSync('tsc -p tsconfig.build.json', { stdio: 'inherit' })
+  // Each checker would infer the same types for the declarations. With GOGC, the compiler collects garbage less often.
+  execSync('tsc -p tsconfig.build.json --checkers 1', {
+    stdio: 'inherit',
+    env: { GOGC: '400', ...process.env },
+  })
 } catch {
   // The compiler has printed its errors.
   process.exit(1)
