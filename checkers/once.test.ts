@@ -177,3 +177,16 @@ describe('deadlock-freedom with due times', () => {
     )
   })
 })
+
+describe('a due time whose holder crashes', () => {
+  const crash = [turn(0, one, 'crashes'), turn(0, two, 'denied')]
+
+  it('tests the lock, although only one client is left for later work', () => {
+    const events = [...crash, turn(60_000, two, 'works'), finish(61_000, [two])]
+    expect(judged(events).verdict).toBe('held')
+  })
+
+  it('does not test it if no work is ever completed', () => {
+    expect(judged([...crash, finish(1_000, [two])]).verdict).toBe('untested')
+  })
+})
