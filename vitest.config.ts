@@ -39,7 +39,7 @@ export default defineConfig({
     maxWorkers: 2,
     reporters: ['default', summary],
     // For `--watch`: vitest does not see what compiled files import.
-    forceRerunTriggers: ['**/{sim,algorithms,checkers,runs,bin}/**/!(*.test).ts'],
+    forceRerunTriggers: ['**/{sim,algorithms,checkers,runs,bin}/**/!(*.test|*.d).ts'],
     projects: [
       suite({
         name: 'quick',
