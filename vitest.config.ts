@@ -34,12 +34,14 @@ export const suite = (settings: TestUserConfig): ViteUserConfig => ({
 })
 
 export default defineConfig({
+  // For `--watch`: the build before a rerun must not cause another one.
+  server: { watch: { ignored: ['**/dist/**'] } },
   test: {
     globalSetup: runner('fresh-build', 'temporary-folder'),
     maxWorkers: 2,
     reporters: ['default', summary],
     // For `--watch`: vitest does not see what compiled files import.
-    forceRerunTriggers: ['**/{sim,algorithms,checkers,runs,bin}/**/!(*.test|*.d).ts'],
+    forceRerunTriggers: ['**/{sim,algorithms,checkers,runs,bin}/**/!(*.test).ts'],
     projects: [
       suite({
         name: 'quick',
