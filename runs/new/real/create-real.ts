@@ -77,10 +77,10 @@ interface Target {
 
 const SOURCE = /\.[cm]?[jt]sx?$/i
 
-const fileTarget = ({ what, folder, javascript }: RealLockRequest): Target => {
+const fileTarget = async ({ what, folder, javascript }: RealLockRequest): Promise<Target> => {
   const file = resolve(what)
   refuseMissing(what, file)
-  refuseLocks(what, file)
+  await refuseLocks(what, file)
   const own = folder ?? dirname(what)
   // Compilers do not rewrite specifiers: they resolve my-lock.js to my-lock.ts.
   const imported = relativeReference(file, resolve(own)).replace(/\.([cm]?)tsx?$/i, '.$1js')
@@ -262,7 +262,7 @@ const defaultName = ({ what, file }: Target): string => {
  * @throws InputError if there is nothing to run, or the file exists; then nothing is written
  */
 export const createRealLock = async (request: RealLockRequest): Promise<NewRealLock> => {
-  const target = (isPathReference(request.what) ? fileTarget : packageTarget)(request)
+  const target = isPathReference(request.what) ? await fileTarget(request) : packageTarget(request)
   const { what, folder, typescript } = target
   const name = request.name ?? defaultName(target)
   const path = join(folder, `${name}.sim.${typescript ? 'ts' : 'mjs'}`)

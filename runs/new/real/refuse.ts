@@ -2,6 +2,7 @@
 
 import { InputError } from '../../plan/errors.ts'
 import { commandLine } from '../../plan/repeat.ts'
+import { kindOfModule } from '../../sandbox/load/module-kind.ts'
 import { importsLocksim, isRealCode } from '../../sandbox/load/real-code.ts'
 import { exportsOf } from '../../sandbox/process/module.ts'
 import { storeAdvice, storeOfPackage } from '../../sandbox/process/other-stores.ts'
@@ -36,13 +37,13 @@ export const refuseStoreClient = (what: string): void => {
 }
 
 /** @throws InputError for a file that locksim can run directly */
-export const refuseLocks = (what: string, file: string): void => {
+export const refuseLocks = async (what: string, file: string): Promise<void> => {
   const run = commandLine(['fuzz', what])
   if (isRealCode(file)) {
     if (!isAdapter(exportsOf(what, file))) return
     throw new InputError(`${what} exports acquire, so locksim can run it directly: ${run}`)
   }
-  if (importsLocksim(file)) {
+  if (importsLocksim(file) && (await kindOfModule(what, file)) === 'model') {
     throw new InputError(`${what} is a model of a lock, so locksim can run it directly: ${run}`)
   }
 }

@@ -78,10 +78,17 @@ const looking =
     throw missing(key, path)
   }
 
+/** The flags of `readFile` that open a file for reading only. */
+const READ_ONLY: readonly unknown[] = ['r', 'rs', 'sr', found.constants.O_RDONLY]
+
 /** Refuses a file outside of the project only if it exists, because `dotenv` looks for a `.env` in the current folder. */
 const reading =
   (key: string): Call =>
   (path, ...rest) => {
+    const flag = (rest[0] as { readonly flag?: unknown } | null | undefined)?.flag ?? 'r'
+    if (!READ_ONLY.includes(flag)) {
+      return host.refuse(`fs.${key}('${pathOf(path)}', { flag: ${JSON.stringify(flag)} })`, REFUSAL)
+    }
     const file = fileOf(path)
     if (host.isOfProject(file)) return callFor(key, file, rest)
     // Environment variables of the real machine must not get into the simulation, not even from a file.

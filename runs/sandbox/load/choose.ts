@@ -29,15 +29,6 @@ const exportsOf = (namespace: unknown): Exports => {
   return new Map([...entriesOf(byDefault), ...named])
 }
 
-const METHOD = /^(?:try)?(?:acquire|lock|release|unlock)/i
-
-/** Whether an export looks like application code that takes a lock: a class or a function. */
-const looksLikeRealCode = (value: unknown): boolean => {
-  if (typeof value !== 'function') return false
-  const methods = Object.getOwnPropertyNames(value.prototype ?? {})
-  return [value.name, ...methods].some((name) => METHOD.test(name))
-}
-
 const listed = (exports: Exports): string =>
   exports.size === 0
     ? 'it exports nothing'
@@ -63,11 +54,6 @@ export const chooseExport = (
   const locks = locksAmong(exports)
   const [first] = locks
   if (first === undefined) {
-    if ([...exports.values()].some(looksLikeRealCode)) {
-      throw new InputError(
-        `${path}: it exports ${[...exports.keys()].join(', ')}, but not functions that take and release a lock; \`npx locksim new --real ${path}\` writes a module with them`,
-      )
-    }
     throw new InputError(
       `${path}: found no lock; ${listed(exports)}; expected \`export const myLock = defineAlgorithm({ … })\``,
     )

@@ -54,6 +54,7 @@ export const importsOf = (entry: string): Imports => {
   const files = new Set([entry])
   const packages = new Set<string>()
   for (const file of files) {
+    if (isOwnCode(file)) continue
     for (const [, keyword, , id = ''] of readCode(file).matchAll(IMPORT)) {
       const found = resolved(id, file, !keyword?.startsWith('require'))
       const isRelative = id.startsWith('.')

@@ -155,7 +155,7 @@ export const fileLock = ${definition()}`,
     [
       'a syntax error in what it imports',
       'deep.mjs',
-      `import './broken.mjs'`,
+      `import 'locksim'\nimport './broken.mjs'`,
       '<folder>/broken.mjs, line 1, column 8: Missing initializer in const declaration',
     ],
     [
@@ -173,13 +173,13 @@ export const fileLock = ${definition()}`,
     [
       'a missing import',
       'import.ts',
-      `import { x } from './nowhere.js'\nexport const y = x`,
+      `import 'locksim'\nimport { x } from './nowhere.js'\nexport const y = x`,
       '<folder>/import.ts: cannot find "./nowhere.js", which it imports',
     ],
     [
       'a missing package',
       'package.ts',
-      `import { x } from 'no-such-package'\nexport const y = x`,
+      `import 'locksim'\nimport { x } from 'no-such-package'\nexport const y = x`,
       '<folder>/package.ts: cannot find "no-such-package", which it imports; `npm install no-such-package` may be missing',
     ],
     [

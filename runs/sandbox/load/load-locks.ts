@@ -12,7 +12,7 @@ import '../node-host.ts'
 import { chooseExport } from './choose.ts'
 import { importModule } from './import.ts'
 import { observeStop } from './observe-stop.ts'
-import { isRealCode } from './real-code.ts'
+import { applicationError, kindOfModule } from './module-kind.ts'
 import { isPathReference, splitReference } from '../../plan/reference.ts'
 import { loadedAlgorithm, remember } from '../../plan/loaded.ts'
 import { whileReading } from '../traps.ts'
@@ -81,7 +81,9 @@ const loadModule = async (reference: string): Promise<AnyAlgorithm> => {
   const { path, exportName } = splitReference(reference)
   const file = resolve(path)
   refuseMissing(path, file)
-  if (isRealCode(file)) {
+  const kind = await kindOfModule(path, file, exportName)
+  if (typeof kind === 'object') throw applicationError(path, kind)
+  if (kind === 'real code') {
     // Loaded on demand, because it is large.
     const { loadRealLock } = await import('../process/load-real-lock.ts')
     const { explainingStores } = await import('./store-error.ts')

@@ -9,7 +9,14 @@ const COMMENT_OR_TEXT =
   /\/\*[^]*?\*\/|\/\/.*|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`/g
 
 /** Models import functions from locksim; real code does not. */
-const IMPORTS_LOCKSIM = /\b(?:from|import|require\s*\()\s*"locksim"/
+const IMPORTS_LOCKSIM = /\b(?:from|import|require)\s*\(?\s*"locksim"/
+/** The names of the library, and those that models use in a clone of locksim. */
+const LIBRARY = /^['"](?:locksim(?:\/core)?|#sim|#algorithms)['"]$/
+const TYPE_IMPORT =
+  /\b(?:import|export)\s*(?:type\b[^"=]*|\{(?:\s*type\s[^,}]*,)*(?:\s*type\s[^,}]*|\s*)\}\s*from\s*)"locksim"/g
+
+/** Fields that every model has. */
+const MODEL_WORDS = ['summary', 'sources', 'claims', 'needs', 'parameters']
 
 /** Whether code exports something of this name that is not a generator. */
 const hasExport = (code: string, name: string): boolean =>
@@ -22,11 +29,26 @@ const hasExport = (code: string, name: string): boolean =>
   ].some((pattern) => new RegExp(pattern).test(code))
 
 const codeOf = (source: string): string =>
-  source.replace(COMMENT_OR_TEXT, (found) => (/^['"]locksim['"]$/.test(found) ? '"locksim"' : '""'))
+  source
+    .replace(COMMENT_OR_TEXT, (found) => (LIBRARY.test(found) ? '"locksim"' : '""'))
+    .replace(TYPE_IMPORT, '')
 
-/** Whether a module imports locksim, as models do. */
+/** Whether a module imports more than types from locksim, as models do. */
 export const importsLocksim = (file: string): boolean =>
   IMPORTS_LOCKSIM.test(codeOf(readCode(file)))
+
+/** Whether a module may import anything besides locksim. */
+export const importsOthers = (file: string): boolean =>
+  /\b(?:from|import|require)\b\s*\(?\s*['"`](?!locksim['"`])/.test(readCode(file))
+
+/** Whether a file has a generator and the fields of a model. */
+export const hasModelFields = (file: string): boolean => {
+  const code = codeOf(readCode(file))
+  return (
+    /\byield\b/.test(code) &&
+    MODEL_WORDS.every((word) => new RegExp(String.raw`\b${word}\s*[:=,]`).test(code))
+  )
+}
 
 /** Whether a module runs real code: it exports the function `acquire`, or `register` and `add`, or is called `….sim.ts`. */
 export const isRealCode = (file: string): boolean => {

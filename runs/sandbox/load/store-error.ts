@@ -30,6 +30,12 @@ const packagesBehind = (file: string): readonly string[] => {
   return [...packages, ...needed]
 }
 
+/** Whether a file imports the client of any store, directly or not. */
+export const importsStoreClient = (file: string): boolean =>
+  packagesBehind(file).some(
+    (name) => SIMULATED_PACKAGE.test(name) || storeOfPackage(name) !== undefined,
+  )
+
 /** Whether the code of a file may speak the protocol of Redis or PostgreSQL. */
 export const mayUseSimulatedStore = (file: string): boolean => {
   const named = packagesBehind(file).filter((name) => SIMULATED_PACKAGE.test(name))

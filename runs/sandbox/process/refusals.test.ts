@@ -1,6 +1,6 @@
 /** What a simulated process cannot do ends with one message: what it was, where, and what to use instead. */
 
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { simulate } from '../../../test/helpers/program.ts'
@@ -98,5 +98,29 @@ exports.acquire = () => { try { require('node:fs').${call} } catch (error) { con
 
   it('is refused if it could be a lock', () => {
     expect(() => simulate(making("mkdirSync('lock')"))).toThrow('called fs.mkdirSync()')
+  })
+})
+
+describe.each([
+  'console.log(fs.readFileSync(file, options))',
+  'console.log(await fs.promises.readFile(file, options))',
+  'fs.readFile(file, options, (error, text) => console.log(text))',
+])('%s', (call) => {
+  const moduleWith = (flag: string): string =>
+    realModule({
+      'a.mjs': `${lockWith(call)}
+import fs from 'node:fs'
+const [file, options] = [new URL('data.txt', import.meta.url), { encoding: 'utf8', flag: ${flag} }]`,
+      'data.txt': 'kept',
+    })
+
+  it.each([`'w+'`, `'a+'`, 'fs.constants.O_TRUNC'])('is refused with the flag %s', (flag) => {
+    const file = moduleWith(flag)
+    expect(() => simulate(file)).toThrow('would change files outside of the simulation')
+    expect(readFileSync(join(dirname(file), 'data.txt'), 'utf8')).toBe('kept')
+  })
+
+  it.each([`'r'`, 'fs.constants.O_RDONLY'])('reads with the flag %s', (flag) => {
+    expect(simulate(moduleWith(flag)).lines).toEqual(['kept'])
   })
 })
