@@ -1,6 +1,7 @@
 /** One run from its plan to its report, shared by `run` and `replay`. */
 
 import type { TraceEvent } from '#sim'
+import { guaranteeIn } from '../runs/files/plan-file.ts'
 import { openTrace } from '../runs/files/trace-file.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { isTrusted } from '../runs/plan/loaded.ts'
@@ -11,6 +12,8 @@ import { eventList } from '../runs/report/text/event-lines.ts'
 import { runBrief } from '../runs/report/text/run-brief.ts'
 import { runReport } from '../runs/report/text/run-report.ts'
 import { runTimeline } from '../runs/report/text/timeline.ts'
+import { pageOf } from '../runs/report/text/style.ts'
+import { statement } from '../runs/report/verdict-signs.ts'
 import { outcomeOf } from '../runs/run/outcome.ts'
 import type { ExitCode } from '../runs/run/outcome.ts'
 import { run } from '../runs/run/run-plan.ts'
@@ -41,6 +44,8 @@ export interface Showing {
   readonly repeat: string
   /** Where to write the run as a page, if requested. */
   readonly html?: HtmlTarget | undefined
+  /** The file whose plan was run unchanged, if any. */
+  readonly file?: string | undefined
 }
 
 /**
@@ -108,11 +113,20 @@ export const htmlWanted = async (
   return htmlTarget(options, algorithm)
 }
 
+/** Says that a counterexample no longer violates its guarantee; undefined if it does, or if the file is none. */
+const outdatedText = (file: string, { verdicts, algorithm }: RunResult): string | undefined => {
+  const saved = guaranteeIn(file)
+  const { verdict = 'not checked' } = verdicts.find(({ guarantee }) => guarantee === saved) ?? {}
+  if (saved === undefined || verdict === 'violated') return undefined
+  const changed = isTrusted(algorithm) ? 'locksim' : 'The lock or locksim'
+  return `${file} no longer violates ${saved} (now: ${verdict}). ${changed} has changed since it was saved. A similar plan may still violate it; \`check\` tries those.`
+}
+
 /** Writes the report and returns the exit code. */
 export const report = async (
   result: RunResult,
   events: readonly TraceEvent[],
-  { json, format, full, asked, repeat, html }: Showing,
+  { json, format, full, asked, repeat, html, file }: Showing,
   io: Io,
 ): Promise<ExitCode> => {
   if (events.length === EVENTS_SHOWN_MAX) {
@@ -135,7 +149,11 @@ export const report = async (
     html === undefined
       ? undefined
       : await (await import('./html.ts')).writeHtml(shown, repeat, html)
-  if (json) writeJson(runJson(result, asked), io)
+  const outdated = file === undefined ? undefined : outdatedText(file, result)
+  if (outdated !== undefined && !json) {
+    writePage(pageOf(statement('failed', outdated, styleOf(io))), io)
+  }
+  if (json) writeJson(runJson(result, asked, outdated === undefined ? [] : [outdated]), io)
   else if (format === 'events') writePage(eventList(events, styleOf(io)), io)
   else {
     const story = storyOf(shown)

@@ -57,7 +57,7 @@ export const command = defineCommand<ReplayOptions>({
     return report(
       replayed.result,
       events,
-      { json: json === true, format: wanted, full: full === true, repeat, html },
+      { json: json === true, format: wanted, full: full === true, repeat, html, file: path },
       io,
     )
   },

@@ -1,8 +1,7 @@
 /** `shrink`: reduces a plan that fails to a smallest one that still fails. */
 
 import { LocksimBug } from '#sim'
-import { guaranteeIn } from '../../runs/files/counterexample-file.ts'
-import { writePlan } from '../../runs/files/plan-file.ts'
+import { guaranteeIn, writePlan } from '../../runs/files/plan-file.ts'
 import { planOf } from '../../runs/files/replay-file.ts'
 import { InputError } from '../../runs/plan/errors.ts'
 import { commandLine } from '../../runs/plan/repeat.ts'
@@ -74,7 +73,7 @@ export const command = defineCommand<ShrinkOptions>({
     if (predicate === undefined ? guarantee === undefined : !predicate(before)) {
       const why =
         module === undefined
-          ? `${path} ${asked === undefined ? 'violates no guarantee' : `does not violate ${asked}`}`
+          ? `${path} ${wanted === undefined ? 'violates no guarantee' : `does not violate ${wanted}`}`
           : `${module} returns false for ${path}`
       const message = `${why}: there is nothing to shrink`
       if (json === true) {

@@ -4,6 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { given } from '../plan/defaults.ts'
 import { didYouMean, InputError } from '../plan/errors.ts'
 import { changesSince, codeOf } from '../files/lock-code.ts'
+import type { LockCode } from '../files/lock-code.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { applyingTo, checkStated } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
@@ -14,6 +15,7 @@ import type { LockCheck, LockTask } from './check-lock.ts'
 import type { Budget } from './differences.ts'
 import { loadLocks, readFolder } from './folder.ts'
 import type { RecordedLock } from './folder.ts'
+import { otherVersionIn } from './other-version.ts'
 import { applyUpdates } from './update.ts'
 import type { Change } from './update.ts'
 
@@ -96,8 +98,7 @@ const budgetOf = ({ seed, runs, service }: CheckRequest, lock: RecordedLock): Bu
 }
 
 /** The changes in the code of a lock since its counterexamples were recorded. */
-const editsOf = async ({ algorithm, files }: RecordedLock): Promise<readonly string[]> => {
-  const now = (await codeOf(algorithmNamed(algorithm))) ?? {}
+const editsOf = ({ files }: RecordedLock, now: LockCode = {}): readonly string[] => {
   const changes = files.flatMap(({ counterexample: { code } }) =>
     code === undefined ? [] : changesSince(code, now),
   )
@@ -121,12 +122,12 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
   const names = locks.map(({ algorithm }) => algorithm)
   checkStated('--service', names.map(algorithmNamed), request.service)
   const tasks: readonly LockTask[] = await Promise.all(
-    locks.map(async (lock) => ({
-      ...lock,
-      budget: budgetOf(request, lock),
-      edits: await editsOf(lock),
-      update,
-    })),
+    locks.map(async (lock) => {
+      const budget = budgetOf(request, lock)
+      const code = await codeOf(algorithmNamed(lock.algorithm))
+      const otherVersion = otherVersionIn(lock, budget, code)
+      return { ...lock, budget, edits: editsOf(lock, code), otherVersion, update }
+    }),
   )
   const lockOf = ({ algorithm }: LockTask): AnyAlgorithm => algorithmNamed(algorithm)
   const crew = openWorkers(tasks.map(lockOf), workers)

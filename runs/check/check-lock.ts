@@ -30,6 +30,8 @@ import {
 } from './named-differences.ts'
 import type { EndingCase } from './named-differences.ts'
 import type { RecordedLock } from './folder.ts'
+import { coverageNote, withOrigin } from './other-version.ts'
+import type { OtherVersion } from './other-version.ts'
 import { recheck } from './recheck.ts'
 import type { LockRecord } from '../files/record-file.ts'
 
@@ -38,6 +40,7 @@ export interface LockTask extends RecordedLock {
   /** Files and packages that have changed since its counterexamples were recorded, as text. */
   readonly edits: readonly string[]
   readonly budget: Budget
+  readonly otherVersion: OtherVersion | undefined
   /** Whether to collect new results for recording, instead of differences. */
   readonly update: boolean
 }
@@ -209,12 +212,14 @@ const updateOf = (
 /** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
 const compared = (
   algorithm: AnyAlgorithm,
-  { record, budget }: LockTask,
+  { record, budget, otherVersion: other }: LockTask,
   cases: readonly Case[],
   endings: readonly EndingCase[],
 ): Pick<LockCheck, 'differences' | 'notes'> => {
   const names = compareNames(record?.endings, endings)
-  const changes = cases.map((one) => harmlessChange(one, endings, names))
+  const changes = cases.map(
+    (one) => harmlessChange(one, endings, names) ?? (other && coverageNote(one, other)),
+  )
   const added = names.added.flatMap((one) => differenceOfAdded(algorithm, one))
   const ofGuarantees = cases
     .filter((_one, index) => changes[index] === undefined)
@@ -226,7 +231,7 @@ const compared = (
         added.every((one) => one.guarantee !== guarantee),
     )
   return {
-    differences: [...added, ...ofGuarantees],
+    differences: [...added, ...ofGuarantees].map((one) => (other ? withOrigin(one, other) : one)),
     notes: [...notesOfNames(names), ...changes.filter((text) => text !== undefined)],
   }
 }

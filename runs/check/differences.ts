@@ -1,7 +1,6 @@
 /** Differences between the current results of a lock and the recorded ones. */
 
 import type { GuaranteeName, VerdictName } from '#checkers'
-import { VERSION } from '../files/version.ts'
 import { isSame } from '../plan/defaults.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
@@ -86,7 +85,10 @@ export interface CheckBasis {
 }
 
 /** Whether the fresh runs are the same as in the record. */
-const isSameBudget = (record: LockRecord, { seed, runs, parameters, service }: Budget): boolean =>
+export const isSameBudget = (
+  record: LockRecord,
+  { seed, runs, parameters, service }: Budget,
+): boolean =>
   record.seed === seed &&
   record.runs === runs &&
   isSame(record.parameters, parameters) &&
@@ -158,7 +160,8 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
     : []
 }
 
-const ofCase = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
+/** The differences for one guarantee. */
+export const differencesOf = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
   const { guarantee, recorded = 'not offered', now } = one
   if (guarantee === 'fencing' && now === 'not offered' && recorded !== now) {
     return [
@@ -171,13 +174,4 @@ const ofCase = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
   }
   const ofFiles = one.files.flatMap((file) => ofFile(one, file, context))
   return ofFiles.length > 0 ? ofFiles : ofVerdict(one, context)
-}
-
-/** The differences for one guarantee. */
-export const differencesOf = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
-  const all = ofCase(one, context)
-  const { record } = context
-  if (record === undefined || record.locksim === VERSION) return all
-  const note = ` (recorded by locksim ${record.locksim}, this is ${VERSION})`
-  return all.map((found) => ({ ...found, message: found.message + note }))
 }

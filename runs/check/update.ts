@@ -86,6 +86,7 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
       ? []
       : [`${countOf(runs, 'run')} from seed ${seed}`]),
     ...(isDeepStrictEqual(was.service, service) ? [] : [`servers${withStatedText(service)}`]),
+    ...(isDeepStrictEqual(was.code, now.code) ? [] : ['the current code of the lock']),
     ...(was.locksim === locksim ? [] : [`by locksim ${locksim}, was ${was.locksim}`]),
   ]
 }
@@ -159,6 +160,7 @@ const updateLock = async (
   const verdicts: LockRecord = {
     ...update.record,
     guarantees: { ...update.record.guarantees, ...Object.fromEntries(foundMeanwhile) },
+    ...(code === undefined ? {} : { code }),
   }
   for (const why of recordChanges(before.verdicts, verdicts)) {
     changes.push({ what: 'recorded', path, why })

@@ -4,16 +4,18 @@ import { basename, dirname, extname, join } from 'node:path'
 import type * as v from 'valibot'
 import { InputError } from '../plan/errors.ts'
 import { describeValue, readBySchema } from '../plan/issues.ts'
+import { parsePlan } from '../plan/plan.ts'
 import { sparsePlan } from '../plan/sparse.ts'
 import { counterexampleSchema } from '../shrink/counterexample.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import { readJson } from './json-file.ts'
 import { jsonText } from './json-text.ts'
-import { formatIn, isDocument, upToDate } from './migrations.ts'
+import { formatIn, upToDate, writerOf } from './migrations.ts'
 import { rebaseCode } from './lock-code.ts'
 import { asReadFrom, asWrittenIn } from './module-path.ts'
+import { planOfCounterexample } from './saved-defaults.ts'
 import { writeWhole } from './text-file.ts'
-import { looksLikeTrace } from './trace-file.ts'
+import { VERSION } from './version.ts'
 
 export { guaranteeName } from '../shrink/counterexample.ts'
 
@@ -28,14 +30,9 @@ export const BYTES_MAX = 1 << 22
 export const formatOf = (path: string): string | undefined =>
   formatIn(readJson(path, 'a counterexample', BYTES_MAX))
 
-/** The guarantee that a counterexample violates; undefined if the file is not a counterexample. */
-export const guaranteeIn = (path: string): string | undefined => {
-  if (looksLikeTrace(path)) return undefined
-  const value = readJson(path, 'a counterexample', BYTES_MAX)
-  return isDocument(value, 'locksim-counterexample')
-    ? counterexampleAt(path, value).guarantee
-    : undefined
-}
+/** The version of locksim that wrote a counterexample; undefined if its file does not tell. */
+export const writerOfFile = (path: string): string | undefined =>
+  writerOf(readJson(path, 'a counterexample', BYTES_MAX))
 
 /** The schema of a document with a field `format`. */
 type DocumentSchema = v.GenericSchema & {
@@ -65,17 +62,23 @@ export const documentAt = <Schema extends DocumentSchema>(
  * @throws InputError naming the file and the field that is wrong
  */
 export const counterexampleAt = (path: string, value: unknown): Counterexample => {
-  const read = documentAt(path, value, 'a counterexample', counterexampleSchema)
+  const { locksim: _version, ...read } = documentAt(
+    path,
+    value,
+    'a counterexample',
+    counterexampleSchema,
+  )
   if (read.plan.algorithm !== read.algorithm) {
     throw new InputError(
       `${path}: not a counterexample:\n  plan.algorithm: found ${describeValue(read.plan.algorithm)}, expected "${read.algorithm}" as in the field algorithm`,
     )
   }
   const folder = dirname(path)
+  const saved = { ...read, plan: parsePlan(read.plan), locksim: writerOf(value) }
   return asReadFrom(folder, {
     ...read,
     ...(read.code === undefined ? {} : { code: rebaseCode(read.code, folder, '.') }),
-    plan: asReadFrom(folder, sparsePlan(read.plan)),
+    plan: asReadFrom(folder, sparsePlan(planOfCounterexample(path, saved, { isQuiet: true }))),
   })
 }
 
@@ -87,10 +90,11 @@ export const counterexampleAt = (path: string, value: unknown): Counterexample =
 export const readCounterexample = (path: string): Counterexample =>
   counterexampleAt(path, readJson(path, 'a counterexample', BYTES_MAX))
 
-/** A counterexample as written to a file in this folder, with its fields in a fixed order. */
+/** A counterexample as written to a file in this folder, with its fields in a fixed order. `locksim` is the version to name in it. */
 export const counterexampleDocument = (
   folder: string,
   counterexample: Counterexample,
+  locksim?: string,
 ): Counterexample => {
   const {
     format,
@@ -108,6 +112,7 @@ export const counterexampleDocument = (
   const { format: planFormat, algorithm: lock, ...rest } = plan
   return asWrittenIn(folder, {
     format,
+    ...(locksim === undefined ? {} : { locksim }),
     algorithm,
     guarantee,
     sentence,
@@ -160,6 +165,6 @@ export const writeCounterexample = (
   fileName: string = fileNameOf(counterexample),
 ): string => {
   const path = join(folder, fileName)
-  writeWhole(path, jsonText(counterexampleDocument(folder, counterexample)))
+  writeWhole(path, jsonText(counterexampleDocument(folder, counterexample, VERSION)))
   return path
 }

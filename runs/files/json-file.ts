@@ -1,6 +1,7 @@
 /** Reads untrusted JSON files, and single counterexamples from the file of their lock. */
 
 import { didYouMean, InputError } from '../plan/errors.ts'
+import { isDocument } from './migrations.ts'
 import { parseDocument } from './parse-json.ts'
 import { readText } from './read-text.ts'
 
@@ -12,10 +13,21 @@ export const splitPath = (path: string): { readonly file: string; readonly name?
   return { file, ...(name === undefined ? {} : { name }) }
 }
 
-/** The counterexamples in the file of a lock, by name; empty for other files. */
+/** The counterexamples in the file of a lock, by name, each with the version that wrote it; empty for other files. */
 export const counterexamplesIn = (value: unknown): Readonly<Record<string, unknown>> => {
-  const { counterexamples } = (value ?? {}) as { readonly counterexamples?: unknown }
-  return typeof counterexamples === 'object' ? { ...counterexamples } : {}
+  const { counterexamples, verdicts } = (value ?? {}) as {
+    readonly counterexamples?: unknown
+    readonly verdicts?: { readonly locksim?: unknown } | null
+  }
+  const all = typeof counterexamples === 'object' ? { ...counterexamples } : {}
+  return Object.fromEntries(
+    Object.entries<unknown>(all).map(([name, one]) => [
+      name,
+      isDocument(one, 'locksim-counterexample')
+        ? { locksim: verdicts?.locksim, ...(one as object) }
+        : one,
+    ]),
+  )
 }
 
 const named = (file: string, value: unknown, name: string): unknown => {

@@ -1,5 +1,6 @@
 /** Brings documents of earlier releases up to date, one version of their format at a time. */
 
+import { FIRST_VERSION } from '../plan/earlier-defaults.ts'
 import { InputError } from '../plan/errors.ts'
 
 /** Any document with a format. */
@@ -58,6 +59,13 @@ export const formatIn = (value: unknown): string | undefined =>
 /** Whether a value is a document of this kind, such as `locksim-counterexample`, in any version. */
 export const isDocument = (value: unknown, name: string): boolean =>
   partsOf(formatIn(value) ?? '')[0] === name
+
+/** The version of locksim that wrote a plan or a counterexample; undefined if the document does not tell. */
+export const writerOf = (document: unknown): string | undefined => {
+  const { locksim } = document as Document
+  if (typeof locksim === 'string') return locksim
+  return formatIn(document) === 'locksim-counterexample/1' ? FIRST_VERSION : undefined
+}
 
 /**
  * The same document in today's version of its format. Other values stay as they are.

@@ -3,12 +3,15 @@
 import { dirname } from 'node:path'
 import { InputError } from '../plan/errors.ts'
 import { counterexamplesIn, readJson } from './json-file.ts'
-import { isDocument } from './migrations.ts'
+import { isDocument, writerOf } from './migrations.ts'
 import { asReadFrom, asWrittenIn } from './module-path.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
 import { writeWhole } from './text-file.ts'
 import { parseDocument } from './parse-json.ts'
+import { planOfCounterexample, warnOfChangedDefaults } from './saved-defaults.ts'
+import { looksLikeTrace } from './trace-file.ts'
+import { VERSION } from './version.ts'
 
 const BYTES_MAX = 1 << 24
 
@@ -31,8 +34,25 @@ export const readPlan = (path: string): Plan => {
       `${path} has several counterexamples; choose one, such as ${path}#${first}`,
     )
   }
-  return asReadFrom(dirname(path), planIn(value, path))
+  const plan = asReadFrom(dirname(path), planIn(value, path))
+  const [locksim, guarantee] = [writerOf(value), savedGuarantee(value)]
+  if (guarantee !== undefined) return planOfCounterexample(path, { plan, guarantee, locksim })
+  if (locksim === undefined) warnOfChangedDefaults(path, plan)
+  return plan
 }
+
+const savedGuarantee = (value: unknown): string | undefined => {
+  if (!isDocument(value, 'locksim-counterexample')) return undefined
+  // The first version of the format called it a promise.
+  const { promise, guarantee = promise } = value as Readonly<Record<string, unknown>>
+  return typeof guarantee === 'string' ? guarantee : undefined
+}
+
+/** The guarantee that a counterexample violated when it was saved; undefined for a plan or a trace. */
+export const guaranteeIn = (path: string): string | undefined =>
+  isPlanText(path) || looksLikeTrace(path)
+    ? undefined
+    : savedGuarantee(readJson(path, 'a plan', BYTES_MAX))
 
 /** Checks a plan, or the plan inside a counterexample; errors begin with `where`. */
 const planIn = (value: unknown, where: string): Plan => {
@@ -46,11 +66,12 @@ const planIn = (value: unknown, where: string): Plan => {
 }
 
 /**
- * Writes a plan file.
+ * Writes a plan file, with the version whose defaults apply.
  *
  * @throws InputError when the file cannot be written
  */
 export const writePlan = (path: string, plan: PlanInput): void => {
-  const written = asWrittenIn(dirname(path), plan)
+  const { format, locksim = VERSION, ...rest } = asWrittenIn(dirname(path), plan)
+  const written = { format, locksim, ...rest }
   writeWhole(path, `${JSON.stringify(written, null, 2)}\n`)
 }

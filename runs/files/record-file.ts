@@ -15,10 +15,13 @@ import {
   fileNamesOf,
   guaranteeName,
 } from './counterexample-file.ts'
-import { readJson } from './json-file.ts'
+import { counterexamplesIn, readJson } from './json-file.ts'
+import { rebaseCode } from './lock-code.ts'
 import { recordsIn } from './migrations.ts'
 import { asReadFrom, asWrittenIn } from './module-path.ts'
+import { asWrittenBy } from './saved-defaults.ts'
 import { writeWhole } from './text-file.ts'
+import { VERSION } from './version.ts'
 
 /** The version of the format. It is increased when the meaning of old files would change. */
 export const RECORD_FORMAT = 'locksim-record/1'
@@ -55,6 +58,10 @@ const verdicts = v.object({
   ),
   /** The names of its defects, and of the limits `forgets` and `failover`. Earlier versions of locksim did not record them. */
   endings: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
+  /** The code of a user's lock, as in a counterexample. Earlier versions of locksim did not record it. */
+  code: v.exactOptional(
+    v.record(v.string(), v.string(), 'hashes by file, and versions by package'),
+  ),
 })
 
 /** The recorded verdicts of a lock, with the seeds of their runs. */
@@ -84,6 +91,14 @@ export interface RecordFile {
   readonly others?: Readonly<Record<string, unknown>>
 }
 
+const rebased = (record: LockRecord, from: string, to: string): LockRecord =>
+  record.code === undefined ? record : { ...record, code: rebaseCode(record.code, from, to) }
+
+const verdictsAt = (path: string, algorithm: string, saved: LockRecord): LockRecord => ({
+  ...rebased(saved, dirname(path), '.'),
+  parameters: asWrittenBy(saved.locksim, path, { ...saved, algorithm }).parameters,
+})
+
 const recordAt = (path: string, value: unknown): RecordFile => {
   const {
     format: _format,
@@ -95,18 +110,20 @@ const recordAt = (path: string, value: unknown): RecordFile => {
   } = documentAt(path, value, 'the record of a lock', schema)
   const record = asReadFrom(dirname(path), {
     algorithm,
-    verdicts,
+    verdicts: verdicts && verdictsAt(path, algorithm, verdicts),
     table,
     ...(Object.keys(others).length === 0 ? {} : { others }),
   })
-  const read = Object.entries(counterexamples).map(([name, one]) => {
-    const place = `${path}#${name}`
-    const counterexample = counterexampleAt(place, one)
-    if (counterexample.algorithm === record.algorithm) return [name, counterexample] as const
-    throw new InputError(
-      `${place}: this counterexample is for ${counterexample.algorithm}, but the file is for ${record.algorithm}`,
-    )
-  })
+  const read = Object.entries(counterexamplesIn({ counterexamples, verdicts })).map(
+    ([name, one]) => {
+      const place = `${path}#${name}`
+      const counterexample = counterexampleAt(place, one)
+      if (counterexample.algorithm === record.algorithm) return [name, counterexample] as const
+      throw new InputError(
+        `${place}: this counterexample is for ${counterexample.algorithm}, but the file is for ${record.algorithm}`,
+      )
+    },
+  )
   return { ...record, counterexamples: Object.fromEntries(read) }
 }
 
@@ -153,14 +170,15 @@ const LEVELS: Levels = { verdicts: 2, counterexamples: 2, table: 2 }
 export const writeRecord = (path: string, record: RecordFile): void => {
   const folder = dirname(path)
   const { algorithm, verdicts, counterexamples, table, others } = asWrittenIn(folder, record)
+  const version = verdicts?.locksim === VERSION ? undefined : VERSION
   const document = {
     format: RECORD_FORMAT,
     algorithm,
-    verdicts,
+    verdicts: verdicts && rebased(verdicts, '.', folder),
     counterexamples: Object.fromEntries(
       Object.entries(counterexamples)
         .sort(([one], [other]) => (one < other ? -1 : 1))
-        .map(([name, one]) => [name, counterexampleDocument(folder, one)]),
+        .map(([name, one]) => [name, counterexampleDocument(folder, one, version)]),
     ),
     table,
     ...others,

@@ -19,6 +19,7 @@ import { warnOfUnknown } from '../plan/unknown-names.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { parseJson } from './parse-json.ts'
 import { linesOf } from './read-text.ts'
+import { asWrittenBy } from './saved-defaults.ts'
 import { CHUNK_CHARACTERS, draftOf, fileError, writeAll } from './text-file.ts'
 import { endOf, eventLine, readEvent, TRACE_FORMAT, traceEnd, traceHeader } from '../run/trace.ts'
 import type { TraceEnd } from '../run/trace.ts'
@@ -151,18 +152,19 @@ const firstLine = (path: string, text: string | undefined): FirstLine => {
   const where = `${path}, line 1`
   const value = parseJson(text, where)
   const options = { title: `${where}: not the header of a trace:`, whole: 'the line', where }
-  const planOf = (plan: unknown): Plan => asReadFrom(dirname(path), parsePlan(plan))
+  const planOf = (plan: unknown, version: string): Plan =>
+    asWrittenBy(version, path, asReadFrom(dirname(path), parsePlan(plan)))
   if (formatIn(value) === WITHOUT_SETUP) {
     const { locksim, plan } = readBySchema(headerWithoutSetup, value, {
       ...options,
       where: undefined,
     })
-    const read = planOf(plan)
+    const read = planOf(plan, locksim)
     return { locksim, plan: read, setup: () => setupOf(resolvePlan(read)), needsLock: true }
   }
   const header = readBySchema(traceHeader, upToDate(where, value, TRACE_FORMAT), options)
   const { locksim, plan } = header
-  return { locksim, plan: planOf(plan), setup: () => setupIn(header), needsLock: false }
+  return { locksim, plan: planOf(plan, locksim), setup: () => setupIn(header), needsLock: false }
 }
 
 /** Reads the first line of a trace, and whether its lock must be loaded before the others can be read. */

@@ -3,6 +3,7 @@
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import * as v from 'valibot'
+import { earlierDefaults } from './earlier-defaults.ts'
 import { InputError, unknownName } from './errors.ts'
 import { readBySchema, SCHEMA_FIELD } from './issues.ts'
 import type { Contents } from './issues.ts'
@@ -47,6 +48,12 @@ export const statedSchema = v.record(
   'options by name, e.g. { "persistence": "always" }',
 )
 
+/** A version of locksim. */
+export const versionSchema = v.pipe(
+  v.string('a version such as "0.2.0"'),
+  v.regex(/^\d+\.\d+\.\d+/, 'a version such as "0.2.0"'),
+)
+
 /** When work is due. */
 export const dueSchema = v.strictObject(
   {
@@ -74,6 +81,8 @@ export const planSchema = v.strictObject({
   ...SCHEMA_FIELD,
   /** The version of this document. */
   format: v.literal(PLAN_FORMAT, `"${PLAN_FORMAT}"`),
+  /** The version of locksim whose defaults apply to the parameters of a built-in lock. Default: the one that runs the plan. */
+  locksim: v.optional(versionSchema),
   /** The lock: its name, or the path of its module. */
   algorithm: v.pipe(v.string('the name of a lock'), v.nonEmpty('the name of a lock')),
   /** Parameters of the lock that differ from its defaults. */
@@ -190,18 +199,27 @@ export const planSchema = v.strictObject({
 })
 
 /** A plan with every default filled in. */
-export type Plan = Contents<v.InferOutput<typeof planSchema>>
+export type Plan = Omit<Contents<v.InferOutput<typeof planSchema>>, 'locksim'>
 /** A plan as it is written in a file: fields with a default may be left out. */
 export type PlanInput = v.InferInput<typeof planSchema>
 
 /**
- * Reads a plan.
+ * Reads a plan. If it names an earlier version, the defaults that have changed since become its parameters.
  *
  * @throws InputError naming each wrong field, what was found and what was expected
  */
 export const parsePlan = (input: unknown): Plan => {
   refuseReserved(input)
-  return readBySchema(planSchema, input, { title: 'the plan is not valid:', whole: 'the plan' })
+  const read = readBySchema(planSchema, input, {
+    title: 'the plan is not valid:',
+    whole: 'the plan',
+  })
+  if (read.locksim === undefined) return read
+  const { locksim, ...plan } = read
+  return {
+    ...plan,
+    parameters: { ...earlierDefaults(plan.algorithm, locksim), ...plan.parameters },
+  }
 }
 
 /** Names with a special meaning in JavaScript. The schema library drops them silently. */

@@ -1,19 +1,9 @@
 /** Warns of fields and options that locksim does not know, where they are ignored. */
 
 import { didYouMean } from './errors.ts'
-import { currentHost } from './host.ts'
-import { printable } from './printable.ts'
+import { warn } from './warn.ts'
 
 const SHOWN_MAX = 3
-
-const given = new Set<string>()
-
-/** Prints a warning on standard error. Each text is printed once. */
-const warn = (text: string): void => {
-  if (given.has(text)) return
-  given.add(text)
-  currentHost().warn(`locksim: ${printable(text)}`)
-}
 
 /** A name that is not known, with those that are. */
 export interface UnknownName {

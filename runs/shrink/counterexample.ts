@@ -36,6 +36,8 @@ export const counterexampleSchema = openObject({
   ...SCHEMA_FIELD,
   /** The version of this document. */
   format: v.literal(COUNTEREXAMPLE_FORMAT, `"${COUNTEREXAMPLE_FORMAT}"`),
+  /** The version of locksim that wrote the file, whose defaults apply. In the file of a lock, the default is that of its verdicts. */
+  locksim: v.optional(v.string('a version')),
   /** Name of the lock, or the path of its module. In a file, the path is relative to the folder of the file. */
   algorithm: name,
   /** The guarantee that is violated. */
@@ -70,5 +72,5 @@ export type NecessaryFault = Readonly<v.InferOutput<typeof necessaryFault>>
 
 /** The smallest plan that violates a guarantee, with its explanation and the data to recognise it again. */
 export type Counterexample = ReadonlyDeep<
-  Omit<Contents<v.InferOutput<typeof counterexampleSchema>>, 'plan'>
+  Omit<Contents<v.InferOutput<typeof counterexampleSchema>>, 'plan' | 'locksim'>
 > & { readonly plan: PlanInput }

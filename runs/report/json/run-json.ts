@@ -71,7 +71,7 @@ export const runJsonSchema = v.object({
       measures: v.record(text, v.number()),
     }),
   ),
-  /** What the verdicts do not cover, a sentence each; left out if there is nothing. */
+  /** What the verdicts do not cover, and that a counterexample no longer violates its guarantee, a sentence each; left out if there is nothing. */
   warnings: v.exactOptional(v.array(text)),
   /** How long the servers and the clients disagreed about who had the lock. */
   measures: v.object({
@@ -177,6 +177,7 @@ export const runJson = (
     costs: counted,
   }: RunJsonInput,
   asked?: string,
+  warnings: readonly string[] = [],
 ): RunJson => ({
   format: 'locksim-run/1',
   algorithm: lock.name,
@@ -198,7 +199,7 @@ export const runJson = (
     witness: witness ?? null,
     measures: measured,
   })),
-  ...warningsJson(workWarningsOfRun({ algorithm, verdicts })),
+  ...warningsJson([...warnings, ...workWarningsOfRun({ algorithm, verdicts })]),
   measures,
   tally,
   costs: counted ?? null,
