@@ -4,10 +4,13 @@ import { commitCheckers, lockCheckers } from '#checkers'
 import type { Checker, GuaranteeName, RunEnd } from '#checkers'
 import { FACT_KINDS } from '#sim'
 import type { FactEvent, TraceEvent } from '#sim'
+import { warn } from '../plan/warn.ts'
 import { judge } from '../run/judge.ts'
 import type { Judged } from '../run/judge.ts'
 import { headerOf } from '../run/setup.ts'
+import type { TraceEnd } from '../run/trace.ts'
 import type { Trace } from './trace-file.ts'
+import { VERSION } from './version.ts'
 
 /** The results that follow from the events of a run. */
 export interface JudgedTrace<Guarantee extends string = GuaranteeName> extends Judged<Guarantee> {
@@ -27,7 +30,21 @@ const kinds: ReadonlySet<string> = new Set(FACT_KINDS)
 /** Checkers see only facts, not the traffic of a full trace. */
 const isFact = (event: TraceEvent): event is FactEvent => kinds.has(event.kind)
 
-/** Checks a saved trace, e.g. with a checker that did not exist when it was written. It does not run the lock. */
+const warnOfOtherVerdicts = (
+  version: string,
+  end: TraceEnd,
+  { verdicts }: Judged<string>,
+): void => {
+  const changed = end.verdicts.flatMap(({ guarantee, verdict }) => {
+    const now = verdicts.find((one) => one.guarantee === guarantee)?.verdict ?? verdict
+    return now === verdict ? [] : [`${guarantee} was saved as ${verdict}, but is ${now}`]
+  })
+  if (changed.length === 0) return
+  const or = version === VERSION ? '' : `, or locksim ${version} judged it differently`
+  warn(`the trace of run ${end.hash} is damaged${or}: ${changed.join('; ')}`)
+}
+
+/** Checks a saved trace, e.g. with a checker that did not exist when it was written. It does not run the lock, and warns if the usual checkers contradict the saved verdicts. */
 export const judgeTrace = <Guarantee extends string = GuaranteeName>(
   { plan, events, end, ...setup }: Trace,
   checkers?: readonly Checker<Guarantee>[],
@@ -42,13 +59,12 @@ export const judgeTrace = <Guarantee extends string = GuaranteeName>(
     idle: end.idle,
     faultsOverAtMs: end.faultsOverAtMs ?? Infinity,
   }
-  return {
-    ...judge(
-      checkers ?? (byDefault as readonly Checker<string>[] as readonly Checker<Guarantee>[]),
-      headerOf(plan, setup),
-      facts.map(asInRun),
-      runEnd,
-    ),
-    landed: [...landed].sort((one, other) => one - other),
-  }
+  const judged = judge(
+    checkers ?? (byDefault as readonly Checker<string>[] as readonly Checker<Guarantee>[]),
+    headerOf(plan, setup),
+    facts.map(asInRun),
+    runEnd,
+  )
+  if (checkers === undefined) warnOfOtherVerdicts(setup.locksim, end, judged)
+  return { ...judged, landed: [...landed].sort((one, other) => one - other) }
 }

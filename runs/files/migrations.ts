@@ -38,7 +38,7 @@ export const traceEndNow = (value: unknown): unknown => {
       ? rest
       : { guarantee: promise, ...rest, verdict: verdictNow(rest['verdict']) },
   )
-  return { end: { ...end, verdicts } }
+  return { ...(value as object), end: { ...end, verdicts } }
 }
 
 /** Name and version of a format: `locksim-trace/2`. */

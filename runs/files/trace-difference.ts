@@ -16,9 +16,13 @@ export interface EventDifference {
   readonly other: string | undefined
 }
 
-/** An event without the line of code that caused it, which any edit above that line moves. */
+/** An event without the line of code that caused it, which any edit above that line moves; or the end without the checksum of its file. */
 const eventIn = (line: string): object => {
-  const { source: _source, ...event } = JSON.parse(line) as { readonly source?: unknown }
+  const {
+    source: _source,
+    checksum: _checksum,
+    ...event
+  } = JSON.parse(line) as Record<string, unknown>
   return event
 }
 

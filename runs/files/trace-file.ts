@@ -1,5 +1,6 @@
 /** Trace files: JSON Lines with a header, one event per line, and the outcome in the last line. */
 
+import { createHash } from 'node:crypto'
 import { closeSync, openSync } from 'node:fs'
 import { dirname } from 'node:path'
 import * as v from 'valibot'
@@ -12,6 +13,7 @@ import { formatIn, traceEndNow, upToDate } from './migrations.ts'
 import { commandLine } from '../plan/repeat.ts'
 import { resolvePlan } from '../plan/resolve.ts'
 import { splitPath } from './json-file.ts'
+import { judgeTrace } from './judge-trace.ts'
 import { asReadFrom, asWrittenIn } from './module-path.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -46,6 +48,17 @@ export interface TraceWriter {
   end(result: RunResult): void
   /** Ends without the last line. The incomplete trace keeps the name `….partial`. */
   abandon(): void
+}
+
+const CHECKSUM_DIGITS = 16
+
+/** Shows lines that are lost, doubled or moved. It leaves out the other fields, which tools may reformat and later versions may extend. */
+const newChecksum = () => {
+  const hash = createHash('sha256')
+  return {
+    add: ({ atMs, node, kind }: TraceEvent): void => void hash.update(`${atMs} ${node} ${kind}\n`),
+    digest: (): string => hash.digest('hex').slice(0, CHECKSUM_DIGITS),
+  }
 }
 
 /**
@@ -101,10 +114,14 @@ export const openTrace = (path: string, plan: Plan, algorithm?: AnyAlgorithm): T
   }
   const written = asWrittenIn(dirname(path), plan)
   put(JSON.stringify({ format: TRACE_FORMAT, locksim: VERSION, ...setup, plan: written }))
+  const checksum = newChecksum()
   return {
-    event: (event) => put(eventLine(event)),
+    event(event) {
+      checksum.add(event)
+      put(eventLine(event))
+    },
     end(result) {
-      put(JSON.stringify({ end: endOf(result) }))
+      put(JSON.stringify({ end: endOf(result), checksum: checksum.digest() }))
       close()
       attempt(() => draft.publish())
     },
@@ -115,7 +132,12 @@ export const openTrace = (path: string, plan: Plan, algorithm?: AnyAlgorithm): T
 /** One line of a trace after its header. */
 export type TraceLine =
   | { readonly line: number; readonly text: string; readonly event: TraceEvent }
-  | { readonly line: number; readonly text: string; readonly end: TraceEnd }
+  | {
+      readonly line: number
+      readonly text: string
+      readonly end: TraceEnd
+      readonly checksum?: string
+    }
 
 /** An open trace: its header, and its lines on demand. */
 export interface TraceReader extends TraceHeader {
@@ -230,19 +252,29 @@ export const openTraceReader = (path: string): TraceReader => {
 /**
  * Reads a whole trace.
  *
- * @throws InputError naming the invalid line
+ * @throws InputError naming the invalid line, or if lines are lost, doubled or moved
  */
 export const readTrace = (path: string): Trace => {
   const reader = openTraceReader(path)
   const events: TraceEvent[] = []
-  let end: TraceEnd | undefined
+  const checksum = newChecksum()
+  let last: Extract<TraceLine, { end: TraceEnd }> | undefined
   for (const line of reader.lines()) {
-    if ('end' in line) end = line.end
+    if ('end' in line) last = line
     else events.push(line.event)
   }
-  if (end === undefined) throw new LocksimBug('the lines of a trace ended without its end')
+  if (last === undefined) throw new LocksimBug('the lines of a trace ended without its end')
+  events.forEach(checksum.add)
+  if (last.checksum !== undefined && last.checksum !== checksum.digest()) {
+    throw new InputError(
+      `${path}: the trace is damaged: lines were lost, doubled, moved or edited. To find the first one: ${commandLine(['replay', path])}`,
+    )
+  }
   const { lines: _lines, ...header } = reader
-  return { ...header, events, end }
+  const trace = { ...header, events, end: last.end }
+  // Without a checksum only other verdicts show damage, and this warns of them.
+  if (last.checksum === undefined) judgeTrace(trace)
+  return trace
 }
 
 /** Whether a file looks like a trace and not like a plan, by its first line. */

@@ -46,6 +46,8 @@ export const traceEnd = v.object({
       v.object({ guarantee: v.string(), verdict: v.picklist(VERDICTS), evidence: v.string() }),
     ),
   }),
+  /** A hash of the time, node and kind of all events, in their order. Traces of 0.1.0 and 0.2.0 have none. */
+  checksum: v.exactOptional(v.string()),
 })
 
 /** The last line of a trace. */

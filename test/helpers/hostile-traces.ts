@@ -157,8 +157,12 @@ const valuesOf = (shape: Shape): fc.Arbitrary<unknown> => {
 }
 
 const drawnLines = fc
-  .tuple(valueOf(traceHeader), fc.array(valueOf(traceEvent), { maxLength: 40 }), valueOf(traceEnd))
-  .map(([header, events, end]) => [header, ...events, end].map((line) => JSON.stringify(line)))
+  .tuple(
+    valueOf(traceHeader),
+    fc.array(valueOf(traceEvent), { maxLength: 40 }),
+    valueOf(traceEnd.entries.end),
+  )
+  .map(([header, events, end]) => [header, ...events, { end }].map((line) => JSON.stringify(line)))
 
 const recordedLines = (algorithm: string, faults: readonly unknown[]): readonly string[] => {
   const plan = parsePlan({ format: 'locksim-plan/1', algorithm, faults })
