@@ -14,7 +14,8 @@ export interface DiffOptions extends CampaignFlags {
   readonly github?: boolean
 }
 
-const TIME_MS = 30_000
+/** Without `--runs` and `--time`. A slow machine takes longer, so that it does not test too little. */
+const USUAL_BUDGET = { timeMs: 30_000, randomRunsMin: 150 }
 
 /**
  * The request, without what does not affect the result.
@@ -22,13 +23,12 @@ const TIME_MS = 30_000
  * @throws InputError for options that one of the versions does not have
  */
 export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest => {
-  const { guarantee } = options
+  const { guarantee, runs, time: timeMs } = options
   const guarantees = checkersOf(versions.after).map((checker) => checker.guarantee)
-  const timeMs = options.time ?? (options.runs === undefined ? TIME_MS : undefined)
   return {
     seed: options.seed ?? 0,
-    runs: options.runs ?? RUNS_MAX,
-    ...given({ timeMs }),
+    runs: runs ?? RUNS_MAX,
+    ...(runs === undefined && timeMs === undefined ? USUAL_BUDGET : given({ timeMs })),
     ...askPlanOptions([versions.after], options),
     ...(guarantee === undefined
       ? {}

@@ -46,6 +46,7 @@ const nothingRun = (versions: Versions, { seed, guarantee }: DiffRequest): DiffR
   guarantee,
   seed,
   runs: 0,
+  preparedLeftOut: 0,
   sums: { before: emptySum(), after: emptySum() },
   found: [],
   changes: [],
@@ -129,11 +130,7 @@ export const command = defineCommand<DiffOptions>({
       )
       .argument('<new>', 'the new version')
       .option('--time <time>', 'time limit (default: 30s, none with --runs)', duration)
-      .option(
-        '--runs <n>',
-        'number of plans: prepared ones first, then random ones',
-        wholeNumber(1, RUNS_MAX),
-      )
+      .option('--runs <n>', 'number of plans, prepared and random', wholeNumber(1, RUNS_MAX))
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
       .option(
         '--workers <n>',

@@ -1,9 +1,10 @@
 /** Compares two versions of a lock in this thread, also if they are in no file. */
 
 import { probe } from '../answer/probes.ts'
-import { compareRuns } from '../explore/diff/compare.ts'
+import { comparedPlans, compareRuns } from '../explore/diff/compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { Side, Versions } from '../explore/diff/compare.ts'
+import { preparedAmong } from '../explore/diff/plan-order.ts'
 import { tokenChangeOf } from '../explore/diff/tokens.ts'
 import { explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
@@ -36,11 +37,13 @@ export const worseHere = (
     if (difference !== undefined && isWorse(difference)) found.push(difference)
   }
   const tokens = tokenChangeOf([before, after], options)
+  const { prepared } = comparedPlans(versions, options)
   return {
     versions,
     guarantee,
     seed,
     runs,
+    preparedLeftOut: prepared - preparedAmong(runs, prepared),
     sums,
     found,
     changes: [],

@@ -78,12 +78,13 @@ const examine = (
   const versions = { before, after }
   const nowMs = (): number => withoutTraps(() => performance.now())
   const endsAtMs = nowMs() + timeMs
-  const planOf = comparedPlans(versions, options)
+  const { planOf } = comparedPlans(versions, options)
   const contrastIn = (guarantee: GuaranteeName): Contrast => ({
     guarantee,
     failing: versions[failing],
     other: failing === 'after' ? before : after,
     fencing: options.fencing,
+    service: options.service,
     ...(ending === undefined ? {} : { ending }),
   })
   if (own !== undefined) {

@@ -71,7 +71,7 @@ const doubtsIn = ({ versions, sums, guarantee }: DiffResult): readonly string[] 
     const counts = sums.after.guarantees[name]?.counts
     const verdict = verdictOfRuns(counts ?? {})
     if (!isDoubtful(versions.after, { guarantee: name, verdict }, guarantee)) return []
-    // The prepared plans come first, and do not check every guarantee.
+    // The first four plans are prepared, and do not check every guarantee.
     return [counts === undefined ? `${name} needs more runs` : `${name} is ${verdict}`]
   })
 

@@ -8,6 +8,7 @@ import { partsOf } from '../explore/campaign.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedPlans, runOfBeat, SIDES } from '../explore/diff/compare.ts'
 import type { Comparison, Side, Suspect, Versions } from '../explore/diff/compare.ts'
+import { preparedAmong } from '../explore/diff/plan-order.ts'
 import { fencingFor, tokenChangeOf } from '../explore/diff/tokens.ts'
 import type { TokenChange } from '../explore/diff/tokens.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
@@ -37,6 +38,8 @@ export interface DiffRequest extends CampaignOptions {
   readonly runs: number
   /** Time limit in ms of real time. The likeliest differences are examined to the end, even if that takes longer. */
   readonly timeMs?: number
+  /** If given, the time limit ends the search only after all prepared plans and so many random ones. */
+  readonly randomRunsMin?: number
   /** Number of threads; 1 by default. */
   readonly workers?: number
   /** If aborted, no further runs begin, and the result covers the finished ones. */
@@ -52,6 +55,8 @@ export interface DiffResult {
   readonly seed: number
   /** The number of plans with which both versions were run. */
   readonly runs: number
+  /** The number of prepared plans that were not among them. */
+  readonly preparedLeftOut: number
   /** What each version did in these runs. */
   readonly sums: Readonly<Record<Side, CampaignSum>>
   /** What makes the new version worse, then what only the old one has: at most one for each defect, limit and other guarantee. */
@@ -94,8 +99,11 @@ class DiffState {
   stopped: DiffResult['stopped'] = 'runs'
   private readonly beganMs = performance.now()
   private readonly request: DiffRequest
+  /** So many runs are made even if the time is over. */
+  private readonly runsMin: number
 
-  constructor(request: DiffRequest) {
+  constructor(request: DiffRequest, prepared: number) {
+    this.runsMin = request.randomRunsMin === undefined ? 1 : prepared + request.randomRunsMin
     this.request = request
   }
 
@@ -104,11 +112,11 @@ class DiffState {
     return timeMs === undefined ? undefined : timeMs - (performance.now() - this.beganMs)
   }
 
-  /** Whether no further part should begin. The first part always runs, because a result needs runs. */
+  /** Whether no further part should begin. */
   isSearchOver(): boolean {
     const { signal, timeMs = Infinity } = this.request
     if (signal?.aborted === true) this.stopped = 'interrupted'
-    else if (this.runs > 0 && (this.leftMs ?? Infinity) < timeMs * (1 - SEARCH_SHARE)) {
+    else if (this.runs >= this.runsMin && (this.leftMs ?? Infinity) < timeMs * (1 - SEARCH_SHARE)) {
       this.stopped = 'time'
     }
     return this.stopped !== 'runs'
@@ -157,7 +165,7 @@ const comparisonOf = async (
     const { beat, message } = ended.mishap
     if (beat === undefined) throw new InputError(`${after.name}: its module ${message}`)
     const { number: run, side } = runOfBeat(beat)
-    const { seed } = comparedPlans({ before, after }, part)(run)
+    const { seed } = comparedPlans({ before, after }, part).planOf(run)
     lost[side].push({ run, seed, message: `its code ${message}` })
     skip.push(run)
   }
@@ -173,9 +181,9 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
   const { before, after } = versions
   const { seed, runs, guarantee, signal } = request
   const options = campaignOptionsOf(request)
-  comparedPlans(versions, options)
+  const { prepared } = comparedPlans(versions, options)
   const isSlow = [before, after].some(runsRealCode)
-  const state = new DiffState(request)
+  const state = new DiffState(request, prepared)
   const workers = openWorkers([after, before], request.workers ?? 1)
   const found: FoundDifference[] = []
   const undecided: string[] = []
@@ -227,6 +235,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     guarantee,
     seed,
     runs: state.runs,
+    preparedLeftOut: prepared - preparedAmong(state.runs, prepared),
     sums,
     ...sortedDifferences(found),
     tokens: tokenChangeOf([before, after], options),

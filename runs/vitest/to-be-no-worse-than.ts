@@ -33,8 +33,8 @@ export const toBeNoWorseThan = (
   if (exitCode === EXIT.input && error !== undefined) {
     const plan = planForVersion(
       versions.after,
-      comparedPlans(versions, request)(error.run),
-      request.fencing,
+      comparedPlans(versions, request).planOf(error.run),
+      request,
     )
     throw new Error(errorText(versions.after, plan, { ...error, run: error.run + 1 }))
   }

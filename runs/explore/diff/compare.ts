@@ -25,6 +25,7 @@ import { run } from '../../run/run-plan.ts'
 import type { RunResult } from '../../run/run-plan.ts'
 import { omitted } from '../../shrink/reduction.ts'
 import { signatureOf } from '../../shrink/signature.ts'
+import { planIndexOf } from './plan-order.ts'
 import { preparedPlans } from './prepared.ts'
 import { fencingFor } from './tokens.ts'
 import { planForVersion } from './version-plan.ts'
@@ -78,7 +79,7 @@ export const guaranteesComparedWhole = (
   )
 
 /**
- * The plans by number, without a store. The first are prepared, because random faults rarely trigger some failures. The others are drawn
+ * The plans by number, without a store. Some are prepared, because random faults rarely trigger some failures. The others are drawn
  * for both versions in turn, because a lock that renews its lease gets longer work.
  *
  * @throws InputError for a parameter that one of the versions does not have, and if the store can check the tokens of neither
@@ -86,7 +87,7 @@ export const guaranteesComparedWhole = (
 export const comparedPlans = (
   versions: Versions,
   { seed, fencing, ...options }: CampaignOptions,
-): ((number: number) => Plan) => {
+): { readonly planOf: (number: number) => Plan; readonly prepared: number } => {
   const both = SIDES.map((side) => versions[side])
   const { faults, parameters = {} } = options
   if (fencingFor(versions.before, { parameters, ...given({ fencing }) }) !== fencing) {
@@ -107,30 +108,26 @@ export const comparedPlans = (
           both.every((algorithm) => Object.hasOwn(algorithm.parameters, name)),
         ),
     )
-  // Most are the same for both versions, apart from what a module states. The one that states less stays: each version adds its own.
-  const onAllServers = (plan: Plan): Plan =>
-    both.reduce((fitted, algorithm) => planForVersion(algorithm, fitted, undefined), plan)
-  const stated = ({ statedOptions = {} }: Plan): number => Object.keys(statedOptions).length
-  const distinct = new Map(
-    applying
-      .toSorted((one, other) => stated(other) - stated(one))
-      .map((plan) => [
-        JSON.stringify(parsePlan({ ...onAllServers(plan), algorithm: 'any' })),
-        plan,
-      ]),
-  )
+  // Most are the same for both versions. A plan that was fitted to the servers of one may lack a fault that the other one needs.
+  const keyOf = (plan: Plan): string =>
+    JSON.stringify(
+      both.map((one) => parsePlan({ ...planForVersion(one, plan, options), algorithm: 'any' })),
+    )
+  const distinct = new Map(applying.map((plan) => [keyOf(plan), plan]))
   const prepared = [...distinct.values()]
   const hasOwnDue =
     options.due === undefined &&
     both.every(neededDue) &&
     !isSame(neededDue(versions.before), neededDue(versions.after))
-  return (number) => {
-    const draw = draws[number % draws.length] as (seed: number) => Plan
-    const plan = prepared[number] ?? draw(seedOfRun(seed, number) % PLAN_SEEDS)
+  const planOf = (number: number): Plan => {
+    const index = planIndexOf(number, prepared.length)
+    const draw = draws[index % draws.length] as (seed: number) => Plan
+    const plan = prepared[index] ?? draw(seedOfRun(seed, index) % PLAN_SEEDS)
     // Each scheduler then has its own due times: changing them is a change of the lock.
     const common = hasOwnDue ? { ...plan, workload: omitted(plan.workload, 'due') } : plan
     return both.reduce(withoutMissing, common)
   }
+  return { planOf, prepared: prepared.length }
 }
 
 /** A run with which only one version violates a guarantee or has an ending, perhaps by chance. */
@@ -202,8 +199,8 @@ export const compareRuns = (
   options: CampaignOptions,
   { from, to, skip = [] }: RunRange,
 ): Comparison => {
-  const { guarantee: asked, fencing } = options
-  const planOf = comparedPlans(versions, options)
+  const { guarantee: asked } = options
+  const { planOf } = comparedPlans(versions, options)
   const whole = guaranteesComparedWhole(versions, asked)
   const named = asked === undefined ? answeringGuarantees(versions.after) : []
   const wanted = [...comparedGuarantees(versions, asked), ...named, 'contention']
@@ -217,7 +214,7 @@ export const compareRuns = (
   const suspects: Suspect[] = []
   const runOne = (side: Side, number: number, common: Plan): VersionRun | undefined => {
     const algorithm = versions[side]
-    const plan = planForVersion(algorithm, common, fencing)
+    const plan = planForVersion(algorithm, common, options)
     const checkers = plan.drawn ? ofDrawn : ofPrepared
     const facts: FactEvent[] = []
     beginRun(beatOf(number, side))

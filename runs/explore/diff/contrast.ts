@@ -1,6 +1,6 @@
 /** What only one of two versions is suspected to show: the violation of a guarantee, or a defect or a limit by its name. */
 
-import type { AnyAlgorithm, Fencing } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { observe } from '../../answer/observe-run.ts'
 import type { Ending } from '../../answer/endings.ts'
@@ -8,26 +8,22 @@ import type { Fails } from '../../shrink/shrink-plan.ts'
 import { disturbed } from './disturbed.ts'
 import type { Disturbed } from './disturbed.ts'
 import { planForVersion } from './version-plan.ts'
+import type { ForBothVersions } from './version-plan.ts'
 
 /** The versions of a difference, and the guarantee that only one of them violates. */
-export interface Contrast {
+export interface Contrast extends ForBothVersions {
   readonly failing: AnyAlgorithm
   readonly other: AnyAlgorithm
   readonly guarantee: GuaranteeName
   /** If given, only violations count whose ending has this name. */
   readonly ending?: Ending['name']
-  /** What the user asked the store to check. */
-  readonly fencing?: Fencing | undefined
 }
 
 /** Whether a version shows it. A plan that it cannot run does not count. */
 export const showing =
-  (version: Disturbed, { guarantee, ending, fencing }: Contrast): Fails =>
+  (version: Disturbed, { guarantee, ending, ...asked }: Contrast): Fails =>
   (plan) => {
-    const seen = observe(
-      { ...version, guarantee },
-      planForVersion(version.algorithm, plan, fencing),
-    )
+    const seen = observe({ ...version, guarantee }, planForVersion(version.algorithm, plan, asked))
     return seen.verdict === 'violated' && (ending === undefined || seen.ending?.name === ending)
   }
 

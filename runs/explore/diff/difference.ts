@@ -64,8 +64,8 @@ const hasAtLeast = (least: number, plans: readonly Plan[], fails: Fails): boolea
  * Coincidences are the rule: if a version sends one request more, everything after it happens later, and a fault hits another step.
  */
 export const differenceOf = (contrast: Contrast, drawn: Plan): VersionDifference | undefined => {
-  const { failing, fencing } = contrast
-  const plan = planForVersion(failing, drawn, fencing)
+  const { failing } = contrast
+  const plan = planForVersion(failing, drawn, contrast)
   const effort = effortOf(contrast)
   const fails = showing({ algorithm: failing }, contrast)
   const stillFails = withExtraRequest(failing).map((one) => showing(one, contrast))

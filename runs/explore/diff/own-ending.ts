@@ -30,7 +30,7 @@ export interface OwnEnding extends VersionDifference {
 
 /** Whether the other version also works for longer than a lease without renewing it. That did no harm if nobody could take its lock. */
 const stopsRenewing = (
-  { failing, other, guarantee, fencing }: Contrast,
+  { failing, other, guarantee, ...asked }: Contrast,
   plans: readonly Plan[],
 ): boolean =>
   plans.some((plan) => {
@@ -39,7 +39,7 @@ const stopsRenewing = (
       natureOf(other, plan.parameters).carrier === 'nothing' ? failing : other,
       plan.parameters,
     )
-    const { facts } = observe({ algorithm: other, guarantee }, planForVersion(other, plan, fencing))
+    const { facts } = observe({ algorithm: other, guarantee }, planForVersion(other, plan, asked))
     return [...holdRecordsAt(facts, Infinity).values()].some(
       ({ releasingMs = 0, renewedMs = Infinity }) => releasingMs - renewedMs > leaseMs,
     )
@@ -47,9 +47,9 @@ const stopsRenewing = (
 
 /** The smallest plan with this ending; undefined if the other version has it too, with this plan or a similar one. */
 export const ownEndingOf = (contrast: Contrast, drawn: Plan): OwnEnding | undefined => {
-  const { failing: algorithm, guarantee, fencing } = contrast
+  const { failing: algorithm, guarantee } = contrast
   const examined = { algorithm, guarantee }
-  const diagnosis = diagnose(examined, planForVersion(algorithm, drawn, fencing))
+  const diagnosis = diagnose(examined, planForVersion(algorithm, drawn, contrast))
   if (diagnosis === undefined || diagnosis.ending.name !== contrast.ending) return undefined
   // A limit may look like a defect.
   const looks = { ...contrast, ending: diagnosis.looksLike.name }

@@ -3,23 +3,29 @@
 import type { AnyAlgorithm, Fencing } from '#algorithms'
 import type { Plan } from '../../plan/plan.ts'
 import { statedFor } from '../../plan/service-options.ts'
+import type { StatedOptions } from '../../plan/service-options.ts'
 import { onStatedServers } from '../../scenarios/stated-servers.ts'
 import { fencingFor } from './tokens.ts'
 
+/** What the user has asked for both versions. */
+export interface ForBothVersions {
+  /** What the store checks. */
+  readonly fencing?: Fencing | undefined
+  /** What the servers are like. */
+  readonly service?: StatedOptions | undefined
+}
+
 /**
  * The plan with the store that this version can use, and on the servers that its module describes: a change of the servers is a change of
- * the lock. `asked` is what the user wants the store to check.
+ * the lock. What the plan states about them is dropped, because it may have been made for the other version.
  */
 export const planForVersion = (
   algorithm: AnyAlgorithm,
-  common: Plan,
-  asked: Fencing | undefined,
+  { statedOptions: _stated, ...common }: Plan,
+  { fencing, service }: ForBothVersions,
 ): Plan => {
-  const plan =
-    algorithm.statedOptions === undefined
-      ? common
-      : onStatedServers(common, statedFor(algorithm, common.statedOptions))
-  return asked === undefined
+  const plan = onStatedServers(common, statedFor(algorithm, service))
+  return fencing === undefined
     ? plan
-    : { ...plan, store: { fencing: fencingFor(algorithm, { ...plan, fencing: asked }) } }
+    : { ...plan, store: { fencing: fencingFor(algorithm, { ...plan, fencing }) } }
 }

@@ -73,6 +73,8 @@ export const diffJsonSchema = v.object({
   unchanged: v.boolean(),
   /** Number of plans with which both versions were run. */
   runs: count,
+  /** Number of prepared plans for which the runs or the time were not enough. */
+  preparedLeftOut: count,
   /** The random seed. */
   seed: count,
   /** Why no more plans were run. */
@@ -134,6 +136,7 @@ export const diffJson = (input: DiffReportInput): DiffJson => {
     conclusion: `${input.names.after} ${summary.conclusion}`,
     unchanged: isUnchanged,
     runs,
+    preparedLeftOut: result.preparedLeftOut,
     seed,
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
     before: versionJson('before', input),

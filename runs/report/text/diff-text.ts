@@ -96,8 +96,8 @@ const STOPPED = {
 } as const
 
 /** How many plans there were, and why there were no more. */
-export const plansText = ({ runs, stopped }: DiffResult): string =>
-  `${countOf(runs, 'plan')} with both versions${STOPPED[stopped]}`
+export const plansText = ({ runs, stopped, preparedLeftOut }: DiffResult): string =>
+  `${countOf(runs, 'plan')} with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'prepared plan')} left out`}`
 
 const adviceLines = (
   difference: FoundDifference,
