@@ -2,6 +2,8 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
+import { isQuickToDiagnose } from '../runs/answer/diagnose.ts'
+import { answeringGuarantees, findDefective } from '../runs/answer/hold-failures.ts'
 import { isTrusted } from '../runs/plan/loaded.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { mainViolation, outcomeOf } from '../runs/run/outcome.ts'
@@ -49,4 +51,21 @@ export const rehearsedSimilar = async (
   // Loaded only here, because loading threads takes as long as a run.
   const { rehearseSimilar } = await import('../runs/sandbox/threads/rehearse.ts')
   return rehearseSimilar(plan.algorithm, { plan, guarantee: violated.guarantee, wanted })
+}
+
+/** The run with the guarantees that a defect has violated, if they change its exit code. */
+export const withDefects = async <Run extends RunToReport>(
+  run: Run,
+  asked: string | undefined,
+): Promise<Run> => {
+  const { algorithm, plan } = run
+  const { broken, undocumented } = outcomeOf(algorithm, run, asked)
+  const answering: readonly string[] = answeringGuarantees(algorithm)
+  const isSuspect =
+    broken.length === 0 && undocumented.some(({ guarantee }) => answering.includes(guarantee))
+  if (!isSuspect || !isQuickToDiagnose(plan)) return run
+  const found = (await rehearsedSimilar(run, 'defect')) ?? {
+    defective: findDefective(algorithm, plan),
+  }
+  return 'mishap' in found ? run : { ...run, defective: found.defective }
 }

@@ -27,7 +27,7 @@ import type { HtmlOptions, HtmlTarget } from './html.ts'
 import { writeJson } from './io.ts'
 import type { Io } from './io.ts'
 import { styleOf, writePage } from './paint.ts'
-import { rehearsedSimilar } from './rehearse-similar.ts'
+import { rehearsedSimilar, withDefects } from './rehearse-similar.ts'
 
 /** How a run can be shown as text. */
 export const FORMATS = ['story', 'timeline', 'events'] as const
@@ -124,7 +124,7 @@ const outdatedText = (file: string, { verdicts, algorithm }: RunResult): string 
 
 /** Writes the report and returns the exit code. */
 export const report = async (
-  result: RunResult,
+  ran: RunResult,
   events: readonly TraceEvent[],
   { json, format, full, asked, repeat, html, file }: Showing,
   io: Io,
@@ -134,6 +134,7 @@ export const report = async (
       `locksim: only the first ${EVENTS_SHOWN_MAX} events are shown; --trace saves all of them\n`,
     )
   }
+  const result = await withDefects(ran, asked)
   const isExplained = html !== undefined || (!json && format !== 'events')
   const similar = isExplained ? await rehearsedSimilar({ ...result, asked }, 'faults') : undefined
   const { algorithm, ...ended } = result

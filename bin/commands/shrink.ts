@@ -23,7 +23,7 @@ import { withPlan } from '../failure.ts'
 import { wholeNumber } from '../option-values.ts'
 import { rehearsed, report, runAndRecord } from '../show-run.ts'
 import { styleOf, writePage } from '../paint.ts'
-import { shrunkElsewhere } from '../rehearse-similar.ts'
+import { shrunkElsewhere, withDefects } from '../rehearse-similar.ts'
 import { TRUST, trustWords } from '../trust.ts'
 
 interface ShrinkOptions {
@@ -109,7 +109,7 @@ export const command = defineCommand<ShrinkOptions>({
     }
     if (json === true) {
       writeJson(shrinkJson(input), io)
-      return outcomeOf(algorithm, after, asked).exitCode
+      return outcomeOf(algorithm, await withDefects(after, asked), asked).exitCode
     }
     writePage(`${shrinkReport(input, styleOf(io))}\n`, io)
     const options = asked === undefined ? [] : ['--guarantee', asked]

@@ -46,6 +46,9 @@ export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
     runs,
     errors: mishapCount,
     asked,
+    defective: result.found
+      .filter(({ ending }) => isDefect(ending?.name))
+      .map(({ guarantee }) => guarantee),
   })
   // The violations may not be reproducible.
   if (nondeterminism.length > 0) return { ...outcome, exitCode: EXIT.input }
@@ -63,7 +66,7 @@ export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   }
 }
 
-/** 1 if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
+/** 1 for a defect or if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
 export const fuzzExitCode = (result: FuzzResult): ExitCode => fuzzOutcome(result).exitCode
 
 /** Whether errors in the lock's own code come before the answer. Any client without a timeout hangs at a server that is down for good, so that must not hide the answer. */

@@ -24,7 +24,17 @@ export interface CampaignOutcome extends WeighedVerdicts<JudgedRuns> {
 export const campaignOutcome = (
   algorithm: AnyAlgorithm,
   counts: { readonly [Guarantee in GuaranteeName]?: Readonly<VerdictCounts> },
-  { runs, errors, asked }: { runs: number; errors: number; asked?: GuaranteeName | undefined },
+  {
+    runs,
+    errors,
+    asked,
+    defective,
+  }: {
+    runs: number
+    errors: number
+    asked?: GuaranteeName | undefined
+    defective?: readonly string[]
+  },
 ): CampaignOutcome => {
   const guarantees = asked === undefined ? matrixGuarantees(algorithm) : [asked]
   const verdicts = guarantees.map((guarantee) => ({
@@ -34,7 +44,7 @@ export const campaignOutcome = (
   const weighed =
     runs === 0
       ? { broken: [], undocumented: [], whyInconclusive: ['there were no runs'] }
-      : weigh(algorithm, verdicts, asked)
+      : weigh(algorithm, verdicts, asked, defective)
   const isFailed = errors > 0 && weighed.broken.length === 0
   return { ...weighed, exitCode: isFailed ? EXIT.input : exitCodeOf(weighed) }
 }

@@ -60,10 +60,16 @@ export const isClaimed = ({ claims }: Claims, guarantee: string): boolean =>
 
 /**
  * Whether this guarantee decides the exit code, and must be tested for exit code 0. `asked` is the guarantee that the
- * user named, if any.
+ * user named, if any, and `defective` are those that a defect of the lock has violated.
  */
-export const decides = (lock: Claims, guarantee: string, asked?: string): boolean =>
+export const decides = (
+  lock: Claims,
+  guarantee: string,
+  asked?: string,
+  defective: readonly string[] = [],
+): boolean =>
   guarantee === asked ||
+  defective.includes(guarantee) ||
   NEEDED_BY_ALL.includes(guarantee) ||
   isClaimed(lock, guarantee) ||
   (lock.claims.length === 0 && NEEDED_WITHOUT_CLAIMS.includes(guarantee))
@@ -76,8 +82,11 @@ export const decidesWith = (
   lock: Claims,
   { guarantee, verdict }: Judged,
   asked?: string,
+  defective?: readonly string[],
 ): boolean =>
-  lacksDueTimes({ guarantee, verdict }) ? guarantee === asked : decides(lock, guarantee, asked)
+  lacksDueTimes({ guarantee, verdict })
+    ? guarantee === asked
+    : decides(lock, guarantee, asked, defective)
 
 /** Whether only runs made for this guarantee test it. */
 const isOccasional = (guarantee: string): boolean =>
@@ -103,11 +112,12 @@ export const weigh = <One extends Judged>(
   lock: Claims,
   verdicts: readonly One[],
   asked?: string,
+  defective?: readonly string[],
 ): WeighedVerdicts<One> => {
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated')
   return {
-    broken: violated.filter(({ guarantee }) => decides(lock, guarantee, asked)),
-    undocumented: violated.filter(({ guarantee }) => !decides(lock, guarantee, asked)),
+    broken: violated.filter(({ guarantee }) => decides(lock, guarantee, asked, defective)),
+    undocumented: violated.filter(({ guarantee }) => !decides(lock, guarantee, asked, defective)),
     whyInconclusive: verdicts
       .filter((one) => isDoubtful(lock, one, asked))
       .map(
@@ -150,6 +160,8 @@ export interface EndedRun {
   /** Why and when it ended. Programs that leave this out learn from the verdicts that it was cut off. */
   readonly why?: RunEnd['why']
   readonly endedAtMs?: number
+  /** Guarantees that a defect of the lock has violated, as far as that is known. They decide, whatever the lock documents. */
+  readonly defective?: readonly string[] | undefined
 }
 
 /** Clients that hang in their release. Later guarantees could not be tested. */
@@ -179,7 +191,7 @@ const unfinished = ({ plan, why }: EndedRun): readonly string[] => {
  */
 export const outcomeOf = (algorithm: Claims, ended: EndedRun, asked?: string): Outcome => {
   const { plan, verdicts, landed, remarks = [], why, endedAtMs = 0 } = ended
-  const weighed = weigh(algorithm, verdicts, asked)
+  const weighed = weigh(algorithm, verdicts, asked, ended.defective)
   const isCutOff = why === 'event-budget'
   // What a run that was cut off did not test, it may have been about to test.
   const untested = isCutOff

@@ -6,7 +6,7 @@ import { checkers } from '#checkers'
 import type { Repair } from '../answer/endings.ts'
 import type { GuaranteeName } from '#checkers'
 import { fittedRepair } from '../answer/database-repairs.ts'
-import { diagnose } from '../answer/diagnose.ts'
+import { diagnose, isQuickToDiagnose } from '../answer/diagnose.ts'
 import { isRegression, namedRepair } from '../answer/endings.ts'
 import { repairOf, sharingRepairOf } from '../answer/repair.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -63,17 +63,8 @@ interface AdvisedRun extends Advised {
   readonly plan: Plan
 }
 
-/** Plans with more holds or faults than this are not repeated to find out how their hold ended. */
-const HOLDS_MAX = 100
-const FAULTS_MAX = 8
-
 const diagnosisOf = (guarantee: string, { algorithm, plan }: AdvisedRun) => {
-  if (
-    algorithm === undefined ||
-    plan.clients * plan.rounds > HOLDS_MAX ||
-    plan.faults.length > FAULTS_MAX
-  )
-    return undefined
+  if (algorithm === undefined || !isQuickToDiagnose(plan)) return undefined
   const examined = { algorithm, guarantee: guarantee as GuaranteeName }
   const diagnosis = diagnose(examined, plan)
   return diagnosis && { examined, ...diagnosis }

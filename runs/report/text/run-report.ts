@@ -111,16 +111,16 @@ const measured = (input: RunReportInput, style: Style): string => {
 
 /** The whole report. */
 export const runReport = (input: RunReportInput, style: Style): string => {
-  const { setup, verdicts, asked, story, repeat } = input
+  const { setup, verdicts, asked, defective, story, repeat } = input
   const { lock: algorithm } = setup
   const outcome = outcomeOf(algorithm, input, asked)
   const { broken, undocumented } = outcome
   const marked = (broken.length > 0 ? broken : undocumented).map(({ guarantee }) => guarantee)
-  const proof = proofs({ algorithm, verdicts, asked }, style)
+  const proof = proofs({ algorithm, verdicts, asked, defective }, style)
   return [
     runTitle(input, outcome, style),
     storyText(story, style, marked),
-    verdictTable({ algorithm, verdicts, asked }, style),
+    verdictTable({ algorithm, verdicts, asked, defective }, style),
     ...workWarningsOfRun(input).map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),
     measured(input, style),

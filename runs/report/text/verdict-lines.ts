@@ -15,6 +15,8 @@ export interface VerdictsInput {
   readonly verdicts: readonly Verdict<string>[]
   /** The guarantee that the user named, if any. */
   readonly asked?: string | undefined
+  /** Guarantees that a defect of the lock has violated. */
+  readonly defective?: readonly string[] | undefined
 }
 
 const GUARANTEE_COLUMNS = 21
@@ -28,11 +30,13 @@ export const starred = (lock: Claims, guarantee: string): string =>
 
 /** One line per guarantee. */
 export const verdictTable = (
-  { algorithm, verdicts, asked }: VerdictsInput,
+  { algorithm, verdicts, asked, defective }: VerdictsInput,
   style: Style,
 ): string => {
   const { paint } = style
-  const signs = verdicts.map((one) => signOf(one, decides(algorithm, one.guarantee, asked)))
+  const signs = verdicts.map((one) =>
+    signOf(one, decides(algorithm, one.guarantee, asked, defective)),
+  )
   const lines = verdicts.flatMap(({ guarantee, verdict, evidence }, index) => {
     const sign = signs[index] ?? 'unsure'
     const faint = sign === 'none' ? paint.dim : same
@@ -77,10 +81,13 @@ const clashText = (event: FactEvent): string => {
 }
 
 /** The proofs of all violations, first those that decide. Repeated sentences are left out. */
-export const proofs = ({ algorithm, verdicts, asked }: VerdictsInput, style: Style): string => {
+export const proofs = (
+  { algorithm, verdicts, asked, defective }: VerdictsInput,
+  style: Style,
+): string => {
   const { paint } = style
   const decisive = ({ guarantee }: Verdict<string>): number =>
-    decides(algorithm, guarantee, asked) ? 0 : 1
+    decides(algorithm, guarantee, asked, defective) ? 0 : 1
   const said = new Set<string>()
   return verdicts
     .filter(({ witness }) => witness !== undefined)
@@ -90,7 +97,7 @@ export const proofs = ({ algorithm, verdicts, asked }: VerdictsInput, style: Sty
       const fresh = proof.filter((sentence) => !said.has(sentence))
       for (const sentence of fresh) said.add(sentence)
       const sentences = fresh.length < proof.length ? ['As above.', ...fresh] : fresh
-      const sign = signOf(one, decides(algorithm, one.guarantee, asked))
+      const sign = signOf(one, decides(algorithm, one.guarantee, asked, defective))
       return pageOf([
         ...statement(sign, one.guarantee, style),
         ...hanging(paint.dim('  clash: '), listed(events.map(clashText)), style, paint.dim),

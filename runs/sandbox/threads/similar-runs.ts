@@ -1,6 +1,7 @@
 /** Runs plans that are similar to one that violated a guarantee. A lock may hang in these runs only. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { findDefective } from '../../answer/hold-failures.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { causeOf, faultsToName } from '../../shrink/cause.ts'
 import { closestHeld } from '../../shrink/closest.ts'
@@ -17,8 +18,8 @@ export interface SimilarPlans {
   readonly plan: Plan
   /** The guarantee that it violated. */
   readonly guarantee: string
-  /** To find the faults that the violation takes and its repair, the closest run that did not fail, or the smallest plan that does. */
-  readonly wanted: 'faults' | 'closest' | 'smallest'
+  /** To find the faults that the violation takes and its repair, the closest run that did not fail, the smallest plan that does, or whether a defect is the cause. */
+  readonly wanted: 'faults' | 'closest' | 'smallest' | 'defect'
   /** Limits for the smallest plan. */
   readonly options?: ShrinkOptions
 }
@@ -35,6 +36,7 @@ export interface PlanToShrink {
 export interface SimilarFound {
   readonly closest?: Closest | undefined
   readonly smallest?: Shrunk
+  readonly defective?: readonly string[]
 }
 
 /** Runs them. */
@@ -48,6 +50,8 @@ export const runSimilar = async (
   }
   const { plan, guarantee, wanted, options = {} } = similar
   switch (wanted) {
+    case 'defect':
+      return { defective: findDefective(algorithm, plan) }
     case 'closest':
       return { closest: closestHeld(algorithm, plan, guarantee) }
     case 'smallest': {

@@ -91,6 +91,8 @@ export interface PictureInput {
   readonly hash: string
   /** The guarantee that the user named, if any. */
   readonly asked?: string | undefined
+  /** Guarantees that a defect of the lock has violated. */
+  readonly defective?: readonly string[] | undefined
   /** The guarantee whose violation the picture explains; the worst one if left out. */
   readonly explained?: string | undefined
   /** The lock, if the plan may be run again to find out which faults matter. */
@@ -155,7 +157,7 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
       evidence,
       kind: checkers.find((checker) => checker.guarantee === guarantee)?.kind ?? 'safety',
       isDocumented: isClaimed(setup.lock, guarantee),
-      decides: decidesWith(setup.lock, { guarantee, verdict }, asked),
+      decides: decidesWith(setup.lock, { guarantee, verdict }, asked, input.defective),
       proof: witness?.proof ?? [],
       clash: clashOf(guarantee),
     })),
