@@ -127,6 +127,8 @@ export interface ObservedWork {
 export interface JobQueue {
   /** The time until another worker got the job; Infinity if none did. Scenarios scale their times by it. */
   readonly takeoverMs: number
+  /** The time until a worker that runs alone gets its first job. */
+  readonly firstJobMs?: number
 }
 
 /** The parameter that is the TTL of a lock. */

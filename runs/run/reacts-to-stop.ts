@@ -3,6 +3,7 @@
 import { isLock } from '#algorithms'
 import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { SimulationError } from '#sim'
+import { DEFAULTS } from '../plan/defaults.ts'
 import { InputError } from '../plan/errors.ts'
 import { wordsOfParameter } from '../plan/fencing.ts'
 import { isTrusted, referenceOf } from '../plan/loaded.ts'
@@ -31,7 +32,8 @@ const notices = (lock: AnyLock, parameters: Plan['parameters']): boolean => {
         at: { node, event: 'granted', afterMs: 1 },
         graceMs: leaseMs * 3,
       })),
-      horizonMs: leaseMs * 4,
+      // The signal needs a grant, which may come after many leases.
+      horizonMs: DEFAULTS.horizonMs + leaseMs * 4,
       eventsMax: EVENTS_MAX,
     })
     run(plan, {

@@ -1,8 +1,8 @@
 /** The registry of scenarios: one line per scenario. */
 
-import { isJobQueue, isProtocol } from '#algorithms'
-import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
-import { WORKERS_NETWORK, WORKERS_START_MS } from '../plan/worker-plan.ts'
+import { isLock, isProtocol } from '#algorithms'
+import type { AnyAlgorithm, Due, Fencing, JobQueue } from '#algorithms'
+import { othersStartMs, startDelayMs, WORKERS_NETWORK } from '../plan/worker-plan.ts'
 import { withMoreWork } from '../plan/defaults.ts'
 import { neededDue, OTHERS_LATE_MS, scaledToPeriod, whyNoDue, withDue } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
@@ -99,9 +99,15 @@ const timesFor = (leaseMs: number): ScenarioPlan =>
   leaseMs > USUAL_LEASE_MS_MAX ? { horizonMs: 4 * leaseMs, progressWithinMs: 2 * leaseMs } : {}
 
 /** The same timeline for the workers of a job queue. */
-const withWorkers = (plan: ScenarioPlan): ScenarioPlan => {
-  const startMs = plan.workload?.startMs?.map((ms) => Math.min(ms, WORKERS_START_MS)) ?? [0]
-  return { network: WORKERS_NETWORK, ...plan, workload: { ...plan.workload, startMs } }
+const withWorkers = (plan: ScenarioPlan, { firstJobMs }: JobQueue): ScenarioPlan => {
+  const delayMs = startDelayMs(firstJobMs)
+  const startMs = (plan.workload?.startMs ?? [0]).map((ms) =>
+    ms === 0 ? 0 : Math.min(delayMs + ms, othersStartMs(firstJobMs)),
+  )
+  const faults = (plan.faults ?? []).map((fault) =>
+    typeof fault.at === 'number' ? { ...fault, at: delayMs + fault.at } : fault,
+  )
+  return { network: WORKERS_NETWORK, ...plan, workload: { ...plan.workload, startMs }, faults }
 }
 
 /** The due time with the fault, and two for its consequences. */
@@ -147,7 +153,7 @@ export const planScenario = (
     scenario: scenario.name,
     seed,
     ...timesFor(setup.leaseMs),
-    ...(isJobQueue(algorithm) ? withWorkers(plan) : plan),
+    ...(isLock(algorithm) && algorithm.jobQueue ? withWorkers(plan, algorithm.jobQueue) : plan),
     parameters: { ...plan.parameters, ...given },
     ...(servers === undefined ? {} : { servers }),
     ...(fencing === undefined ? {} : { store: { fencing } }),

@@ -4,7 +4,8 @@ import type { AnyLock, Client, JobQueue, Needs } from '#algorithms'
 import type { FactEvent, Process } from '#sim'
 import { changedLock } from '../../plan/changed-lock.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
-import { WORKERS_NETWORK, WORKERS_START_MS } from '../../plan/worker-plan.ts'
+import type { PlanInput } from '../../plan/plan.ts'
+import { othersStartMs, WORKERS_NETWORK } from '../../plan/worker-plan.ts'
 import { run } from '../../run/run-plan.ts'
 import type { RealGrant } from './running-module.ts'
 import { addEveryMsOf, realLock } from './real-lock.ts'
@@ -15,23 +16,48 @@ const TAKEOVER_MAX_MS = 300_000
 const TAKEOVER_MAX_LEASES = 10
 const SECOND_MS = 1_000
 
-/** How long it takes until another worker gets the job of one that has crashed. */
-export const observeTakeover = (lock: RealLock): JobQueue => {
+/** The grants of a run that ends when there are enough of them, and the faults that took effect. */
+const runUntil = (
+  lock: RealLock,
+  fields: Partial<PlanInput>,
+  isEnough: (grants: readonly FactEvent[]) => boolean,
+) => {
   const leasesMs = Number.isFinite(lock.leaseMs) ? TAKEOVER_MAX_LEASES * lock.leaseMs : 0
   const plan = parsePlan({
     format: PLAN_FORMAT,
     algorithm: lock.name,
-    workload: { startMs: [0, WORKERS_START_MS] },
-    faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
     network: WORKERS_NETWORK,
     horizonMs: Math.max(TAKEOVER_MAX_MS, leasesMs),
+    ...fields,
   })
-  const grants: number[] = []
-  const until = ({ kind, atMs }: FactEvent): boolean =>
-    kind === 'granted' && grants.push(atMs) === 2
-  run(plan, { algorithm: realLock(lock), checkers: [], until })
-  const [firstMs = 0, secondMs = Infinity] = grants
-  return { takeoverMs: Math.ceil((secondMs - firstMs) / SECOND_MS) * SECOND_MS }
+  const grants: FactEvent[] = []
+  const until = (event: FactEvent): boolean => {
+    if (event.kind === 'granted') grants.push(event)
+    return isEnough(grants)
+  }
+  const { landed } = run(plan, { algorithm: realLock(lock), checkers: [], until })
+  return { grants, landed }
+}
+
+const CRASHING = 'client-1'
+
+/** How long it takes until another worker gets the job of one that has crashed; undefined if the crash did not take effect. */
+export const observeTakeover = (lock: RealLock): JobQueue | undefined => {
+  const [first] = runUntil(lock, { clients: 1 }, ({ length }) => length > 0).grants
+  const firstJobMs = Math.ceil(first?.atMs ?? 0)
+  const { grants, landed } = runUntil(
+    lock,
+    {
+      workload: { startMs: [0, othersStartMs(firstJobMs)] },
+      faults: [{ kind: 'crash', node: CRASHING, at: { node: CRASHING, event: 'granted' } }],
+    },
+    (seen) => seen.at(-2)?.node === CRASHING,
+  )
+  if (landed.length === 0) return undefined
+  const [crashedMs = 0, nextMs = Infinity] = grants
+    .slice(grants.findIndex(({ node }) => node === CRASHING))
+    .map(({ atMs }) => atMs)
+  return { firstJobMs, takeoverMs: Math.ceil((nextMs - crashedMs) / SECOND_MS) * SECOND_MS }
 }
 
 function* noteId(lock: AnyLock, me: Client<Needs, unknown>, ids: unknown[]): Process<RealGrant> {
