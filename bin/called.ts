@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { shellWord } from '../runs/plan/repeat.ts'
+import { shellWord } from '../runs/plan/shell.ts'
 
 const OURS = /\bnpx(\s+)locksim\b/g
 

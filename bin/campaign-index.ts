@@ -6,6 +6,7 @@ import { fileError, makeWritable, writeWhole } from '../runs/files/text-file.ts'
 import { campaignPageOf } from '../runs/report/html/campaign-summary.ts'
 import type { CampaignPageInput } from '../runs/report/html/campaign-summary.ts'
 import { CAMPAIGN_BEGINS, loadCampaignText } from '../runs/report/html/campaign-text.ts'
+import { withoutDownload } from '../runs/plan/repeat.ts'
 
 /** The page of a campaign that has not run yet. */
 export interface CampaignIndex {
@@ -35,5 +36,8 @@ export const openIndex = async (folder: string): Promise<CampaignIndex> => {
   let path = join(folder, 'index.html')
   for (let number = 2; isForeign(path); number++) path = join(folder, `index-${number}.html`)
   const textOf = await loadCampaignText()
-  return { path, write: (input) => writeWhole(path, textOf(campaignPageOf(input))) }
+  return {
+    path,
+    write: (input) => writeWhole(path, withoutDownload(textOf(campaignPageOf(input)))),
+  }
 }

@@ -13,16 +13,19 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npx locksim check test/corpus --github --junit locks.xml --sarif locks.sarif --html locks
-      - uses: actions/upload-artifact@v4
+      - run: npx --no locksim check test/corpus --github --junit locks.xml --sarif locks.sarif --html locks
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: locks
-          path: locks*
+          path: |
+            locks
+            locks.xml
+            locks.sarif
           if-no-files-found: ignore

@@ -21,8 +21,8 @@ jobs:
       # The same in all parts. Searches use seeds in a row, so those of two nights are far apart.
       LOCKSIM_SEED: ${{ inputs.seed || format('{0}0000', github.run_number) }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
           cache: npm

@@ -14,6 +14,7 @@ import { checkExitCode, checkJson } from '../../runs/report/json/check-json.ts'
 import { checkChanges, checkDifferences, checkLine } from '../../runs/report/text/check-text.ts'
 import type { Stories } from '../../runs/report/text/check-text.ts'
 import { storyOfPlan } from '../../runs/story/rerun.ts'
+import { withoutDownload } from '../../runs/plan/repeat.ts'
 import { DOCS } from '../docs.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
@@ -125,8 +126,8 @@ export const command = defineCommand<CheckOptions>({
     const { junit, sarif, github = false } = options
     const isShown = isText || junit !== undefined || sarif !== undefined
     const stories = isShown ? storiesOf(result) : new Map()
-    if (junit !== undefined) writeWhole(junit, checkJunit(result, stories))
-    if (sarif !== undefined) writeWhole(sarif, await checkSarif(result, stories))
+    if (junit !== undefined) writeWhole(junit, withoutDownload(checkJunit(result, stories)))
+    if (sarif !== undefined) writeWhole(sarif, withoutDownload(await checkSarif(result, stories)))
     const pages =
       html === undefined
         ? new Map()

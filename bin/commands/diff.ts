@@ -13,7 +13,7 @@ import { absoluteReference, relativeReference } from '../../runs/files/module-pa
 import { InputError } from '../../runs/plan/errors.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { isPathReference } from '../../runs/plan/reference.ts'
-import { commandLine } from '../../runs/plan/repeat.ts'
+import { commandLine, withoutDownload } from '../../runs/plan/repeat.ts'
 import { diffGithub } from '../../runs/report/ci/diff-github.ts'
 import { diffSummary } from '../../runs/report/diff-report.ts'
 import type { DiffReportInput } from '../../runs/report/diff-report.ts'
@@ -110,7 +110,7 @@ const print = async (input: DiffReportInput, options: DiffOptions, io: Io): Prom
       ? undefined
       : (await import('../counterexample-pages.ts')).diffPages(html, input)
   const withPages = { ...input, htmlOf: (difference: FoundDifference) => pages?.get(difference) }
-  if (markdown !== undefined) writeWhole(markdown, diffMarkdown(input))
+  if (markdown !== undefined) writeWhole(markdown, withoutDownload(diffMarkdown(input)))
   if (json === true) {
     writeJson(diffJson(withPages), io)
     return

@@ -7,6 +7,7 @@ import { isDocument, writerOf } from './migrations.ts'
 import { asReadFrom, asWrittenIn } from './module-path.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
+import { ENCODED_PLAN } from '../plan/shell.ts'
 import { writeWhole } from './text-file.ts'
 import { parseDocument } from './parse-json.ts'
 import { planOfCounterexample, warnOfChangedDefaults } from './saved-defaults.ts'
@@ -15,8 +16,14 @@ import { VERSION } from './version.ts'
 
 const BYTES_MAX = 1 << 24
 
-/** Whether this is a plan as JSON text, and not the path of a file. */
-export const isPlanText = (path: string): boolean => path.trimStart().startsWith('{')
+/** Whether this is a plan as JSON text, plain or encoded, and not the path of a file. */
+export const isPlanText = (path: string): boolean =>
+  path.trimStart().startsWith('{') || path.startsWith(ENCODED_PLAN)
+
+const decoded = (text: string): string =>
+  text.startsWith(ENCODED_PLAN)
+    ? Buffer.from(text.slice(ENCODED_PLAN.length), 'base64url').toString()
+    : text
 
 /**
  * Reads a plan: from a file, or from JSON text on the command line.
@@ -26,7 +33,7 @@ export const isPlanText = (path: string): boolean => path.trimStart().startsWith
  * @throws InputError naming the file and what is wrong with it
  */
 export const readPlan = (path: string): Plan => {
-  if (isPlanText(path)) return planIn(parseDocument(path, 'the plan'), 'the plan')
+  if (isPlanText(path)) return planIn(parseDocument(decoded(path), 'the plan'), 'the plan')
   const value = readJson(path, 'a plan', BYTES_MAX)
   const [first] = Object.keys(counterexamplesIn(value))
   if (first !== undefined) {

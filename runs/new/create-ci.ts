@@ -7,14 +7,17 @@ import { check } from '../check/check-folder.ts'
 import type { CheckRequest, CheckResult } from '../check/check-folder.ts'
 import { readFolder, slashed } from '../check/folder.ts'
 import { projectOf } from '../files/manifest.ts'
+import { readCode } from '../files/read-text.ts'
 import { makeWritable, writeWhole } from '../files/text-file.ts'
-import { commandLine, shellWord } from '../plan/repeat.ts'
+import { commandLine, withoutDownload } from '../plan/repeat.ts'
 import { InputError } from '../plan/errors.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { serviceFlags } from '../plan/service-options.ts'
+import { shellWord } from '../plan/shell.ts'
+import { warn } from '../plan/warn.ts'
 import { loadWarily } from '../sandbox/threads/load-warily.ts'
-import { tarballOf } from './install.ts'
-import { INSTALL_BY_LOCK_FILE, workflowTemplate } from './workflow-template.ts'
+import { installForCi } from './install.ts'
+import { PACKAGE_MANAGERS, workflowTemplate } from './workflow-template.ts'
 import type { CheckedProject } from './workflow-template.ts'
 
 /** The options of `locksim new --ci`. */
@@ -41,24 +44,54 @@ const WORKFLOW = '.github/workflows/locks.yml'
 const upFrom = (folder: string): readonly string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...upFrom(dirname(folder))]
 
+/** The current folder and those above it in the repository. */
+const foldersUpTo = (root: string): readonly string[] =>
+  upFrom(cwd()).filter(({ length }) => length >= root.length)
+
 const lockFileIn = (root: string): CheckedProject['lockFile'] => {
-  const folders = upFrom(cwd())
-  const names = Object.keys(INSTALL_BY_LOCK_FILE) as (keyof typeof INSTALL_BY_LOCK_FILE)[]
-  for (const folder of folders.slice(0, folders.indexOf(root) + 1)) {
+  const names = Object.keys(PACKAGE_MANAGERS) as (keyof typeof PACKAGE_MANAGERS)[]
+  for (const folder of foldersUpTo(root)) {
     const name = names.find((one) => existsSync(join(folder, one)))
     if (name !== undefined) return { name, directory: slashed(relative(root, folder)) }
   }
   return undefined
 }
 
-const writeWorkflow = (folder: string): NonNullable<NewCi['workflow']> => {
-  const root = upFrom(cwd()).find((one) => existsSync(join(one, '.git'))) ?? projectOf(cwd())
-  const path = slashed(relative(cwd(), join(root, WORKFLOW)))
-  if (existsSync(path)) return { path, isNew: false }
-  const directory = slashed(relative(root, cwd()))
+const shown = (path: string): string => slashed(relative(cwd(), path))
+
+const writeWorkflow = (root: string, text: string): NonNullable<NewCi['workflow']> => {
+  const path = shown(join(root, WORKFLOW))
+  if (existsSync(path)) {
+    if (readCode(path).includes('npx locksim ')) {
+      warn(
+        `${path} downloads any package called locksim if none is installed; let it call \`npx --no locksim\``,
+      )
+    }
+    return { path, isNew: false }
+  }
   makeWritable(dirname(path))
-  writeWhole(path, workflowTemplate({ directory, folder, lockFile: lockFileIn(root) }))
+  writeWhole(path, text)
   return { path, isNew: true }
+}
+
+/** Installs locksim if CI could not, commits the files, and checks. */
+const commandsAfter = (
+  root: string,
+  { folder, lockFile }: CheckedProject,
+  workflow: string,
+): readonly string[] => {
+  const project = projectOf(cwd())
+  const { name = 'package-lock.json', directory = relative(root, project) } = lockFile ?? {}
+  const { commands, tarball } = installForCi(foldersUpTo(root), PACKAGE_MANAGERS[name].add)
+  const files = [folder, workflow, ...(tarball === undefined ? [] : [shown(tarball)])]
+  const adding = (paths: readonly string[]): string => `git add ${paths.map(shellWord).join(' ')}`
+  const checking = commandLine(['check', folder])
+  if (commands.length === 0) return [adding(files), checking]
+  warn(
+    'the workflow needs locksim as a dependency whose files are in this repository; the first of the next commands install it',
+  )
+  const manifests = [join(project, 'package.json'), join(root, directory, name)].map(shown)
+  return [...commands, adding([...files, ...manifests]), withoutDownload(checking)]
 }
 
 /**
@@ -67,7 +100,10 @@ const writeWorkflow = (folder: string): NonNullable<NewCi['workflow']> => {
  * @throws InputError if the lock is recorded already: recording it again would accept whatever has got worse
  */
 export const createCi = async ({ lock, ...request }: NewCiRequest): Promise<NewCi> => {
-  const folder = slashed(relative(cwd(), request.folder)) || '.'
+  const folder = shown(request.folder) || '.'
+  const root = upFrom(cwd()).find((one) => existsSync(join(one, '.git'))) ?? projectOf(cwd())
+  const project = { directory: slashed(relative(root, cwd())), folder, lockFile: lockFileIn(root) }
+  const text = workflowTemplate(project)
   const only = (await loadWarily([lock], { typed: [lock] })).map(referenceOf)
   makeWritable(folder)
   const known = (await readFolder(folder)).find(({ algorithm }) => only.includes(algorithm))
@@ -82,12 +118,6 @@ export const createCi = async ({ lock, ...request }: NewCiRequest): Promise<NewC
   if (recorded.interrupted || recorded.locks.some(({ update }) => update === undefined)) {
     return { recorded, workflow: undefined, next: [] }
   }
-  const workflow = writeWorkflow(folder)
-  const tarball = tarballOf(projectOf(cwd()))
-  const files = [
-    folder,
-    workflow.path,
-    ...(tarball === undefined ? [] : [relative(cwd(), tarball)]),
-  ]
-  return { recorded, workflow, next: [`git add ${files.map(shellWord).join(' ')}`, checking] }
+  const workflow = writeWorkflow(root, text)
+  return { recorded, workflow, next: commandsAfter(root, project, workflow.path) }
 }

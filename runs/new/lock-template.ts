@@ -22,7 +22,7 @@ export const ${variable} = defineAlgorithm({
     'Release: a script deletes the key if it still has this value.',
   ],
 
-  // The guarantees that the lock documents. If one of them is violated, the run fails. For a list: npx locksim list checkers
+  // The guarantees that the lock documents. If one of them is violated, the run fails. For a list: npx --no locksim list checkers
   claims: [
     { guarantee: 'exclusion/effect', from: 'its users' },
     { guarantee: 'deadlock-freedom', from: 'its users' },
@@ -33,7 +33,7 @@ export const ${variable} = defineAlgorithm({
   needs: { redis: 1 },
   scales: 'redis',
 
-  // Parameters, with their defaults. To change one: npx locksim run ... --set ttlMs=2000
+  // Parameters, with their defaults. To change one: npx --no locksim run ... --set ttlMs=2000
   parameters: {
     ttlMs: duration(10_000, 'TTL of the key'),
   },

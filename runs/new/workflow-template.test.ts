@@ -19,9 +19,11 @@ describe('the workflow', () => {
   it('installs in the root of a workspace, and checks in the package', () => {
     const lockFile = { name: 'pnpm-lock.yaml', directory: '' } as const
     const text = workflowTemplate({ directory: 'apps/api', folder: 'found', lockFile })
-    expect(text).toContain('pnpm install --frozen-lockfile\n      - run: npx locksim check found ')
+    expect(text).toContain(
+      'pnpm install --frozen-lockfile\n      - run: npx --no locksim check found ',
+    )
     expect(text).toContain('--html locks\n        working-directory: apps/api\n')
-    expect(text).toContain('path: apps/api/locks*\n')
+    expect(text).toContain(' apps/api/locks.xml\n')
     expect(text).not.toContain('cache: npm')
   })
 
@@ -32,6 +34,6 @@ describe('the workflow', () => {
 
   it('quotes a folder for the shell and for YAML', () => {
     const text = workflowTemplate({ directory: '', folder: 'a #1', lockFile: NPM })
-    expect(text).toContain(`- run: "npx locksim check 'a #1' --github`)
+    expect(text).toContain(`- run: "npx --no locksim check 'a #1' --github`)
   })
 })

@@ -1,12 +1,17 @@
 /** The workflow for GitHub Actions that `new --ci` writes. */
 
-import { commandLine } from '../plan/repeat.ts'
+import { posix } from 'node:path'
+import { InputError } from '../plan/errors.ts'
+import { posixWord } from '../plan/shell.ts'
 
-/** How a project installs its packages, by its lock file. */
-export const INSTALL_BY_LOCK_FILE = {
-  'package-lock.json': 'npm ci',
-  'pnpm-lock.yaml': 'corepack enable && pnpm install --frozen-lockfile',
-  'yarn.lock': 'corepack enable && yarn install --frozen-lockfile',
+/** How a project installs its packages and adds one, by its lock file. */
+export const PACKAGE_MANAGERS = {
+  'package-lock.json': { install: 'npm ci', add: 'npm install -D' },
+  'pnpm-lock.yaml': {
+    install: 'corepack enable && pnpm install --frozen-lockfile',
+    add: 'pnpm add -D',
+  },
+  'yarn.lock': { install: 'corepack enable && yarn install --frozen-lockfile', add: 'yarn add -D' },
 } as const
 
 /** The project that a workflow checks. Its paths have forward slashes. */
@@ -17,23 +22,33 @@ export interface CheckedProject {
   readonly folder: string
   /** Its lock file, with its folder from the root of the repository; undefined if it has none. */
   readonly lockFile:
-    { readonly name: keyof typeof INSTALL_BY_LOCK_FILE; readonly directory: string } | undefined
+    { readonly name: keyof typeof PACKAGE_MANAGERS; readonly directory: string } | undefined
 }
 
-const REPORTS = ['--github', '--junit', 'locks.xml', '--sarif', 'locks.sarif', '--html', 'locks']
+const REPORTS = '--github --junit locks.xml --sarif locks.sarif --html locks'
+const REPORT_PATHS = ['locks', 'locks.xml', 'locks.sarif']
 
 /** Text as a value in YAML. */
-const scalar = (text: string): string =>
-  /^\w[\w ./&*-]*$/.test(text) ? text : JSON.stringify(text)
+const scalar = (text: string): string => (/^\w[\w ./&-]*$/.test(text) ? text : JSON.stringify(text))
 
 const step = (command: string, directory: string): string =>
   `- run: ${scalar(command)}${directory === '' ? '' : `\n        working-directory: ${scalar(directory)}`}`
 
-/** The text of the workflow. */
+/**
+ * The text of the workflow. Without `--no`, npx would download any package called locksim if the project lacks it.
+ *
+ * @throws InputError for a folder whose name would be code in it
+ */
 export const workflowTemplate = ({ directory, folder, lockFile }: CheckedProject): string => {
+  const unsafe = [directory, folder].find((path) => /\$\{\{|[\r\n]/.test(path))
+  if (unsafe !== undefined) {
+    throw new InputError(
+      `GitHub would evaluate the name of the folder ${JSON.stringify(unsafe)} in a workflow; use a folder without "\${{" and line breaks. Nothing was written`,
+    )
+  }
   // The action looks for a lock file in the root, and asks a package manager that is not installed yet.
   const canCache = lockFile?.name === 'package-lock.json' && lockFile.directory === ''
-  const install = lockFile === undefined ? 'npm install' : INSTALL_BY_LOCK_FILE[lockFile.name]
+  const install = lockFile === undefined ? 'npm install' : PACKAGE_MANAGERS[lockFile.name].install
   return `name: locks
 on:
   push:
@@ -49,18 +64,19 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
           ${canCache ? 'cache: npm' : 'package-manager-cache: false'}
       ${step(install, lockFile?.directory ?? directory)}
-      ${step(commandLine(['check', folder, ...REPORTS]), directory)}
-      - uses: actions/upload-artifact@v4
+      ${step(`npx --no locksim check ${posixWord(folder)} ${REPORTS}`, directory)}
+      - uses: actions/upload-artifact@v7
         if: \${{ !cancelled() }}
         with:
           name: locks
-          path: ${scalar(directory === '' ? 'locks*' : `${directory}/locks*`)}
+          path: |
+            ${REPORT_PATHS.map((path) => posix.join(directory, path)).join('\n            ')}
           if-no-files-found: ignore
 `
 }

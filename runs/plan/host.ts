@@ -16,13 +16,18 @@ export interface Host {
   readonly shownPath: (absolute: string) => string
   /** The line of this module that is running, e.g. `my-lock.ts:12`, or that of a built-in lock; undefined if it is not known. */
   readonly lineIn: (module: string | undefined) => string | undefined
+  /** Whether printed commands are for the shells of Windows. */
+  readonly isWindows: boolean
   /** Shows a warning to the author of the program. */
   readonly warn: (text: string) => void
 }
 
 // Every host has a console, but the core is compiled without the types of any.
 // oxlint-disable-next-line no-restricted-globals
-const { console } = globalThis as unknown as { readonly console: { warn(text: string): void } }
+const { console, navigator } = globalThis as unknown as {
+  readonly console: { warn(text: string): void }
+  readonly navigator?: { readonly platform?: string }
+}
 
 /** The default, without Node: there are no modules of users, and the browser page does its own guarding. */
 let host: Host = {
@@ -30,6 +35,7 @@ let host: Host = {
   absolutePath: (reference) => reference,
   shownPath: (absolute) => absolute,
   lineIn: () => undefined,
+  isWindows: navigator?.platform?.startsWith('Win') === true,
   warn: (text) => console.warn(text),
 }
 

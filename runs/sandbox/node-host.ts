@@ -11,5 +11,6 @@ useHost({
   // Also called between the runs of a campaign, while the current folder is trapped.
   shownPath: (absolute) => withoutTraps(() => relativeReference(absolute)),
   lineIn,
+  isWindows: process.platform === 'win32',
   warn: currentHost().warn,
 })

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { RunPage } from '../../explore/run-page.ts'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { InputError } from '../../plan/errors.ts'
+import { withoutDownload } from '../../plan/repeat.ts'
 
 /**
  * The path of a file that `npm run build` makes from `runs/view/`.
@@ -37,5 +38,5 @@ export const dataText = (data: object): string => JSON.stringify(data).replace(U
 export const pageText = (page: RunPage): string => {
   const template = readFileSync(builtFile('report.html'), 'utf8')
   // A function, because `$` has a meaning in a replacement text.
-  return template.replace(PLACE, () => dataText(page))
+  return template.replace(PLACE, () => withoutDownload(dataText(page)))
 }

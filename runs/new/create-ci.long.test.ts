@@ -1,0 +1,72 @@
+/** What `new --ci` and the reports write never downloads a package called locksim. */
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { commandIn } from '../../test/helpers/command-in.ts'
+import { CAREFUL, CARELESS } from '../../test/helpers/lock-source.ts'
+
+const project = (locksim?: string, more = {}) =>
+  commandIn({
+    'package.json': JSON.stringify({ devDependencies: { locksim } }),
+    'm.mjs': CAREFUL,
+    ...more,
+  })
+
+const nextIn = ({ locksim }: ReturnType<typeof project>): string =>
+  JSON.parse(locksim('new --ci ./m.mjs --json').out).next.join('\n')
+
+describe('new --ci', () => {
+  it.each([undefined, 'file:../locksim-0.2.0.tgz', 'file:../locksim', 'link:../locksim'])(
+    'says how to get locksim into the repository if the dependency is %s',
+    (wanted) => {
+      expect(nextIn(project(wanted))).toMatch(
+        /^npm pack .*\nnpm install -D \.\/(\S+\.tgz)\ngit add \S+ \S+ \1 package\.json package-lock\.json\nnpx --no locksim check/,
+      )
+    },
+  )
+
+  it('installs it with the package manager of the project', () => {
+    expect(nextIn(project(undefined, { 'pnpm-lock.yaml': '' }))).toContain('pnpm add -D ./')
+  })
+
+  it('only adds a tarball that is in the repository', () => {
+    expect(nextIn(project('file:vendor/l.tgz'))).toMatch(/^git add .* vendor\/l\.tgz\n/)
+  })
+
+  it('refuses a folder that GitHub would evaluate, before it writes anything', () => {
+    const { folder, locksim } = project()
+    const { code, err } = locksim('new --ci ./m.mjs --dir ${{github.head_ref}}')
+    expect(err).toContain('GitHub would evaluate')
+    expect([code, existsSync(join(folder, '${{github.head_ref}}'))]).toEqual([2, false])
+  })
+
+  it('warns of an existing workflow that can download it', () => {
+    const { folder, locksim } = project('file:l.tgz')
+    mkdirSync(join(folder, '.github/workflows'), { recursive: true })
+    writeFileSync(join(folder, '.github/workflows/locks.yml'), '- run: npx locksim check a')
+    expect(locksim('new --ci ./m.mjs').err).toContain('npx --no locksim')
+  })
+})
+
+describe('a command in a written file', () => {
+  it('cannot download a package', () => {
+    const { folder, locksim } = project(undefined, { 'old.mjs': CAREFUL })
+    locksim('new --ci ./m.mjs')
+    locksim('new model --dir out')
+    writeFileSync(join(folder, 'm.mjs'), CARELESS)
+    locksim('check counterexamples --trust --junit out/a.xml --sarif out/a.sarif --html out')
+    locksim('diff ./old.mjs ./m.mjs --runs 50 --markdown out/a.md')
+    locksim('fuzz ./m.mjs --runs 20 --html out')
+    const files = [
+      '.github/workflows/locks.yml',
+      ...readdirSync(join(folder, 'out')).map((name) => `out/${name}`),
+    ]
+    const having = (text: string) =>
+      files.filter((file) => readFileSync(join(folder, file), 'utf8').includes(text))
+    expect(having('npx locksim')).toEqual([])
+    expect(having('npx --no locksim')).toEqual(
+      expect.arrayContaining([files[0], 'out/a.md', 'out/index.html']),
+    )
+  })
+})

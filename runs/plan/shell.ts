@@ -1,0 +1,32 @@
+/** Quotes the words of commands for the user's shell. */
+
+import { toBytes } from '#sim'
+import { currentHost } from './host.ts'
+
+/** Begins a plan on the command line whose JSON is encoded in base64url. */
+export const ENCODED_PLAN = 'base64:'
+
+// Every host has it, but the core is compiled without the types of any.
+// oxlint-disable-next-line no-restricted-globals
+const { btoa } = globalThis as unknown as { readonly btoa: (bytes: string) => string }
+
+/** A text with one byte per character in base64url. */
+export const base64urlOf = (bytes: string): string =>
+  btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+
+/** A word for a POSIX shell, quoted if necessary. */
+export const posixWord = (word: string): string =>
+  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+
+/**
+ * A word for cmd.exe, PowerShell and Git Bash, which have only double quotes in common. They differ in how a word can contain these, so a
+ * plan is encoded.
+ */
+const windowsWord = (word: string): string => {
+  if (/^\{\s*"/.test(word)) return ENCODED_PLAN + base64urlOf(toBytes(word))
+  return /^[\w./-][\w#+=:./-]*$/.test(word) ? word : `"${word}"`
+}
+
+/** A word of a shell command, quoted if necessary. */
+export const shellWord = (word: string): string =>
+  currentHost().isWindows ? windowsWord(word) : posixWord(word)
