@@ -5,8 +5,10 @@ import { guaranteeIn } from '../runs/files/plan-file.ts'
 import { openTrace } from '../runs/files/trace-file.ts'
 import { InputError } from '../runs/plan/errors.ts'
 import { isTrusted } from '../runs/plan/loaded.ts'
+import { oversizedText } from '../runs/plan/oversized.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { algorithmNamed, resolvePlan } from '../runs/plan/resolve.ts'
+import { warn } from '../runs/plan/warn.ts'
 import { runJson } from '../runs/report/json/run-json.ts'
 import { eventList } from '../runs/report/text/event-lines.ts'
 import { runBrief } from '../runs/report/text/run-brief.ts'
@@ -49,11 +51,13 @@ export interface Showing {
 }
 
 /**
- * Runs a plan of a user's module in a separate thread first.
+ * Warns of a plan that is too large, and runs a plan of a user's module in a separate thread first.
  *
  * @throws SimulationError if it hangs, crashes, takes all memory, or breaks the rules of the simulation
  */
 export const rehearsed = async (plan: Plan): Promise<void> => {
+  const oversized = oversizedText(plan)
+  if (oversized !== undefined) warn(oversized)
   if (isTrusted(algorithmNamed(plan.algorithm))) return
   // Loaded only here, because loading threads takes as long as a run.
   const { rehearse } = await import('../runs/sandbox/threads/rehearse.ts')

@@ -33,7 +33,7 @@ import { knownQueue } from './queues.ts'
 import { refuseLocks, refuseStoreClient } from './refuse.ts'
 import { factoryOf, findLock } from './find-lock.ts'
 import type { FoundLock, Source } from './find-lock.ts'
-import { inLanguage } from './text.ts'
+import { inLanguage, stringLiteral } from './text.ts'
 import type { ClientLibrary, LibraryName } from './text.ts'
 import { writeBest, writeModule } from './try-module.ts'
 import type { TriedModule } from './try-module.ts'
@@ -114,7 +114,10 @@ const libraryFor = ({ what, folder }: Target, libraries: readonly LibraryName[])
   )
 }
 
-const skeleton = ({ from }: Target, exports: object): string => `import * as code from '${from}'
+const skeleton = (
+  { from }: Target,
+  exports: object,
+): string => `import * as code from ${stringLiteral(from)}
 
 // It exports ${Object.keys(exports).join(', ') || 'nothing'}. Clients of Redis and PostgreSQL reach a simulated server, whatever host they name.
 

@@ -3,7 +3,7 @@
 import { argumentsFor, clientsWanted } from './arguments.ts'
 import type { Parameter } from './function-signature.ts'
 import type { Source } from './find-lock.ts'
-import { clientsOf } from './text.ts'
+import { clientsOf, stringLiteral } from './text.ts'
 import type { ClientLibrary } from './text.ts'
 
 /** Options for the text. */
@@ -43,7 +43,7 @@ const importOf = (names: readonly string[], kind: Source['kind'], from: string):
     ...(names.includes('default') ? [localName('default', kind)] : []),
     ...(named.length === 0 ? [] : [`{ ${named.join(', ')} }`]),
   ]
-  return `import ${imported.join(', ')} from '${from}'`
+  return `import ${imported.join(', ')} from ${stringLiteral(from)}`
 }
 
 /** The statement that creates the lock from a class or a factory. */

@@ -22,6 +22,10 @@ export const DATABASE_URL = `'postgres://app@postgres/app'`
 export const inLanguage = (text: string, typescript: boolean): string =>
   text.replace(/«([^»]*)»/g, typescript ? '$1' : '')
 
+/** A text as a string in a template. */
+export const stringLiteral = (text: string): string =>
+  `'${JSON.stringify(text).slice(1, -1).replaceAll("'", "\\'").replaceAll('«', '\\xab')}'`
+
 /** The lines of a module that create clients, and their import. */
 interface Clients {
   readonly imported: string

@@ -1,4 +1,4 @@
-/** The name of a lock whose file is called `index`: that of its package, or of its folder. */
+/** The name of a lock from its path. If its file is called `index`, it is that of its package, or of its folder. */
 
 import { basename, dirname, relative, resolve } from 'node:path'
 import { manifestOfProject, projectOf } from '../../files/manifest.ts'
@@ -25,8 +25,13 @@ const packageOrFolder = (folder: string): string => {
   return basename(typeof name === 'string' && name !== '' ? name : root)
 }
 
+/** A text without the characters that the name of a lock cannot have; empty if none is left. */
+export const asLockName = (text: string): string =>
+  text
+    .replace(/[^\w.-]+$/, '')
+    .replaceAll(/[^\w.-]+/g, '-')
+    .replace(/^[^a-z\d]+/i, '')
+
 /** A valid name for the lock in this file. */
 export const nameOfIndex = (file: string): string =>
-  packageOrFolder(dirname(resolve(file)))
-    .replaceAll(/[^\w.-]+/g, '-')
-    .replace(/^[^a-z\d]+/i, '') || 'index'
+  asLockName(packageOrFolder(dirname(resolve(file)))) || 'index'

@@ -7,7 +7,7 @@ import { given } from '../../plan/defaults.ts'
 import { checkStated } from '../../plan/service-options.ts'
 import { reactsToStop } from '../../run/reacts-to-stop.ts'
 import { checkAlgorithm } from '../load/check-shape.ts'
-import { nameOfIndex } from '../load/index-name.ts'
+import { asLockName, nameOfIndex } from '../load/index-name.ts'
 import { inspectModule } from './module.ts'
 import { observe } from './observe.ts'
 import { realLock } from './real-lock.ts'
@@ -23,7 +23,7 @@ const stemOf = (file: string): string => basename(file).replace(/(?:\.sim)?\.\w+
 
 /** The default name: `my-lock` for `my-lock.sim.ts`; its package for `index.sim.ts`; `redlock.sim` if there is a built-in lock `redlock`. */
 const nameFrom = (file: string): string => {
-  const name = stemOf(file) === 'index' ? nameOfIndex(file) : stemOf(file)
+  const name = stemOf(file) === 'index' ? nameOfIndex(file) : asLockName(stemOf(file)) || 'lock'
   return algorithms.some((known) => known.name === name) ? `${name}.sim` : name
 }
 

@@ -97,7 +97,28 @@ describe('a script in Lua', () => {
     expect(ask(text(source, 'lock'))).toEqual([now, now, '1000'])
   })
 
+  it('ends the reply with an error where a table contains itself', () => {
+    const answer = redisOnATable().ask(text('local t = {} t[1] = t return t'))
+    expect(JSON.stringify(answer)).toContain('reached lua stack limit')
+  })
+
   it.each([
+    ['doubles a text', 'local s = "x" for i = 1, 40 do s = s .. s end', 'more than 16 MB'],
+    [
+      'does so with a function',
+      'local s = "x" for i = 1, 40 do s = table.concat({s, s}) end',
+      'more than 16 MB',
+    ],
+    [
+      'joins long texts',
+      'local s, t = string.rep("x", 2^24), {} for i = 1, 999 do t[i] = s end table.concat(t)',
+      'more memory',
+    ],
+    [
+      'returns a table that contains itself twice',
+      'local t = {} t[1] = t t[2] = t return t',
+      'did not end',
+    ],
     ['loops without end', 'while true do end', 'did not end within 1000000 steps'],
     ['does so in pcall', 'pcall(function() while true do end end)', 'did not end within'],
     ['calls a command that locksim lacks', "redis.call('xack', 'a')", 'uses XACK'],

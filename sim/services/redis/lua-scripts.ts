@@ -1,5 +1,6 @@
 /** EVAL and EVALSHA: Lua scripts that run on the commands of the model. */
 
+import { SimulationError } from '../../kernel/errors.ts'
 import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { CommandRequest } from './commands.ts'
@@ -25,8 +26,14 @@ const toLua = (value: unknown, form: Form): LuaValue => {
   return new LuaTable((value as readonly unknown[]).map((each) => toLua(each, form)))
 }
 
+/** Redis ends a reply in this way at some thousand levels, where a table contains itself. Clients parse lists recursively. */
+const REPLY_DEPTH_MAX = 200
+const TOO_DEEP = refused('ERR reached lua stack limit')
+
 /** Converts the result of a script to an answer (luaReplyToRedisReply). Errors and statuses inside a list remain replies. */
-const fromLua = (value: LuaValue): Reply<unknown> => {
+const fromLua = (run: Run, value: LuaValue, depth = 0): Reply<unknown> => {
+  if (depth > REPLY_DEPTH_MAX) return TOO_DEEP
+  run.step()
   if (typeof value === 'number')
     return ok(Math.abs(value) < 2 ** 63 ? Math.trunc(value) + 0 : -(2 ** 63))
   if (typeof value === 'string') return ok(fromBytes(value))
@@ -36,7 +43,7 @@ const fromLua = (value: LuaValue): Reply<unknown> => {
   if (typeof status === 'string') return new StatusReply(fromBytes(status))
   const list: unknown[] = []
   for (let at = 1, item = value.get(at); item !== undefined; item = value.get(++at)) {
-    const answer = fromLua(item)
+    const answer = fromLua(run, item, depth + 1)
     list.push(answer.ok && !(answer instanceof StatusReply) ? answer.value : answer)
   }
   return ok(list)
@@ -96,10 +103,17 @@ export const evaluateLua = (
   if (!sha.ok) return sha
   const main = state.scripts.get(sha.value)?.main
   if (typeof main !== 'function') return NO_SCRIPT
+  const run = new Run(GLOBALS, new Access(state, request, execute))
   try {
-    return fromLua(main(new Run(GLOBALS, new Access(state, request, execute)), [])[0])
+    return fromLua(run, main(run, [])[0])
   } catch (error) {
     if (error instanceof LuaError) return failed(error, sha.value)
+    // A text, a list or the stack has reached a limit of the JavaScript engine.
+    if (error instanceof RangeError) {
+      throw new SimulationError(
+        `a Redis script needs more memory than locksim gives it (line ${run.line})`,
+      )
+    }
     throw error
   }
 }

@@ -75,6 +75,7 @@ export const functions = (
       name,
       (run, args) => {
         const result = body(new Arguments(run, name, args))
+        if (typeof result === 'string') run.allocate(result.length)
         return Array.isArray(result) ? (result as readonly LuaValue[]) : [result as LuaValue]
       },
     ]),

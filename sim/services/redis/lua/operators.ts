@@ -72,7 +72,10 @@ export const calculate = (
 export const concatenate = (run: Run, left: LuaValue, right: LuaValue, spot: Spot): string => {
   const first = toText(left)
   const second = toText(right)
-  if (first !== undefined && second !== undefined) return first + second
+  if (first !== undefined && second !== undefined) {
+    run.allocate(first.length + second.length, spot.line)
+    return first + second
+  }
   throw first === undefined
     ? wrongType(run, 'concatenate', left, spot.left, spot.line)
     : wrongType(run, 'concatenate', right, spot.right, spot.line)

@@ -8,9 +8,6 @@ import { Matcher } from './patterns.ts'
 import { LuaTable, NOTHING, typeOf } from './values.ts'
 import type { LuaFunction, LuaValue } from './values.ts'
 
-/** The maximum length of a text. Redis allows 512 MB, but no script of a lock needs more than this. */
-const LENGTH_MAX = 2 ** 24
-
 /** Converts a position that counts from 1, or backwards from the end, to one that counts from 0. */
 const startOf = (position: number, length: number): number =>
   position < 0 ? Math.max(0, length + position) : Math.max(0, position - 1)
@@ -198,7 +195,7 @@ export const strings = new LuaTable([], {
     match: (given) => search(given, false),
     rep(given) {
       const [text, count] = [given.text(1), Math.max(0, given.whole(2))]
-      if (text.length * count > LENGTH_MAX) throw given.run.error('not enough memory')
+      given.run.allocate(text.length * count)
       return text.repeat(count)
     },
     reverse: (given) => Array.from(given.text(1)).toReversed().join(''),

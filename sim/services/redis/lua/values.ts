@@ -95,6 +95,9 @@ const STEPS_MAX = 1_000_000
 /** LUAI_MAXCCALLS of luaconf.h, which is also low enough for every JavaScript engine. */
 const DEPTH_MAX = 200
 
+/** The maximum length of a text. Redis allows 512 MB, but no script of a lock needs more than this. */
+const LENGTH_MAX = 2 ** 24
+
 /** One run of a script. Its data are discarded at the end. */
 export class Run {
   /** The line of the last call. */
@@ -115,6 +118,14 @@ export class Run {
     if (++this.steps <= STEPS_MAX) return
     throw new SimulationError(
       `a Redis script did not end within ${STEPS_MAX} steps (line ${line}); a real server would answer BUSY to everybody`,
+    )
+  }
+
+  /** Refuses a text that is too long. This is a limit of locksim, so the script must not see an error that a real server does not give. */
+  allocate(length: number, line = this.line): void {
+    if (length <= LENGTH_MAX) return
+    throw new SimulationError(
+      `a Redis script makes a value of more than ${LENGTH_MAX / 2 ** 20} MB (line ${line}), which locksim does not model`,
     )
   }
 

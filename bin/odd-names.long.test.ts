@@ -1,0 +1,41 @@
+/** Ordinary files with spaces, quotes and byte order marks. */
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { commandIn } from '../test/helpers/command-in.ts'
+import { keyLock } from '../test/helpers/real-module.ts'
+
+describe('a module', () => {
+  it.each([
+    ['my-lock copy.sim.ts', 'my-lock-copy'],
+    ['_lock (2).sim.ts', 'lock-2'],
+    ['锁.sim.ts', 'lock'],
+  ])('in the file %s is called %s', (file, name) => {
+    const { out } = commandIn({ [file]: keyLock() }).locksim(['run', `./${file}`, '--json'])
+    expect(JSON.parse(out).algorithm).toBe(name)
+  })
+
+  it('may have tables that begin with a byte order mark', () => {
+    const source = readFileSync('test/answers/locks/pooler.sim.mjs', 'utf8').replace(
+      'locksim: {}',
+      String.raw`locksim: { tables: '\uFEFFCREATE TABLE a (id int);' + '\uFEFFCREATE TABLE b (id int)' }`,
+    )
+    const { locksim } = commandIn({ 'a.sim.mjs': source })
+    expect(locksim('run ./a.sim.mjs#unstated --scenario calm')).toMatchObject({ code: 0 })
+  })
+})
+
+describe('new --real', () => {
+  it.each(['./my lock.ts', "./o'neil/«old»/my-lock.ts"])('runs the class in %s', (path) => {
+    const { folder, locksim } = commandIn({})
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), readFileSync('test/service/redis-lock.ts'))
+    expect(locksim(['new', '--real', path, '--dir', 'gen']).text).toContain('runs your lock')
+  })
+
+  it('writes a valid skeleton for a path with a quote', () => {
+    const { locksim } = commandIn({ "o'neil.mjs": 'export const other = 1' })
+    expect(locksim("new --real ./o'neil.mjs").text).toContain('acquire is not written yet')
+  })
+})
