@@ -82,9 +82,13 @@ const REPLICATION: Repair = {
   brief: 'replicate before answering',
 }
 
-const IDLE_TIMEOUT: Repair = {
-  text: 'let the server close connections that have been silent for long',
-  brief: 'close idle connections',
+/**
+ * An idle timeout is no repair: a holder that works is silent, too, and would lose its lock. All three settings are needed, because the
+ * probes take 675 s by default.
+ */
+export const SERVER_KEEPALIVE: Repair = {
+  text: 'let the server find dead connections within 10 s, with TCP keepalive (in PostgreSQL: tcp_keepalives_idle=4, tcp_keepalives_interval=2, tcp_keepalives_count=3)',
+  brief: 'TCP keepalive, 10 s',
 }
 
 const NEW_OWNER_VALUE =
@@ -321,12 +325,12 @@ const WAYS = {
   'dead-connection': {
     name: 'stuck',
     what: () => 'the machine of the holder loses power',
-    fix: IDLE_TIMEOUT,
+    fix: SERVER_KEEPALIVE,
   },
   'half-open': {
     name: 'stuck',
     what: () => 'a broken connection seems to be alive',
-    fix: IDLE_TIMEOUT,
+    fix: SERVER_KEEPALIVE,
   },
   'waits-for-dead-server': {
     name: 'stuck',

@@ -20,7 +20,7 @@ import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
 import type { Examined } from './observe-run.ts'
 import { fittedRepair, isInDatabase } from './database-repairs.ts'
 import { drawnDefects } from './drawn-defects.ts'
-import { isDefect, namedRepair, TOKENS } from './endings.ts'
+import { isDefect, namedRepair, SERVER_KEEPALIVE, TOKENS } from './endings.ts'
 import type { Ending, EndingName, Repair } from './endings.ts'
 
 /** A change that the simulator can apply. */
@@ -108,11 +108,7 @@ const disk: Candidates = ({ lock }) =>
 const KEEPALIVE_MS = 10_000
 
 const keepalive: Candidates = () => [
-  {
-    text: 'let the server find dead connections within 10 s, with TCP keepalive',
-    brief: 'TCP keepalive, 10 s',
-    plan: (plan) => withKeepalive(plan, KEEPALIVE_MS),
-  },
+  { ...SERVER_KEEPALIVE, plan: (plan) => withKeepalive(plan, KEEPALIVE_MS) },
 ]
 
 /** Each other value of a parameter that is a flag or a choice. */
