@@ -26,10 +26,8 @@ describe.each([
     (claimed) => {
       const locksim = lockWith(defect, claimed)
       const { code, out } = locksim(`${FUZZ} --faults ${faults} --json`)
-      const { exitCode, locks } = JSON.parse(out)
-      const found = locks[0].found.find(
-        ({ ending }: { ending?: { name: string } }) => ending?.name === defect,
-      )
+      const { exitCode, found: all } = JSON.parse(out)
+      const found = all.find(({ ending }: { ending?: { name: string } }) => ending?.name === defect)
       expect([code, exitCode, found.decides]).toEqual([1, 1, true])
       const run = (...more: string[]) =>
         locksim(['run', '--plan', JSON.stringify(found.plan), ...more])

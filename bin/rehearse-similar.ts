@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import { isQuickToDiagnose } from '../runs/answer/diagnose.ts'
-import { answeringGuarantees, findDefective } from '../runs/answer/hold-failures.ts'
+import { findDefective, HARMFUL } from '../runs/answer/hold-failures.ts'
 import { isTrusted } from '../runs/plan/loaded.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { mainViolation, outcomeOf } from '../runs/run/outcome.ts'
@@ -60,9 +60,9 @@ export const withDefects = async <Run extends RunToReport>(
 ): Promise<Run> => {
   const { algorithm, plan } = run
   const { broken, undocumented } = outcomeOf(algorithm, run, asked)
-  const answering: readonly string[] = answeringGuarantees(algorithm)
   const isSuspect =
-    broken.length === 0 && undocumented.some(({ guarantee }) => answering.includes(guarantee))
+    broken.length === 0 &&
+    undocumented.some(({ guarantee }) => HARMFUL.some((name) => name === guarantee))
   if (!isSuspect || !isQuickToDiagnose(plan)) return run
   const found = (await rehearsedSimilar(run, 'defect')) ?? {
     defective: findDefective(algorithm, plan),

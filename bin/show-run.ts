@@ -139,12 +139,14 @@ export const report = async (
     )
   }
   const result = await withDefects(ran, asked)
-  const isExplained = html !== undefined || (!json && format !== 'events')
+  // Each similar run would take as long again.
+  const isTooLong = result.why === 'event-budget' && oversizedText(result.plan) !== undefined
+  const isExplained = !isTooLong && (html !== undefined || (!json && format !== 'events'))
   const similar = isExplained ? await rehearsedSimilar({ ...result, asked }, 'faults') : undefined
   const { algorithm, ...ended } = result
   const isSafe = similar === undefined || !('mishap' in similar)
   // Without the lock, a report runs no other plans.
-  const shown = { ...ended, ...(isSafe ? { algorithm } : {}), events, asked }
+  const shown = { ...ended, ...(isSafe && !isTooLong ? { algorithm } : {}), events, asked }
   if (!isSafe) {
     const why = printable(similar.mishap)
     io.err(`locksim: ${algorithm.name}: in a similar run, its code ${why}\n`)

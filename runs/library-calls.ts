@@ -47,6 +47,7 @@ const DIFF_REQUEST: OptionNames<DiffRequest> = {
   ...CAMPAIGN_OPTION_NAMES,
   runs: true,
   timeMs: true,
+  randomRunsMin: true,
   workers: true,
   signal: true,
   progress: true,

@@ -108,8 +108,9 @@ export const command = defineCommand<ShrinkOptions>({
       cause: guarantee === undefined ? undefined : causeOf(algorithm, smallest, guarantee),
     }
     if (json === true) {
-      writeJson(shrinkJson(input), io)
-      return outcomeOf(algorithm, await withDefects(after, asked), asked).exitCode
+      const judged = await withDefects(after, asked)
+      writeJson(shrinkJson({ ...input, after: judged }), io)
+      return outcomeOf(algorithm, judged, asked).exitCode
     }
     writePage(`${shrinkReport(input, styleOf(io))}\n`, io)
     const options = asked === undefined ? [] : ['--guarantee', asked]

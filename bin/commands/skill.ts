@@ -3,13 +3,16 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
+import { withoutDownload } from '../../runs/plan/repeat.ts'
+import { asCalledHere } from '../called.ts'
 import { defineCommand } from '../command.ts'
 
 export const command = defineCommand({
   example: 'npx locksim skill > SKILL.md',
   declare: () => undefined,
   async run(_names, _options, io) {
-    io.out(readFileSync(join(PACKAGE_FOLDER, 'docs/skill.md'), 'utf8'))
+    const page = readFileSync(join(PACKAGE_FOLDER, 'docs/skill.md'), 'utf8')
+    io.out(withoutDownload(asCalledHere(page)))
     return 0
   },
 })

@@ -15,7 +15,7 @@ import type { LockCheck, LockTask } from './check-lock.ts'
 import type { Budget } from './differences.ts'
 import { loadLocks, readFolder } from './folder.ts'
 import type { RecordedLock } from './folder.ts'
-import { otherVersionIn } from './other-version.ts'
+import { sinceRecordOf } from './since-record.ts'
 import { applyUpdates } from './update.ts'
 import type { Change } from './update.ts'
 
@@ -125,8 +125,8 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
     locks.map(async (lock) => {
       const budget = budgetOf(request, lock)
       const code = await codeOf(algorithmNamed(lock.algorithm))
-      const otherVersion = otherVersionIn(lock, budget, code)
-      return { ...lock, budget, edits: editsOf(lock, code), otherVersion, update }
+      const sinceRecord = sinceRecordOf(lock, budget, code)
+      return { ...lock, budget, edits: editsOf(lock, code), sinceRecord, update }
     }),
   )
   const lockOf = ({ algorithm }: LockTask): AnyAlgorithm => algorithmNamed(algorithm)

@@ -30,8 +30,8 @@ import {
 } from './named-differences.ts'
 import type { EndingCase } from './named-differences.ts'
 import type { RecordedLock } from './folder.ts'
-import { coverageNote, withOrigin } from './other-version.ts'
-import type { OtherVersion } from './other-version.ts'
+import { coverageNote, withOrigin } from './since-record.ts'
+import type { SinceRecord } from './since-record.ts'
 import { recheck } from './recheck.ts'
 import type { LockRecord } from '../files/record-file.ts'
 
@@ -40,7 +40,8 @@ export interface LockTask extends RecordedLock {
   /** Files and packages that have changed since its counterexamples were recorded, as text. */
   readonly edits: readonly string[]
   readonly budget: Budget
-  readonly otherVersion: OtherVersion | undefined
+  /** What has changed, if another version of locksim wrote its record. */
+  readonly sinceRecord: SinceRecord | undefined
   /** Whether to collect new results for recording, instead of differences. */
   readonly update: boolean
 }
@@ -212,13 +213,13 @@ const updateOf = (
 /** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
 const compared = (
   algorithm: AnyAlgorithm,
-  { record, budget, otherVersion: other }: LockTask,
+  { record, budget, sinceRecord: since }: LockTask,
   cases: readonly Case[],
   endings: readonly EndingCase[],
 ): Pick<LockCheck, 'differences' | 'notes'> => {
   const names = compareNames(record?.endings, endings)
   const changes = cases.map(
-    (one) => harmlessChange(one, endings, names) ?? (other && coverageNote(one, other)),
+    (one) => harmlessChange(one, endings, names) ?? (since && coverageNote(one, since)),
   )
   const added = names.added.flatMap((one) => differenceOfAdded(algorithm, one))
   const ofGuarantees = cases
@@ -231,7 +232,7 @@ const compared = (
         added.every((one) => one.guarantee !== guarantee),
     )
   return {
-    differences: [...added, ...ofGuarantees].map((one) => (other ? withOrigin(one, other) : one)),
+    differences: [...added, ...ofGuarantees].map((one) => (since ? withOrigin(one, since) : one)),
     notes: [...notesOfNames(names), ...changes.filter((text) => text !== undefined)],
   }
 }

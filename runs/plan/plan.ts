@@ -49,7 +49,7 @@ export const statedSchema = v.record(
 )
 
 /** A version of locksim. */
-export const versionSchema = v.pipe(
+const versionSchema = v.pipe(
   v.string('a version such as "0.2.0"'),
   v.regex(/^\d+\.\d+\.\d+/, 'a version such as "0.2.0"'),
 )

@@ -1,7 +1,4 @@
-/**
- * Decides where a user's file may run. A model is imported on the real machine, so that takes evidence that it is one. Any other file may
- * connect to real servers while it is loaded, and is only looked at in a simulated process.
- */
+/** Decides whether a user's file is a model, real code, or a file of an application. */
 
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -59,7 +56,10 @@ const kindByExports = async (path: string, file: string): Promise<'model' | Appl
   }
 }
 
-/** What a file is, or one of its exports. None of its code runs on the real machine. `path` is as the user wrote it. */
+/**
+ * What a file is, or one of its exports. A model is imported on the real machine, so that answer needs evidence. Any other file may connect
+ * to real servers while it is loaded, and is only looked at in a simulated process. `path` is as the user wrote it.
+ */
 export const kindOfModule = async (
   path: string,
   file: string,

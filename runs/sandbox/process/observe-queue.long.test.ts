@@ -16,7 +16,7 @@ describe.each([
   ['every second', QUEUE],
   ['every 7 s', QUEUE.replace('1_000', '7_000')],
   ['at random times', QUEUE.replace('1_000', '1_000 + Math.random() * 2_000')],
-  ['after a slow start', QUEUE.replace('void poll()', 'setTimeout(poll, 8_000)')],
+  ['after a slow start', QUEUE.replace('start()', 'setTimeout(poll, 8_000)')],
 ])('a queue with a lease of 30 s whose workers poll %s', (_when, source) => {
   const load = async () =>
     (await loadAlgorithms([realModule({ 'queue.sim.mjs': source })]))[0] as AnyLock
@@ -46,7 +46,7 @@ describe('a handler for SIGTERM', () => {
   it('is noticed if the first job comes after many leases', async () => {
     const source = QUEUE.replace('30000', '500')
       .replace('1_000', '100')
-      .replace('void poll()', `setTimeout(poll, 9_000); process.on('SIGTERM', () => {})`)
+      .replace('start()', `setTimeout(poll, 9_000); process.on('SIGTERM', () => {})`)
     expect(await loadAlgorithms([realModule({ 'queue.sim.mjs': source })])).toMatchObject([
       { reactsToStop: true },
     ])

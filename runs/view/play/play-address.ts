@@ -6,6 +6,7 @@
 // - `#lesson=2`, alone or with one of the others: a step of the lesson
 
 import type { PlanInput } from '../../core.ts'
+import { base64urlOf } from '../../plan/shell.ts'
 import type { Played } from './protocol.ts'
 
 /** The content of an address. */
@@ -39,10 +40,7 @@ const through = (
     .pipeThrough(stream as unknown as TransformStream<Uint8Array, Uint8Array>)
 
 const base64url = (bytes: Uint8Array): string =>
-  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replace(/=+$/, '')
+  base64urlOf(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 
 const bytesOf = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) =>

@@ -9,7 +9,7 @@ import type { Budget, Case, CheckDifference } from './differences.ts'
 import type { RecordedLock } from './folder.ts'
 
 /** What has changed since such a record. */
-export interface OtherVersion {
+export interface SinceRecord {
   readonly version: string
   /** The files and packages of the lock that have changed; undefined if the record does not tell. */
   readonly edits: readonly string[] | undefined
@@ -29,11 +29,11 @@ const editsSince = (recorded: LockCode, now: LockCode): readonly string[] => {
  *
  * @param now the code of the lock; undefined for a built-in one
  */
-export const otherVersionIn = (
+export const sinceRecordOf = (
   { record, files }: RecordedLock,
   budget: Budget,
   now: LockCode | undefined,
-): OtherVersion | undefined => {
+): SinceRecord | undefined => {
   if (record === undefined || record.locksim === VERSION) return undefined
   const { locksim: version } = record
   const known = { version, isSameRequest: isSameBudget(record, budget) }
@@ -54,7 +54,7 @@ const NOT_VIOLATED: readonly unknown[] = ['held', 'untested', 'inconclusive']
 /** The note for a guarantee that the runs of only one version test. One that decides gets none if an edit may have left it untested. */
 export const coverageNote = (
   { guarantee, recorded, now, decides }: Case,
-  { version, edits, isSameRequest }: OtherVersion,
+  { version, edits, isSameRequest }: SinceRecord,
 ): string | undefined => {
   const isCoverage = now !== recorded && [recorded, now].every((one) => NOT_VIOLATED.includes(one))
   return isCoverage && (now === 'held' || !decides || (edits?.length === 0 && isSameRequest))
@@ -62,7 +62,7 @@ export const coverageNote = (
     : undefined
 }
 
-const originText = ({ kind }: CheckDifference, { edits, isSameRequest }: OtherVersion): string => {
+const originText = ({ kind }: CheckDifference, { edits, isSameRequest }: SinceRecord): string => {
   if (edits === undefined) return 'the record does not tell whether your lock has changed'
   if (edits.length > 0) return `your lock has changed (${edits.join(', ')})`
   if (!isSameRequest) return 'your lock is unchanged'
@@ -70,7 +70,7 @@ const originText = ({ kind }: CheckDifference, { edits, isSameRequest }: OtherVe
 }
 
 /** The difference with a message that says first what has changed. */
-export const withOrigin = (found: CheckDifference, other: OtherVersion): CheckDifference => ({
+export const withOrigin = (found: CheckDifference, since: SinceRecord): CheckDifference => ({
   ...found,
-  message: `${originText(found, other)}: ${found.message} (recorded by locksim ${other.version}, this is ${VERSION})`,
+  message: `${originText(found, since)}: ${found.message} (recorded by locksim ${since.version}, this is ${VERSION})`,
 })
