@@ -63,8 +63,9 @@ const withNames = <Data>(data: Data, { named }: OpenVersions): Data =>
 
 /** Loads both versions. Errors name the files as the user knows them. */
 const load = async (opened: OpenVersions): Promise<Versions> => {
-  const references = [opened.before, opened.after]
-  const [before, after] = await loadWarily(references, { typed: references })
+  // If both are wrong, the error is about the one that the user can change.
+  const references = [opened.after, opened.before]
+  const [after, before] = await loadWarily(references, { typed: references })
   if (before === undefined || after === undefined) throw new InputError('name two versions')
   return { before, after }
 }

@@ -49,12 +49,12 @@ interface Imports {
   readonly packages: readonly string[]
 }
 
-/** Follows the imports of a file, which may belong to a package. */
-export const importsOf = (entry: string): Imports => {
+/** Follows the imports of a file, which may belong to a package, but not those of the files that `isLeaf` selects. */
+export const importsOf = (entry: string, isLeaf?: (file: string) => boolean): Imports => {
   const files = new Set([entry])
   const packages = new Set<string>()
   for (const file of files) {
-    if (isOwnCode(file)) continue
+    if (isOwnCode(file) || isLeaf?.(file) === true) continue
     for (const [, keyword, , id = ''] of readCode(file).matchAll(IMPORT)) {
       const found = resolved(id, file, !keyword?.startsWith('require'))
       const isRelative = id.startsWith('.')

@@ -32,10 +32,15 @@ describe('a file of an application', () => {
       { 'app.ts': `import type { Grant } from 'locksim'\n${LOGS}${CLASS}` },
     ],
     ['does so inline', { 'app.ts': `import { type Grant } from 'locksim'\n${LOGS}${CLASS}` }],
+    [
+      'does so without the keyword',
+      { 'app.ts': `import { Grant } from 'locksim'\n${CLIENT}${LOGS}${CLASS}` },
+    ],
+    ['does so in a type', { 'app.ts': `${LOGS}${CLASS}export type G = import('locksim').Grant` }],
     ['names locksim in a comment', { 'app.mjs': `// import 'locksim'\n${LOGS}${CLASS}` }],
     [
       'imports locksim and a client',
-      { 'app.mjs': `import 'locksim'\n${CLIENT}${LOGS_IF_REAL}${CLASS}` },
+      { 'app.mjs': `${CLIENT}${LOGS}${CLASS}if (import.meta.vitest) await import('locksim')` },
     ],
     [
       'imports a model',
@@ -98,9 +103,10 @@ describe('a model', () => {
     ['imports a client and awaits', { 'a.ts': `${CLIENT}await 1\n${lockSource()}` }],
     [
       'comes from a file that imports a client',
-      { 'a.ts': AGAIN, 'model.ts': CLIENT + lockSource() },
+      { 'a.ts': AGAIN, 'model.ts': `${CLIENT}await 1\n${lockSource()}` },
     ],
     ['imports nothing and awaits', { 'a.mjs': `await 1\n${PLAIN}` }],
+    ['is exported beside a client', { 'a.ts': CLIENT + AGAIN, 'model.ts': lockSource() }],
     ['imports only a client', { 'a.mjs': CLIENT + PLAIN }],
     [
       'comes from a computed path',

@@ -7,7 +7,7 @@ import { isOwnCode } from '../../files/version.ts'
 import { InputError } from '../../plan/errors.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { looksLikeAlgorithm } from './check-shape.ts'
-import { hasModelFields, importsLocksim, importsOthers, isRealCode } from './real-code.ts'
+import { definesModel, importsLocksim, isRealCode } from './real-code.ts'
 
 /** A file that locksim cannot run as it is. */
 interface ApplicationFile {
@@ -19,20 +19,20 @@ interface ApplicationFile {
 
 type ModuleKind = 'model' | 'real code' | ApplicationFile
 
-/** Whether its imports lead to a model, and to no client of a store. */
+/** Whether its imports lead to a model, and to no client of a store but those that the model imports. */
 const isModelByImports = async (file: string): Promise<boolean> => {
-  if (importsLocksim(file) && !importsOthers(file)) return true
+  if (definesModel(file)) return true
   const { importsOf } = await import('./imports.ts')
-  const { importsStoreClient } = await import('./store-error.ts')
-  const { files, packages } = importsOf(file)
+  const { hasStoreClient } = await import('./store-error.ts')
+  const { files, packages } = importsOf(file, definesModel)
   const needsLocksim = (name: string): boolean => {
     const { dependencies, peerDependencies } = installedManifest(name, dirname(file)) ?? {}
     return 'locksim' in { ...dependencies, ...peerDependencies }
   }
   const hasModel =
-    files.some((one) => isOwnCode(one) || importsLocksim(one) || hasModelFields(one)) ||
+    files.some((one) => isOwnCode(one) || importsLocksim(one) || definesModel(one)) ||
     packages.some(needsLocksim)
-  return hasModel && !importsStoreClient(file)
+  return hasModel && !hasStoreClient(file, packages)
 }
 
 /** Objects of applications have `acquire` and `release`, too. */
@@ -51,8 +51,7 @@ const kindByExports = async (path: string, file: string): Promise<'model' | Appl
     return { locks: locksIn(exports).filter((name) => isPlainObject(exports[name])) }
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    // A model may do what a simulated process cannot, such as a top-level `await`.
-    return importsLocksim(file) ? 'model' : { locks: [], problem: error.message }
+    return { locks: [], problem: error.message }
   }
 }
 
@@ -85,7 +84,7 @@ export const applicationError = (path: string, { locks, problem }: ApplicationFi
         ? []
         : [
             `it did not load in a simulated process: ${problem}`,
-            'only a model, which imports locksim, is loaded on the real machine',
+            'only models are loaded on the real machine',
           ]),
     ].join('\n'),
   )

@@ -13,8 +13,11 @@ const IMPORTS_LOCKSIM = /\b(?:from|import|require)\s*\(?\s*"locksim"/
 /** The names of the library, and those that models use in a clone of locksim. */
 const LIBRARY = /^['"](?:locksim(?:\/core)?|#sim|#algorithms)['"]$/
 const TYPE_IMPORT =
-  /\b(?:import|export)\s*(?:type\b[^"=]*|\{(?:\s*type\s[^,}]*,)*(?:\s*type\s[^,}]*|\s*)\}\s*from\s*)"locksim"/g
+  /\b(?:import|export)\s*(?:type\b[^"=]*|\{(?:\s*type\s[^,}]*,)*(?:\s*type\s[^,}]*|\s*)\}\s*from\s*)"locksim"|\bimport\("locksim"\)\.[A-Z]/g
 
+/** What gives a model, or an import that only says that the file has one. */
+const MAKES_MODEL =
+  /\b(?:defineAlgorithm|defineProtocol|algorithmNamed|algorithms)\b|\bimport\s*"locksim"/
 /** Fields that every model has. */
 const MODEL_WORDS = ['summary', 'sources', 'claims', 'needs', 'parameters']
 
@@ -37,13 +40,10 @@ const codeOf = (source: string): string =>
 export const importsLocksim = (file: string): boolean =>
   IMPORTS_LOCKSIM.test(codeOf(readCode(file)))
 
-/** Whether a module may import anything besides locksim. */
-export const importsOthers = (file: string): boolean =>
-  /\b(?:from|import|require)\b\s*\(?\s*['"`](?!locksim['"`])/.test(readCode(file))
-
-/** Whether a file has a generator and the fields of a model. */
-export const hasModelFields = (file: string): boolean => {
+/** Whether a file makes a model with the functions of locksim, or has a generator and the fields of one. */
+export const definesModel = (file: string): boolean => {
   const code = codeOf(readCode(file))
+  if (IMPORTS_LOCKSIM.test(code) && MAKES_MODEL.test(code)) return true
   return (
     /\byield\b/.test(code) &&
     MODEL_WORDS.every((word) => new RegExp(String.raw`\b${word}\s*[:=,]`).test(code))

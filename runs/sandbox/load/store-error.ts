@@ -19,8 +19,7 @@ const REDIS_CODE = /redis|\bNX\b|setnx/i
 const COMMENT = /\/\*[^]*?\*\/|(?<!:)\/\/.*/g
 
 /** The packages that a file imports, followed by those on which they and its own package depend. */
-const packagesBehind = (file: string): readonly string[] => {
-  const { packages } = importsOf(file)
+const packagesBehind = (file: string, packages = importsOf(file).packages): readonly string[] => {
   const needed = [packageWith(file) ?? [], packages].flat().flatMap((name) => {
     // The client of a store may have an optional cache.
     if (storeOfPackage(name) !== undefined) return []
@@ -30,9 +29,9 @@ const packagesBehind = (file: string): readonly string[] => {
   return [...packages, ...needed]
 }
 
-/** Whether a file imports the client of any store, directly or not. */
-export const importsStoreClient = (file: string): boolean =>
-  packagesBehind(file).some(
+/** Whether one of these packages, which a file imports, is the client of a store or depends on one. */
+export const hasStoreClient = (file: string, packages: readonly string[]): boolean =>
+  packagesBehind(file, packages).some(
     (name) => SIMULATED_PACKAGE.test(name) || storeOfPackage(name) !== undefined,
   )
 
