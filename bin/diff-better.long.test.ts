@@ -11,7 +11,7 @@ const repository = openRepository()
 afterAll(() => repository.remove())
 const at = (name: string): string => join(repository.root, name)
 
-repository.write({ 'better.ts': CARELESS, 'broken.ts': 'export const lock = {' })
+repository.write({ 'better.ts': CARELESS, 'broken.ts': `import 'locksim'; export const lock = {` })
 repository.commit()
 repository.write({ 'better.ts': CAREFUL, 'broken.ts': CAREFUL })
 

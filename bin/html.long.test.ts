@@ -36,7 +36,7 @@ describe('run --html', () => {
     expect(picture.headline.text).toBe('Client-1 overwrote the value that client-2 had written')
     expect(closest).toBeUndefined()
     expect(copies.map(({ name }) => name)).toEqual(['Command', 'Plan', 'Test', 'Mermaid diagram'])
-    expect(copies[0]?.text).toBe(`npx locksim ${GC_PAUSE.join(' ')}`)
+    expect(copies[0]?.text).toBe(`npx --no locksim ${GC_PAUSE.join(' ')}`)
   })
 
   it('gives the advice that the terminal gives', async () => {
@@ -49,7 +49,7 @@ describe('run --html', () => {
     await locksim([...GC_PAUSE, '--trace', at('advised.jsonl'), '--html', at('advised.html')])
     await locksim(['replay', at('advised.jsonl'), '--html', at('replayed.html')])
     for (const name of ['advised.html', 'replayed.html']) {
-      const [, , ...words] = dataIn(at(name)).advised?.split(' ') ?? []
+      const [, , , ...words] = dataIn(at(name)).advised?.split(' ') ?? []
       const { code, out } = await locksim(words.map((word) => word.replace(/^'|'$/g, '')))
       expect([code, out]).toEqual([0, expect.stringContaining('refuse')])
     }

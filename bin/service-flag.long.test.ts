@@ -127,7 +127,7 @@ describe('campaigns with --service', () => {
   })
 
   it('diff does not blame a version for what cannot happen', async () => {
-    const line = 'diff redlock redis-set-px --faults crash,failover --runs 50 --workers 1'
+    const line = 'diff redlock redis-set-px --faults crash,failover --runs 100 --workers 1'
     const { code, out } = await locksim(line)
     expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)
     expect(code).toBe(1)

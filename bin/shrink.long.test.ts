@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { VERSION } from '../runs/files/version.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
 import { writeCounterexample } from '../runs/files/counterexample-file.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
@@ -92,6 +93,7 @@ describe('locksim shrink', () => {
     const { out } = await locksim(['shrink', broken, '--save', path])
     expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({
       format: 'locksim-plan/1',
+      locksim: VERSION,
       algorithm: 'redlock',
       seed: expect.any(Number),
       servers: 3,

@@ -110,7 +110,7 @@ describePages('the index of a campaign', (pages) => {
       'Coverage (evidence, not proof)',
     ])
     for (const text of await page.locator('.fix').allInnerTexts()) expect(text).toContain('tried')
-    expect(await page.locator('.again code').innerText()).toBe(`npx locksim fuzz ${ONE}`)
+    expect(await page.locator('.again code').innerText()).toBe(`npx --no locksim fuzz ${ONE}`)
     expect(await page.locator('svg.chart:visible').count()).toBe(1)
   })
 

@@ -103,6 +103,8 @@ describe('locksim in a project with a lock class', () => {
   })
 
   it('how do I keep it?', () => {
+    // The entry that npm writes when it installs the tarball.
+    project.shell('npm pkg set devDependencies.locksim=file:locksim.tgz')
     const { status, text } = ask('how do I keep it?')
     expect(text).toMatch(/^\.\/my-lock\.sim\.ts is recorded: .* ✓ held in 200 runs: .*ownership/)
     expect(text).not.toContain('better fix')
@@ -112,7 +114,7 @@ describe('locksim in a project with a lock class', () => {
 
   it('writes a workflow whose check passes, and fails when the mistake is back', () => {
     const workflow = read(project.folder, '.github/workflows/locks.yml')
-    const [check = ''] = /npx locksim check .*/.exec(workflow) ?? []
+    const [check = ''] = /npx --no locksim check .*/.exec(workflow) ?? []
     expect(project.shell(check).status).toBe(0)
     project.write('my-lock.ts', BLIND)
     const { status, out } = project.shell(check)

@@ -126,8 +126,10 @@ const valueOf = (schema: unknown): fc.Arbitrary<unknown> => {
 
 const valuesOf = (shape: Shape): fc.Arbitrary<unknown> => {
   switch (shape.type) {
-    case 'string':
-      return text
+    case 'string': {
+      const pattern = stepsOf(shape).find(({ type }) => type === 'regex')?.requirement
+      return pattern instanceof RegExp ? fc.stringMatching(pattern) : text
+    }
     case 'number':
       return numberFor(shape)
     case 'boolean':
