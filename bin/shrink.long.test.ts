@@ -110,7 +110,7 @@ describe('locksim shrink', () => {
     expect((await locksim(['replay', path])).code).toBe(1)
     // A smallest plan is not changed.
     const again = JSON.parse((await locksim(['shrink', path, '--json'])).out) as ShrinkJson
-    expect(again.plan).toEqual(JSON.parse(readFileSync(path, 'utf8')))
+    expect({ ...again.plan, locksim: VERSION }).toEqual(JSON.parse(readFileSync(path, 'utf8')))
   })
 
   it('gives the same as one JSON value', async () => {

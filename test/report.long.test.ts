@@ -169,10 +169,10 @@ describePages('a report', (pages) => {
   )
 
   it('shows the command that tries its advice', async () => {
-    const repeat = 'npx --no locksim run redlock --scenario gc-pause --seed 42'
+    const repeat = 'npx locksim run redlock --scenario gc-pause --seed 42'
     const page = await pages.open(htmlReport(resultOf('redlock', 'gc-pause'), { repeat }))
     expect(await page.locator('.advice').innerText()).toContain(
-      `${repeat} --set tokenCounter=true --fencing all`,
+      `${repeat.replace('npx', 'npx --no')} --set tokenCounter=true --fencing all`,
     )
   })
 
