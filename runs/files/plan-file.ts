@@ -50,7 +50,7 @@ export const readPlan = (path: string): Plan => {
 
 const savedGuarantee = (value: unknown): string | undefined => {
   if (!isDocument(value, 'locksim-counterexample')) return undefined
-  // The first version of the format called it a promise.
+  // In the format counterexample/1, the field is `promise`.
   const { promise, guarantee = promise } = value as Readonly<Record<string, unknown>>
   return typeof guarantee === 'string' ? guarantee : undefined
 }

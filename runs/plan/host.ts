@@ -22,9 +22,10 @@ export interface Host {
   readonly warn: (text: string) => void
 }
 
-// Every host has a console, but the core is compiled without the types of any.
+/** Globals of browsers and Node. The core is compiled without the types of either. */
 // oxlint-disable-next-line no-restricted-globals
-const { console, navigator } = globalThis as unknown as {
+export const hostGlobals = globalThis as unknown as {
+  btoa(bytes: string): string
   readonly console: { warn(text: string): void }
   readonly navigator?: { readonly platform?: string }
 }
@@ -35,8 +36,8 @@ let host: Host = {
   absolutePath: (reference) => reference,
   shownPath: (absolute) => absolute,
   lineIn: () => undefined,
-  isWindows: navigator?.platform?.startsWith('Win') === true,
-  warn: (text) => console.warn(text),
+  isWindows: hostGlobals.navigator?.platform?.startsWith('Win') === true,
+  warn: (text) => hostGlobals.console.warn(text),
 }
 
 /** The host of this thread. */

@@ -204,7 +204,7 @@ export type Plan = Omit<Contents<v.InferOutput<typeof planSchema>>, 'locksim'>
 export type PlanInput = v.InferInput<typeof planSchema>
 
 /**
- * Reads a plan. If it names an earlier version, the defaults that have changed since become its parameters.
+ * Reads a plan. Its parameters get the defaults of the version that it names.
  *
  * @throws InputError naming each wrong field, what was found and what was expected
  */

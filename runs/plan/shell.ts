@@ -1,18 +1,14 @@
 /** Quotes the words of commands for the user's shell. */
 
 import { toBytes } from '#sim'
-import { currentHost } from './host.ts'
+import { currentHost, hostGlobals } from './host.ts'
 
 /** Begins a plan on the command line whose JSON is encoded in base64url. */
 export const ENCODED_PLAN = 'base64:'
 
-// Every host has it, but the core is compiled without the types of any.
-// oxlint-disable-next-line no-restricted-globals
-const { btoa } = globalThis as unknown as { readonly btoa: (bytes: string) => string }
-
 /** A text with one byte per character in base64url. */
 export const base64urlOf = (bytes: string): string =>
-  btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+  hostGlobals.btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 
 /** A word for a POSIX shell, quoted if necessary. */
 export const posixWord = (word: string): string =>

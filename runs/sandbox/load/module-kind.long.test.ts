@@ -80,7 +80,7 @@ describe('a file of an application', () => {
     },
   )
 
-  it('is told from the module beside it', async () => {
+  it('gets an error that suggests the module beside it', async () => {
     const file = realModule({ 'app.ts': CLASS, 'app.sim.ts': keyLock() })
     await expect(loadAlgorithms([file])).rejects.toThrow(/did you mean \S*app\.sim\.ts\?/)
   })
