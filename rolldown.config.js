@@ -10,10 +10,13 @@ const packages = Object.keys({ ...dependencies, ...peerDependencies })
 const INLINED = ['valibot', 'seedrandom', 'chalk']
 const external = packages.filter((name) => !INLINED.includes(name))
 
-/** All that `locksim run` loads, except what only `--help` and `--version` need: in one file, because each further one takes time. */
-const ofRun = new Set()
-const findOfRun = {
-  name: 'of-run',
+/**
+ * The bundle of each module that the common commands load, because each further file takes time: `start` for all commands, `run` for
+ * what that command adds, and `fuzz` for what campaigns add to that.
+ */
+const bundleOf = new Map()
+const groupModules = {
+  name: 'group-modules',
   buildEnd() {
     const ids = [...this.getModuleIds()]
     const loadedBy = (path, found = new Set()) => {
@@ -25,9 +28,17 @@ const findOfRun = {
       ids.filter((id) => id.endsWith(path)).forEach(visit)
       return found
     }
-    const small = [loadedBy('/dist/bin/main.js'), loadedBy('/dist/runs/files/version.js')]
-    for (const id of loadedBy('/dist/bin/commands/run.js')) {
-      if (!small.some((loaded) => loaded.has(id))) ofRun.add(id)
+    // Threads load the bundles, too, and must not load the command line or start it.
+    const isOfProgram = (id) => /\/dist\/bin\/(main|program)\.js$/.test(id)
+    for (const [name, path] of [
+      ['start', 'bin/main.js'],
+      ['version', 'runs/files/version.js'],
+      ['run', 'bin/commands/run.js'],
+      ['fuzz', 'bin/commands/fuzz.js'],
+    ]) {
+      for (const id of loadedBy(`/dist/${path}`)) {
+        if (!bundleOf.has(id) && !isOfProgram(id)) bundleOf.set(id, name)
+      }
     }
   },
 }
@@ -113,7 +124,7 @@ const node = defineConfig({
     id === 'locksim' ||
     id === 'locksim/package.json' ||
     external.some((name) => id === name || id.startsWith(`${name}/`)),
-  plugins: [sourceMaps, findOfRun, licences, lockLines],
+  plugins: [sourceMaps, groupModules, licences, lockLines],
   preserveEntrySignatures: 'allow-extension',
   // All in one folder, so that a file finds the threads beside itself wherever its code ends up.
   output: {
@@ -126,7 +137,7 @@ const node = defineConfig({
     comments: { legal: true, annotation: false, jsdoc: false },
     codeSplitting: {
       includeDependenciesRecursively: false,
-      groups: [{ name: 'run', test: (id) => ofRun.has(id) }],
+      groups: [{ name: (id) => bundleOf.get(id) ?? null }],
     },
   },
 })

@@ -25,6 +25,8 @@ export const suite = (settings: TestUserConfig): ViteUserConfig => ({
     pool: 'forks',
     // Node loads these itself.
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
+    // Otherwise, the speed of the machine would decide what a command writes to standard error.
+    env: { LOCKSIM_PROGRESS: 'off' },
     provide: { seed: seedOr(20_160_208) },
     setupFiles: runner('setup', 'watch-tests'),
     testTimeout: TEST_MAX_MS,

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { liveBytes } from './memory.ts'
 import { measure, ratioOf } from './measure.ts'
+import { ENVIRONMENT } from './node-process.ts'
 import type { Rate } from './measure.ts'
 import { redlockRuns } from './runs.ts'
 import { numeral } from '#checkers'
@@ -59,7 +60,9 @@ const secondsWith = async (workers: number): Promise<number> => {
 /** Runs the bare loop in one process, and returns the seconds that it took. */
 const bareProcess = (): Promise<number> =>
   new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [fileURLToPath(import.meta.url), '--bare'])
+    const child = spawn(process.execPath, [fileURLToPath(import.meta.url), '--bare'], {
+      env: ENVIRONMENT,
+    })
     let said = ''
     child.stdout.on('data', (text) => (said += String(text)))
     child.on('error', reject)

@@ -10,6 +10,7 @@ import { LATENCIES, messages, timers } from './kernel.ts'
 import { measure, ratioOf } from './measure.ts'
 import type { Rate } from './measure.ts'
 import { heapOverRuns } from './memory.ts'
+import { ENVIRONMENT } from './node-process.ts'
 import { reportTimes, startBrowser, verdictsPerSecond } from './pages.ts'
 import { crowd, redlockRuns, schedulerSeconds } from './runs.ts'
 import { startRates } from './start.ts'
@@ -213,6 +214,7 @@ const measureApart = (name: string): Line | undefined => {
   const file = fileURLToPath(import.meta.url)
   const said = execFileSync(process.execPath, [...process.execArgv, file, '--only', name], {
     encoding: 'utf8',
+    env: ENVIRONMENT,
   })
   return said === '' ? undefined : (JSON.parse(said) as Line)
 }

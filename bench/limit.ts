@@ -1,31 +1,20 @@
 /** The CPU time of `limit`, in empty Node processes. The exit code is 1 if a target is missed. Arguments replace the list of commands. */
 
-import { spawnSync } from 'node:child_process'
 import { algorithms, isLock } from '#algorithms'
 import { isPathReference } from '../runs/plan/reference.ts'
 import { median } from './measure.ts'
-import { PROGRAM } from './start.ts'
+import { measureNode, PROGRAM } from './node-process.ts'
 
 const ROUNDS = 3
-const REPORT = `process.on('exit', () => { const { user, system } = process.cpuUsage(); console.error(user + system) })`
 const REAL_CODE = ['redlock-5.sim.ts --work 5s', 'redis-semaphore-mutex.sim.ts']
-
-// Further certificates make the start of Node several times slower, and so each ratio better.
-const { NODE_EXTRA_CA_CERTS: _certificates, ...env } = process.env
-
-const cpuMs = (words: readonly string[]): number => {
-  const { stderr } = spawnSync(process.execPath, words, { encoding: 'utf8', env })
-  if (!/^\d+\n$/.test(stderr)) throw new Error(`node ${words.join(' ')} printed ${stderr}`)
-  return Number(stderr) / 1_000
-}
 
 /** Other programs only ever add CPU time, by a third at times, so the least of several rounds counts. */
 const leastCpuMs = (words: readonly string[]): number =>
-  Math.min(...Array.from({ length: ROUNDS }, () => cpuMs(words)))
+  Math.min(...Array.from({ length: ROUNDS }, () => measureNode(words).cpuMs))
 
 const ratioOfLimit = (words: readonly string[]): number =>
-  leastCpuMs(['--import', `data:text/javascript,${REPORT}`, PROGRAM, 'limit', ...words]) /
-  median(Array.from({ length: ROUNDS }, () => leastCpuMs(['-e', REPORT])))
+  leastCpuMs([PROGRAM, 'limit', ...words]) /
+  median(Array.from({ length: ROUNDS }, () => leastCpuMs(['-e', '0'])))
 
 const targetOf = (lock: string): number =>
   lock === 'redis-set-px' ? 20 : isPathReference(lock) ? 200 : 100

@@ -13,8 +13,8 @@ import { htmlReport } from '../runs/html-report.ts'
 import { run } from '../runs/run/run-plan.ts'
 import type { TraceEvent } from '#sim'
 import { median } from './measure.ts'
+import { ENVIRONMENT, PROGRAM } from './node-process.ts'
 
-const PROGRAM = fileURLToPath(new URL('../../bin/locksim.js', import.meta.url))
 /** What runs inside the pages. */
 const IN_PAGE = fileURLToPath(new URL('../../bench/in-page.js', import.meta.url))
 const EVENTS = 10_000
@@ -73,6 +73,7 @@ export const reportTimes = async (
 export const verdictsPerSecond = async (browser: Browser): Promise<number> => {
   const words = ['play', 'redlock', '--scenario', 'gc-pause', '--seed', '42', '--no-open']
   const server = spawn(process.execPath, [PROGRAM, ...words], {
+    env: ENVIRONMENT,
     stdio: ['ignore', 'pipe', 'ignore'],
   })
   try {

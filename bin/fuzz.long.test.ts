@@ -7,7 +7,6 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { COLUMNS_MIN } from './io.ts'
 import { duration } from './option-values.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
-import { clockOf, progressLine } from './progress.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
@@ -153,21 +152,6 @@ describe('locksim fuzz', () => {
       expect([line, code]).toEqual([line, 2])
       expect(err).toContain(said)
     }
-  })
-})
-
-describe('the line of progress', () => {
-  const progress = { runs: 500, share: 0.5, found: 2 }
-
-  it('says how far, how fast, what was found and how long it will take', () => {
-    expect(progressLine('redlock', progress, 10, true)).toBe(
-      'redlock  ██████████░░░░░░░░░░  50 %  50 runs/s  2 found  0:10 left',
-    )
-    expect(progressLine('redlock', progress, 10, false)).toContain('##########..........')
-  })
-
-  it('shows hours, minutes and seconds', () => {
-    expect([0, 65, 3_661].map(clockOf)).toEqual(['0:00', '1:05', '1:01:01'])
   })
 })
 

@@ -5,6 +5,8 @@ import { printableJson } from '../runs/plan/printable.ts'
 import { isInWorkflow } from '../runs/report/ci/workflow-commands.ts'
 import { withOldFields } from '../runs/report/json/old-fields.ts'
 import { asCalledHere } from './called.ts'
+import { openProgressOutput } from './progress-output.ts'
+import type { ProgressOutput } from './progress-output.ts'
 import { refuseCommands } from './workflow-output.ts'
 
 /** The access of a command to its surroundings. */
@@ -16,8 +18,7 @@ export interface Io {
   readonly columns: number
   /** 0 for none, up to 3 for true colour, the same numbers as in chalk. */
   readonly colourLevel: 0 | 1 | 2 | 3
-  /** The stream for a progress line that is updated: standard error, if it is a terminal. */
-  readonly live?: NodeJS.WriteStream
+  readonly progress?: ProgressOutput | undefined
   /** Whether the output may contain more than ASCII. */
   readonly unicode: boolean
   /** After the first call, the first Ctrl-C aborts this signal instead of ending the process. */
@@ -61,17 +62,16 @@ const knowsUnicode = (): boolean => {
 export const writeJson = (value: unknown, io: Io): void =>
   io.out(`${printableJson(withOldFields(value), 2)}\n`)
 
-/** The streams of this process. If the reader has closed them (`| head`), the process ends silently. */
+/** The streams of this process. If the reader has closed the output (`| head`), the process ends silently. */
 export const processIo = (): Io => {
-  for (const stream of [process.stdout, process.stderr]) {
-    stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code === 'EPIPE') process.exit()
-      // A full disk behind a redirection: the output is lost, so an error is printed if possible.
-      if (stream === process.stdout)
-        writeSync(2, `locksim: cannot write the output: ${error.message}\n`)
-      process.exit(OUTPUT_LOST)
-    })
-  }
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code === 'EPIPE') process.exit()
+    // A full disk behind a redirection: the output is lost, so an error is printed if possible.
+    writeSync(2, `locksim: cannot write the output: ${error.message}\n`)
+    process.exit(OUTPUT_LOST)
+  })
+  // A progress line that nobody reads must not end the command: its exit code would be 0.
+  process.stderr.on('error', () => undefined)
   if (isInWorkflow()) refuseCommands(process.stderr)
   const printCommands = isInWorkflow() ? refuseCommands(process.stdout) : undefined
   return {
@@ -86,7 +86,7 @@ export const processIo = (): Io => {
       Math.max(COLUMNS_MIN, process.stdout.columns ?? COLUMNS_DEFAULT),
     ),
     colourLevel: colourLevelOf(),
-    ...(process.stderr.isTTY ? { live: process.stderr } : {}),
+    progress: openProgressOutput(),
     unicode: knowsUnicode(),
     interrupt() {
       const controller = new AbortController()

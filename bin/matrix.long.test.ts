@@ -105,8 +105,12 @@ const interruptedAt = (sign: RegExp): Partial<Io> => {
     shown += text
     if (sign.test(shown)) controller.abort()
   }
-  const live = { write: show, columns: 80 } as unknown as NodeJS.WriteStream
-  return { live, interrupt: () => controller.signal, out: show, err: show }
+  return {
+    progress: { show, columns: 80 },
+    interrupt: () => controller.signal,
+    out: show,
+    err: show,
+  }
 }
 
 describe('Ctrl-C', () => {

@@ -52,7 +52,6 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'seedrandom/lib/alea.js': ['sim/kernel'],
   chalk: ['bin'],
   commander: ['bin'],
-  'log-update': ['bin'],
 }
 
 interface Import {

@@ -104,7 +104,8 @@ export const command = defineCommand<CheckOptions>({
     }
     const { html } = options
     if (html !== undefined) makeWritable(html)
-    const { signal, show, clear, exitCode } = await liveCampaign(io)
+    const { signal, showShare, clear, exitCode } = liveCampaign(io)
+    showShare(folder, 0)
     const { seed, runs: budget, only, update = false, trust = false } = options
     const result = await check({
       folder,
@@ -112,13 +113,12 @@ export const command = defineCommand<CheckOptions>({
       update,
       trust,
       signal,
-      progress: (share) => show(folder, { share }),
+      progress: (share) => showShare(folder, share),
       ...(seed === undefined ? {} : { seed }),
       ...(budget === undefined ? {} : { runs: budget }),
       ...(only === undefined ? {} : { only }),
       ...askService(options.service),
       lock(one, all) {
-        clear()
         if (isText) writePage(checkLine(one, all, style), io)
       },
     })

@@ -49,7 +49,7 @@ export const command = defineCommand<{
     if (algorithm === undefined) return EXIT.inconclusive
     // The costs are measured in this thread, so a lock that hangs or crashes must be detected before.
     await rehearsed(parsePlan({ format: PLAN_FORMAT, algorithm: referenceOf(algorithm) }))
-    const { signal, show, clear, exitCode } = await liveCampaign(io)
+    const { signal, showShare, clear, exitCode } = liveCampaign(io)
     const measure = async (): Promise<MatrixRow | undefined> => {
       const [row] = await runMatrix({
         algorithms: [algorithm],
@@ -57,7 +57,7 @@ export const command = defineCommand<{
         seeds: seeds ?? SEEDS_BY_DEFAULT,
         firstSeed: 0,
         workers: workers ?? availableParallelism(),
-        progress: (share) => show(name, { share }),
+        progress: (share) => showShare(name, share),
         signal,
       })
       clear()

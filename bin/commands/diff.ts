@@ -1,6 +1,7 @@
 /** `diff`: compares two versions of a lock, and shows the defects and limits that only one of them has. */
 
 import { availableParallelism } from 'node:os'
+import { countOf } from '#checkers'
 import { campaignWords } from '../../runs/campaign/campaign-options.ts'
 import { diff } from '../../runs/campaign/diff-versions.ts'
 import type { DiffRequest, DiffResult } from '../../runs/campaign/diff-versions.ts'
@@ -163,12 +164,13 @@ export const command = defineCommand<DiffOptions>({
     }
     const beganMs = performance.now()
     if (options.html !== undefined) makeWritable(options.html)
-    const { signal, show, clear, exitCode } = await liveCampaign(io)
+    const { signal, follow, noteShare, clear, exitCode } = liveCampaign(io)
     // An exit deletes old versions, which a signal does not.
     const endAtNext = (): void => void process.once('SIGINT', () => process.exit(INTERRUPTED))
     signal.addEventListener('abort', endAtNext)
     const opened = openVersions(old, current)
     try {
+      follow(() => ({ phase: 'loading both versions' }))
       const versions = await load(opened)
       const request = askDiff(versions, options)
       const isUnchanged = await opened.areEqual(versions.before, versions.after)
@@ -178,7 +180,13 @@ export const command = defineCommand<DiffOptions>({
             ...withoutLoading(request, beganMs),
             workers: options.workers ?? availableParallelism(),
             signal,
-            progress: (progress) => show(versions.after.name, progress),
+            progress({ runs, share, isSearching }) {
+              noteShare(share)
+              const phase = isSearching
+                ? `${countOf(runs, 'plan')} compared`
+                : 'examining the differences'
+              follow(() => ({ subject: versions.after.name, phase }))
+            },
           })
       clear()
       const names = { before: nameOf(old), after: nameOf(current) }

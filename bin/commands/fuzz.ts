@@ -9,7 +9,7 @@ import type {
 import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
 import { sourceOf } from '../../runs/campaign/campaign-options.ts'
 import { planOfRun } from '../../runs/explore/campaign.ts'
-import { referenceOf } from '../../runs/plan/loaded.ts'
+import { isTrusted, referenceOf } from '../../runs/plan/loaded.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { commandLine } from '../../runs/plan/repeat.ts'
 import { fuzzJson } from '../../runs/report/json/fuzz-json.ts'
@@ -24,14 +24,16 @@ import { askFuzz, fuzzOptions } from '../ask-fuzz.ts'
 import type { FuzzOptions } from '../ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
+import { fuzzActivity } from '../fuzz-activity.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../fuzz-budget.ts'
+import { delayOptimizer } from '../late-optimizer.ts'
 import { DUE_FLAG, FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
 import { duration, wholeNumber } from '../option-values.ts'
 import { SERVICE } from '../service-flag.ts'
 import { TRUST } from '../trust.ts'
 import { DOCS } from '../docs.ts'
 import { styleOf, writePage } from '../paint.ts'
-import { liveCampaign } from '../progress.ts'
+import { liveCampaign, startProgress } from '../progress.ts'
 import { skippedText, withTokens } from '../with-tokens.ts'
 
 /** The input for the report: the result, the stories of its counterexamples, and the plans of failed runs. */
@@ -100,30 +102,33 @@ export const command = defineCommand<FuzzOptions>({
       .option('--json', 'print the result as JSON')
   },
   async run(names, options, io) {
-    const asked = await askFuzz(names, options)
+    const progress = startProgress(io)
+    progress.follow(() => ({ phase: ['loading', ...names].join(' ') }))
+    const asked = await askFuzz(names, options).finally(progress.clear)
     const { everyLock } = asked
     const { able: locks, skipped } = withTokens(asked.locks, { everyLock, ...asked.request })
     const style = styleOf(io)
-    const { signal, show, clear, exitCode } = await liveCampaign(io)
+    const { signal, follow, noteShare, clear, exitCode } = liveCampaign(io, progress)
     const isTable = locks.length > 1 && options.json !== true
-    const request: FuzzRequest = { ...asked.request, signal }
+    const request: FuzzRequest = {
+      ...asked.request,
+      signal,
+      progress: ({ share }) => noteShare(share),
+    }
     const { html } = options
     const index =
       html === undefined ? undefined : await (await import('../campaign-index.ts')).openIndex(html)
     const finished = (result: FuzzResult): void => {
-      clear()
       if (isTable) writePage(fuzzLine(result, style), io)
     }
-    let results: readonly FuzzResult[]
-    try {
-      results = await fuzzEach(locks, request, {
-        finished,
-        progress: ({ name }, progress) => show(name, progress),
-        notice: (text) => io.err(`locksim: ${printable(text)}\n`),
-      })
-    } finally {
-      clear()
-    }
+    if (request.until === 'found' && locks.length === 1 && locks.every(isTrusted)) delayOptimizer()
+    let results = await fuzzEach(locks, request, {
+      isBrief: [options.full, options.json, html, request.folder].every((one) => one === undefined),
+      begun: (lock, status) => follow(() => fuzzActivity(lock, status(), request)),
+      finished,
+      notice: (text) => io.err(`locksim: ${printable(text)}\n`),
+    }).finally(clear)
+    follow(() => ({ phase: 'writing the report' }))
     const words = ['--runs', String(request.runs), '--seed', String(request.seed)]
     // With a time limit, each lock has its own number of runs.
     const again =

@@ -13,7 +13,7 @@ import { writeJson } from '../io.ts'
 import { askFencing, FENCING_FLAG, SET_FLAG, TTL_FLAG } from '../lock-flags.ts'
 import { duration } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
-import { whileShowing } from '../progress.ts'
+import { startProgress } from '../progress.ts'
 import { askService, SERVICE } from '../service-flag.ts'
 
 interface LimitOptions {
@@ -82,7 +82,9 @@ export const command = defineCommand<LimitOptions>({
       settings: options.set,
       ...askService(options.service),
     }
-    const answer = await whileShowing('searching', io, () => askLimit(task))
+    const { follow, clear } = startProgress(io)
+    follow(() => ({ phase: 'searching' }))
+    const answer = await askLimit(task).finally(clear)
     if (options.json === true) writeJson(limitJson(answer), io)
     else writePage(limitText(limitWords(answer), answer.warnings, styleOf(io)), io)
     return pauseExitCode(answer)

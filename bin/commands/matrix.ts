@@ -109,8 +109,9 @@ export const command = defineCommand<MatrixOptions>({
       style,
     )
     if (isTable) writePage(`${table.head}\n`, io)
-    const { signal, show, clear, exitCode } = await liveCampaign(io)
+    const { signal, showShare, clear, exitCode } = liveCampaign(io)
     const what = locks.length === 1 ? (lock?.name ?? '') : `${locks.length} locks`
+    showShare(what, 0)
     const rows = await runMatrix({
       algorithms: locks,
       faultClasses: classes,
@@ -120,10 +121,9 @@ export const command = defineCommand<MatrixOptions>({
       overrides,
       recordedSeeds,
       row(row) {
-        clear()
         if (isTable) writePage(matrixLine(row, table), io)
       },
-      progress: (share) => show(what, { share }),
+      progress: (share) => showShare(what, share),
       signal,
     })
     clear()

@@ -52,9 +52,9 @@ const realLines = ({ file, lock, problem, next }: NewRealLock, io: Io): readonly
 /** `--ci`: returns the exit code. */
 const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<number> => {
   const { createCi } = await import('../../runs/new/create-ci.ts')
-  const { signal, show, clear, exitCode } = await liveCampaign(io)
+  const { signal, follow, clear, exitCode } = liveCampaign(io)
   const { dir: folder = CI_FOLDER, service, json = false } = options
-  show(lock, { share: 0 })
+  follow(() => ({ subject: lock, phase: 'recording its verdicts' }))
   const request = { lock, folder, signal, workers: 1, ...askService(service) }
   const { recorded, workflow, next } = await createCi(request).finally(clear)
   const [checked] = recorded.locks

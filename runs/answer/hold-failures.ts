@@ -6,7 +6,7 @@ import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../run/outcome.ts'
-import { run } from '../run/run-plan.ts'
+import { runOrRecall } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { waitsInVain } from '../shrink/unrecoverable.ts'
 import { diagnose } from './diagnose.ts'
@@ -69,8 +69,7 @@ export const failuresIn = (
 export const runForFailures = (algorithm: AnyAlgorithm, plan: Plan, asked?: GuaranteeName) => {
   const wanted = answeringGuarantees(algorithm, asked).flatMap((one) => [one, explainedBy(one)])
   const checkers = checkersOf(algorithm).filter(({ guarantee }) => wanted.includes(guarantee))
-  const facts: FactEvent[] = []
-  const result = run(plan, { algorithm, checkers, fact: (event) => facts.push(event) })
+  const { result, facts } = runOrRecall(plan, { algorithm, checkers })
   return { failures: failuresIn(result, facts, asked), events: result.events }
 }
 
@@ -95,7 +94,7 @@ export const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly Gua
     .map(({ guarantee }) => guarantee)
 
 /** Failures that look like the same defect and are examined. Most of those that need a limit as well are like their neighbours. */
-const EXAMINED_MAX = 6
+export const EXAMINED_MAX = 6
 
 /** The first of these failures for each guarantee and ending, with the name that it has after reducing its plan. */
 export const firstOfEachEnding = <One extends HoldFailure>(

@@ -7,7 +7,7 @@ import type { FactEvent } from '#sim'
 import { InputError } from '../plan/errors.ts'
 import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../run/outcome.ts'
-import { run } from '../run/run-plan.ts'
+import { runOrRecall } from '../run/recall.ts'
 import type { RunOptions } from '../run/run-plan.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { waitsInVain } from '../shrink/unrecoverable.ts'
@@ -32,12 +32,11 @@ interface Observed {
 
 /** Runs a plan with the checkers that are needed for its ending. */
 export const observe = ({ guarantee, ...options }: Examined, plan: Plan): Observed => {
-  const facts: FactEvent[] = []
   const checkers = checkersOf(options.algorithm).filter((checker) =>
     [guarantee, explainedBy(guarantee)].includes(checker.guarantee),
   )
   try {
-    const result = run(plan, { ...options, checkers, fact: (event) => facts.push(event) })
+    const { result, facts } = runOrRecall(plan, { ...options, checkers })
     const { landed, verdicts } = result
     if (waitsInVain(plan, landed)) return { landed, facts }
     const verdict = verdicts.find((one) => one.guarantee === guarantee)?.verdict
@@ -45,7 +44,7 @@ export const observe = ({ guarantee, ...options }: Examined, plan: Plan): Observ
     return { verdict, ending, landed, facts }
   } catch (error) {
     if (error instanceof SimulationError || error instanceof InputError)
-      return { landed: [], facts }
+      return { landed: [], facts: [] }
     throw error
   }
 }

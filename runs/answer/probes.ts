@@ -13,6 +13,7 @@ import { declaredDue } from '../plan/due.ts'
 import { currentHost } from '../plan/host.ts'
 import type { Plan } from '../plan/plan.ts'
 import { statedFor } from '../plan/service-options.ts'
+import { withRecall } from '../run/recall.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { planScenario } from '../scenarios/index.ts'
 import { isDefect } from './endings.ts'
@@ -117,4 +118,6 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
 
 /** Runs the probes that the kinds of faults allow. They do not depend on the seed of the campaign. */
 export const probe = (algorithm: AnyAlgorithm, options: ProbeOptions): Probed =>
-  isLock(algorithm) ? currentHost().guarded(() => probeLock(algorithm, options)) : NOT_PROBED
+  isLock(algorithm)
+    ? currentHost().guarded(() => withRecall(algorithm, () => probeLock(algorithm, options)))
+    : NOT_PROBED

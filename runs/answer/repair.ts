@@ -184,6 +184,17 @@ const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
   missed: [],
 }
 
+const sourcesFor = ({ name }: Ending): readonly Candidates[] => CANDIDATES[name] ?? [settings]
+
+/** Whether the simulator can try any repair for the ending of this plan. */
+export const canTryRepair = (
+  { algorithm: lock, guarantee }: Examined,
+  plan: Plan,
+  ending: Ending,
+): boolean =>
+  isLock(lock) &&
+  sourcesFor(ending).some((source) => source({ lock, plan, ending, guarantee }).length > 0)
+
 /** Similar plans for a change of the surroundings. */
 const SIMILAR = { near: 7, far: 0 }
 /** For the answer on a single run, which people wait for. These differ only in the moments of their faults. */
@@ -286,7 +297,7 @@ export const repairOf = (
   if (ofSharing !== undefined) return ofSharing
   const failed = { lock, plan, ending, guarantee: examined.guarantee }
   const similar = isQuick ? FEW_SIMILAR : SIMILAR
-  for (const source of CANDIDATES[ending.name] ?? [settings]) {
+  for (const source of sourcesFor(ending)) {
     const candidates = source(failed)
     if (candidates.length === 0 || (source === settings && isQuick)) continue
     const failing = failingLike(

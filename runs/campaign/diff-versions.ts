@@ -30,6 +30,8 @@ interface DiffProgress {
   readonly runs: number
   /** The finished share, by runs or by time, whichever is more. */
   readonly share: number
+  /** False once the runs have ended, and their failures are examined. */
+  readonly isSearching: boolean
 }
 
 /** The request for a comparison. Without a time limit, the same request gives the same result. */
@@ -96,6 +98,7 @@ class DiffState {
   readonly sums = { before: emptySum(), after: emptySum() }
   readonly suspects: Suspect[] = []
   runs = 0
+  isSearching = true
   stopped: DiffResult['stopped'] = 'runs'
   private readonly beganMs = performance.now()
   private readonly request: DiffRequest
@@ -134,7 +137,11 @@ class DiffState {
     const { runs: of, timeMs = Infinity, progress } = this.request
     const bySearch = (this.runs / of) * SEARCH_SHARE
     const byTime = 1 - (this.leftMs ?? timeMs) / timeMs
-    progress?.({ runs: this.runs, share: Math.min(0.99, Math.max(bySearch, byTime || 0)) })
+    progress?.({
+      runs: this.runs,
+      isSearching: this.isSearching,
+      share: Math.min(0.99, Math.max(bySearch, byTime || 0)),
+    })
   }
 }
 
@@ -195,6 +202,8 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
       (part) => comparisonOf(workers, versions, { ...options, ...part }),
       { lanes: workers.lanes, isOver: () => state.isSearchOver(), taken: state.take.bind(state) },
     )
+    state.isSearching = false
+    state.report()
     // Some explanations take long, so they are given up.
     signal?.addEventListener('abort', close)
     const probedIn = async (side: Side) => {

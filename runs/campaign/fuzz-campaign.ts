@@ -15,14 +15,19 @@ import { checkersOf } from '../run/outcome.ts'
 import { auditDeterminism } from '../sandbox/threads/audit.ts'
 import type { PlansPool } from '../sandbox/threads/plans-pool.ts'
 import { takeLoadedThread } from '../sandbox/threads/rehearse.ts'
+import { briefResult } from './brief-answer.ts'
+import type { Explain } from './brief-answer.ts'
 import { watchCode } from './code.ts'
 import type { WatchedCode } from './code.ts'
-import { until } from './deadline.ts'
+import { expire, until } from './deadline.ts'
 import { openFolder } from './fuzz-folder.ts'
 import type { Notice } from './fuzz-folder.ts'
-import type { FuzzProgress, FuzzRequest, FuzzResult } from './fuzz-request.ts'
+import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
 import { sourceOf } from './campaign-options.ts'
 import { FuzzState } from './fuzz-state.ts'
+import type { ShrunkViolation } from './fuzz-state.ts'
+import { StatusBoard } from './fuzz-status.ts'
+import type { FuzzStatus } from './fuzz-status.ts'
 import type { Journal } from './journal.ts'
 import {
   counterexampleOfRun,
@@ -58,26 +63,30 @@ const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
 /** Where and how long a campaign runs. */
 interface Resources {
   readonly workers: Workers
-  /** For a campaign that ends with the first violation: starting threads takes longer than its first runs. */
+  /** For a campaign that may end early: starting threads takes longer than its first runs. */
   readonly nearby: Workers
   readonly limits: TimeLimits
   readonly code: WatchedCode
   readonly journal: Journal | undefined
+  readonly board: StatusBoard
 }
 
-const campaign = async (
+/** Makes the random runs. Returns the workers for what follows them. */
+const makeRuns = async (
   state: FuzzState,
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  { workers, nearby, limits, code, journal }: Resources,
-): Promise<FuzzResult> => {
+  { workers, nearby, limits, code, journal, board }: Resources,
+): Promise<Workers> => {
   const { runs, signal: interrupt } = request
   const report = (): void => request.progress?.(state.progress)
   const sumOf = async (part: RunRange, by: Workers): Promise<CampaignSum> => {
+    const progress = board.beginPart()
     const known = journal?.known(part)
-    if (known !== undefined) return known
+    // The sum of a whole part does not say at which run a campaign would have ended.
+    if (known !== undefined && (state.isShort || !state.endsWith(known))) return known
     const { source, wanted } = state
-    const limited = by.within({ deadline: limits.runs, interrupt })
+    const limited = by.within({ deadline: limits.runs, interrupt, progress })
     const sum = await sumOfPart(limited, algorithm, { ...part, ...wanted, source })
     const isFinal = isWhole(sum, part) || sum.lost >= LOST_MAX
     if (isFinal && journal !== undefined && (await code.edited()).length === 0)
@@ -90,30 +99,62 @@ const campaign = async (
       isOver: () => state.isOver(),
       taken(sum, part) {
         state.take(sum, part)
+        board.endPart()
+        // Other threads may have begun later parts.
+        if (state.isFinal) expire(limits.runs)
         report()
       },
     })
-  const { isShort } = state
-  const begun = isShort ? Math.min(runs, PART_RUNS) : 0
+  const { isShort, mayEndEarly } = state
+  const begun = mayEndEarly ? Math.min(runs, PART_RUNS) : 0
   try {
     report()
-    if (isShort) await runAll(partsOf({ from: 0, to: begun }, { isShort }), nearby)
+    if (mayEndEarly) await runAll(partsOf({ from: 0, to: begun }, { isShort }), nearby)
     await runAll(partsOf({ from: begun, to: runs }), workers)
   } finally {
     journal?.close()
   }
+  return isShort || (mayEndEarly && state.progress.runs <= begun) ? nearby : workers
+}
+
+const campaign = async (
+  state: FuzzState,
+  algorithm: AnyAlgorithm,
+  request: FuzzRequest,
+  resources: Resources,
+  isBrief: boolean,
+): Promise<FuzzResult> => {
+  const { board, limits } = resources
+  board.phase = 'runs'
+  const workers = await makeRuns(state, algorithm, request, resources)
   const { probes, shrinking } = limits.afterRuns()
   const { probing } = state
   if (probing !== undefined) {
-    const limited = workers.within({ deadline: probes, interrupt })
+    board.phase = 'probes'
+    const limited = workers.within({ deadline: probes, interrupt: request.signal })
     state.probed = await probedBy(limited, algorithm, probing)
   }
-  const shrinkers = (isShort ? nearby : workers).within({ deadline: shrinking })
-  const explained = state.violations().map(async (violation) => ({
-    violation,
-    ...(await counterexampleOfRun(shrinkers, algorithm, violation)),
-  }))
-  return state.result(await Promise.all(explained))
+  const explain: Explain = async (violations) => {
+    board.expectShrinking(violations.length)
+    const made: ShrunkViolation[] = []
+    const shrink = (violation: Violation) =>
+      board.followShrinking((progress) =>
+        counterexampleOfRun(
+          workers.within({ deadline: shrinking, progress }),
+          algorithm,
+          violation,
+        ),
+      )
+    await inOrder(violations, shrink, {
+      lanes: workers.lanes,
+      isOver: () => false,
+      taken: (explained, violation) => made.push({ violation, ...explained }),
+    })
+    return made
+  }
+  return isBrief
+    ? briefResult(algorithm, state, explain)
+    : state.result(await explain(state.violations()))
 }
 
 /** The number of plans that the audit repeats during the campaign. */
@@ -147,8 +188,10 @@ const auditedCampaign = async (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
   { workers, ...files }: Pick<Resources, 'workers' | 'code' | 'journal'>,
+  { begun, isBrief = false }: Watcher,
 ): Promise<FuzzResult> => {
   const state = new FuzzState(algorithm, request)
+  const board = new StatusBoard(state)
   const limits = startTimeLimits(request)
   try {
     const isSuspect = isReachable(algorithm) && !isTrusted(algorithm)
@@ -158,9 +201,11 @@ const auditedCampaign = async (
     const nearby = isTrusted(algorithm) ? thisThread : guarded
     const isOneThread = loaded !== undefined && threadCountOf(request) === 1
     // The audit needs a module that has made no other runs.
-    if (isOneThread || (loaded !== undefined && state.isShort)) await audit
-    const resources = { ...files, limits, nearby, workers: isOneThread ? nearby : workers }
-    const run = campaign(state, algorithm, request, resources)
+    if (isOneThread || (loaded !== undefined && state.mayEndEarly)) board.phase = 'audit'
+    begun?.(algorithm, () => board.now())
+    if (board.phase === 'audit') await audit
+    const resources = { ...files, board, limits, nearby, workers: isOneThread ? nearby : workers }
+    const run = campaign(state, algorithm, request, resources, isBrief)
     const [result, nondeterminism] = await Promise.all([run, audit])
     const isKnown = nondeterminism.length > 0 && result.stopped !== 'mishaps'
     return isKnown ? { ...result, nondeterminism } : result
@@ -169,11 +214,14 @@ const auditedCampaign = async (
   }
 }
 
-/** Callbacks for campaigns of several locks. */
+/** What the command adds to a request. */
 export interface Watcher {
+  /** Whether the results are only for a brief report, which needs few counterexamples. */
+  readonly isBrief?: boolean
+  /** Called when a lock begins, with a function that can be called at any time. */
+  readonly begun?: (algorithm: AnyAlgorithm, status: () => FuzzStatus) => void
   /** Called when a lock is finished. */
   readonly finished?: (result: FuzzResult) => void
-  readonly progress?: (algorithm: AnyAlgorithm, progress: FuzzProgress) => void
   /** Called if the code of a lock has changed since or during its campaign. */
   readonly notice?: Notice
 }
@@ -201,15 +249,8 @@ export const fuzzEach = async (
   try {
     for (const [algorithm, code] of codes) {
       if (request.signal?.aborted === true) break
-      const watched: FuzzRequest = {
-        ...request,
-        progress(progress) {
-          request.progress?.(progress)
-          watcher.progress?.(algorithm, progress)
-        },
-      }
       const journal = folder?.journalOf(algorithm)
-      const audited = await auditedCampaign(algorithm, watched, { workers, code, journal })
+      const audited = await auditedCampaign(algorithm, request, { workers, code, journal }, watcher)
       const result = { ...audited, edited: await code.edited() }
       if (result.edited.length > 0) {
         folder?.forget(algorithm)

@@ -65,6 +65,8 @@ export interface ViolatedGuarantee {
   readonly plan: Plan
   /** The counterexample that it was shrunk to. */
   readonly counterexample: Counterexample
+  /** Set if it was shrunk only far enough to try the repair. Only the brief report of the command asks for that. */
+  readonly isRough?: true
   /** The file of the counterexample, if a folder was given. */
   readonly file?: string
   /** The file that shows it as a page, if one was written. */

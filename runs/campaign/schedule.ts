@@ -1,13 +1,13 @@
 /** The scheduler: distributes work to workers, takes the results in order, and continues without runs that crash their worker. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
 import { NOT_PROBED, probe } from '../answer/probes.ts'
 import type { Probed, ProbeOptions } from '../answer/probes.ts'
 import { LIMITS } from '../answer/endings.ts'
 import { planOfRun, runCampaign } from '../explore/campaign.ts'
 import type { PlanSource, RunRange } from '../explore/campaign.ts'
 import { runNaming } from '../explore/name-failures.ts'
+import type { Naming } from '../explore/name-failures.ts'
 import { explainedOf, violationText } from '../explore/smallest.ts'
 import type { Explained, Unrepeatable, Violation } from '../explore/smallest.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
@@ -52,8 +52,8 @@ export const inOrder = async <Item, Answer>(
 /** Some runs of a campaign, as they are sent to a worker. */
 export type Part = RunRange & {
   readonly source: PlanSource
-  /** If given, failures are named by how the hold ended. `asked` is the guarantee that the user named, if any. */
-  readonly naming?: { readonly asked?: GuaranteeName | undefined }
+  /** If given, failures are named by how the hold ended. */
+  readonly naming?: Naming
 }
 
 /** Runs a part of a campaign. */
@@ -63,7 +63,7 @@ export const partJob: Job<Part, CampaignSum> = {
   work: (algorithm, { source, naming, ...runs }) =>
     naming === undefined
       ? runCampaign(algorithm, source, runs)
-      : runNaming(algorithm, source, runs, naming.asked),
+      : runNaming(algorithm, source, runs, naming),
 }
 
 /** Looks for the limits of a lock. */

@@ -3,6 +3,8 @@
 import { setImmediate } from 'node:timers/promises'
 import type { AnyAlgorithm } from '#algorithms'
 import { isReachable, isTrusted, referenceOf } from '../plan/loaded.ts'
+import { withProgress } from '../run/job-progress.ts'
+import type { JobProgress } from '../run/job-progress.ts'
 import { lockOf } from '../sandbox/threads/load-in-thread.ts'
 import { openPool } from '../sandbox/threads/pool.ts'
 import type { TaskEnd, GuardedPool, TaskEntry } from '../sandbox/threads/pool.ts'
@@ -18,12 +20,13 @@ export interface Job<Input, Answer> {
   readonly work: (algorithm: AnyAlgorithm, input: Input, others: readonly AnyAlgorithm[]) => Answer
 }
 
-/** What ends jobs early. */
-interface JobLimits {
+/** What ends jobs early, and where they report their progress. */
+interface JobControls {
   /** From then on, their searches end with what they have found. */
   readonly deadline?: Deadline
   /** Once it is aborted, a job that hangs soon ends with a mishap of the kind `closed`. */
   readonly interrupt?: AbortSignal | undefined
+  readonly progress?: JobProgress
 }
 
 /** Runs jobs, one after the other or several at once. */
@@ -36,17 +39,19 @@ export interface Workers {
     input: Input,
     others?: readonly AnyAlgorithm[],
   ): Promise<TaskEnd<Answer>>
-  /** The same workers, with these limits for their jobs. */
-  within(limits: JobLimits): Workers
+  /** The same workers, with these controls for their jobs. */
+  within(controls: JobControls): Workers
   /** Ends running jobs with an error of the kind `closed`. */
   close(): Promise<void>
 }
 
-const here = ({ deadline }: JobLimits): Workers => ({
+const here = ({ deadline, progress }: JobControls): Workers => ({
   lanes: 1,
   within: here,
   async run({ work }, algorithm, input, others = []) {
-    const answer = until(deadline, () => work(algorithm, input, others))
+    const answer = until(deadline, () =>
+      withProgress(progress, () => work(algorithm, input, others)),
+    )
     // Lets the event loop run, so that signals can arrive.
     await setImmediate()
     return { answer }
@@ -65,6 +70,7 @@ interface SentJob {
   readonly references: readonly string[]
   readonly input: unknown
   readonly deadline?: Deadline | undefined
+  readonly progress?: JobProgress | undefined
 }
 
 /** Runs a job in a thread, which loads the locks again. */
@@ -74,12 +80,16 @@ export const runSentJob = async ({
   references,
   input,
   deadline,
+  progress,
 }: SentJob): Promise<unknown> => {
   const jobs = (await import(module)) as Readonly<Record<string, Job<unknown, unknown>>>
   const locks: AnyAlgorithm[] = []
   for (const reference of references) locks.push((await lockOf(reference)).lock)
   const [lock, ...others] = locks
-  return lock && until(deadline, () => jobs[name]?.work(lock, input, others))
+  return (
+    lock &&
+    until(deadline, () => withProgress(progress, () => jobs[name]?.work(lock, input, others)))
+  )
 }
 
 const ENTRY: TaskEntry = { filename: new URL(import.meta.url), name: 'runSentJob' }
@@ -91,7 +101,7 @@ interface JobThreads {
   close(): Promise<void>
 }
 
-const inThreads = (threads: JobThreads, limits: JobLimits = {}): Workers => ({
+const inThreads = (threads: JobThreads, controls: JobControls = {}): Workers => ({
   lanes: threads.lanes,
   within: (other) => inThreads(threads, other),
   run<Input, Answer>(
@@ -102,10 +112,10 @@ const inThreads = (threads: JobThreads, limits: JobLimits = {}): Workers => ({
   ) {
     const locks = [algorithm, ...others]
     // Other threads cannot load a lock that is in no file.
-    if (!locks.every(isReachable)) return here(limits).run(job, algorithm, input, others)
+    if (!locks.every(isReachable)) return here(controls).run(job, algorithm, input, others)
     const { module, name } = job
-    const { deadline, interrupt } = limits
-    const sent = { module, name, references: locks.map(referenceOf), input, deadline }
+    const { deadline, interrupt, progress } = controls
+    const sent = { module, name, references: locks.map(referenceOf), input, deadline, progress }
     return threads.pool().run(sent, interrupt) as Promise<TaskEnd<Answer>>
   },
   close: () => threads.close(),

@@ -1,6 +1,7 @@
 /** A campaign: many runs of one lock, added up. Each plan is drawn from its run number, so a campaign can be run in parts. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { guaranteeNames } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import { LocksimBug, seedOfRun, SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
@@ -10,6 +11,7 @@ import { currentHost } from '../plan/host.ts'
 import { isTrusted } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { beginRun } from '../run/heartbeat.ts'
+import { reportProgress } from '../run/job-progress.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
@@ -107,12 +109,22 @@ const runAgain = (algorithm: AnyAlgorithm, sum: CampaignSum, done: readonly Done
   }
 }
 
+const reportSum = ({ runs, brokenOff, guarantees }: CampaignSum): void => {
+  const bitOf = (name: GuaranteeName, bit: number) =>
+    guarantees[name]?.first === undefined ? 0 : 1 << bit
+  reportProgress('runs', runs + brokenOff)
+  reportProgress(
+    'violated',
+    guaranteeNames.reduce((bits, name, bit) => bits | bitOf(name, bit), 0),
+  )
+}
+
 const runPart = (
   algorithm: AnyAlgorithm,
   source: PlanSource,
   part: RunRange,
   begun: (run: number) => void,
-  ended: Ended | undefined,
+  { ended, isOver }: { readonly ended: Ended | undefined; readonly isOver: () => boolean },
 ): CampaignSum => {
   const sum = emptySum()
   const plans = plansOf(algorithm, source, part)
@@ -128,7 +140,7 @@ const runPart = (
     for (const [index, plan] of plans.entries()) {
       const number = from + index
       if (skip.includes(number)) continue
-      if (number >= neededUntil && isTimeUp()) break
+      if (isOver() || (number >= neededUntil && isTimeUp())) break
       begun(number)
       try {
         const facts: FactEvent[] = []
@@ -138,6 +150,7 @@ const runPart = (
           ...(ended && { fact: (event: FactEvent) => facts.push(event) }),
         })
         addRun(sum, number, plan, result)
+        reportSum(sum)
         ended?.(number, result, facts)
         done.push({ number, plan, hash: result.hash })
       } catch (error) {
@@ -155,7 +168,7 @@ type Ended = (run: number, result: RunResult, facts: readonly FactEvent[]) => vo
 
 /**
  * Runs a part of a campaign in this thread. If the lock's own code fails in a run, the others continue. `begun`
- * receives the number of each run before it begins. When the time is up, the remaining runs are left out.
+ * receives the number of each run before it begins. When the time is up or `isOver` says so, the remaining runs are left out.
  */
 export const runCampaign = (
   algorithm: AnyAlgorithm,
@@ -163,10 +176,11 @@ export const runCampaign = (
   runs: RunRange,
   begun: (run: number) => void = beginRun,
   ended?: Ended,
+  isOver = (): boolean => false,
 ): CampaignSum => {
   const sum = emptySum()
   for (const part of partsOf(runs)) {
-    addSum(sum, runPart(algorithm, source, { ...runs, ...part }, begun, ended))
+    addSum(sum, runPart(algorithm, source, { ...runs, ...part }, begun, { ended, isOver }))
     if (sum.skip !== undefined) break
   }
   return sum

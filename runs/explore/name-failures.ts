@@ -3,10 +3,17 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
-import { failuresIn, firstOfEachEnding } from '../answer/hold-failures.ts'
+import { isDefect } from '../answer/endings.ts'
+import {
+  confirmedFailure,
+  EXAMINED_MAX,
+  failuresIn,
+  firstOfEachEnding,
+} from '../answer/hold-failures.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
 import { currentHost } from '../plan/host.ts'
 import { beginRun } from '../run/heartbeat.ts'
+import { withRecall } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { runCampaign } from './campaign.ts'
 import type { PlanSource, RunRange } from './campaign.ts'
@@ -33,7 +40,9 @@ export const addFailures = (
   begun: (run: number) => void,
 ): void => {
   const named = currentHost().guarded(() =>
-    firstOfEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
+    withRecall(algorithm, () =>
+      firstOfEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
+    ),
   )
   addEndings(
     sum,
@@ -48,18 +57,44 @@ export const addFailures = (
   )
 }
 
-/** Runs a part of a campaign, and names its failures. `asked` is the guarantee that the user named, if any. */
+/** Whether a part that ends with this failure reports it as a defect. `addFailures` examines only the smallest of those that look alike. */
+const showsDefect = (
+  algorithm: AnyAlgorithm,
+  failure: RunFailure,
+  all: readonly RunFailure[],
+): boolean => {
+  const { guarantee, ending } = failure
+  if (!isDefect(ending)) return false
+  const alike = all.filter((one) => one.guarantee === guarantee && one.ending === ending)
+  if (alike.sort(bySize).indexOf(failure) >= EXAMINED_MAX) return false
+  return isDefect(confirmedFailure(algorithm, failure)?.ending)
+}
+
+/** How failures are named. */
+export interface Naming {
+  /** The guarantee that the user named, if any. */
+  readonly asked?: GuaranteeName | undefined
+  /** Whether the first run with a defect is the last one. */
+  readonly endsAtDefect?: boolean
+}
+
+/** Runs a part of a campaign, and names its failures. */
 export const runNaming = (
   algorithm: AnyAlgorithm,
   source: PlanSource,
   runs: RunRange,
-  asked: GuaranteeName | undefined,
+  { asked, endsAtDefect = false }: Naming = {},
   begun: (run: number) => void = beginRun,
-): CampaignSum => {
-  const failures: RunFailure[] = []
-  const sum = runCampaign(algorithm, source, runs, begun, (run, result, facts) => {
-    failures.push(...failuresOfRun(run, result, facts, asked))
+): CampaignSum =>
+  withRecall(algorithm, () => {
+    const failures: RunFailure[] = []
+    let isOver = false
+    const ended = (run: number, result: RunResult, facts: readonly FactEvent[]): void => {
+      const ofRun = failuresOfRun(run, result, facts, asked)
+      failures.push(...ofRun)
+      isOver = endsAtDefect && ofRun.some((one) => showsDefect(algorithm, one, failures))
+    }
+    const sum = runCampaign(algorithm, source, runs, begun, ended, () => isOver)
+    addFailures(sum, algorithm, failures, begun)
+    return sum
   })
-  addFailures(sum, algorithm, failures, begun)
-  return sum
-}

@@ -4,10 +4,12 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { diagnose } from '../answer/diagnose.ts'
-import { isDefect } from '../answer/endings.ts'
+import { isDefect, namedRepair } from '../answer/endings.ts'
 import type { Ending, EndingName, Repair } from '../answer/endings.ts'
 import { HARMFUL } from '../answer/hold-failures.ts'
-import { repairOf } from '../answer/repair.ts'
+import { endsLike, observe } from '../answer/observe-run.ts'
+import type { Examined } from '../answer/observe-run.ts'
+import { canTryRepair, repairOf } from '../answer/repair.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
 import { InputError } from '../plan/errors.ts'
@@ -15,10 +17,13 @@ import { currentHost } from '../plan/host.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { beginRun } from '../run/heartbeat.ts'
+import { reportProgress } from '../run/job-progress.ts'
+import { withRecall } from '../run/recall.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
-import { breaks, shrink } from '../shrink/shrink-plan.ts'
-import type { Fails } from '../shrink/shrink-plan.ts'
+import { failsAsSoonAs } from '../shrink/short-tries.ts'
+import { breaks, shrink, shrinkRoughly } from '../shrink/shrink-plan.ts'
+import type { Fails, ShrinkOptions } from '../shrink/shrink-plan.ts'
 import { planOfRun } from './campaign.ts'
 import type { PlanSource } from './campaign.ts'
 import { STATEFUL_CAUSE } from './rerun-check.ts'
@@ -36,6 +41,8 @@ export interface Violation {
   readonly asked?: GuaranteeName | undefined
   /** Do not shrink the plan: a smaller one has hung or crashed a thread. */
   readonly asDrawn?: boolean
+  /** If it is a limit, only its name and its repair are wanted. */
+  readonly mayBeRough?: boolean
 }
 
 /** The plan of such a run. */
@@ -62,6 +69,8 @@ export interface Explained {
   readonly ending?: Ending
   /** Given only for counterexamples that are part of the answer. */
   readonly repair?: Repair
+  /** Set if its plan was shrunk only far enough to try the repair. */
+  readonly isRough?: true
 }
 
 /** Settings that the user asked for are not shrunk away. */
@@ -70,24 +79,38 @@ const askedFor = ({ parameters, fencing }: PlanSource): readonly (keyof Plan)[] 
   ...(fencing === undefined ? [] : (['store'] as const)),
 ]
 
-const shrunkViolation = (
-  algorithm: AnyAlgorithm,
-  violation: Violation,
-  begun: (run: number) => void,
-): Explained => {
-  const { source, run = 0, guarantee, asDrawn = false } = violation
+/** A violation, with all that is needed to shrink it. */
+interface Shrinking {
+  readonly violation: Violation
+  readonly examined: Examined
+  readonly drawn: Plan
+  /** Whether a weaker plan may be tried. */
+  readonly isAllowed: Fails
+  readonly options: ShrinkOptions
+}
+
+/** Receives the number of the run before each try. */
+type Begun = (run: number) => void
+
+const beginShrinking = (algorithm: AnyAlgorithm, violation: Violation, begun: Begun): Shrinking => {
+  const { source, run = 0, guarantee } = violation
+  begun(run)
   const drawn = planOfViolation(algorithm, violation)
   const kinds = ('faults' in source ? source.faults : undefined) ?? usualKindsOf(algorithm)
-  const isAllowed: Fails = ({ faults, workload }) => {
+  const failsSoon = failsAsSoonAs(algorithm, guarantee, drawn)
+  const isAllowed: Fails = (plan) => {
     begun(run)
+    const keepsDue = source.due === undefined || plan.workload.due !== undefined
     // Shrinking replaces faults with calmer kinds, which may be kinds that the user did not ask for.
-    const keepsDue = source.due === undefined || workload.due !== undefined
-    return keepsDue && faults.every(({ kind }) => kinds.includes(kind))
+    return keepsDue && plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
   }
-  const options = { keep: askedFor(source), ...(asDrawn ? { triesMax: 0 } : {}) }
-  const examined = { algorithm, guarantee }
-  const diagnosis =
-    violation.ending === undefined || asDrawn ? undefined : diagnose(examined, drawn)
+  const options = { keep: askedFor(source) }
+  return { violation, examined: { algorithm, guarantee }, drawn, isAllowed, options }
+}
+
+const shrinkFully = ({ violation, examined, drawn, isAllowed, options }: Shrinking): Explained => {
+  const { algorithm, guarantee } = examined
+  const diagnosis = violation.ending && diagnose(examined, drawn)
   if (diagnosis !== undefined) {
     const { ending, ...shrunk } = shrinkEnding(examined, diagnosis, isAllowed, options)
     return {
@@ -100,41 +123,76 @@ const shrunkViolation = (
   return { counterexample: counterexampleOf({ ...examined, ...shrunk }) }
 }
 
-/** Shrinks the plan of a run while it still violates the guarantee. `begun` receives the run before each try. */
-export const smallestOf = (
-  algorithm: AnyAlgorithm,
-  violation: Violation,
-  begun: (run: number) => void = beginRun,
-): Explained | Unrepeatable => {
-  try {
-    return currentHost().guarded(() => shrunkViolation(algorithm, violation, begun))
-  } catch (error) {
-    if (!(error instanceof InputError || error instanceof SimulationError)) throw error
-    // Both plans violated the guarantee before, so the plan is not the reason.
-    const what = `${violationText(algorithm, violation)}, but not every time the same plan was run`
-    return { unrepeatable: `${what}\n${STATEFUL_CAUSE}` }
-  }
+const tryRepair = (examined: Examined, plan: Plan, ending: Ending): Repair => {
+  reportProgress('isTryingFix', 1)
+  const repair = repairOf(examined, plan, ending)
+  reportProgress('isTryingFix', 0)
+  return repair
 }
 
-/** The same with the ending of the smallest plan, and with its repair. */
-export const explainedOf = (
-  algorithm: AnyAlgorithm,
-  violation: Violation,
-  begun: (run: number) => void = beginRun,
-): Explained | Unrepeatable => {
-  const made = smallestOf(algorithm, violation, begun)
-  const { guarantee, asked, asDrawn } = violation
-  if ('unrepeatable' in made || asDrawn === true) return made
-  const { counterexample } = made
+const explainFully = (shrinking: Shrinking): Explained => {
+  const { examined, violation } = shrinking
+  const { guarantee, asked } = violation
+  const { counterexample, ending: kept } = shrinkFully(shrinking)
   const plan = parsePlan(counterexample.plan)
-  const examined = { algorithm, guarantee }
-  return currentHost().guarded(() => {
-    const ending = made.ending ?? diagnose(examined, plan)?.ending
-    if (ending === undefined) return { counterexample }
-    if (made.ending !== undefined || guarantee === asked || HARMFUL.includes(guarantee)) {
-      return { counterexample, ending, repair: repairOf(examined, plan, ending) }
-    }
-    // A violation that does no harm accuses no lock.
-    return isDefect(ending.name) ? { counterexample } : { counterexample, ending }
-  })
+  const ending = kept ?? diagnose(examined, plan)?.ending
+  if (ending === undefined) return { counterexample }
+  if (kept !== undefined || guarantee === asked || HARMFUL.includes(guarantee))
+    return { counterexample, ending, repair: tryRepair(examined, plan, ending) }
+  // A violation that does no harm accuses no lock.
+  return isDefect(ending.name) ? { counterexample } : { counterexample, ending }
 }
+
+/** A limit with its repair; undefined if its name or its repair needs the smallest plan. */
+const explainRoughly = (shrinking: Shrinking): Explained | undefined => {
+  const { violation, examined, drawn, isAllowed, options } = shrinking
+  const diagnosis = violation.ending && diagnose(examined, drawn)
+  // A limit that looks like a defect may turn out to be one. `shrinkEnding` renames no other.
+  if (diagnosis === undefined || isDefect(diagnosis.looksLike.name)) return undefined
+  const { ending } = diagnosis
+  const looksSame = endsLike(examined, ending)
+  const fails: Fails = (one) => isAllowed(one) && looksSame(one)
+  const plan = shrinkRoughly(examined.algorithm, diagnosis.plan, fails, options)
+  const repair = tryRepair(examined, plan, ending)
+  // What is left in the plan may be the reason why no repair held.
+  if (repair.triedIn === undefined && canTryRepair(examined, plan, ending)) return undefined
+  const counterexample = counterexampleOf({ ...examined, plan, minimal: false, everyFault: true })
+  return { counterexample, ending, repair, isRough: true }
+}
+
+/** Keeps the name that the campaign has found. It takes only runs that the campaign has made for that, so none of them hangs. */
+const explainAsDrawn = ({ violation, examined, drawn }: Shrinking): Explained => {
+  const counterexample = counterexampleOf({ ...examined, plan: drawn, minimal: false })
+  const seen = violation.ending && observe(examined, drawn).ending
+  const ending = seen?.name === violation.ending ? seen : diagnose(examined, drawn)?.ending
+  return { counterexample, ...(ending && { ending, repair: namedRepair(ending) }) }
+}
+
+const explainingBy =
+  (explain: (shrinking: Shrinking) => Explained) =>
+  (
+    algorithm: AnyAlgorithm,
+    violation: Violation,
+    begun: Begun = beginRun,
+  ): Explained | Unrepeatable => {
+    try {
+      return currentHost().guarded(() =>
+        withRecall(algorithm, () => explain(beginShrinking(algorithm, violation, begun))),
+      )
+    } catch (error) {
+      if (!(error instanceof InputError || error instanceof SimulationError)) throw error
+      // Both plans violated the guarantee before, so the plan is not the reason.
+      const what = `${violationText(algorithm, violation)}, but not every time the same plan was run`
+      return { unrepeatable: `${what}\n${STATEFUL_CAUSE}` }
+    }
+  }
+
+/** Shrinks the plan of a run while it still violates the guarantee. */
+export const smallestOf = explainingBy(shrinkFully)
+
+/** The same with the ending of the smallest plan, and with its repair. */
+export const explainedOf = explainingBy((shrinking) => {
+  const { asDrawn = false, mayBeRough = false } = shrinking.violation
+  if (asDrawn) return explainAsDrawn(shrinking)
+  return (mayBeRough ? explainRoughly(shrinking) : undefined) ?? explainFully(shrinking)
+})

@@ -26,6 +26,7 @@ export interface Host {
 // oxlint-disable-next-line no-restricted-globals
 export const hostGlobals = globalThis as unknown as {
   btoa(bytes: string): string
+  readonly TextEncoder: new () => { encode(text: string): Uint8Array }
   readonly console: { warn(text: string): void }
   readonly navigator?: { readonly platform?: string }
 }

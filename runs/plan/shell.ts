@@ -1,6 +1,5 @@
 /** Quotes the words of commands for the user's shell. */
 
-import { toBytes } from '#sim'
 import { currentHost, hostGlobals } from './host.ts'
 
 /** Begins a plan on the command line whose JSON is encoded in base64url. */
@@ -9,6 +8,12 @@ export const ENCODED_PLAN = 'base64:'
 /** A text with one byte per character in base64url. */
 export const base64urlOf = (bytes: string): string =>
   hostGlobals.btoa(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+
+/** UTF-8, one byte per character. That of `sim` would make every start of the command load the simulator. */
+const bytesOf = (text: string): string =>
+  Array.from(new hostGlobals.TextEncoder().encode(text), (byte) => String.fromCodePoint(byte)).join(
+    '',
+  )
 
 /** A word for a POSIX shell, quoted if necessary. */
 export const posixWord = (word: string): string =>
@@ -19,7 +24,7 @@ export const posixWord = (word: string): string =>
  * plan is encoded.
  */
 const windowsWord = (word: string): string => {
-  if (/^\{\s*"/.test(word)) return ENCODED_PLAN + base64urlOf(toBytes(word))
+  if (/^\{\s*"/.test(word)) return ENCODED_PLAN + base64urlOf(bytesOf(word))
   return /^[\w./-][\w#+=:./-]*$/.test(word) ? word : `"${word}"`
 }
 

@@ -23,9 +23,23 @@ export const useHeartbeat = (memory: SharedArrayBuffer | undefined): void => {
   cells = memory === undefined ? undefined : new BigInt64Array(memory)
 }
 
+/** A listener is called at so many heartbeats, because reading a clock at each one would slow down models. */
+const BEATS_PER_CALL = 16
+
+let listener: (() => void) | undefined
+let unheard = 0
+
+/** Calls a function again and again while this thread loads or runs a lock. It replaces the one before. */
+export const listenToHeartbeat = (heard: (() => void) | undefined): void => {
+  listener = heard
+}
+
 /** In a thread: signals progress, e.g. at every fact of a long run. Does nothing if the thread is not watched. */
 export const heartbeat = (): void => {
   if (cells !== undefined) Atomics.add(cells, BEATS, 1n)
+  if (listener === undefined || ++unheard < BEATS_PER_CALL) return
+  unheard = 0
+  listener()
 }
 
 /** In a thread: signals that the run with this number (an index or a seed) begins. Does nothing if the thread is not watched. */

@@ -1,12 +1,11 @@
 /** Creates a counterexample: runs a plan that violates a guarantee, and explains the violation. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { FactEvent } from '#sim'
 import { InputError } from '../plan/errors.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { sparsePlan } from '../plan/sparse.ts'
-import { run } from '../run/run-plan.ts'
+import { runWithFacts } from '../run/recall.ts'
 import { causeOf } from './cause.ts'
 import { COUNTEREXAMPLE_FORMAT } from './counterexample.ts'
 import type { Counterexample } from './counterexample.ts'
@@ -35,8 +34,8 @@ export const counterexampleOf = ({
   minimal,
   everyFault,
 }: CounterexampleInput): Counterexample => {
-  const facts: FactEvent[] = []
-  const { hash, verdicts } = run(plan, { algorithm, fact: (event) => facts.push(event) })
+  const { result, facts } = runWithFacts(plan, { algorithm })
+  const { hash, verdicts } = result
   const found = verdicts.find((one) => one.guarantee === guarantee)
   if (found?.verdict !== 'violated') {
     throw new InputError(

@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { FactEvent, FactKind } from '#sim'
 import type { Plan } from '../plan/plan.ts'
-import { run } from '../run/run-plan.ts'
+import { runOrRecall } from '../run/recall.ts'
 
 /** Facts that describe a moment clearly. */
 const TELLING: readonly FactKind[] = [
@@ -55,14 +55,12 @@ const landmarksIn = (events: readonly FactEvent[]): Landmarks => {
 }
 
 const factsOf = (plan: Plan, algorithm: AnyAlgorithm): readonly FactEvent[] => {
-  const facts: FactEvent[] = []
   try {
-    run(plan, { algorithm, checkers: [], fact: (event) => facts.push(event) })
+    return runOrRecall(plan, { algorithm, checkers: [] }).facts
   } catch (error) {
     if (error instanceof SimulationError) return []
     throw error
   }
-  return facts
 }
 
 /** Only for the last plan: the weaker versions of one plan are requested one after the other. */
@@ -70,18 +68,9 @@ let known:
   | { readonly plan: Plan; readonly algorithm: AnyAlgorithm; readonly landmarks: Landmarks }
   | undefined
 
-/** Takes the facts of a plan that still fails. Its weaker versions are requested next, so this saves a run. */
-export const noteLandmarks = (
-  plan: Plan,
-  algorithm: AnyAlgorithm,
-  facts: readonly FactEvent[],
-): Landmarks => {
-  known = { plan, algorithm, landmarks: landmarksIn(facts) }
+/** The landmarks of a plan; none if the lock's own code fails on it. */
+export const landmarksOf = (plan: Plan, algorithm: AnyAlgorithm): Landmarks => {
+  if (known?.plan !== plan || known.algorithm !== algorithm)
+    known = { plan, algorithm, landmarks: landmarksIn(factsOf(plan, algorithm)) }
   return known.landmarks
 }
-
-/** The landmarks of a plan; none if the lock's own code fails on it. */
-export const landmarksOf = (plan: Plan, algorithm: AnyAlgorithm): Landmarks =>
-  known?.plan === plan && known.algorithm === algorithm
-    ? known.landmarks
-    : noteLandmarks(plan, algorithm, factsOf(plan, algorithm))

@@ -6,7 +6,7 @@ import { SimulationError } from '#sim'
 import type { NecessaryFault } from './counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../run/outcome.ts'
-import { run } from '../run/run-plan.ts'
+import { runOrRecall } from '../run/recall.ts'
 import { faultWords } from '../plan/fault-words.ts'
 import { without } from './reduction.ts'
 
@@ -18,7 +18,7 @@ export const verdictOn = (
 ): Verdict | { readonly message: string } => {
   const checkers = checkersOf(algorithm).filter((checker) => checker.guarantee === guarantee)
   try {
-    const [verdict] = run(plan, { algorithm, checkers }).verdicts
+    const [verdict] = runOrRecall(plan, { algorithm, checkers }).result.verdicts
     return verdict ?? { message: `no checker covers ${guarantee}` }
   } catch (error) {
     if (error instanceof SimulationError) return { message: error.message }

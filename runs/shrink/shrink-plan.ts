@@ -2,16 +2,15 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
-import type { FactEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../run/outcome.ts'
-import { run } from '../run/run-plan.ts'
+import { runOrRecall, withRecall } from '../run/recall.ts'
 import type { RunOptions, RunResult } from '../run/run-plan.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { isSame } from '../plan/defaults.ts'
-import { noteLandmarks } from './landmarks.ts'
+import type { Reduction } from './reduction.ts'
 import { waitsInVain } from './unrecoverable.ts'
-import { weakenings, weakeningsByPart } from './weaken.ts'
+import { roughWeakenings, weakenings, weakeningsByPart } from './weaken.ts'
 
 /** Whether a plan still fails. Any condition can be used: a violated guarantee, or a function of the user. */
 export type Fails = (plan: Plan) => boolean
@@ -36,10 +35,7 @@ export const failsWhere =
   ): Fails =>
   (plan) => {
     try {
-      const facts: FactEvent[] = []
-      const fails = wanted(run(plan, { ...options, algorithm, fact: (event) => facts.push(event) }))
-      if (fails && options.extraRequest === undefined) noteLandmarks(plan, algorithm, facts)
-      return fails
+      return wanted(runOrRecall(plan, { ...options, algorithm }).result)
     } catch (error) {
       if (error instanceof SimulationError) return false
       throw error
@@ -87,17 +83,16 @@ const weakerThan = (plan: Plan, algorithm: AnyAlgorithm, fields: readonly (keyof
 const TRIES_MAX = 20_000
 
 /**
- * Weakens a plan one part at a time while it fails. The same plan and condition give the same smallest plan.
- *
  * After a successful step, it continues with the same part of the plan and not from the beginning, because steps that
  * did not work before mostly still do not. It ends when no step works for any part.
  */
-export const shrink = (
+const weakenBy = (
+  parts: readonly Reduction[],
   algorithm: AnyAlgorithm,
   plan: Plan,
   fails: Fails,
-  { triesMax = TRIES_MAX, keep = [] }: ShrinkOptions = {},
-): Shrunk => {
+  { triesMax = TRIES_MAX, keep = [] }: ShrinkOptions,
+): Omit<Shrunk, 'weaker'> => {
   let smallest = plan
   let tries = 0
   // The condition is deterministic, so plans that did not fail need not be tried again.
@@ -112,9 +107,9 @@ export const shrink = (
     return false
   }
 
-  const count = weakeningsByPart.length
+  const count = parts.length
   for (let part = 0, inVain = 0; inVain < count; part = (part + 1) % count) {
-    const weaken = weakeningsByPart[part] as (typeof weakeningsByPart)[number]
+    const weaken = parts[part] as Reduction
     let worked = false
     let from = 0
     for (let goOn = true; goOn;) {
@@ -122,13 +117,7 @@ export const shrink = (
       let index = 0
       for (const candidate of weaken(smallest, algorithm)) {
         if (index++ < from) continue
-        if (tries === triesMax || isTimeUp())
-          return {
-            plan: smallest,
-            tries,
-            minimal: false,
-            weaker: weakerThan(smallest, algorithm, keep),
-          }
+        if (tries === triesMax || isTimeUp()) return { plan: smallest, tries, minimal: false }
         if (!stillFails(candidate)) continue
         smallest = candidate
         from = index - 1
@@ -139,5 +128,25 @@ export const shrink = (
     }
     inVain = worked ? 0 : inVain + 1
   }
-  return { plan: smallest, tries, minimal: true, weaker: weakerThan(smallest, algorithm, keep) }
+  return { plan: smallest, tries, minimal: true }
 }
+
+/** Weakens a plan one part at a time while it fails. The same plan and condition give the same smallest plan. */
+export const shrink = (
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+  fails: Fails,
+  options: ShrinkOptions = {},
+): Shrunk =>
+  withRecall(algorithm, () => {
+    const shrunk = weakenBy(weakeningsByPart, algorithm, plan, fails, options)
+    return { ...shrunk, weaker: weakerThan(shrunk.plan, algorithm, options.keep ?? []) }
+  })
+
+/** Takes only the largest steps, in about a tenth of the tries. The result has one cause, but odd times and names. */
+export const shrinkRoughly = (
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+  fails: Fails,
+  options: ShrinkOptions,
+): Plan => weakenBy(roughWeakenings, algorithm, plan, fails, options).plan

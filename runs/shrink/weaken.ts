@@ -20,8 +20,8 @@ import {
   usualForLonger,
 } from './surroundings.ts'
 
-/** All parts of a plan that can be weakened, the largest steps first. */
-const parts: readonly Reduction[] = [
+/** The parts of a plan that may add a second cause to its failure. */
+const roughParts: readonly Reduction[] = [
   fewerFaults,
   fewerClients,
   fewerRounds,
@@ -30,6 +30,11 @@ const parts: readonly Reduction[] = [
   noLabels,
   exacterClocks,
   fewerSettings,
+]
+
+/** All parts of a plan that can be weakened, the largest steps first. */
+const parts: readonly Reduction[] = [
+  ...roughParts,
   calmerNetwork,
   plainerWork,
   usualForLonger,
@@ -65,6 +70,9 @@ export const weakeningsByPart: readonly Reduction[] = parts.map(
       }
     },
 )
+
+/** The first of them, which remove faults, clients, rounds, servers and settings. */
+export const roughWeakenings = weakeningsByPart.slice(0, roughParts.length)
 
 /**
  * Plans that are one step weaker, the largest steps first: finitely many, the same for the same plan, and all of them

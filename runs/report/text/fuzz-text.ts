@@ -177,7 +177,7 @@ export const endedText = (
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
 export const incompleteTexts = (result: FuzzResult): readonly string[] => {
   const { unprobed, unfinished, found } = result
-  const unshrunk = found.filter(({ counterexample }) => !counterexample.minimal).length
+  const unshrunk = found.filter((one) => !one.counterexample.minimal && one.isRough !== true).length
   return [
     ...warningsIn(result),
     ...(unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]),

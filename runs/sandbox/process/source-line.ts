@@ -45,24 +45,35 @@ export interface SourceLine {
   readonly calls: boolean
 }
 
+/** Each frame takes time, and the user's line is nearly always among the innermost. */
+const FRAME_LIMITS = [16, Infinity]
+
 /**
- * Returns a function that finds the innermost line of the user's code below the current call. It returns undefined if a
- * client library acts on its own.
+ * Returns a function that finds the innermost line of the user's code. It returns undefined if a client library acts on its own.
+ *
+ * @param outermost the function of locksim that calls the code. Its callers may be the user's program, too, such as a test
  */
-export const followCode = (root: string): (() => SourceLine | undefined) => {
-  const depth = framesNow().length
+export const followCode = (
+  root: string,
+  outermost: { readonly name: string },
+): (() => SourceLine | undefined) => {
+  const shownPaths = new Map<string, string>()
+  const shown = (file: string): string => {
+    const path = shownPaths.get(file) ?? relative(root, file).replaceAll(sep, '/')
+    shownPaths.set(file, path)
+    return path
+  }
   return () => {
-    let calls = false
-    for (const frame of framesNow().slice(0, -depth)) {
-      const file = fileOf(frame)
-      if (file === undefined || isOwnCode(file)) continue
-      if (!isPackageFile(file)) {
-        return {
-          text: `${relative(root, file).replaceAll(sep, '/')}:${frame.getLineNumber()}`,
-          calls,
-        }
+    for (const limit of FRAME_LIMITS) {
+      let calls = false
+      for (const frame of framesNow(limit)) {
+        const file = fileOf(frame)
+        if (file === undefined) continue
+        if (isOwnCode(file)) {
+          if (frame.getFunctionName() === outermost.name) return undefined
+        } else if (isPackageFile(file)) calls = true
+        else return { text: `${shown(file)}:${frame.getLineNumber()}`, calls }
       }
-      calls = true
     }
     return undefined
   }

@@ -1,0 +1,14 @@
+/** The class of the README, as `new --real` sets it up. */
+
+import { Redis } from 'ioredis'
+import { RedisLock } from '../../test/service/redis-lock.ts'
+
+const redis = new Redis('redis://redis')
+
+export const acquire = async () => {
+  const lock = new RedisLock(redis, 'my-lock')
+  await lock.acquire()
+  return lock
+}
+
+export const release = (held) => held.release()

@@ -1,0 +1,41 @@
+/** How far a job of a campaign is. It is in shared memory, so that the main thread can read it while the job's thread is busy. */
+
+const FIELDS = ['runs', 'violated', 'isTryingFix'] as const
+
+/**
+ * `runs`: the finished runs of a part. `violated`: a bit for each guarantee that they violated, in the order of `guaranteeNames`.
+ * `isTryingFix`: 1 while a repair is tried.
+ */
+type ProgressField = (typeof FIELDS)[number]
+
+/** The progress of one job. */
+export type JobProgress = Int32Array
+
+/** The progress of a job that has not begun. */
+export const makeProgress = (): JobProgress =>
+  new Int32Array(new SharedArrayBuffer(FIELDS.length * Int32Array.BYTES_PER_ELEMENT))
+
+/** What a job has reported last. */
+export const readProgress = (progress: JobProgress, field: ProgressField): number =>
+  Atomics.load(progress, FIELDS.indexOf(field))
+
+let current: JobProgress | undefined
+
+/** Does work that reports its progress there. */
+export const withProgress = <Result>(
+  progress: JobProgress | undefined,
+  work: () => Result,
+): Result => {
+  const outer = current
+  current = progress
+  try {
+    return work()
+  } finally {
+    current = outer
+  }
+}
+
+/** Reports how far the current job is. Does nothing if it is not watched. */
+export const reportProgress = (field: ProgressField, value: number): void => {
+  if (current !== undefined) Atomics.store(current, FIELDS.indexOf(field), value)
+}
