@@ -41,8 +41,12 @@ export const fuzzActivity = (
   algorithm: AnyAlgorithm,
   status: FuzzStatus,
   request: FuzzRequest,
+  isBrief: boolean,
 ): Activity => {
   const seen = seenText(algorithm, status, request)
-  const hint = request.signal?.aborted === true ? 'interrupted' : seen && 'Ctrl-C shows it now'
+  const hint =
+    request.signal?.aborted === true
+      ? 'interrupted'
+      : seen && `Ctrl-C shows it${isBrief ? ' now' : ''}`
   return { subject: algorithm.name, phase: phaseText(status, request), seen, hint }
 }

@@ -12,6 +12,8 @@ export interface Activity {
 }
 
 const BAR_COLUMNS = 20
+/** One turn per second. */
+const SPINNER = '-\\|/'
 
 /** `1:05` for a minute and five seconds. */
 export const clockOf = (seconds: number): string => {
@@ -39,14 +41,19 @@ export const shareActivity = (
 const joined = (parts: readonly (string | undefined)[]): string =>
   parts.filter((part) => part !== undefined).join('  ')
 
-/** The line for a terminal of this width, or else for a log. A narrow terminal loses the subject first, and then the hint. */
+/** The line for a terminal of this width, or else for a log. A narrow terminal loses the subject first, then the hint, then what was seen. */
 export const progressLine = (
   { subject, phase, seen, hint }: Activity,
   seconds: number,
   columns: number | undefined,
 ): string => {
-  const main = joined([clockOf(seconds), phase, seen && `so far: ${seen}`])
-  if (columns === undefined) return joined([subject, main])
-  const fitting = [joined([subject, main, hint]), joined([main, hint])]
-  return fitting.find(({ length }) => length < columns) ?? main.slice(0, columns - 1)
+  const soFar = seen && `so far: ${seen}`
+  if (columns === undefined) return joined([subject, clockOf(seconds), phase, soFar])
+  const main = `${clockOf(seconds)} ${SPINNER[Math.floor((seconds % 1) * SPINNER.length)]} ${phase}`
+  const lines = [
+    [subject, main, soFar, hint],
+    [main, soFar, hint],
+    [main, soFar],
+  ].map(joined)
+  return lines.find(({ length }) => length < columns) ?? main.slice(0, columns - 1)
 }

@@ -122,9 +122,12 @@ export const command = defineCommand<FuzzOptions>({
       if (isTable) writePage(fuzzLine(result, style), io)
     }
     if (request.until === 'found' && locks.length === 1 && locks.every(isTrusted)) delayOptimizer()
+    const isBrief = [options.full, options.json, html, request.folder].every(
+      (one) => one === undefined,
+    )
     let results = await fuzzEach(locks, request, {
-      isBrief: [options.full, options.json, html, request.folder].every((one) => one === undefined),
-      begun: (lock, status) => follow(() => fuzzActivity(lock, status(), request)),
+      isBrief,
+      begun: (lock, status) => follow(() => fuzzActivity(lock, status(), request, isBrief)),
       finished,
       notice: (text) => io.err(`locksim: ${printable(text)}\n`),
     }).finally(clear)
@@ -166,8 +169,8 @@ export const command = defineCommand<FuzzOptions>({
       for (const result of results) {
         const input = { ...pageOf(result, request), index: index?.path }
         // Errors in the lock's own code need the full report.
-        const isBrief = options.full !== true && !hasOwnTrouble(result)
-        writePage((isBrief ? fuzzBrief : fuzzReport)(input, style), io)
+        const isFull = options.full === true || hasOwnTrouble(result)
+        writePage((isFull ? fuzzReport : fuzzBrief)(input, style), io)
       }
     }
     return exitCode(worst, false)

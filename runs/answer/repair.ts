@@ -186,12 +186,14 @@ const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
 
 const sourcesFor = ({ name }: Ending): readonly Candidates[] => CANDIDATES[name] ?? [settings]
 
-/** Whether the simulator can try any repair for the ending of this plan. */
-export const canTryRepair = (
+/** Whether a repair is only named, although the simulator can apply some to this plan. */
+export const isUntried = (
   { algorithm: lock, guarantee }: Examined,
   plan: Plan,
   ending: Ending,
+  { triedIn }: Repair,
 ): boolean =>
+  triedIn === undefined &&
   isLock(lock) &&
   sourcesFor(ending).some((source) => source({ lock, plan, ending, guarantee }).length > 0)
 
@@ -281,15 +283,19 @@ export const sharingRepairOf = (
 ): Repair | undefined =>
   sharedStateRepair(examined, plan, ending, () => failingLike(examined, plan, SIMILAR))
 
-/**
- * The repair for the ending of a plan that violates the guarantee. Trying the settings of a lock takes some hundred runs, so
- * `isQuick` leaves them out. Other repairs are always tried: the named one is only right if they do not help.
- */
+interface RepairOptions {
+  /** Leaves out the settings of a lock, which take some hundred runs to try. */
+  readonly isQuick?: boolean
+  /** Further plans that must not violate the guarantee with the repair. */
+  readonly alsoIn?: readonly Plan[]
+}
+
+/** The repair for the ending of a plan that violates the guarantee. The named one is only right if those that can be tried do not help. */
 export const repairOf = (
   examined: Examined,
   plan: Plan,
   ending: Ending,
-  { isQuick = isTimeUp() } = {},
+  { isQuick = isTimeUp(), alsoIn = [] }: RepairOptions = {},
 ): Repair => {
   const { algorithm: lock } = examined
   if (!isLock(lock)) return namedRepair(ending)
@@ -307,7 +313,7 @@ export const repairOf = (
     )
     for (const candidate of candidates) {
       if (source === settings && isTimeUp()) break
-      const triedIn = heldIn(examined, candidate, failing)
+      const triedIn = heldIn(examined, candidate, [...failing, ...alsoIn])
       if (triedIn < TRIED_MIN) continue
       if (source === settings && isNoRepair(failed, candidate)) continue
       const { plan: _plan, lock: _lock, ...repair } = candidate

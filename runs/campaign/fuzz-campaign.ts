@@ -192,7 +192,7 @@ const auditedCampaign = async (
 ): Promise<FuzzResult> => {
   const state = new FuzzState(algorithm, request)
   const board = new StatusBoard(state)
-  const limits = startTimeLimits(request)
+  const limits = startTimeLimits(request, { isBrief })
   try {
     const isSuspect = isReachable(algorithm) && !isTrusted(algorithm)
     const loaded = isSuspect ? takeLoadedThread(referenceOf(algorithm)) : undefined

@@ -10,6 +10,8 @@ import type { FuzzRequest } from './fuzz-request.ts'
  */
 const AFTER_SHARE = 0.5
 const AFTER_MIN_MS = 10_000
+/** Ctrl-C asks for a brief report at once. Results that are saved get the usual time. */
+const BRIEF_INTERRUPTED_MS = 1_000
 
 /** The deadlines of the work that follows the runs. */
 interface LaterDeadlines {
@@ -27,7 +29,10 @@ export interface TimeLimits {
 }
 
 /** Starts the time of a campaign. An interruption ends the phase that is in progress: the runs, or everything after them. */
-export const startTimeLimits = ({ timeMs = Infinity, signal }: FuzzRequest): TimeLimits => {
+export const startTimeLimits = (
+  { timeMs = Infinity, signal }: FuzzRequest,
+  { isBrief = false } = {},
+): TimeLimits => {
   const beganMs = performance.now()
   const runs = deadlineIn(timeMs)
   let current = [runs]
@@ -36,9 +41,13 @@ export const startTimeLimits = ({ timeMs = Infinity, signal }: FuzzRequest): Tim
   return {
     runs,
     afterRuns() {
-      const limitMs = signal?.aborted === true ? 0 : timeMs
+      const isInterrupted = signal?.aborted === true
+      const limitMs = isInterrupted ? 0 : timeMs
       const leftMs = Math.max(0, limitMs - (performance.now() - beganMs))
-      const extraMs = Math.max(AFTER_MIN_MS, AFTER_SHARE * limitMs)
+      const extraMs =
+        isInterrupted && isBrief
+          ? BRIEF_INTERRUPTED_MS
+          : Math.max(AFTER_MIN_MS, AFTER_SHARE * limitMs)
       const probes = deadlineIn(leftMs + extraMs / 2, extraMs / 2)
       const shrinking = deadlineIn(leftMs + extraMs, extraMs)
       current = [probes, shrinking]

@@ -109,10 +109,9 @@ const runAgain = (algorithm: AnyAlgorithm, sum: CampaignSum, done: readonly Done
   }
 }
 
-const reportSum = ({ runs, brokenOff, guarantees }: CampaignSum): void => {
+const reportViolated = ({ guarantees }: CampaignSum): void => {
   const bitOf = (name: GuaranteeName, bit: number) =>
     guarantees[name]?.first === undefined ? 0 : 1 << bit
-  reportProgress('runs', runs + brokenOff)
   reportProgress(
     'violated',
     guaranteeNames.reduce((bits, name, bit) => bits | bitOf(name, bit), 0),
@@ -142,6 +141,7 @@ const runPart = (
       if (skip.includes(number)) continue
       if (isOver() || (number >= neededUntil && isTimeUp())) break
       begun(number)
+      reportProgress('runs', index)
       try {
         const facts: FactEvent[] = []
         const result = run(plan, {
@@ -150,7 +150,7 @@ const runPart = (
           ...(ended && { fact: (event: FactEvent) => facts.push(event) }),
         })
         addRun(sum, number, plan, result)
-        reportSum(sum)
+        reportViolated(sum)
         ended?.(number, result, facts)
         done.push({ number, plan, hash: result.hash })
       } catch (error) {

@@ -9,7 +9,7 @@ import type { Ending, EndingName, Repair } from '../answer/endings.ts'
 import { HARMFUL } from '../answer/hold-failures.ts'
 import { endsLike, observe } from '../answer/observe-run.ts'
 import type { Examined } from '../answer/observe-run.ts'
-import { canTryRepair, repairOf } from '../answer/repair.ts'
+import { isUntried, repairOf } from '../answer/repair.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
 import { InputError } from '../plan/errors.ts'
@@ -123,11 +123,32 @@ const shrinkFully = ({ violation, examined, drawn, isAllowed, options }: Shrinki
   return { counterexample: counterexampleOf({ ...examined, ...shrunk }) }
 }
 
-const tryRepair = (examined: Examined, plan: Plan, ending: Ending): Repair => {
+const tryRepair: typeof repairOf = (...input) => {
   reportProgress('isTryingFix', 1)
-  const repair = repairOf(examined, plan, ending)
+  const repair = repairOf(...input)
   reportProgress('isTryingFix', 0)
   return repair
+}
+
+/** A limit with a plan that is shrunk only roughly; undefined if further shrinking may change its name. */
+const shrinkLimit = ({ violation, examined, drawn, isAllowed, options }: Shrinking) => {
+  const diagnosis = violation.ending && diagnose(examined, drawn)
+  // A limit that looks like a defect may turn out to be one. `shrinkEnding` renames no other.
+  if (diagnosis === undefined || isDefect(diagnosis.looksLike.name)) return undefined
+  const { ending } = diagnosis
+  const looksSame = endsLike(examined, ending)
+  const fails: Fails = (one) => isAllowed(one) && looksSame(one)
+  return { ending, plan: shrinkRoughly(examined.algorithm, diagnosis.plan, fails, options) }
+}
+
+/** The smallest plan may be too small to test a repair. It is then tried with the rough one as well, as for a brief report. */
+const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Repair => {
+  const { examined, violation } = shrinking
+  const repair = tryRepair(examined, plan, ending)
+  // With `mayBeRough`, the rough plan has been tried already.
+  if (violation.mayBeRough === true || !isUntried(examined, plan, ending, repair)) return repair
+  const rough = shrinkLimit(shrinking)
+  return rough === undefined ? repair : tryRepair(examined, rough.plan, ending, { alsoIn: [plan] })
 }
 
 const explainFully = (shrinking: Shrinking): Explained => {
@@ -138,24 +159,20 @@ const explainFully = (shrinking: Shrinking): Explained => {
   const ending = kept ?? diagnose(examined, plan)?.ending
   if (ending === undefined) return { counterexample }
   if (kept !== undefined || guarantee === asked || HARMFUL.includes(guarantee))
-    return { counterexample, ending, repair: tryRepair(examined, plan, ending) }
+    return { counterexample, ending, repair: repairSmallest(shrinking, plan, ending) }
   // A violation that does no harm accuses no lock.
   return isDefect(ending.name) ? { counterexample } : { counterexample, ending }
 }
 
 /** A limit with its repair; undefined if its name or its repair needs the smallest plan. */
 const explainRoughly = (shrinking: Shrinking): Explained | undefined => {
-  const { violation, examined, drawn, isAllowed, options } = shrinking
-  const diagnosis = violation.ending && diagnose(examined, drawn)
-  // A limit that looks like a defect may turn out to be one. `shrinkEnding` renames no other.
-  if (diagnosis === undefined || isDefect(diagnosis.looksLike.name)) return undefined
-  const { ending } = diagnosis
-  const looksSame = endsLike(examined, ending)
-  const fails: Fails = (one) => isAllowed(one) && looksSame(one)
-  const plan = shrinkRoughly(examined.algorithm, diagnosis.plan, fails, options)
+  const { examined } = shrinking
+  const rough = shrinkLimit(shrinking)
+  if (rough === undefined) return undefined
+  const { plan, ending } = rough
   const repair = tryRepair(examined, plan, ending)
   // What is left in the plan may be the reason why no repair held.
-  if (repair.triedIn === undefined && canTryRepair(examined, plan, ending)) return undefined
+  if (isUntried(examined, plan, ending, repair)) return undefined
   const counterexample = counterexampleOf({ ...examined, plan, minimal: false, everyFault: true })
   return { counterexample, ending, repair, isRough: true }
 }

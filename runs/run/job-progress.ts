@@ -3,7 +3,7 @@
 const FIELDS = ['runs', 'violated', 'isTryingFix'] as const
 
 /**
- * `runs`: the finished runs of a part. `violated`: a bit for each guarantee that they violated, in the order of `guaranteeNames`.
+ * `runs`: the runs of a part before the current one. `violated`: a bit for each guarantee that they violated, in the order of `guaranteeNames`.
  * `isTryingFix`: 1 while a repair is tried.
  */
 type ProgressField = (typeof FIELDS)[number]

@@ -1,0 +1,44 @@
+/** The brief report of `fuzz` shrinks few counterexamples, and `--json` all of them. Both must give the same answer. */
+
+import { describe, expect, it } from 'vitest'
+import { runsRealCode } from '#algorithms'
+import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
+import { fuzzExitCode } from '../../runs/campaign/fuzz-outcome.ts'
+import type { FuzzResult } from '../../runs/campaign/fuzz-request.ts'
+import { answerIn, lockNamed } from './answer-of.ts'
+import type { SchedulerTruth } from './scheduler-truth.ts'
+
+const RUNS = 200
+const RUNS_OF_REAL_CODE = 40
+
+const findingsOf = (result: FuzzResult) => ({
+  exitCode: fuzzExitCode(result),
+  found: result.found
+    .filter(({ repair, decides }) => decides || repair !== undefined)
+    .map(({ guarantee, ending, repair, decides }) => [
+      guarantee,
+      ending?.way,
+      repair?.brief,
+      decides,
+    ]),
+  screen: answerIn(result).screen,
+})
+
+/** The tests, for these locks. */
+export const describeBriefAnswers = (
+  locks: readonly Pick<SchedulerTruth, 'lock' | 'parameters'>[],
+): void => {
+  describe('the brief report', () => {
+    it.each(locks)(
+      'has the findings, repairs and exit code of the whole result for $lock',
+      async ({ lock, parameters }) => {
+        const algorithm = await lockNamed(lock)
+        const runs = runsRealCode(algorithm) ? RUNS_OF_REAL_CODE : RUNS
+        const request = { runs, seed: 0, ...(parameters && { parameters }) }
+        const brief = await fuzzEach([algorithm], request, { isBrief: true })
+        const whole = await fuzzEach([algorithm], request)
+        expect(brief.map(findingsOf)).toEqual(whole.map(findingsOf))
+      },
+    )
+  })
+}
