@@ -1,7 +1,4 @@
-/**
- * Redlock as a test in fast-check, without locksim: finds and shrinks a schedule in which two clients work at once. The argument is the
- * seed. A schedule is a list of numbers, because fast-check does not shrink those of its own scheduler.
- */
+/** Redlock as a test in fast-check, without locksim: from the seed in its argument, it finds and shrinks a run with two clients at once. */
 
 import fc from 'fast-check'
 
@@ -101,6 +98,7 @@ class Redlock {
   }
 }
 
+// A schedule is a list of numbers, because fast-check does not shrink those of its own scheduler.
 const { failed, numRuns, numShrinks } = await fc.check(
   fc.asyncProperty(
     fc.array(fc.nat({ max: 63 }), { maxLength: 60, size: 'max' }),

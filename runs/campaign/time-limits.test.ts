@@ -72,13 +72,17 @@ describe('the deadlines of a campaign', () => {
     })
   }
 
-  const started = (request: { timeMs?: number; signal?: AbortSignal }, cpuShare = 1) => {
+  const started = (
+    request: { timeMs?: number; signal?: AbortSignal },
+    cpuShare = 1,
+    isBrief = false,
+  ) => {
     vi.useFakeTimers()
     vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({
       user: cpuShare * performance.now() * 1_000,
       system: 0,
     }))
-    return startTimeLimits({ ...source, runs: 1, ...request })
+    return startTimeLimits({ ...source, runs: 1, ...request }, { isBrief })
   }
 
   it.each([
@@ -111,6 +115,11 @@ describe('the deadlines of a campaign', () => {
     const limits = started({ signal: controller.signal })
     controller.abort()
     expect(secondsUntil(limits.runs, limits.afterRuns().shrinking)).toEqual([0, 10])
+  })
+
+  it('leave only 1 s after an interruption if the report is brief', () => {
+    const limits = started({ signal: AbortSignal.abort() }, 1, true)
+    expect(secondsUntil(limits.afterRuns().shrinking)).toEqual([1])
   })
 
   it('end the shrinking at an interruption that comes after the runs', () => {
