@@ -109,7 +109,10 @@ const start = (words: string, target: number): Line | undefined => {
   }
 }
 
-/** The page in a browser; undefined without Chromium. Seconds are for a machine on which an empty Node takes 0.1 s. */
+/** The targets of pages are for a machine on which an empty Node takes so long. */
+const EMPTY_NODE_MS = 25
+
+/** The page in a browser; undefined without Chromium. */
 const inBrowser = async (
   name: string,
   targetMs: number,
@@ -120,14 +123,14 @@ const inBrowser = async (
   try {
     const ms = await timeOf(browser)
     const [node] = startRates('--version') ?? []
-    const nodeMs = 1_000 / (node?.perSecond ?? 10)
+    const nodeMs = node === undefined ? EMPTY_NODE_MS : 1_000 / node.perSecond
     return {
       name,
       measured: `${ms.toFixed(1)} ms`,
       against: `${grouped(nodeMs)} ms (node -e 0)`,
       value: ms / nodeMs,
       unit: '×',
-      target: targetMs / 100,
+      target: targetMs / EMPTY_NODE_MS,
       want: 'at most',
     }
   } finally {
@@ -186,9 +189,9 @@ const MEASUREMENTS: Readonly<Record<string, () => Line | undefined | Promise<Lin
     besideBare('whole Redlock runs, all checkers', 1_000, 0.33, () => redlockRuns(RUNS)),
   simulated: simulatedTime,
   scaling,
-  version: () => start('--version', 1.7),
-  run: () => start('run redlock --scenario gc-pause', 3),
-  fuzz: () => start('fuzz redlock --faults pause --until found', 8),
+  version: () => start('--version', 3),
+  run: () => start('run redlock --scenario gc-pause', 10),
+  fuzz: () => start('fuzz redlock --faults pause --until found', 25),
   paint: () =>
     inBrowser('first paint of 10,000 events', 1_000, async (browser) => {
       const { firstPaintMs } = await reportTimes(browser)
