@@ -31,4 +31,4 @@ for (const [name, field] of [
   console.log(`${name}: ${ratio} × (locksim ${ms('ours')} ms, fast-check ${ms('peer')} ms)`)
 }
 const tried = pairs.filter(({ ours }) => ours.out.includes('(tried')).length
-console.log(`the repair of locksim was tried and held for ${tried} of ${SEEDS} seeds`)
+console.log(`seeds with a tried repair: ${tried} of ${SEEDS}`)

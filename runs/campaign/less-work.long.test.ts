@@ -1,4 +1,4 @@
-/** A campaign does no more than its answer needs: it shrinks what is told, and ends at the defect that it waits for. */
+/** A campaign shrinks only the counterexamples that its report shows, and `--until defect` stops at the first defect. */
 
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
