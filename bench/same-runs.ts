@@ -1,0 +1,115 @@
+/** Compares the plans, hashes, verdicts and CPU time of this build with those of another one. */
+
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { existsSync, readdirSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { parseArgs } from 'node:util'
+import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
+import { algorithms } from '#algorithms'
+import type * as Library from '../runs/library.ts'
+
+const USAGE = `npm run same-runs -- <another checkout, built> [lock …] [--seeds <n>]
+
+Runs each lock in both builds: 100 seeds of a built-in lock or 20 of a package,
+each scenario and each class of faults; all of these also with due times.`
+
+const BUNDLE = 'dist/bundle/library.js'
+const PACKAGES = ['', 'postgres/', 'queues/'].map((folder) => `./test/packages/${folder}`)
+const PARTS = ['plan', 'hash', 'verdicts'] as const
+
+interface Task {
+  readonly lock: string
+  readonly seeds: number
+}
+
+/** A digest of each of the `PARTS`, by the name of the run. */
+type Digests = Map<string, readonly string[]>
+
+const digestOf = (value: unknown): string =>
+  createHash('sha1').update(JSON.stringify(value)).digest('hex')
+
+const cpuMs = (): number => {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1_000
+}
+
+/** Uses only the public functions, so that the other build may have any layout. */
+const runLock = async (library: typeof Library, { lock, seeds }: Task) => {
+  const { drawPlan, planScenario } = library
+  const [algorithm] = (await library.loadAlgorithms([lock])) as [Library.AnyAlgorithm]
+  const digests: Digests = new Map()
+  const beganMs = cpuMs()
+  for (const options of [{}, { due: { everyMs: 60_000 } }]) {
+    const add = (name: string, plan: Library.Plan | { readonly skip: string }): void => {
+      const result = 'skip' in plan ? undefined : library.run(plan, { algorithm })
+      const parts = [plan, result?.hash ?? '', result?.verdicts ?? '']
+      digests.set(`${name}${'due' in options ? ', due' : ''}`, parts.map(digestOf))
+    }
+    for (let seed = 0; seed < seeds; seed++) add(`seed ${seed}`, drawPlan(algorithm, seed, options))
+    for (const one of library.scenarios) add(one.name, planScenario(one, algorithm, 0, options))
+    for (const { name: under } of library.faultClasses)
+      add(`under ${under}`, drawPlan(algorithm, 0, { ...options, under }))
+  }
+  return { digests, ms: cpuMs() - beganMs }
+}
+
+const allLocks = (): readonly string[] => [
+  ...algorithms.map(({ name }) => name),
+  ...PACKAGES.flatMap((folder) => readdirSync(folder).map((file) => folder + file)).filter((path) =>
+    path.endsWith('.sim.ts'),
+  ),
+]
+
+/** Returns the number of plans that differ. The builds take turns, so that both meet the same load. */
+const compare = async (other: string, locks: readonly string[], seeds?: number) => {
+  const open = (folder: string) => ({
+    worker: new Worker(import.meta.filename, { workerData: resolve(folder, BUNDLE) }),
+    digests: new Map() as Digests,
+    ms: 0,
+  })
+  const [ours, theirs] = [open('.'), open(other)]
+  let [plans, differing] = [0, 0]
+  for (const [index, lock] of locks.entries()) {
+    for (const build of index % 2 === 0 ? [ours, theirs] : [theirs, ours]) {
+      build.worker.postMessage({ lock, seeds: seeds ?? (lock.includes('/') ? 20 : 100) })
+      const [done] = (await once(build.worker, 'message')) as [Awaited<ReturnType<typeof runLock>>]
+      build.digests = done.digests
+      build.ms += done.ms
+    }
+    const found = [...theirs.digests].flatMap(([name, digests]) => {
+      const part = PARTS.find((_, at) => ours.digests.get(name)?.[at] !== digests[at])
+      return part === undefined ? [] : [`the ${part} of ${name}`]
+    })
+    if (found.length > 0) console.log(`${lock}: ${found.length} differ, first ${found[0]}`)
+    plans += theirs.digests.size
+    differing += found.length
+  }
+  await Promise.all([ours.worker.terminate(), theirs.worker.terminate()])
+  console.log(`${locks.length} locks, ${plans} plans: ${differing} differ`)
+  console.log(`CPU time: ${(ours.ms / theirs.ms).toFixed(3)} of the other build`)
+  return differing
+}
+
+const main = async (): Promise<number> => {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { seeds: { type: 'string' }, help: { type: 'boolean' } },
+  })
+  const [other, ...locks] = positionals
+  const seeds = values.seeds === undefined ? undefined : Number(values.seeds)
+  if (other === undefined || !existsSync(join(other, BUNDLE)) || Number.isNaN(seeds)) {
+    console.error(USAGE)
+    return 2
+  }
+  return (await compare(other, locks.length > 0 ? locks : allLocks(), seeds)) === 0 ? 0 : 1
+}
+
+if (isMainThread) process.exitCode = await main()
+else {
+  const library = (await import(pathToFileURL(workerData as string).href)) as typeof Library
+  parentPort?.on('message', (task: Task) => {
+    void runLock(library, task).then((done) => parentPort?.postMessage(done))
+  })
+}
