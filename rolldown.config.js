@@ -110,13 +110,13 @@ const node = defineConfig({
     library: 'dist/runs/library.js',
     vitest: 'dist/runs/vitest/index.js',
     // What threads load, by the names of its exports.
-    thread: 'dist/runs/sandbox/threads/thread.js',
-    'plans-task': 'dist/runs/sandbox/threads/plans-task.js',
-    'play-task': 'dist/runs/sandbox/threads/play-task.js',
-    'limit-task': 'dist/runs/sandbox/threads/limit-task.js',
+    thread: 'dist/runs/threads/thread.js',
+    'plans-task': 'dist/runs/threads/plans-task.js',
+    'play-task': 'dist/runs/threads/play-task.js',
+    'limit-task': 'dist/runs/threads/limit-task.js',
     workers: 'dist/runs/campaign/workers.js',
     schedule: 'dist/runs/campaign/schedule.js',
-    'diff-jobs': 'dist/runs/campaign/diff-jobs.js',
+    'diff-jobs': 'dist/runs/diff/diff-jobs.js',
     'check-lock': 'dist/runs/check/check-lock.js',
   },
   platform: 'node',
@@ -151,17 +151,17 @@ const core = defineConfig({
 })
 
 /** The environment of simulated processes, evaluated in a realm of its own. Parts that few programs need have files of their own. */
-const inside = defineConfig({
+const builtins = defineConfig({
   input: Object.fromEntries(
     ['index', 'dns', 'fetch', 'fs', 'http', 'net', 'stream', 'tls', 'web', 'zlib'].map((name) => [
       name,
-      `dist/runs/sandbox/inside/${name}.js`,
+      `dist/runs/node/builtins/${name}.js`,
     ]),
   ),
   platform: 'node',
   plugins: [licences],
   output: {
-    dir: 'dist/bundle/inside',
+    dir: 'dist/bundle/builtins',
     format: 'cjs',
     // These modules change their realm when they are loaded. By default, shared chunks would run before all of an entry.
     strictExecutionOrder: true,
@@ -170,4 +170,4 @@ const inside = defineConfig({
   },
 })
 
-export default [node, core, inside]
+export default [node, core, builtins]

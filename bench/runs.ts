@@ -4,7 +4,7 @@ import { seedOfRun } from '#sim'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { Plan, PlanInput } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
-import { withTraps } from '../runs/sandbox/traps.ts'
+import { withTraps } from '../runs/traps/traps.ts'
 
 const planOf = (input: Omit<PlanInput, 'format'>): Plan =>
   parsePlan({ format: 'locksim-plan/1', ...input })

@@ -1,8 +1,8 @@
 /** Turns the options of `locksim diff` into a request. */
 
 import { oneOfWords } from '../runs/draw/request.ts'
-import type { DiffRequest } from '../runs/campaign/diff-versions.ts'
-import type { Versions } from '../runs/explore/diff/compare.ts'
+import type { DiffRequest } from '../runs/diff/diff-versions.ts'
+import type { Versions } from '../runs/diff/compare.ts'
 import { given } from '../runs/plan/defaults.ts'
 import { checkersOf } from '../runs/run/outcome.ts'
 import { askPlanOptions } from './ask-campaign.ts'

@@ -3,7 +3,7 @@
 import { basename, dirname, join, relative } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import { causeNameOf } from '../runs/campaign/fuzz-outcome.ts'
-import type { FoundDifference } from '../runs/campaign/diff-jobs.ts'
+import type { FoundDifference } from '../runs/diff/diff-jobs.ts'
 import type { FuzzResult } from '../runs/campaign/fuzz-request.ts'
 import type { LockCheck } from '../runs/check/check-lock.ts'
 import type { CheckResult } from '../runs/check/check-folder.ts'

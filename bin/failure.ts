@@ -11,7 +11,7 @@ import { errorJson } from '../runs/report/json/error-json.ts'
 import { printableJson, printableLines } from '../runs/plan/printable.ts'
 import { EXIT } from '../runs/run/outcome.ts'
 import type { ExitCode } from '../runs/run/outcome.ts'
-import { UntrustedError } from '../runs/sandbox/load/refuse-untrusted.ts'
+import { UntrustedError } from '../runs/load/refuse-untrusted.ts'
 
 /** With `--json`, standard output gets one JSON value also for an error; with `--github`, an annotation. */
 export const writeErrorForPrograms = (

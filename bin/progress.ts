@@ -2,7 +2,7 @@
 
 import { printable } from '../runs/plan/printable.ts'
 import { listenToHeartbeat } from '../runs/run/heartbeat.ts'
-import { withoutTraps } from '../runs/sandbox/traps.ts'
+import { withoutTraps } from '../runs/traps/traps.ts'
 import { INTERRUPTED } from './io.ts'
 import type { Io } from './io.ts'
 import { progressLine, shareActivity } from './progress-text.ts'

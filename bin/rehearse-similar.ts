@@ -8,8 +8,8 @@ import { isTrusted } from '../runs/plan/loaded.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { mainViolation, outcomeOf } from '../runs/run/outcome.ts'
 import type { EndedRun } from '../runs/run/outcome.ts'
-import type { SimilarEnded } from '../runs/sandbox/threads/rehearse.ts'
-import type { SimilarPlans } from '../runs/sandbox/threads/similar-runs.ts'
+import type { SimilarEnded } from '../runs/threads/rehearse.ts'
+import type { SimilarPlans } from '../runs/threads/similar-runs.ts'
 import type { ShrinkOptions, Shrunk } from '../runs/shrink/shrink-plan.ts'
 
 /** A run that may have violated a guarantee. */
@@ -32,7 +32,7 @@ export const shrunkElsewhere = async (
   options: ShrinkOptions,
 ): Promise<Shrunk | undefined> => {
   if (isTrusted(algorithm)) return undefined
-  const { rehearseSimilar } = await import('../runs/sandbox/threads/rehearse.ts')
+  const { rehearseSimilar } = await import('../runs/threads/rehearse.ts')
   const similar = { ...failed, plan, wanted: 'smallest', options } as const
   const ended = await rehearseSimilar(plan.algorithm, similar)
   if (!('mishap' in ended)) return ended.smallest
@@ -49,7 +49,7 @@ export const rehearsedSimilar = async (
   const violated = mainViolation(outcomeOf(algorithm, run, asked), asked)
   if (violated === undefined) return undefined
   // Loaded only here, because loading threads takes as long as a run.
-  const { rehearseSimilar } = await import('../runs/sandbox/threads/rehearse.ts')
+  const { rehearseSimilar } = await import('../runs/threads/rehearse.ts')
   return rehearseSimilar(plan.algorithm, { plan, guarantee: violated.guarantee, wanted })
 }
 

@@ -60,7 +60,7 @@ export const rehearsed = async (plan: Plan): Promise<void> => {
   if (oversized !== undefined) warn(oversized)
   if (isTrusted(algorithmNamed(plan.algorithm))) return
   // Loaded only here, because loading threads takes as long as a run.
-  const { rehearse } = await import('../runs/sandbox/threads/rehearse.ts')
+  const { rehearse } = await import('../runs/threads/rehearse.ts')
   const error = await rehearse(plan.algorithm, plan)
   if (error !== undefined) throw error
 }

@@ -2,7 +2,7 @@
 
 import type { TraceEvent } from '#sim'
 import { InputError } from './plan/errors.ts'
-import { commandNameOf } from './sandbox/defined-at.ts'
+import { commandNameOf } from './load/defined-at.ts'
 import type { RunResult } from './run/run-plan.ts'
 import { commandLine } from './plan/repeat.ts'
 import { runBrief } from './report/text/run-brief.ts'

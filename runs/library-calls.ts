@@ -1,8 +1,8 @@
 /** Further functions of the library that take options, as programs call them: with a warning for unknown ones. */
 
 import { CAMPAIGN_OPTION_NAMES } from './campaign/campaign-options.ts'
-import * as comparison from './campaign/diff-versions.ts'
-import type { DiffRequest } from './campaign/diff-versions.ts'
+import * as comparison from './diff/diff-versions.ts'
+import type { DiffRequest } from './diff/diff-versions.ts'
 import type { FuzzRequest } from './campaign/fuzz-request.ts'
 import type { CheckRequest } from './check/check-folder.ts'
 import { RUN_OPTIONS } from './core-calls.ts'
@@ -16,8 +16,8 @@ import * as pages from './html-report.ts'
 import type { HtmlReportOptions } from './html-report.ts'
 import { withKnownOptions } from './plan/unknown-names.ts'
 import type { OptionNames } from './plan/unknown-names.ts'
-import * as audits from './sandbox/threads/audit.ts'
-import type { AuditRequest } from './sandbox/threads/audit.ts'
+import * as audits from './threads/audit.ts'
+import type { AuditRequest } from './threads/audit.ts'
 import * as shrinking from './shrink/shrink-plan.ts'
 import type { ShrinkOptions } from './shrink/shrink-plan.ts'
 

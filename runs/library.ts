@@ -1,9 +1,9 @@
 /** `locksim`: the public API. docs/reference/exports.md lists every name. Other modules may change at any time. */
 
-import './sandbox/node-host.ts'
+import './load/node-host.ts'
 
 // To define a lock or a commit protocol.
-export { defineAlgorithm, defineProtocol } from './sandbox/defined-at.ts'
+export { defineAlgorithm, defineProtocol } from './load/defined-at.ts'
 export { count, duration, flag, isProtocol, oneOf } from '#algorithms'
 export { all, clock, monotonic, note, post, race, receive, sleep, spawn, stop } from '#sim'
 
@@ -93,7 +93,7 @@ export { algorithms } from '#algorithms'
 export { algorithmNamed } from './plan/resolve.ts'
 
 // Your own locks, loaded from files.
-export { loadAlgorithms } from './sandbox/load/load-locks.ts'
+export { loadAlgorithms } from './load/load-locks.ts'
 export { referenceOf } from './plan/loaded.ts'
 
 // Plans, and how to get them.
@@ -134,8 +134,8 @@ export type {
   FuzzResult,
   ViolatedGuarantee,
 } from './campaign/fuzz-request.ts'
-export type { DiffRequest, DiffResult } from './campaign/diff-versions.ts'
-export type { FoundDifference } from './campaign/diff-jobs.ts'
+export type { DiffRequest, DiffResult } from './diff/diff-versions.ts'
+export type { FoundDifference } from './diff/diff-jobs.ts'
 export type { PlanOptions } from './draw/draw.ts'
 export type { PlanSource, RunRange } from './explore/campaign.ts'
 export type { CampaignSum } from './explore/sum.ts'
@@ -146,7 +146,7 @@ export { necessaryFaults } from './shrink/necessary.ts'
 export { causeOf } from './shrink/cause.ts'
 export { closestHeld } from './shrink/closest.ts'
 export type { Closest } from './shrink/closest.ts'
-export type { AuditRequest, Nondeterminism } from './sandbox/threads/audit.ts'
+export type { AuditRequest, Nondeterminism } from './threads/audit.ts'
 
 // Saving counterexamples.
 export type { Counterexample, NecessaryFault } from './shrink/counterexample.ts'

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parsePlan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
-import '../runs/sandbox/node-host.ts'
-import { loadRealLock } from '../runs/sandbox/process/load-real-lock.ts'
+import '../runs/load/node-host.ts'
+import { loadRealLock } from '../runs/load/load-real-lock.ts'
 
 it('calls pending callbacks of the host only after `run` has returned', async () => {
   const path = 'test/packages/redlock-5.sim.ts'

@@ -6,8 +6,8 @@ import { pathToFileURL } from 'node:url'
 import { makeFolder, moduleOf, outside } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
-import type { PlansResult, PlansTask } from '../runs/sandbox/threads/plans-task.ts'
-import type { TaskEnd } from '../runs/sandbox/threads/pool.ts'
+import type { PlansResult, PlansTask } from '../runs/threads/plans-task.ts'
+import type { TaskEnd } from '../runs/threads/pool.ts'
 
 /** The code of the module, and the expected message. */
 interface Row extends Plant {
@@ -281,7 +281,7 @@ describe('a module that', () => {
           heapMb: 96,
           workers: 2,
           name: 'runPlans',
-          filename: pathToFileURL(resolve('dist/runs/sandbox/threads/plans-task.js')).href,
+          filename: pathToFileURL(resolve('dist/runs/threads/plans-task.js')).href,
         },
       },
     ) as readonly TaskEnd<PlansResult>[]

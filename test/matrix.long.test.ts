@@ -24,7 +24,7 @@ import { matrixJson } from '../runs/report/json/matrix-json.ts'
 import { describeReport } from '../runs/report/text/describe-text.ts'
 import { plainStyle } from '../runs/report/text/style.ts'
 import { run } from '../runs/run/run-plan.ts'
-import '../runs/sandbox/node-host.ts'
+import '../runs/load/node-host.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const rows = recordedRows()

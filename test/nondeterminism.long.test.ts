@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { makeFolder, moduleOf, outside } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
-import type { AuditRequest, Nondeterminism } from '../runs/sandbox/threads/audit.ts'
+import type { AuditRequest, Nondeterminism } from '../runs/threads/audit.ts'
 
 type Kind = Nondeterminism['kind']
 

@@ -1,7 +1,7 @@
 /** Simulated processes share some libraries, but not their state. */
 
 import { describe, expect, it } from 'vitest'
-import { inspectModule } from '../runs/sandbox/process/module.ts'
+import { inspectModule } from '../runs/real/module.ts'
 import { simulate } from './helpers/program.ts'
 import { realModule } from './helpers/real-module.ts'
 

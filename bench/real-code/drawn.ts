@@ -6,8 +6,8 @@ import { faultClasses } from '../../runs/draw/classes/index.ts'
 import { drawPlan } from '../../runs/draw/draw.ts'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import type { Plan } from '../../runs/plan/plan.ts'
-import '../../runs/sandbox/node-host.ts'
-import { loadRealLock } from '../../runs/sandbox/process/load-real-lock.ts'
+import '../../runs/load/node-host.ts'
+import { loadRealLock } from '../../runs/load/load-real-lock.ts'
 
 /** The folder of the modules, from the top of the project. */
 export const MODULES = 'test/packages'

@@ -19,7 +19,7 @@ import {
   matrixOfLock,
   matrixTable,
 } from '../../runs/report/text/matrix-text.ts'
-import { loadWarily } from '../../runs/sandbox/threads/load-warily.ts'
+import { loadWarily } from '../../runs/threads/load-warily.ts'
 import { askPlanOptions } from '../ask-campaign.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'

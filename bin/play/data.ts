@@ -3,7 +3,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { parseJson } from '../../runs/files/parse-json.ts'
 import { InputError } from '../../runs/plan/errors.ts'
-import type { PlayQuestion } from '../../runs/sandbox/threads/play-task.ts'
+import type { PlayQuestion } from '../../runs/threads/play-task.ts'
 import type { OwnLocks } from './own-locks.ts'
 import { BODY_MAX_BYTES } from './refusal.ts'
 

@@ -1,8 +1,8 @@
 /** The time at which jobs end early. It is in shared memory, so that it can be moved while threads are busy. */
 
 import { untilTimeIsUp } from '../run/time-up.ts'
-import { cpuTimeMs } from '../sandbox/threads/watch.ts'
-import { withoutTraps } from '../sandbox/traps.ts'
+import { cpuTimeMs } from '../threads/watch.ts'
+import { withoutTraps } from '../traps/traps.ts'
 
 /** Two times in ms that both have to pass: on a clock that is the same in all threads, and in CPU time of the process. */
 export type Deadline = Float64Array

@@ -5,7 +5,7 @@ import { checkJob } from '../check/check-lock.ts'
 import { runCampaign } from '../explore/campaign.ts'
 import { InputError } from '../plan/errors.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
-import type { TaskEnd } from '../sandbox/threads/pool.ts'
+import type { TaskEnd } from '../threads/pool.ts'
 import {
   counterexampleOfRun,
   inOrder,

@@ -2,7 +2,7 @@
 
 import { algorithms } from '#algorithms'
 import { InputError } from '../plan/errors.ts'
-import { isAlgorithmName, NAME_EXPECTED } from '../sandbox/load/check-shape.ts'
+import { isAlgorithmName, NAME_EXPECTED } from '../plan/names.ts'
 
 export interface Names {
   /** The name in reports and of the files. */

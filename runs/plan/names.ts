@@ -46,3 +46,11 @@ export const entryNamed = <Entry extends { readonly name: string }>(
     `there is no ${what} "${name}"${didYouMean(name, names)}; expected one of ${names.join(', ')}`,
   )
 }
+
+const NAME = /^[a-z0-9][a-z0-9._-]*$/i
+/** Describes a valid name. */
+export const NAME_EXPECTED =
+  'letters, digits, dots, hyphens and underscores, a letter or digit first, e.g. my-lock'
+
+/** Whether this is a valid name for a lock. */
+export const isAlgorithmName = (name: string): boolean => NAME.test(name)

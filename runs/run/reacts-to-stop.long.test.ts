@@ -7,10 +7,10 @@ import { keyLock, realModule } from '../../test/helpers/real-module.ts'
 import { usualClassesOf } from '../draw/classes/index.ts'
 import { drawPlan } from '../draw/draw.ts'
 import { DRAWN_KINDS } from '../draw/kinds.ts'
-import { comparedPlans } from '../explore/diff/compare.ts'
+import { comparedPlans } from '../diff/compare.ts'
 import { changedLock } from '../plan/changed-lock.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
-import { loadAlgorithms } from '../sandbox/load/load-locks.ts'
+import { loadAlgorithms } from '../load/load-locks.ts'
 import { reactsToStop } from './reacts-to-stop.ts'
 
 const redis = algorithmNamed('redis-set-px') as AnyLock

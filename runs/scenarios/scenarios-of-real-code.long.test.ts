@@ -2,9 +2,9 @@
 
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import '../sandbox/node-host.ts'
+import '../load/node-host.ts'
 import { run } from '../run/run-plan.ts'
-import { loadRealLock } from '../sandbox/process/load-real-lock.ts'
+import { loadRealLock } from '../load/load-real-lock.ts'
 import { planScenario, scenarioNamed } from './index.ts'
 
 const exclusionOf = (name: string, scenario: string): string | undefined => {

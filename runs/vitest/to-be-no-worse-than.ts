@@ -1,9 +1,9 @@
 /** `toBeNoWorseThan`: a new version of a lock has no defect that the old one does not have, and keeps its tokens and its guarantees. */
 
-import { worseHere } from '../campaign/diff-here.ts'
-import { diffOutcome, hasLostTokens } from '../campaign/diff-outcome.ts'
-import { comparedPlans } from '../explore/diff/compare.ts'
-import { planForVersion } from '../explore/diff/version-plan.ts'
+import { worseHere } from '../diff/diff-here.ts'
+import { diffOutcome, hasLostTokens } from '../diff/diff-outcome.ts'
+import { comparedPlans } from '../diff/compare.ts'
+import { planForVersion } from '../diff/version-plan.ts'
 import { EXIT } from '../run/outcome.ts'
 import { errorText, lostTokensText, noWorseText, worseText } from './failure-texts.ts'
 import { lockIn, requestOf } from './to-hold.ts'

@@ -9,7 +9,7 @@ import { parsePlan } from '../../runs/plan/plan.ts'
 import { isAnswered } from '../../runs/report/text/answer-text.ts'
 import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
 import { plainStyle } from '../../runs/report/text/style.ts'
-import { loadAlgorithms } from '../../runs/sandbox/load/load-locks.ts'
+import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 import { storyOfPlan } from '../../runs/story/rerun.ts'
 
 /** The name of a built-in lock, or the path of a module in `locks/`. */

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest'
 import type { EndingName } from '../../runs/answer/endings.ts'
-import { worseHere } from '../../runs/campaign/diff-here.ts'
-import { explainJob } from '../../runs/campaign/diff-jobs.ts'
-import { sortedDifferences } from '../../runs/campaign/diff-outcome.ts'
+import { worseHere } from '../../runs/diff/diff-here.ts'
+import { explainJob } from '../../runs/diff/diff-jobs.ts'
+import { sortedDifferences } from '../../runs/diff/diff-outcome.ts'
 import { lockNamed } from './answer-of.ts'
 import { PAIRS, savedRepairs } from './repair-pairs.ts'
 import { restoredPlan } from './saved-file.ts'

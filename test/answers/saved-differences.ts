@@ -1,9 +1,9 @@
 /** What makes a version of a lock worse: found by a whole comparison, or confirmed with the plan that such a comparison has saved. */
 
 import type { GuaranteeName } from '#checkers'
-import { worseHere } from '../../runs/campaign/diff-here.ts'
-import type { Versions } from '../../runs/explore/diff/compare.ts'
-import { differenceOf } from '../../runs/explore/diff/difference.ts'
+import { worseHere } from '../../runs/diff/diff-here.ts'
+import type { Versions } from '../../runs/diff/compare.ts'
+import { differenceOf } from '../../runs/diff/difference.ts'
 import { currentHost } from '../../runs/plan/host.ts'
 import type { Counterexample } from '../../runs/shrink/counterexample.ts'
 import { counterexampleOf } from '../../runs/shrink/explain.ts'

@@ -9,7 +9,7 @@ import type { TraceEvent } from '#sim'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import type { Counterexample } from '../../runs/shrink/counterexample.ts'
-import { loadAlgorithms } from '../../runs/sandbox/load/load-locks.ts'
+import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 import type { AnswerOf } from './answer-of.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-service-'))

@@ -81,7 +81,7 @@ export const makeFolder = () => {
 export const outside = (module: string, expression: string, asked: unknown): unknown => {
   const code = `
     import { readFileSync } from 'node:fs'
-    import * as guard from '${pathToFileURL(resolve('dist/runs/sandbox/threads', module)).href}'
+    import * as guard from '${pathToFileURL(resolve('dist/runs/threads', module)).href}'
     const asked = JSON.parse(readFileSync(0, 'utf8'))
     console.log(JSON.stringify(await (${expression})))`
   const { stdout, stderr, status } = spawnSync(

@@ -4,9 +4,9 @@ import type { AnyLock } from '#algorithms'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import type { RunResult } from '../../runs/run/run-plan.ts'
-import '../../runs/sandbox/node-host.ts'
-import { realLock } from '../../runs/sandbox/process/real-lock.ts'
-import { keyPlace } from '../../runs/sandbox/process/stores/redis-store.ts'
+import '../../runs/load/node-host.ts'
+import { realLock } from '../../runs/real/real-lock.ts'
+import { keyPlace } from '../../runs/real/backends/redis/redis-store.ts'
 
 const REDIS = ['redis:6379']
 

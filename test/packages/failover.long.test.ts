@@ -3,10 +3,10 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '#sim'
-import '../../runs/sandbox/node-host.ts'
+import '../../runs/load/node-host.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { run } from '../../runs/run/run-plan.ts'
-import { loadRealLock } from '../../runs/sandbox/process/load-real-lock.ts'
+import { loadRealLock } from '../../runs/load/load-real-lock.ts'
 
 const OVER_MS = 3_000
 

@@ -3,9 +3,9 @@
 import { describe, expect, inject, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import type { Process, ServiceClients, ServiceName } from '#sim'
-import { diffOutcome } from '../../runs/campaign/diff-outcome.ts'
-import { worseHere } from '../../runs/campaign/diff-here.ts'
-import type { FoundDifference } from '../../runs/campaign/diff-jobs.ts'
+import { diffOutcome } from '../../runs/diff/diff-outcome.ts'
+import { worseHere } from '../../runs/diff/diff-here.ts'
+import type { FoundDifference } from '../../runs/diff/diff-jobs.ts'
 import { algorithmNamed } from '../../runs/plan/resolve.ts'
 
 /** One request that changes nothing, by service. */

@@ -5,7 +5,7 @@ import { describe, expect, inject, it } from 'vitest'
 import { randomChoice } from '#sim'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import type { Plan } from '../../runs/plan/plan.ts'
-import { loadAlgorithms } from '../../runs/sandbox/load/load-locks.ts'
+import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 import { locksim } from '../helpers/on-a-page.ts'
 import { breaksAt, pausedStep, stepsIn } from '../helpers/pause-grid.ts'
 

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path'
 import { installedManifest } from '../../files/manifest.ts'
-import { importsOf } from '../../sandbox/load/imports.ts'
+import { importsOf } from '../../load/imports.ts'
 import { installedVersion } from './installed.ts'
 import type { ClientLibrary, LibraryName } from './text.ts'
 

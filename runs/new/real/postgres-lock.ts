@@ -2,9 +2,9 @@
 
 import { dirname } from 'node:path'
 import { readCode } from '../../files/read-text.ts'
-import { importsOf } from '../../sandbox/load/imports.ts'
-import { storeOfPackage } from '../../sandbox/process/other-stores.ts'
-import { packageOf } from '../../sandbox/process/resolve-import.ts'
+import { importsOf } from '../../load/imports.ts'
+import { storeOfPackage } from '../../node/other-stores.ts'
+import { packageOf } from '../../node/loader/resolve-import.ts'
 import { every, OPTIONS, takesName } from './arguments.ts'
 import type { FoundLock } from './find-lock.ts'
 import type { Parameter } from './function-signature.ts'

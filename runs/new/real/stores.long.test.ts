@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { projectWith } from '../../../test/helpers/project-with.ts'
-import { loadAlgorithms } from '../../sandbox/load/load-locks.ts'
+import { loadAlgorithms } from '../../load/load-locks.ts'
 import { librariesOfPackage } from './client-libraries.ts'
 import { createRealLock } from './create-real.ts'
 

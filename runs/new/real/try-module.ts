@@ -10,8 +10,8 @@ import { writeWhole } from '../../files/text-file.ts'
 import { InputError } from '../../plan/errors.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { run } from '../../run/run-plan.ts'
-import { theRealm } from '../../sandbox/process/realm.ts'
-import { loadWarily } from '../../sandbox/threads/load-warily.ts'
+import { theRealm } from '../../node/realm.ts'
+import { loadWarily } from '../../threads/load-warily.ts'
 import { UNKNOWN_OPTIONS } from './arguments.ts'
 
 export interface TriedModule {

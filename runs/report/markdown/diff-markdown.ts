@@ -1,6 +1,6 @@
 /** A comparison as Markdown: a comment for a pull request, in which GitHub draws the runs as diagrams. */
 
-import type { FoundDifference } from '../../campaign/diff-jobs.ts'
+import type { FoundDifference } from '../../diff/diff-jobs.ts'
 import { adviceText } from '../../story/advice.ts'
 import { mermaidOf } from '../../story/mermaid.ts'
 import { printable } from '../../plan/printable.ts'

@@ -1,8 +1,8 @@
 /** The report of a comparison: the conclusion, the simplest difference with its story, and the others in a line each. */
 
 import { countOf } from '#checkers'
-import type { FoundDifference } from '../../campaign/diff-jobs.ts'
-import type { DiffResult } from '../../campaign/diff-versions.ts'
+import type { FoundDifference } from '../../diff/diff-jobs.ts'
+import type { DiffResult } from '../../diff/diff-versions.ts'
 import { adviceOn } from '../../story/advice.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import {

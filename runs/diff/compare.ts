@@ -1,0 +1,254 @@
+/** Runs two versions of a lock with the same plans, and collects those with which only one of them violates a guarantee. */
+
+import { isLock } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { faults as faultKinds, seedOfRun, SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
+import { isRegression } from '../answer/endings.ts'
+import type { EndingName } from '../answer/endings.ts'
+import { answeringGuarantees, HARMFUL } from '../answer/hold-failures.ts'
+import { planDrawer } from '../draw/draw.ts'
+import type { FaultKindName } from '../draw/kinds.ts'
+import { withoutMissing } from '../draw/request.ts'
+import { given, isSame } from '../plan/defaults.ts'
+import { neededDue } from '../plan/due.ts'
+import { fencingOf } from '../plan/fencing.ts'
+import { currentHost } from '../plan/host.ts'
+import { parsePlan } from '../plan/plan.ts'
+import type { Plan } from '../plan/plan.ts'
+import { parametersOf } from '../plan/resolve.ts'
+import { beginRun } from '../run/heartbeat.ts'
+import { checkersOf, decides, isClaimed } from '../run/outcome.ts'
+import { reactsToStop } from '../run/reacts-to-stop.ts'
+import { run } from '../run/run-plan.ts'
+import type { RunResult } from '../run/run-plan.ts'
+import { omitted } from '../shrink/reduction.ts'
+import { signatureOf } from '../shrink/signature.ts'
+import { planIndexOf } from './plan-order.ts'
+import { preparedPlans } from './prepared.ts'
+import { fencingFor } from './tokens.ts'
+import { planForVersion } from './version-plan.ts'
+import { addFailures, failuresOfRun } from '../explore/name-failures.ts'
+import type { RunFailure } from '../explore/name-failures.ts'
+import { PLAN_SEEDS } from '../explore/campaign.ts'
+import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
+import { addBrokenOff, addRun, emptySum, failingRunOf } from '../explore/sum.ts'
+import type { CampaignSum, FailingRun } from '../explore/sum.ts'
+
+/** The two versions of a lock. */
+export interface Versions {
+  readonly before: AnyAlgorithm
+  readonly after: AnyAlgorithm
+}
+/** One of them. */
+export type Side = keyof Versions
+/** Both, the new one first, because its defects matter more. */
+export const SIDES = ['after', 'before'] as const
+
+/** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
+const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
+  isLock(algorithm) &&
+  algorithm.claims.length === 0 &&
+  algorithm.gives(parametersOf(algorithm, {}) as never).token
+
+const isCompared = (algorithm: AnyAlgorithm, guarantee: GuaranteeName): boolean =>
+  decides(algorithm, guarantee) || (guarantee === 'fencing' && hasOwnTokens(algorithm))
+
+/** The guarantees to compare: those that decide for one of the versions, and fencing if it gives tokens. */
+export const comparedGuarantees = (
+  { before, after }: Versions,
+  asked?: GuaranteeName,
+): readonly GuaranteeName[] =>
+  asked === undefined
+    ? checkersOf(after)
+        .map(({ guarantee }) => guarantee)
+        .filter((guarantee) => isCompared(before, guarantee) || isCompared(after, guarantee))
+    : [asked]
+
+/**
+ * Those of them for which any violation by only one version counts. The others are compared by the names of defects and limits: a lock that
+ * does not document them never promised to survive a pause.
+ */
+export const guaranteesComparedWhole = (
+  versions: Versions,
+  asked?: GuaranteeName,
+): readonly GuaranteeName[] =>
+  comparedGuarantees(versions, asked).filter(
+    (name) => name === asked || !HARMFUL.includes(name) || isClaimed(versions.after, name),
+  )
+
+/**
+ * The plans by number, without a store. Some are prepared, because random faults rarely trigger some failures. The others are drawn
+ * for both versions in turn, because a lock that renews its lease gets longer work.
+ *
+ * @throws InputError for a parameter that one of the versions does not have, and if the store can check the tokens of neither
+ */
+export const comparedPlans = (
+  versions: Versions,
+  { seed, fencing, ...options }: CampaignOptions,
+): { readonly planOf: (number: number) => Plan; readonly prepared: number } => {
+  const both = SIDES.map((side) => versions[side])
+  const { faults, parameters = {} } = options
+  if (fencingFor(versions.before, { parameters, ...given({ fencing }) }) !== fencing) {
+    fencingOf(versions.after, parametersOf(versions.after, parameters), fencing)
+  }
+  const draws = both.map((algorithm) => planDrawer(algorithm, options) as (seed: number) => Plan)
+  // The numbers of all later plans depend on these, so locks that do not react to a signal get none by default.
+  const isLeftOut = (kind: FaultKindName): boolean =>
+    faults === undefined
+      ? faultKinds[kind].isSignal === true && !both.some(reactsToStop)
+      : !faults.includes(kind)
+  const applying = both
+    .flatMap((algorithm) => preparedPlans(algorithm, options))
+    .filter(
+      (plan) =>
+        !plan.faults.some(({ kind }) => isLeftOut(kind)) &&
+        Object.keys(plan.parameters).every((name) =>
+          both.every((algorithm) => Object.hasOwn(algorithm.parameters, name)),
+        ),
+    )
+  // Most are the same for both versions. A plan that was fitted to the servers of one may lack a fault that the other one needs.
+  const keyOf = (plan: Plan): string =>
+    JSON.stringify(
+      both.map((one) => parsePlan({ ...planForVersion(one, plan, options), algorithm: 'any' })),
+    )
+  const distinct = new Map(applying.map((plan) => [keyOf(plan), plan]))
+  const prepared = [...distinct.values()]
+  const hasOwnDue =
+    options.due === undefined &&
+    both.every(neededDue) &&
+    !isSame(neededDue(versions.before), neededDue(versions.after))
+  const planOf = (number: number): Plan => {
+    const index = planIndexOf(number, prepared.length)
+    const draw = draws[index % draws.length] as (seed: number) => Plan
+    const plan = prepared[index] ?? draw(seedOfRun(seed, index) % PLAN_SEEDS)
+    // Each scheduler then has its own due times: changing them is a change of the lock.
+    const common = hasOwnDue ? { ...plan, workload: omitted(plan.workload, 'due') } : plan
+    return both.reduce(withoutMissing, common)
+  }
+  return { planOf, prepared: prepared.length }
+}
+
+/** A run with which only one version violates a guarantee or has an ending, perhaps by chance. */
+export interface Suspect extends FailingRun {
+  readonly failing: Side
+  readonly guarantee: GuaranteeName
+  /** The name of the ending, if that is what differs. */
+  readonly ending?: EndingName
+  /** Kinds of the faults that took effect, as text. */
+  readonly signature: string
+}
+
+/** The result of some runs. Results can be added and sent as JSON. */
+export interface Comparison {
+  /** What each version did. */
+  readonly sums: Readonly<Record<Side, CampaignSum>>
+  readonly suspects: readonly Suspect[]
+}
+
+/** Threads report this number before each run, so that the version is known whose code hangs. */
+const beatOf = (number: number, side: Side): number => number * SIDES.length + SIDES.indexOf(side)
+
+/** The run and the version of such a number. */
+export const runOfBeat = (beat: number): { readonly number: number; readonly side: Side } => ({
+  number: Math.floor(beat / SIDES.length),
+  side: SIDES[beat % SIDES.length] as Side,
+})
+
+/** What one version did with one plan. */
+interface VersionRun {
+  readonly result: RunResult
+  readonly failures: readonly RunFailure[]
+}
+
+/** A guarantee that one version does not offer is no difference. */
+const SHARED: readonly (string | undefined)[] = ['violated', 'not offered']
+
+const suspectsOf = (
+  number: number,
+  runs: Readonly<Record<Side, VersionRun>>,
+  whole: readonly GuaranteeName[],
+): readonly Suspect[] =>
+  SIDES.flatMap((failing) => {
+    const { result, failures } = runs[failing]
+    const other = runs[failing === 'after' ? 'before' : 'after']
+    const violated = result.verdicts.filter(
+      ({ guarantee, verdict }, index) =>
+        verdict === 'violated' &&
+        whole.includes(guarantee) &&
+        !SHARED.includes(other.result.verdicts[index]?.verdict),
+    )
+    const named = failures.filter(
+      ({ ending }) => isRegression(ending) && other.failures.every((one) => one.ending !== ending),
+    )
+    return [
+      ...violated.map(({ guarantee }) => ({ guarantee })),
+      ...named.map(({ guarantee, ending }) => ({ guarantee, ending })),
+    ].map((about) => ({
+      ...failingRunOf(number, result),
+      ...about,
+      failing,
+      signature: signatureOf(result.plan, result.landed).join(' '),
+    }))
+  })
+
+/** Compares both versions in some runs. */
+export const compareRuns = (
+  versions: Versions,
+  options: CampaignOptions,
+  { from, to, skip = [] }: RunRange,
+): Comparison => {
+  const { guarantee: asked } = options
+  const { planOf } = comparedPlans(versions, options)
+  const whole = guaranteesComparedWhole(versions, asked)
+  const named = asked === undefined ? answeringGuarantees(versions.after) : []
+  const wanted = [...comparedGuarantees(versions, asked), ...named, 'contention']
+  const ofDrawn = checkersOf(versions.after).filter(({ guarantee }) => wanted.includes(guarantee))
+  // Prepared plans may leave a server down for good, or let clients wait for long: they are made for other guarantees.
+  const ofPrepared = ofDrawn.filter(
+    ({ guarantee }) => guarantee !== 'deadlock-freedom' || whole.includes(guarantee),
+  )
+  const sums = { before: emptySum(), after: emptySum() }
+  const failures: Record<Side, RunFailure[]> = { before: [], after: [] }
+  const suspects: Suspect[] = []
+  const runOne = (side: Side, number: number, common: Plan): VersionRun | undefined => {
+    const algorithm = versions[side]
+    const plan = planForVersion(algorithm, common, options)
+    const checkers = plan.drawn ? ofDrawn : ofPrepared
+    const facts: FactEvent[] = []
+    beginRun(beatOf(number, side))
+    try {
+      const result = run(plan, { algorithm, checkers, fact: (event) => facts.push(event) })
+      addRun(sums[side], number, plan, result)
+      const isNamed =
+        asked === undefined && (!plan.workload.nested || result.setup.lock.gives.reentry)
+      const own = (isNamed ? failuresOfRun(number, result, facts, undefined) : []).filter(
+        ({ guarantee }) => plan.drawn || guarantee !== 'deadlock-freedom',
+      )
+      failures[side].push(...own)
+      return { result, failures: own }
+    } catch (error) {
+      if (!(error instanceof SimulationError)) throw error
+      addBrokenOff(sums[side], plan, { run: number, seed: plan.seed, message: error.message })
+      return undefined
+    }
+  }
+  currentHost().guarded(() => {
+    for (let number = from; number < to; number++) {
+      if (skip.includes(number)) continue
+      const plan = planOf(number)
+      const after = runOne('after', number, plan)
+      const before = runOne('before', number, plan)
+      if (after !== undefined && before !== undefined) {
+        suspects.push(...suspectsOf(number, { before, after }, whole))
+      }
+    }
+  })
+  for (const side of SIDES) {
+    addFailures(sums[side], versions[side], failures[side], (number) =>
+      beginRun(beatOf(number, side)),
+    )
+  }
+  return { sums, suspects }
+}

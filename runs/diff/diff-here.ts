@@ -1,0 +1,54 @@
+/** Compares two versions of a lock in this thread, also if they are in no file. */
+
+import { probe } from '../answer/probes.ts'
+import { comparedPlans, compareRuns } from './compare.ts'
+import type { CampaignOptions } from '../explore/campaign.ts'
+import type { Side, Versions } from './compare.ts'
+import { preparedAmong } from './plan-order.ts'
+import { tokenChangeOf } from './tokens.ts'
+import { explainJob } from './diff-jobs.ts'
+import type { FoundDifference } from './diff-jobs.ts'
+import { isWorse } from './diff-outcome.ts'
+import { suspectGroupsOf } from './diff-suspects.ts'
+import { probingOf } from './diff-versions.ts'
+import type { DiffResult } from './diff-versions.ts'
+import { isRegression } from '../answer/endings.ts'
+
+/** The same as `diff`, but synchronous. It explains only the first thing that got worse, because each takes seconds. */
+export const worseHere = (
+  versions: Versions,
+  { runs, ...options }: CampaignOptions & { readonly runs: number },
+): DiffResult => {
+  const { before, after } = versions
+  const { guarantee, seed } = options
+  const comparison = compareRuns(versions, options, { from: 0, to: runs })
+  const { sums } = comparison
+  const probedIn = (side: Side) => {
+    const probing = probingOf(versions[side], options, sums[side])
+    return probing === undefined ? [] : probe(versions[side], probing).failures
+  }
+  const probed = { before: probedIn('before'), after: probedIn('after') }
+  const found: FoundDifference[] = []
+  for (const group of suspectGroupsOf(versions, options, { ...comparison, probed })) {
+    const { failing, ending } = group
+    if (found.length > 0 || failing === 'before') break
+    if (ending !== undefined && !isRegression(ending)) continue
+    const difference = explainJob.work(after, { ...group, options, timeMs: undefined }, [before])
+    if (difference !== undefined && isWorse(difference)) found.push(difference)
+  }
+  const tokens = tokenChangeOf([before, after], options)
+  const { prepared } = comparedPlans(versions, options)
+  return {
+    versions,
+    guarantee,
+    seed,
+    runs,
+    preparedLeftOut: prepared - preparedAmong(runs, prepared),
+    sums,
+    found,
+    changes: [],
+    tokens,
+    undecided: [],
+    stopped: 'runs',
+  }
+}

@@ -1,0 +1,117 @@
+/** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { diagnose } from '../answer/diagnose.ts'
+import { isDefect } from '../answer/endings.ts'
+import type { Ending } from '../answer/endings.ts'
+import { HARMFUL } from '../answer/hold-failures.ts'
+import { repairOf } from '../answer/repair.ts'
+import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
+import { comparedPlans, compareRuns } from './compare.ts'
+import type { Comparison, Side } from './compare.ts'
+import type { Contrast } from './contrast.ts'
+import { differenceOf } from './difference.ts'
+import type { VersionDifference } from './difference.ts'
+import { ownEndingOf } from './own-ending.ts'
+import type { Explained } from '../explore/smallest.ts'
+import { currentHost } from '../plan/host.ts'
+import { beginRun } from '../run/heartbeat.ts'
+import { withoutTraps } from '../traps/traps.ts'
+import { counterexampleOf } from '../shrink/explain.ts'
+import type { SuspectGroup } from './diff-suspects.ts'
+import type { Job } from '../campaign/workers.ts'
+
+/** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
+export interface FoundDifference extends Explained {
+  /** The version that has it. */
+  readonly failing: Side
+  readonly guarantee: GuaranteeName
+  readonly similar: VersionDifference['similar']
+  /** Whether the versions were compared by the name of the ending. Otherwise the other version did not violate the guarantee at all. */
+  readonly byName: boolean
+  /** Whether the other version makes the same mistake, which another defect hides. */
+  readonly wasHidden?: boolean
+}
+
+/** Some runs of both versions. */
+export const compareJob: Job<CampaignOptions & RunRange, Comparison> = {
+  module: import.meta.url,
+  name: 'compareJob',
+  work: (after, { from, to, skip, ...options }, [before = after]) =>
+    compareRuns({ before, after }, options, { from, to, ...(skip === undefined ? {} : { skip }) }),
+}
+
+/** A group to examine. */
+interface Examination extends SuspectGroup {
+  readonly options: CampaignOptions
+  /** The time that is left. */
+  readonly timeMs: number | undefined
+}
+
+/** So many of the likeliest suspects are examined to the end, however busy the machine is. The others hardly matter. */
+const EXAMINED_MIN = 10
+
+/** A difference with its counterexample, and with its repair if the violation is part of the answer on the lock. */
+const foundDifference = (
+  { failing, options }: Examination,
+  { failing: algorithm, guarantee, ending: name }: Contrast,
+  { plan, minimal, similar }: VersionDifference,
+  known?: Ending,
+): FoundDifference => {
+  const examined = { algorithm, guarantee }
+  const byName = name !== undefined
+  const counterexample = counterexampleOf({ ...examined, plan, minimal, everyFault: byName })
+  const found = { failing, guarantee, counterexample, similar, byName }
+  const ending = known ?? diagnose(examined, plan)?.ending
+  const isHarmful = byName || guarantee === options.guarantee || HARMFUL.includes(guarantee)
+  if (ending === undefined || (isDefect(ending.name) && !isHarmful)) return found
+  return { ...found, ending, repair: repairOf(examined, plan, ending) }
+}
+
+const examine = (
+  after: AnyAlgorithm,
+  group: Examination,
+  [before = after]: readonly AnyAlgorithm[],
+): FoundDifference | undefined => {
+  const { options, failing, ending, own, suspects, timeMs = Infinity } = group
+  const versions = { before, after }
+  const nowMs = (): number => withoutTraps(() => performance.now())
+  const endsAtMs = nowMs() + timeMs
+  const { planOf } = comparedPlans(versions, options)
+  const contrastIn = (guarantee: GuaranteeName): Contrast => ({
+    guarantee,
+    failing: versions[failing],
+    other: failing === 'after' ? before : after,
+    fencing: options.fencing,
+    service: options.service,
+    ...(ending === undefined ? {} : { ending }),
+  })
+  if (own !== undefined) {
+    const { guarantee, run = 0, plan = planOf(run) } = own
+    beginRun(run)
+    const contrast = contrastIn(guarantee)
+    const difference = ownEndingOf(contrast, plan)
+    if (difference !== undefined) {
+      const found = foundDifference(group, contrast, difference, difference.ending)
+      return difference.wasHidden ? { ...found, wasHidden: true } : found
+    }
+  }
+  for (const [examined, { run, guarantee }] of suspects.entries()) {
+    if (examined >= EXAMINED_MIN && nowMs() > endsAtMs) break
+    beginRun(run)
+    const contrast = contrastIn(guarantee)
+    const difference = differenceOf(contrast, planOf(run))
+    const found = difference && foundDifference(group, contrast, difference)
+    // What looked like this defect may need a limit as well.
+    if (found !== undefined && (ending === undefined || found.ending?.name === ending)) return found
+  }
+  return undefined
+}
+
+/** Finds the first suspect of a group that is no coincidence. */
+export const explainJob: Job<Examination, FoundDifference | undefined> = {
+  module: import.meta.url,
+  name: 'explainJob',
+  work: (...given) => currentHost().guarded(() => examine(...given)),
+}

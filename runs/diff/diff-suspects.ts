@@ -1,0 +1,104 @@
+/** What a comparison examines: the defects and limits of each version by name, and guarantees that only one version violated. */
+
+import { ENDING_NAMES, isRegression } from '../answer/endings.ts'
+import type { EndingName } from '../answer/endings.ts'
+import type { HoldFailure } from '../answer/hold-failures.ts'
+import { guaranteesComparedWhole, SIDES } from './compare.ts'
+import type { Comparison, Side, Suspect, Versions } from './compare.ts'
+import type { CampaignOptions } from '../explore/campaign.ts'
+import { bySize } from '../explore/sum.ts'
+import { bestRunOf } from '../campaign/choose-causes.ts'
+import type { Chosen } from '../campaign/choose-causes.ts'
+
+/** Runs in which only one version had the same ending, or violated the same guarantee. */
+export interface SuspectGroup {
+  readonly failing: Side
+  /** The name of the ending, or else of the guarantee. */
+  readonly about: string
+  readonly ending?: EndingName
+  /** The run that shows the ending best, if no run of the other version has it. */
+  readonly own?: Chosen | undefined
+  /** The likeliest first. */
+  readonly suspects: readonly Pick<Suspect, 'run' | 'guarantee'>[]
+}
+
+/** Suspects of one group that are examined. Coincidences are recognised after a few runs. */
+const SUSPECTS_MAX = 100
+
+const countBy = (suspects: readonly Suspect[]): ReadonlyMap<string, number> => {
+  const counts = new Map<string, number>()
+  for (const { signature } of suspects) counts.set(signature, (counts.get(signature) ?? 0) + 1)
+  return counts
+}
+
+/**
+ * The runs to examine. First come the combinations of faults with which this version fails more often than the other one:
+ * coincidences are about as frequent on both sides. Of each combination the simplest run comes first.
+ */
+const likelyFirst = (
+  suspects: readonly Suspect[],
+  opposite: readonly Suspect[],
+): readonly Suspect[] => {
+  const own = countBy(suspects)
+  const others = countBy(opposite)
+  const excessOf = ({ signature }: Suspect): number =>
+    (own.get(signature) ?? 0) - (others.get(signature) ?? 0)
+  const turns = new Map<string, number>()
+  return suspects
+    .toSorted(bySize)
+    .map((suspect) => {
+      const turn = turns.get(suspect.signature) ?? 0
+      turns.set(suspect.signature, turn + 1)
+      return { suspect, turn }
+    })
+    .sort((one, other) => one.turn - other.turn || excessOf(other.suspect) - excessOf(one.suspect))
+    .map(({ suspect }) => suspect)
+    .slice(0, SUSPECTS_MAX)
+}
+
+/** What the runs and the probes of both versions have shown. */
+export interface Evidence extends Comparison {
+  readonly probed: Readonly<Record<Side, readonly HoldFailure[]>>
+}
+
+const suspectsIn = ({ suspects }: Evidence, failing: Side, isAbout: (one: Suspect) => boolean) => {
+  const about = suspects.filter(isAbout)
+  return likelyFirst(
+    about.filter((one) => one.failing === failing),
+    about.filter((one) => one.failing !== failing),
+  ).map(({ run, guarantee }) => ({ run, guarantee }))
+}
+
+const groupsOfEndings = (evidence: Evidence, failing: Side): readonly SuspectGroup[] =>
+  ENDING_NAMES.flatMap((ending) => {
+    const [own, others] = [failing, failing === 'after' ? 'before' : 'after'].map((side) =>
+      bestRunOf(ending, evidence.sums[side as Side], evidence.probed[side as Side]),
+    )
+    if (own === undefined) return []
+    // Both versions may have a defect of this name, and one of them another.
+    const suspects = isRegression(ending)
+      ? suspectsIn(evidence, failing, (one) => one.ending === ending)
+      : []
+    return [
+      { failing, about: ending, ending, own: others === undefined ? own : undefined, suspects },
+    ]
+  })
+
+/** The groups to examine, those of the new version first. */
+export const suspectGroupsOf = (
+  versions: Versions,
+  { guarantee: asked }: CampaignOptions,
+  evidence: Evidence,
+): readonly SuspectGroup[] =>
+  SIDES.flatMap((failing) => [
+    ...groupsOfEndings(evidence, failing),
+    ...guaranteesComparedWhole(versions, asked).map((about): SuspectGroup => ({
+      failing,
+      about,
+      suspects: suspectsIn(
+        evidence,
+        failing,
+        (one) => one.ending === undefined && one.guarantee === about,
+      ),
+    })),
+  ]).filter(({ own, suspects }) => own !== undefined || suspects.length > 0)

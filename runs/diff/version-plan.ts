@@ -1,0 +1,31 @@
+/** The plan of a comparison as one version runs it. */
+
+import type { AnyAlgorithm, Fencing } from '#algorithms'
+import type { Plan } from '../plan/plan.ts'
+import { statedFor } from '../plan/service-options.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
+import { onStatedServers } from '../scenarios/stated-servers.ts'
+import { fencingFor } from './tokens.ts'
+
+/** What the user has asked for both versions. */
+export interface ForBothVersions {
+  /** What the store checks. */
+  readonly fencing?: Fencing | undefined
+  /** What the servers are like. */
+  readonly service?: StatedOptions | undefined
+}
+
+/**
+ * The plan with the store that this version can use, and on the servers that its module describes: a change of the servers is a change of
+ * the lock. What the plan states about them is dropped, because it may have been made for the other version.
+ */
+export const planForVersion = (
+  algorithm: AnyAlgorithm,
+  { statedOptions: _stated, ...common }: Plan,
+  { fencing, service }: ForBothVersions,
+): Plan => {
+  const plan = onStatedServers(common, statedFor(algorithm, service))
+  return fencing === undefined
+    ? plan
+    : { ...plan, store: { fencing: fencingFor(algorithm, { ...plan, fencing }) } }
+}

@@ -1,0 +1,97 @@
+/** Sends the requests of the global `fetch`. */
+
+import type { Heard, HttpResponse } from '../outside.ts'
+import { host, outside } from './environment.ts'
+import { coded, connectionError, systemError } from './node-errors.ts'
+
+const { STATUS_CODES } = host.builtin('http')
+
+interface Options {
+  readonly origin: string | URL
+  readonly path: string
+  readonly method: string
+  readonly query?: Readonly<Record<string, string>>
+  /** As an object, or names and values in turn. */
+  readonly headers?: Readonly<Record<string, string>> | readonly string[] | null
+  readonly body?: string | AsyncIterable<Uint8Array | string> | null
+}
+
+interface Handler {
+  onConnect(abort: (reason?: Error) => void): void
+  onHeaders(status: number, headers: readonly Buffer[], resume: () => void, text: string): boolean
+  onData(chunk: Buffer): boolean
+  onComplete(trailers: readonly []): void
+  onError(error: Error): void
+}
+
+const bodyOf = async (body: Options['body']): Promise<Buffer> => {
+  if (typeof body === 'string' || body instanceof host.global.Uint8Array) return Buffer.from(body)
+  const chunks: Uint8Array[] = []
+  for await (const chunk of body ?? []) chunks.push(Buffer.from(chunk as string))
+  return Buffer.concat(chunks)
+}
+
+const headersOf = (headers: Options['headers']): Readonly<Record<string, string>> => {
+  const pairs = Array.isArray(headers)
+    ? (headers as readonly string[]).flatMap((name, at, list) =>
+        at % 2 === 0 ? [[name, list[at + 1] ?? ''] as const] : [],
+      )
+    : Object.entries((headers ?? {}) as Readonly<Record<string, string>>)
+  return Object.fromEntries(pairs.map(([name, value]) => [name.toLowerCase(), value]))
+}
+
+const pathOf = ({ path, query }: Options): string =>
+  query === undefined ? path : `${path}?${new URLSearchParams(query).toString()}`
+
+const answer = (handler: Handler, response: HttpResponse): void => {
+  const headers = Object.entries(response.headers).flatMap(([name, value]) =>
+    [value].flat().flatMap((each) => [Buffer.from(name), Buffer.from(each as string)]),
+  )
+  const text = STATUS_CODES[response.status] ?? ''
+  handler.onHeaders(response.status, headers, () => undefined, text)
+  if (response.body.length > 0) handler.onData(response.body)
+  handler.onComplete([])
+}
+
+const closedEarly = (): Error =>
+  coded(Object.assign(new Error('other side closed'), { name: 'SocketError' }), 'UND_ERR_SOCKET')
+
+/** Sends each request on a connection of its own. */
+const dispatch = (options: Options, handler: Handler): boolean => {
+  const { origin, method, body } = options
+  const [path, headers] = [pathOf(options), headersOf(options.headers)]
+  const url = new URL(origin)
+  const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80))
+  let isOpen = false
+  let cancel = (): void => undefined
+  let isOver = false
+  handler.onConnect((reason) => {
+    if (isOver) return
+    isOver = true
+    cancel()
+    handler.onError(reason ?? new Error('aborted'))
+  })
+  const hear = (heard: Heard): void => {
+    if (heard.kind === 'connect') {
+      isOpen = true
+      return
+    }
+    isOver = true
+    cancel()
+    if (heard.kind === 'response') answer(handler, heard.response)
+    else if (heard.kind !== 'error') handler.onError(closedEarly())
+    else if (isOpen) handler.onError(systemError('read', heard.code))
+    else handler.onError(connectionError(heard.code, url.hostname, port))
+  }
+  const send = (bytes: Buffer): void => {
+    if (isOver) return
+    const pipe = outside.connect('services', url.hostname, port, hear)
+    cancel = pipe.close
+    pipe.request?.({ method, host: url.hostname, path, headers, body: bytes })
+  }
+  bodyOf(body).then(send, (error: Error) => handler.onError(error))
+  return true
+}
+
+// The library looks for it under this name, and otherwise opens its own connections.
+Reflect.set(globalThis, Symbol.for('undici.globalDispatcher.1'), { dispatch })

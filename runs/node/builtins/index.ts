@@ -1,0 +1,38 @@
+/** The simulated Node. It is evaluated in the realm of the processes, so that its promises and errors belong there. */
+
+// Must be first: classes have methods with these names.
+import './disposal.ts'
+import type { Inside } from '../outside.ts'
+import { builtin } from './builtins.ts'
+import { handledLate, rejected, uncaught } from './failures.ts'
+import { makeGlobals, setGlobals } from './globals.ts'
+import { acceptHostInstances } from './instance-of.ts'
+import { fixLocale } from './locale.ts'
+import { fixMemory } from './memory.ts'
+import { announceEnd, terminate } from './signals.ts'
+import { fixStacks } from './stacks.ts'
+
+fixLocale()
+fixMemory()
+acceptHostInstances()
+fixStacks()
+setGlobals()
+
+/** The functions that the simulation calls. */
+export const inside: Inside = {
+  builtin,
+  makeGlobals,
+  uncaught,
+  rejected,
+  handledLate,
+  terminate,
+  announceEnd,
+  promise: (start) => new Promise((resolve) => start(() => resolve())),
+  call(method, given, done) {
+    const run = async (): Promise<unknown> => method(...given)
+    run().then(
+      (value) => done(true, value),
+      (error: unknown) => done(false, error),
+    )
+  },
+}

@@ -1,0 +1,115 @@
+/** Connects a socket of a simulated process to the model of a server, with the service's own protocol over the simulated network. */
+
+import { note, services } from '#sim'
+import type { AnyService, Line, Reply, ServiceName, Waiter } from '#sim'
+import { isUpkeep } from '../story/message-rows.ts'
+import type { Heard, Pipe } from './outside.ts'
+import { connectToDirectory } from './directory.ts'
+import type { Life } from './life.ts'
+import type { Frame } from './realm.ts'
+
+/** A receiver that passes a reply to the event loop of the process. */
+export const waiterFor = (
+  life: Life,
+  frame: Frame | undefined,
+  done: (reply: Reply<unknown>) => void,
+): Waiter => ({
+  accepts: () => true,
+  fire: (_tag, reply) => life.inbox.put({ frame, run: () => done(reply as Reply<unknown>) }),
+})
+
+/** The error that Node reports for a failed request or connection; undefined for a reply of the server. */
+export const errorOf = (reply: Reply<unknown>): string | undefined => {
+  if (reply.ok) return undefined
+  if (reply.code === 'connection refused') return 'ECONNREFUSED'
+  if (reply.code === 'connection closed') return 'EPIPE'
+  if (reply.why !== 'timeout') return undefined
+  return reply.code === 'timeout' ? 'ETIMEDOUT' : 'ECONNRESET'
+}
+
+/** The same for a connection that is open: a machine on which no process listens any more resets it. */
+export const errorWhileOpen = (reply: Reply<unknown>): string | undefined => {
+  const error = errorOf(reply)
+  return error === 'ECONNREFUSED' ? 'ECONNRESET' : error
+}
+
+/** Opens a connection to a server, in the protocol of its service. */
+export const connect = (
+  life: Life,
+  name: ServiceName,
+  server: number,
+  port: number,
+  hear: (heard: Heard) => void,
+): Pipe => {
+  const { machine } = life.environment
+  const wire = (services[name] as AnyService).wire?.(port)
+  if (wire === undefined) throw new Error(`${name} has no protocol of its own`)
+  if (wire.toDirectory) return connectToDirectory(life, name, wire, hear)
+  const { frame } = life.realm
+  const onMail = (run: () => void): void => life.inbox.put({ frame, run })
+  const socket = machine.socket(name, server, () => onMail(() => hear({ kind: 'end' })))
+  const fail = (code: string): void => hear({ kind: 'error', code })
+  let waiting = 0
+  let hasEnded = false
+  // After everything that the server sends in the same step.
+  const hangUp = (): void => void life.soon(() => hear({ kind: 'end' }))
+  // A server closes the connection when its client has ended it and all replies were sent.
+  const endIfDone = (): void => {
+    if (hasEnded && waiting === 0) hangUp()
+  }
+
+  const line: Line = {
+    memory: life.memory(),
+    ask(body, done) {
+      // Requests that keep a connection alive do not belong to any client.
+      const asking = isUpkeep(body) ? (life.realm.frame as Frame) : life.frameOfRequest(body)
+      waiting++
+      const waiter = waiterFor(life, asking, (reply) => {
+        waiting--
+        const error = errorWhileOpen(reply)
+        if (error === undefined) {
+          done(reply)
+          endIfDone()
+        } else fail(error)
+      })
+      const source = life.realm.lineNow?.()?.text ?? asking.line
+      const origin = life.jobs.originToSend(asking.origin)
+      life.asked.push(() => socket.send(body, origin, waiter, source))
+    },
+    say: (bytes) => hear({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
+    hear(channel, heard) {
+      const letters = socket.channel(channel)
+      const waiter: Waiter = {
+        accepts: () => true,
+        fire(_tag, letter) {
+          onMail(() => heard(letter))
+          letters.await(waiter, 0)
+        },
+      }
+      letters.await(waiter, 0)
+    },
+    hangUp,
+    giveUp: (why) => life.giveUp(why),
+  }
+  const take = wire.open(line)
+  const opened = waiterFor(life, frame, (reply) => {
+    const error = errorOf(reply)
+    if (error === undefined) hear({ kind: 'connect' })
+    else fail(error)
+  })
+  life.asked.push(() => socket.open(opened))
+  const probesFailed = waiterFor(life, frame, (reply) => {
+    const error = errorOf(reply) as string
+    life.asked.push(() => note(`TCP keepalive ends its connection to ${socket.server}: ${error}`))
+    fail(error)
+  })
+  return {
+    write: (bytes) => take(bytes.toString('latin1')),
+    keepAlive: (isOn, idleSeconds) => socket.keepAlive(isOn, idleSeconds, probesFailed),
+    end() {
+      hasEnded = true
+      endIfDone()
+    },
+    close: () => life.asked.push(() => socket.close()),
+  }
+}

@@ -1,0 +1,325 @@
+/** One life of a simulated process: its clocks, timers and event loop. */
+
+import { stripVTControlCharacters } from 'node:util'
+import { clock, monotonic, note, receive, SimulationError, wordsOf } from '#sim'
+import type {
+  Effect,
+  Machine,
+  MachineAlarm,
+  Mailbox,
+  Memory,
+  Origin,
+  Process,
+  Runtime,
+  ServiceName,
+} from '#sim'
+import { withoutTraps } from '../traps/traps.ts'
+import { Jobs } from './jobs.ts'
+import type { Cancel, Heard, Peer, Pipe } from './outside.ts'
+import type { Frame, Realm, Resident } from './realm.ts'
+import { connect } from './connect-socket.ts'
+import { connectToServices } from './send-http.ts'
+import type { Service } from './send-http.ts'
+import { followCode } from './source-line.ts'
+
+/** The date at virtual time 0, because code may not expect 1970. */
+export const EPOCH_MS = 1_700_000_000_000
+const TICK_MS = 1 / 8
+/** Longest note from the output of a program, in characters. */
+const NOTE_MAX = 200
+/** Number of rounds of `setImmediate` before time advances, for programs that poll with it. */
+const IMMEDIATES_MAX = 50
+
+/** A function to run in a frame. */
+export interface Task {
+  readonly frame: Frame | undefined
+  readonly run: () => void
+}
+
+interface Timer extends Task {
+  readonly dueMs: number
+}
+
+/** The server to which a connection leads. */
+export interface Destination {
+  readonly service: ServiceName
+  readonly server: number
+  /** Whether the first bytes are in the protocol of this service, if that is not certain. Otherwise nothing is sent. */
+  readonly accepts?: (bytes: Buffer) => boolean
+}
+
+/** What a process needs from its client. */
+export interface ProcessEnvironment {
+  /** Name of its machine. */
+  readonly name: string
+  readonly machine: Machine
+  random(): number
+  /** The folder of the module; file names are relative to it. */
+  readonly folder: string
+  /** The service that answers HTTP requests to this host. */
+  serviceOf(host: string): Service | undefined
+  /** The server with this name, or undefined. */
+  find(host: string, port: number): Destination | undefined
+}
+
+/** The first line: the rest is a stack. */
+const firstLine = (text: string): string => text.split('\n', 1)[0] as string
+
+/**
+ * Runs code whose errors have stacks without lines, for all realms: the lines contain folders of the real machine and depend
+ * on the version of Node, and programs print them. A limit of 0 is not enough, because libraries raise it.
+ */
+const withoutStacks = (body: () => void): void => {
+  const { prepareStackTrace } = Error
+  Error.prepareStackTrace = (error) => Error.prototype.toString.call(error)
+  try {
+    body()
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace
+  }
+}
+
+/** A connection that sends nothing unless its first bytes are accepted. */
+const checked = (pipe: Pipe, accepts: (bytes: Buffer) => boolean): Pipe => {
+  let isAccepted: boolean | undefined
+  return {
+    ...pipe,
+    write(bytes) {
+      isAccepted ??= accepts(bytes)
+      if (isAccepted) pipe.write(bytes)
+    },
+  }
+}
+
+/** One run of a process, until it exits or crashes. */
+export class Life implements Resident, Runtime {
+  readonly realm: Realm
+  readonly environment: ProcessEnvironment
+  readonly inbox: Mailbox<Task>
+  readonly jobs: Jobs
+  /** Effects that its code has requested in this turn. */
+  readonly asked: (() => Effect<void>)[] = []
+  private readonly bell: MachineAlarm
+  private ticks: Task[] = []
+  private immediates: Task[] = []
+  private readonly timers: Timer[] = []
+  private readonly connections = new Set<Pipe>()
+  private readonly mayBeIdle: () => void
+  private wall = 0
+  private steady = 0
+  private isOver = false
+  private isAbandoned = false
+  /** Data of this life of the process. */
+  private readonly own: Memory = new Map()
+  private lineNow: ReturnType<typeof followCode> | undefined
+
+  constructor(realm: Realm, environment: ProcessEnvironment, jobs = new Jobs()) {
+    this.jobs = jobs
+    this.realm = realm
+    this.environment = environment
+    const { machine } = environment
+    this.inbox = machine.mailbox()
+    const ring: Task = { frame: undefined, run: () => undefined }
+    this.bell = machine.alarm(() => this.inbox.put(ring))
+    this.mayBeIdle = machine.runs(this)
+  }
+
+  get isIdle(): boolean {
+    const { timers, connections, inbox } = this
+    return this.isAbandoned || timers.length + connections.size + inbox.waiting === 0
+  }
+
+  terminate(isPid1: boolean, handled: () => void): void {
+    this.inShutdown(() => this.realm.inside.terminate(isPid1, handled))
+  }
+
+  /** As in Node, listeners of `beforeExit` may give it something to do again. */
+  runOut(why: string): void {
+    const { inside } = this.realm
+    this.inShutdown(() => {
+      inside.announceEnd('beforeExit')
+      this.soon(() => {
+        if (!this.isIdle) return
+        inside.announceEnd('exit')
+        this.exit(why)
+      })
+    })
+  }
+
+  private inShutdown(run: () => void): void {
+    this.inbox.put({ frame: { origin: this.jobs.originOfSignal(this.environment.name) }, run })
+  }
+
+  hostname(): string {
+    return this.environment.name
+  }
+
+  wallMs(): number {
+    return EPOCH_MS + Math.floor(this.wall)
+  }
+
+  monotonicMs(): number {
+    return this.steady
+  }
+
+  random(): number {
+    return this.environment.random()
+  }
+
+  memory(): Memory {
+    return this.own
+  }
+
+  print(text: string): void {
+    if (this.isOver) return
+    // An object that is printed over several lines becomes one note.
+    const shown = stripVTControlCharacters(text)
+      .trimEnd()
+      .replace(/\s*\n\s*/g, ' ')
+    this.asked.push(() => note(shown.slice(0, NOTE_MAX)))
+  }
+
+  died(reason: unknown): void {
+    this.exit(firstLine(wordsOf(reason)))
+  }
+
+  exit(why: string): void {
+    if (this.isOver) return
+    this.isOver = true
+    this.asked.push(() => this.environment.machine.exit(why))
+  }
+
+  /** Stops its event loop, while its machine goes on. */
+  abandon(): void {
+    this.isAbandoned = true
+  }
+
+  /** Ends the run, because the code needs something that locksim does not simulate. */
+  giveUp(why: string): void {
+    this.asked.push(() => {
+      throw new SimulationError(why)
+    })
+  }
+
+  tick(run: () => void): void {
+    this.ticks.push({ frame: this.realm.frame, run })
+  }
+
+  soon(run: () => void): Cancel {
+    const task = { frame: this.realm.frame, run }
+    this.immediates.push(task)
+    return () => {
+      this.immediates = this.immediates.filter((other) => other !== task)
+      // Its round may have begun already.
+      task.run = () => undefined
+    }
+  }
+
+  later(ms: number, run: () => void, frame = this.realm.frame): Cancel {
+    const timer = { dueMs: this.steady + ms, frame, run }
+    const { timers } = this
+    let at = timers.length
+    while (at > 0 && (timers[at - 1] as Timer).dueMs > timer.dueMs) at--
+    timers.splice(at, 0, timer)
+    return () => {
+      const place = timers.indexOf(timer)
+      if (place >= 0) timers.splice(place, 1)
+    }
+  }
+
+  connect(peer: Peer, host: string, port: number, hear: (heard: Heard) => void): Pipe {
+    const pipe = this.openPipe(peer, host, port, hear)
+    // Node's agents and `fetch` do not let an idle connection keep the process alive.
+    if (peer !== 'services') this.connections.add(pipe)
+    const close = (): void => {
+      this.connections.delete(pipe)
+      pipe.close()
+    }
+    return { ...pipe, close }
+  }
+
+  private openPipe(peer: Peer, host: string, port: number, hear: (heard: Heard) => void): Pipe {
+    if (peer === 'services') return connectToServices(this, hear)
+    const found = this.environment.find(host, port)
+    if (found !== undefined) {
+      const pipe = connect(this, found.service, found.server, port, hear)
+      return found.accepts === undefined ? pipe : checked(pipe, found.accepts)
+    }
+    this.soon(() => hear({ kind: 'error', code: 'ENOTFOUND' }))
+    return { write: () => undefined, end: () => undefined, close: () => undefined }
+  }
+
+  /** Calls an async function on behalf of a client; `done` gets its result. */
+  call(
+    origin: Origin,
+    method: (...given: readonly unknown[]) => unknown,
+    given: readonly unknown[],
+    done: (ok: boolean, value: unknown) => void,
+  ): void {
+    const call = this.jobs.begin(origin)
+    const run = (): void =>
+      this.realm.inside.call(method, given, (ok, value) => {
+        this.jobs.end(call)
+        done(ok, value)
+      })
+    this.inbox.put({ frame: call.frame, run })
+  }
+
+  /** The frame to which a request belongs that is sent now. */
+  frameOfRequest(body?: unknown): Frame {
+    return this.jobs.frameOfRequest(this.realm.frame as Frame, body)
+  }
+
+  /** The event loop, which runs as long as the process lives. */
+  *run(): Process {
+    const { asked, inbox, timers } = this
+    for (;;) {
+      const task = (yield* receive(inbox)) as Task
+      if (this.isAbandoned) return
+      this.wall = yield* clock()
+      this.steady = yield* monotonic()
+      withoutTraps(() => withoutStacks(() => this.turn(task)))
+      for (let next = asked.shift(); next !== undefined; next = asked.shift()) yield* next()
+      this.bell.set(timers[0]?.dueMs ?? Infinity)
+      this.mayBeIdle()
+    }
+  }
+
+  /**
+   * One turn of the event loop, as in libuv: first everything that has arrived, then immediates, then timers. It runs
+   * without traps, because the code can only reach what the realm provides.
+   */
+  private turn(first: Task): void {
+    const { inbox, timers } = this
+    for (let task: Task | undefined = first; task !== undefined; task = inbox.take())
+      this.runTask(task)
+    this.runImmediates()
+    while ((timers[0]?.dueMs ?? Infinity) < this.steady + TICK_MS)
+      this.runTask(timers.shift() as Timer)
+    this.runImmediates()
+  }
+
+  private runImmediates(): void {
+    for (let round = 0; this.immediates.length > 0; round++) {
+      const due = this.immediates.splice(0)
+      if (round < IMMEDIATES_MAX) for (const each of due) this.runTask(each)
+      else for (const each of due) this.later(1, () => each.run(), each.frame)
+    }
+  }
+
+  private runTask(task: Task): void {
+    const { environment, realm } = this
+    if (environment.machine.isTraced) this.lineNow ??= followCode(environment.folder, this.runTask)
+    realm.lineNow = this.lineNow
+    this.jobs.task = task.frame?.origin
+    realm.enter(this, task.frame, task.run)
+    // As in Node: all ticks, then all promises, until nothing is left.
+    do {
+      while (this.ticks.length > 0) {
+        for (const each of this.ticks.splice(0)) realm.enter(this, each.frame, each.run)
+      }
+      realm.drain(this)
+      if (this.ticks.length === 0) realm.tellRejections(this)
+    } while (this.ticks.length > 0)
+  }
+}

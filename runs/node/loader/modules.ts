@@ -1,0 +1,352 @@
+/** Loads the modules of simulated processes: each process has its own copies, in any language and module system. */
+
+import { statSync } from 'node:fs'
+import { builtinModules, isBuiltin } from 'node:module'
+import { dirname, isAbsolute, join, sep } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { Script } from 'node:vm'
+import type { Context } from 'node:vm'
+import { readCode } from '../../files/read-text.ts'
+import { ownWork } from '../../run/heartbeat.ts'
+import { refuse } from '../../traps/traps.ts'
+import { compile } from './compile.ts'
+import type { Compiled } from './compile.ts'
+import { forwardCalls } from './forward-calls.ts'
+import { ProjectView } from './project-view.ts'
+import { packageOf, resolveImport } from './resolve-import.ts'
+import { isStateful, sharingOf } from './shared-libraries.ts'
+import type { Sharing } from './shared-libraries.ts'
+import { awaitErrors } from './top-level-await.ts'
+
+type Require = (id: string) => unknown
+
+/** The object `module` in the code of a module. */
+interface Module {
+  exports: unknown
+  readonly id: string
+  readonly filename: string
+  readonly path: string
+  readonly parent: Module | null
+  readonly children: Module[]
+  loaded: boolean
+  require?: Require
+}
+
+/** The exports of packages that a process gets without loading them, by name. */
+export type Provided = ReadonlyMap<string, object>
+
+/** The modules that a process has loaded, by the path that it sees; in its code this is `require.cache`. */
+interface Loaded {
+  /** Undefined for the libraries that all processes share: they keep their real paths, which they do not use. */
+  view: ProjectView | undefined
+  readonly cache: Record<string, Module | undefined>
+  /** The results of importing CommonJS modules. */
+  readonly namespaces: Map<Module, object>
+  main?: Module
+  /** Which files all processes share; undefined for the shared libraries themselves. */
+  readonly sharing: Sharing | undefined
+  readonly provided?: Provided | undefined
+}
+
+/** The modules of one process. */
+export interface Loader {
+  load(file: string): object
+}
+
+/** The environment of the code in a process. */
+export interface ModuleEnvironment {
+  readonly context: Context
+  /** A built-in module of Node. */
+  builtin(id: string): unknown
+  /** Evaluates a module for all processes. */
+  alone<Result>(body: () => Result): Result
+  /** Called with the exports of such a module before a program gets them, because it may patch them. */
+  beforeUse(exports: unknown): void
+  /** What the running process remembers. */
+  memory(): Map<symbol, unknown>
+  /** Names of globals that are passed to each module, because looking them up is slow. */
+  readonly globals: readonly string[]
+  valuesOfGlobals(): readonly unknown[]
+  /** Called with each module after it was evaluated. */
+  evaluated(file: string, exports: unknown): void
+  /** Called with each file that a process loaded directly, after all its imports were loaded. */
+  loaded(file: string): void
+}
+
+const addon = (file: string): Error =>
+  Object.assign(
+    new Error(
+      `${file} is a native addon, which cannot run in a simulated process; use a package written in JavaScript`,
+    ),
+    { code: 'ERR_DLOPEN_FAILED' },
+  )
+
+const pathOf = (from: string | URL): string =>
+  typeof from === 'string' && !from.startsWith('file:') ? from : fileURLToPath(from)
+
+/** `import()` of a module with top-level `await` works in Node. So it ends the run, even if the program catches the error. */
+const refusingAwait =
+  (load: Require): Require =>
+  (id) => {
+    try {
+      return load(id)
+    } catch (error) {
+      const found = awaitErrors.get(error as object)
+      if (found === undefined) throw error
+      return refuse({ name: `import('${id}')`, ...found })
+    }
+  }
+
+/** Loads modules into a context. */
+export class Modules {
+  /** Files that programs use: their modules, and the files of the project that they look for or read. */
+  private used = new Set<string>()
+  private readonly environment: ModuleEnvironment
+  private readonly bodies = new Map<string, Compiled>()
+  private readonly texts = new Map<string, string>()
+  private readonly paths = new Map<string, string>()
+  private readonly folders = new Set<string>()
+  private readonly kept: Loaded = {
+    view: undefined,
+    cache: {},
+    namespaces: new Map(),
+    sharing: undefined,
+  }
+  private readonly views = new Map<string, ProjectView>()
+  /** The paths of the program that was loaded last: all processes of a run have the same program. */
+  view = this.viewOf(join(process.cwd(), 'index.js'))
+  private readonly parseJson: (text: string) => unknown
+  /** Makes a function return a promise of the realm. */
+  private readonly promised: (load: (id: string) => unknown) => (id: string) => Promise<unknown>
+
+  constructor(environment: ModuleEnvironment) {
+    this.environment = environment
+    const evaluate = (code: string): unknown => new Script(code).runInContext(environment.context)
+    this.parseJson = evaluate('JSON.parse') as Modules['parseJson']
+    this.promised = evaluate(
+      '(load) => (id) => new Promise((resolve) => resolve(load(id)))',
+    ) as Modules['promised']
+  }
+
+  /** A loader for one process. */
+  loader(sharing: Sharing = sharingOf, provided?: Provided): Loader {
+    const loaded: Loaded = { view: undefined, cache: {}, namespaces: new Map(), sharing, provided }
+    return {
+      load: (file) => {
+        this.view = loaded.view ??= this.viewOf(file)
+        const { exports } = this.load(file, loaded, null)
+        this.environment.loaded(file)
+        return exports as object
+      },
+    }
+  }
+
+  /** Reads this file again when it is loaded next. */
+  forget(file: string): void {
+    this.bodies.delete(file)
+    this.texts.delete(file)
+  }
+
+  /** Runs programs, and also returns the files that they use. */
+  withFiles<Result>(body: () => Result): readonly [result: Result, files: readonly string[]] {
+    this.used = new Set()
+    const result = body()
+    return [
+      result,
+      [...this.used].filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile()),
+    ]
+  }
+
+  /** Whether a file is a module of a program. */
+  isLoaded(file: string): boolean {
+    return this.bodies.has(file)
+  }
+
+  /** Whether a file that was loaded is an ES module. */
+  isEsModule(file: string): boolean {
+    return this.bodies.get(file)?.isModule === true
+  }
+
+  /** Whether a file belongs to the project or to a loaded package. If so, it is recorded as read. */
+  isOfProject(file: string): boolean {
+    const isOurs = [...this.folders].some(
+      (folder) => file === folder || file.startsWith(folder + sep),
+    )
+    if (isOurs) this.used.add(file)
+    return isOurs
+  }
+
+  private viewOf(file: string): ProjectView {
+    const known = this.views.get(file) ?? new ProjectView(file)
+    this.views.set(file, known)
+    return known
+  }
+
+  private load(file: string, loaded: Loaded, parent: Module | null): Module {
+    const name = loaded.view?.shown(file) ?? file
+    const known = loaded.cache[name]
+    if (known !== undefined) return known
+    // What a shared library loads belongs to it, whichever program was the first to need it.
+    if (loaded !== this.kept) this.used.add(file)
+    const sharing = loaded.sharing?.(file, parent?.filename)
+    if (sharing !== undefined) {
+      const known = this.kept.cache[file]
+      const shared =
+        known?.loaded === true
+          ? known
+          : this.environment.alone(() => this.load(file, this.kept, null))
+      if (sharing === 'public') this.environment.beforeUse(shared.exports)
+      return shared
+    }
+    const id = parent === null ? '.' : name
+    const module: Module = {
+      id,
+      exports: {},
+      filename: name,
+      path: dirname(name),
+      parent,
+      children: [],
+      loaded: false,
+    }
+    loaded.cache[name] = module
+    loaded.main ??= module
+    parent?.children.push(module)
+    try {
+      this.evaluate(file, module, loaded)
+    } catch (error) {
+      // An incomplete module must not stay in the cache.
+      delete loaded.cache[name]
+      throw loaded.view?.shownError(error) ?? error
+    }
+    if (loaded === this.kept && isStateful(file)) this.separate(file, module)
+    module.loaded = true
+    this.environment.evaluated(file, module.exports)
+    return module
+  }
+
+  /** Lets the functions of a shared module work on a copy of it, which each process evaluates at its first call. */
+  private separate(file: string, module: Module): void {
+    const key = Symbol(file)
+    module.exports = forwardCalls(module.exports, () => {
+      const memory = this.environment.memory()
+      if (!memory.has(key)) {
+        const copy = { ...module, exports: {}, children: [] }
+        this.evaluate(file, copy, this.kept)
+        memory.set(key, copy.exports)
+      }
+      return memory.get(key)
+    })
+  }
+
+  private evaluate(file: string, module: Module, loaded: Loaded): void {
+    if (file.endsWith('.node')) throw addon(file)
+    if (file.endsWith('.json')) {
+      module.exports = this.parseJson(this.textOf(file))
+      return
+    }
+    const { filename, path } = module
+    const { bind, isModule, isNative, isTypeScript } = this.bodyOf(file, filename)
+    const require = this.requireFor(module, loaded, false)
+    module.require = require
+    const imports = isModule || !isTypeScript ? this.requireFor(module, loaded, true) : require
+    const body = bind(...this.environment.valuesOfGlobals())
+    Reflect.apply(body, isNative ? undefined : module.exports, [
+      module.exports,
+      isModule ? imports : require,
+      module,
+      filename,
+      path,
+      (id: string) => this.promised(refusingAwait(imports))(id),
+      (id: string) => pathToFileURL(imports.resolve(id)).href,
+    ])
+  }
+
+  /** The `require` of a module, or the function behind its `import` statements. */
+  private requireFor(
+    module: Module,
+    loaded: Loaded,
+    isImport: boolean,
+  ): Require & { resolve(id: string): string } {
+    const { view } = loaded
+    const from = view?.real(module.filename) ?? module.filename
+    const find = (id: string): string => {
+      if (view === undefined) return this.pathOf(id, from, isImport)
+      try {
+        const isFull = id.startsWith('file:') || isAbsolute(id)
+        return this.pathOf(isFull ? view.real(pathOf(id)) : id, from, isImport)
+      } catch (error) {
+        throw view.shownError(error)
+      }
+    }
+    const require = (id: string): unknown => {
+      if (loaded.provided?.has(id) === true) return loaded.provided.get(id)
+      if (/^(?:node:)?module$/.test(id)) return this.nodeModule(module, loaded)
+      if (isBuiltin(id) || id.startsWith('node:')) return this.environment.builtin(id)
+      const found = this.load(find(id), loaded, module)
+      return isImport ? this.namespaceOf(found, loaded) : found.exports
+    }
+    return Object.assign(require, {
+      resolve: (id: string) => (isBuiltin(id) ? id : (view?.shown(find(id)) ?? find(id))),
+      cache: loaded.cache,
+      main: loaded.main,
+    })
+  }
+
+  /** The functions of `node:module` with which programs load other modules. */
+  private nodeModule(parent: Module, loaded: Loaded): object {
+    return {
+      builtinModules,
+      isBuiltin,
+      createRequire: (from: string | URL) =>
+        this.requireFor({ ...parent, filename: pathOf(from) }, loaded, false),
+    }
+  }
+
+  /** The result of `import`. In Node the default import of a CommonJS module is its whole `module.exports`. */
+  private namespaceOf(module: Module, { namespaces }: Loaded): unknown {
+    const { exports, filename, loaded } = module
+    const isMarked = exports instanceof Object && Reflect.get(exports, '__esModule') === true
+    if (!isMarked || this.isEsModule(this.view.real(filename))) return exports
+    const known = namespaces.get(module)
+    if (known !== undefined) return known
+    const properties = Object.entries(Object.getOwnPropertyDescriptors(exports))
+    const made = Object.defineProperties(
+      {},
+      Object.fromEntries(properties.filter(([, { enumerable }]) => enumerable)),
+    )
+    Object.defineProperty(made, '__esModule', { value: true })
+    Object.defineProperty(made, 'default', { value: exports, enumerable: true })
+    if (loaded) namespaces.set(module, made)
+    return made
+  }
+
+  private textOf(file: string): string {
+    const known = this.texts.get(file)
+    if (known !== undefined) return known
+    const text = readCode(file)
+    this.texts.set(file, text)
+    this.folders.add(packageOf(dirname(file)).folder)
+    return text
+  }
+
+  /** @param name the path that the module sees, which `import.meta` contains */
+  private bodyOf(file: string, name: string): Compiled {
+    const known = this.bodies.get(file)
+    if (known?.name === name) return known
+    const { context, globals } = this.environment
+    const { type } = packageOf(dirname(file))
+    const text = this.textOf(file)
+    const body = ownWork(() => compile({ text, file, name, type, globals, context }))
+    this.bodies.set(file, body)
+    return body
+  }
+
+  private pathOf(id: string, from: string, isImport: boolean): string {
+    const key = `${dirname(from)}\n${id}\n${isImport}`
+    const known = this.paths.get(key)
+    if (known !== undefined) return known
+    const path = resolveImport(id, from, isImport)
+    this.paths.set(key, path)
+    return path
+  }
+}

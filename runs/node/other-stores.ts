@@ -1,0 +1,151 @@
+/** The stores other than Redis and PostgreSQL that hold locks: how to recognise each, and what to tell its users. */
+
+import { algorithms } from '#algorithms'
+import type { ServiceName } from '#sim'
+import { commandLine } from '../plan/repeat.ts'
+import type { HttpRequest } from './outside.ts'
+
+/** A store that real code cannot use yet. */
+export interface OtherStore {
+  readonly name: string
+  /** Its client libraries, and much-used packages that bring their own. */
+  readonly packages: readonly string[]
+  readonly port?: number
+  /** Matches the host and path of its HTTP requests. */
+  readonly url?: RegExp
+  /** Matches the error for a function of Node with which programs take such a lock. */
+  readonly call?: RegExp
+  /** The service that its models run on. */
+  readonly service?: ServiceName
+  /** If stores share a service: how the names of the models begin that are only for this one. */
+  readonly prefix?: string
+}
+
+const STORES: readonly OtherStore[] = [
+  {
+    name: 'MySQL',
+    packages: ['mysql2', 'mysql', 'mariadb'],
+    port: 3306,
+    service: 'sql',
+    prefix: 'mysql-',
+  },
+  {
+    name: 'ZooKeeper',
+    packages: ['node-zookeeper-client', 'zookeeper'],
+    port: 2181,
+    service: 'zookeeper',
+  },
+  {
+    name: 'etcd',
+    packages: ['etcd3'],
+    port: 2379,
+    url: /\/v3\/(?:kv|lease|lock)\//,
+    service: 'etcd',
+    prefix: 'etcd-',
+  },
+  { name: 'MongoDB', packages: ['mongodb', 'mongoose', 'agenda'], port: 27_017 },
+  { name: 'memcached', packages: ['memcached', 'memjs'], port: 11_211, service: 'memcached' },
+  {
+    name: 'DynamoDB',
+    packages: ['@aws-sdk/client-dynamodb', '@aws-sdk/lib-dynamodb', 'dynamodb-lock-client'],
+    url: /^[^/]*\bdynamodb\b/,
+    service: 'dynamodb',
+  },
+  {
+    name: 'Consul',
+    packages: ['consul'],
+    port: 8500,
+    url: /\/v1\/(?:kv\/|session\/create)/,
+    service: 'consul',
+  },
+  { name: 'Hazelcast', packages: ['hazelcast-client'], port: 5701, service: 'hazelcast' },
+  {
+    name: 'Kubernetes',
+    packages: ['@kubernetes/client-node'],
+    url: /\/apis\/coordination\.k8s\.io\//,
+    service: 'etcd',
+    prefix: 'kubernetes-',
+  },
+  {
+    name: 'the REST API of Upstash',
+    packages: ['@upstash/redis', '@upstash/lock', '@vercel/kv'],
+    url: /^(?!qstash)[^/]*\.upstash\.io\b/,
+    service: 'redis',
+    prefix: 'redis-set-px',
+  },
+  {
+    name: 'the file system',
+    packages: ['proper-lockfile', 'lockfile'],
+    call: /called fs(?:\/promises)?\.(?:mkdir|open|writeFile|link|symlink)(?:Sync)?\(.*?\)/,
+  },
+]
+
+/** The store of which this package is a client. */
+export const storeOfPackage = (name: string): OtherStore | undefined =>
+  STORES.find(({ packages }) => packages.includes(name))
+
+/** The store that usually listens at an endpoint such as `db:5432`. */
+export const storeAt = (endpoint: string): OtherStore | undefined =>
+  STORES.find(({ port }) => port !== undefined && endpoint.endsWith(`:${port}`))
+
+/** The store for which an HTTP request is meant. */
+export const storeOfRequest = ({ host, path }: HttpRequest): OtherStore | undefined =>
+  STORES.find(({ url }) => url?.test(host + path))
+
+/** The store that the refused call in a message may be for, and the words that name the call. */
+export const storeOfCall = (
+  message: string,
+): readonly [store: OtherStore, call: string] | undefined => {
+  for (const store of STORES) {
+    const [call] = store.call?.exec(message) ?? []
+    if (call !== undefined) return [store, call]
+  }
+  return undefined
+}
+
+/** How the names of models begin that are only for one store. */
+const PREFIXES = ['postgres-', ...STORES.flatMap(({ prefix }) => prefix ?? [])]
+
+const isNamedAfter = (model: string, { prefix }: OtherStore): boolean =>
+  prefix !== undefined && model.startsWith(prefix)
+
+/** The names of the built-in locks on a store; those that are only for this store come first. */
+const modelsOf = (store: OtherStore): readonly string[] => {
+  const { service } = store
+  if (service === undefined) return []
+  const names = algorithms
+    .filter(({ needs, canary }) => service in needs && canary !== true)
+    .map(({ name }) => name)
+  return [
+    ...names.filter((name) => isNamedAfter(name, store)),
+    ...names.filter((name) => !PREFIXES.some((prefix) => name.startsWith(prefix))),
+  ]
+}
+
+const MODELS_MAX = 4
+const NOT_SIMULATED = 'are not simulated for real code yet'
+
+/** Says that real code cannot use this store, and what to try instead. */
+export const storeAdvice = (store: OtherStore): string => {
+  const limit = `Locks on ${store.name} ${NOT_SIMULATED}`
+  const models = modelsOf(store)
+  const [first] = models
+  if (first === undefined) {
+    return `${limit}, and there is no built-in model of one. To write a model: ${commandLine(['new', 'my-lock'])}`
+  }
+  const more = models.length > MODELS_MAX ? ` and ${models.length - MODELS_MAX} more` : ''
+  const named = `${models.length === 1 ? 'model' : 'models'}: ${models.slice(0, MODELS_MAX).join(', ')}${more}`
+  return `${limit}. Built-in ${named}. Try: ${commandLine(['run', first, '--scenario', 'gc-pause'])}`
+}
+
+/** Whether a message has that advice. Errors lose their class when they leave a thread. */
+export const hasStoreAdvice = (message: string): boolean => message.includes(NOT_SIMULATED)
+
+/** The message for a refused call, if the client of a store made it. `packages` are those on the stack. */
+export const storeRefusal = (call: string, packages: readonly string[]): string | undefined => {
+  for (const name of packages) {
+    const store = storeOfPackage(name)
+    if (store !== undefined) return `its package ${name} called ${call}. ${storeAdvice(store)}`
+  }
+  return undefined
+}

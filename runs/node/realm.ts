@@ -1,0 +1,338 @@
+/** The realm: one context per thread in which the code of simulated processes runs, with promises that locksim drains. */
+
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { createContext, Script } from 'node:vm'
+import type { Origin } from '#sim'
+import { PACKAGE_FOLDER } from '../files/version.ts'
+import { endRun, refuse, watchPromises, withoutTraps } from '../traps/traps.ts'
+import { ATTRIBUTION } from './patches/attribution.ts'
+import { CLIENT_CLASSES } from './patches/client-classes.ts'
+import type { Jobs } from './jobs.ts'
+import { patcherOf } from './patches/library-patch.ts'
+import { Links } from './links.ts'
+import { Modules } from './loader/modules.ts'
+import { storeRefusal } from './other-stores.ts'
+import { OwnGlobals } from './own-globals.ts'
+import type { Owner } from './own-globals.ts'
+import type {
+  AsJob,
+  AsyncContext,
+  HostFunctions,
+  Inside,
+  InsideModule,
+  Outside,
+} from './outside.ts'
+import { POSTGRES_ATTRIBUTION } from './patches/postgres-attribution.ts'
+import { lineOfProgram, packagesOnStack } from './source-line.ts'
+import type { SourceLine } from './source-line.ts'
+
+/** The client for which code runs. Timers and promises continue in the frame in which they were created. */
+export interface Frame extends AsyncContext {
+  readonly origin: Origin
+  /** The line of the user's code that last called a library. Known only while a full trace is recorded. */
+  line?: string | undefined
+}
+
+/** A frame with the values of `AsyncLocalStorage` of another one. */
+const withStores = (frame: Frame, { stores }: AsyncContext): Frame =>
+  frame.stores === stores ? frame : { ...frame, stores }
+
+/** A simulated process in the realm. */
+export interface Resident extends Outside, Owner {
+  readonly jobs?: Jobs
+}
+
+/** The path of the bundle of a file in `builtins/`. */
+const builtinsFile = (name: string): string =>
+  join(PACKAGE_FOLDER, `dist/bundle/builtins/${name}.cjs`)
+
+/** Globals of the language that modules use often. */
+const LANGUAGE = (
+  'Object Array String Number Boolean Symbol BigInt Function Error TypeError RangeError Promise Map Set WeakMap WeakSet ' +
+  'Math JSON RegExp Reflect Proxy parseInt'
+).split(' ')
+/** The same with the globals of Node. */
+const GLOBALS = [
+  ...LANGUAGE,
+  ...'Date Buffer Uint8Array setTimeout clearTimeout setInterval clearInterval'.split(' '),
+  ...'setImmediate clearImmediate queueMicrotask process console'.split(' '),
+]
+
+const FRAME = Symbol('frame')
+const HANDLED = Symbol('handled')
+
+/** A promise of the realm with our own data. */
+interface Watched extends Promise<unknown> {
+  [FRAME]?: Frame | undefined
+  /** `reported`: it has no handler, and the program was told of its rejection. */
+  [HANDLED]?: boolean | 'reported'
+}
+
+const markReported = (promise: Watched): void => {
+  promise[HANDLED] = 'reported'
+}
+
+const require = createRequire(import.meta.url)
+
+const patchLibrary = patcherOf(ATTRIBUTION, POSTGRES_ATTRIBUTION, CLIENT_CLASSES)
+
+/** Runs all simulated processes of a thread, one at a time. A turn ends when the process has nothing left to do. */
+export class Realm {
+  readonly inside: Inside
+  readonly modules: Modules
+  private readonly own: OwnGlobals
+  frame: Frame | undefined
+  private resident: Resident | undefined
+  /** Finds the current line of the user's code, if a trace needs it. */
+  lineNow: (() => SourceLine | undefined) | undefined
+  private readonly context = createContext({}, { microtaskMode: 'afterEvaluate' })
+  private readonly nothing = new Script('0')
+  private settled: Watched[] = []
+  /** Promises that have got a handler after their rejection was reported. */
+  private readonly handledLate: Watched[] = []
+  /** Whether promises were created or settled since the last drain. */
+  private hasPromises = false
+  /** The promise created last, and the one that it follows, if nothing has happened since. */
+  private newest: Watched | undefined
+  private newestOf: Watched | undefined
+
+  constructor() {
+    const awake = (): Resident => {
+      if (this.resident === undefined) throw new Error('no simulated process is awake')
+      return this.resident
+    }
+    const links = new Links()
+    // Globals are created once, but processes for each run, so calls go to the running process.
+    const outside: Outside = {
+      hostname: () => awake().hostname(),
+      wallMs: () => awake().wallMs(),
+      monotonicMs: () => awake().monotonicMs(),
+      random: () => awake().random(),
+      tick: (task) => awake().tick(task),
+      later: (ms, task) => links.cancel(awake().later(ms, task)),
+      soon: (task) => links.cancel(awake().soon(task)),
+      connect: (peer, host, port, hear) => links.pipe(awake().connect(peer, host, port, hear)),
+      print: (text) => awake().print(text),
+      memory: () => awake().memory(),
+      exit: (why) => awake().exit(why),
+      died: (error) => awake().died(error),
+    }
+    const global = new Script('globalThis').runInContext(this.context) as object
+    const language = LANGUAGE.map((name) => Reflect.get(global, name) as unknown)
+    const builtin = (id: string): unknown => {
+      const found = this.inside.builtin(id)
+      this.own.watch(found)
+      return found
+    }
+    const alone = <Result>(body: () => Result): Result =>
+      this.alone(() => {
+        this.own.forwardEnvironment()
+        return body()
+      })
+    const shared = { context: this.context, builtin, alone, memory: () => awake().memory() }
+    const inner = new Modules({
+      ...shared,
+      globals: LANGUAGE,
+      valuesOfGlobals: () => language,
+      beforeUse: () => undefined,
+      evaluated: () => undefined,
+      loaded: () => undefined,
+    }).loader()
+    this.modules = new Modules({
+      ...shared,
+      globals: GLOBALS,
+      valuesOfGlobals: () => this.own.valuesOf(GLOBALS),
+      beforeUse: (exports) => this.own.watchLibrary(exports),
+      evaluated: (file, exports) => patchLibrary(file, exports, this),
+      loaded: (file) => this.own.loaded(file),
+    })
+    const parts = new Map<string, object>()
+    /** Loaded on first use. */
+    const partNamed = (name: string): object => {
+      const known = parts.get(name)
+      if (known !== undefined) return known
+      const part = this.alone(() => {
+        const made = inner.load(builtinsFile(name))
+        this.own.adopt()
+        return made
+      }, MAKER)
+      parts.set(name, part)
+      return part
+    }
+    // Node creates it on first use, and since version 22 crashes if this happens in the realm.
+    Reflect.get(globalThis, 'DOMException')
+    const host: HostFunctions = {
+      builtin: (name) => require(`node:${name}`) as never,
+      part: (name) => partNamed(name) as Record<string, unknown>,
+      refuse: (name, refusal) => {
+        const isLoaded = (file: string): boolean => this.modules.isLoaded(file)
+        const message = storeRefusal(name, packagesOnStack(isLoaded))
+        return message === undefined
+          ? refuse({ name, ...refusal }, lineOfProgram(isLoaded))
+          : endRun(name, message)
+      },
+      isOfProject: (path) => this.modules.isOfProject(path),
+      context: () => this.frame ?? {},
+      enter: (context) => {
+        this.frame = context as Frame
+      },
+      follow: (isOnce) => this.follow(isOnce),
+      isLoaded: (file) => this.modules.isLoaded(file),
+      view: () => this.modules.view,
+      global: globalThis,
+      version: process.version,
+      versions: process.versions,
+      globalNamed: (name) => Reflect.get(globalThis, name) as unknown,
+    }
+    Reflect.set(this.context, 'locksim', { outside, host })
+    this.inside = (inner.load(builtinsFile('index')) as InsideModule).inside
+    this.own = new OwnGlobals(global, this.context, () => ({ ...this.inside.makeGlobals() }))
+    watchPromises({
+      isOurs: () => this.resident !== undefined,
+      made: (promise, of) => this.made(promise, of),
+      resumed: (promise) => {
+        this.newest = undefined
+        const frame = (promise as Watched)[FRAME]
+        this.frame = frame
+        if (frame !== undefined) this.resident?.jobs?.resumed(frame)
+      },
+      settled: (promise) => this.settle(promise),
+      runEnded: () => {
+        links.cut()
+        this.own.runEnded()
+      },
+    })
+  }
+
+  /** Runs code of a process. Its promises wait for `drain`. */
+  enter(resident: Resident, frame: Frame | undefined, task: () => void): void {
+    this.resident = resident
+    this.frame = frame
+    this.own.enter(resident)
+    try {
+      task()
+    } catch (error) {
+      this.inside.uncaught(error)
+    }
+    this.resident = undefined
+  }
+
+  /** Runs the promises of a process until none has anything left to do. */
+  drain(resident: Resident): void {
+    if (!this.hasPromises) return
+    this.resident = resident
+    this.nothing.runInContext(this.context)
+    this.hasPromises = false
+    this.resident = undefined
+  }
+
+  /** Returns a function that calls a listener for the job that is adding it now, or undefined if no job is. */
+  follow(isOnce: boolean): AsJob | undefined {
+    const { frame: adder, resident } = this
+    const jobs = resident?.jobs
+    if (jobs === undefined || adder === undefined || adder.origin.activity === 'opening') {
+      return undefined
+    }
+    return (call) => {
+      const emitter = this.frame
+      if (emitter === undefined || this.resident !== resident) return call()
+      if (!jobs.runsForAdder(adder.origin, emitter.origin, isOnce)) return call()
+      this.frame = withStores(adder, emitter)
+      try {
+        return call()
+      } finally {
+        // What a listener sets with `enterWith` stays set for the emitter.
+        this.frame = withStores(emitter, this.frame ?? emitter)
+      }
+    }
+  }
+
+  /** Evaluates code for all processes, independently of the running one. */
+  alone<Result>(body: () => Result, by: Resident = { ...NOBODY }): Result {
+    const { resident, frame } = this
+    // The running process may be loading a module that patches the language.
+    if (resident !== undefined) this.own.note()
+    this.resident = by
+    this.own.enter(by)
+    try {
+      return body()
+    } finally {
+      if (resident !== undefined) this.own.enter(resident)
+      this.resident = resident
+      this.frame = frame
+    }
+  }
+
+  /** Reports unhandled rejections to a process, and earlier ones that it has handled by now. */
+  tellRejections(resident: Resident): void {
+    this.tellUnhandled(resident)
+    if (this.handledLate.length === 0) return
+    for (const promise of this.handledLate.splice(0)) {
+      resident.tick(() => this.inside.handledLate(promise))
+    }
+  }
+
+  private tellUnhandled(resident: Resident): void {
+    if (this.settled.length === 0) return
+    const lost = this.settled.filter((promise) => promise[HANDLED] !== true)
+    this.settled = []
+    if (lost.length === 0) return
+    this.resident = resident
+    const { lineNow } = this
+    // These promises are locksim's own, so no stack is taken for them.
+    this.lineNow = undefined
+    this.inside.rejected(lost, markReported)
+    this.lineNow = lineNow
+    this.drain(resident)
+    this.settled = []
+  }
+
+  private made(promise: Watched, of: Watched | undefined): void {
+    this.hasPromises = true
+    const { frame, lineNow } = this
+    promise[FRAME] = frame
+    // A promise that follows the one just made comes from the same call, whose line is known.
+    if (lineNow !== undefined && frame !== undefined && (of === undefined || of !== this.newest)) {
+      const line = lineNow()
+      if (line?.calls === true) frame.line = line.text
+    }
+    this.newest = promise
+    this.newestOf = of !== undefined && of[HANDLED] !== true ? of : undefined
+    if (of === undefined) return
+    if (of[HANDLED] === 'reported') this.handledLate.push(of)
+    of[HANDLED] = true
+  }
+
+  private settle(promise: Watched): void {
+    this.hasPromises = true
+    // `await 5` creates a promise that is settled at once and handles nothing.
+    if (promise === this.newest && this.newestOf !== undefined) this.newestOf[HANDLED] = false
+    this.newest = undefined
+    this.settled.push(promise)
+  }
+}
+
+/** A process without time and connections. */
+const NOBODY: Resident = {
+  hostname: () => 'localhost',
+  died: () => undefined,
+  wallMs: () => 0,
+  monotonicMs: () => 0,
+  random: () => 0,
+  tick: () => undefined,
+  later: () => () => undefined,
+  soon: () => () => undefined,
+  connect: () => ({ write: () => undefined, end: () => undefined, close: () => undefined }),
+  print: () => undefined,
+  memory: () => new Map(),
+  exit: () => undefined,
+}
+
+/** The same, for loading Node's own modules. */
+const MAKER: Resident = { ...NOBODY }
+
+let realm: Realm | undefined
+
+/** The realm of this thread. */
+export const theRealm = (): Realm => (realm ??= withoutTraps(() => new Realm()))

@@ -1,0 +1,153 @@
+/** HTTP requests to the services of the user's module, which run on the simulated machine of the store. */
+
+import { SimulationError, wordsOf } from '#sim'
+import type { HostAnswer, HostRequest } from '#sim'
+import { withoutTraps } from '../traps/traps.ts'
+import type { Life } from './life.ts'
+import { storeAdvice, storeOfRequest } from './other-stores.ts'
+import type { Heard, HttpRequest, HttpResponse, Pipe } from './outside.ts'
+import { errorOf, errorWhileOpen, waiterFor } from './connect-socket.ts'
+
+/** A request as a service in the user's module gets it. */
+interface ServiceRequest {
+  readonly method: string
+  /** With the query. */
+  readonly path: string
+  readonly headers: HttpRequest['headers']
+  /** The parsed value for JSON, otherwise the text. */
+  readonly body: unknown
+}
+
+/** Answers requests to one host. `memory` is its only state. */
+export type Service = (request: ServiceRequest, memory: object) => unknown
+
+interface Answer {
+  readonly status?: number
+  readonly headers?: HttpResponse['headers']
+  readonly body?: unknown
+}
+
+const READS = ['GET', 'HEAD', 'OPTIONS']
+const FIRST_ERROR = 400
+
+const readBody = ({ headers, body }: HttpRequest): unknown => {
+  const text = body.toString()
+  if (text === '') return undefined
+  if (!String(headers['content-type']).includes('json')) return text
+  try {
+    return JSON.parse(text) as unknown
+  } catch {
+    return text
+  }
+}
+
+const responseOf = ({ status = 200, headers = {}, body }: Answer): HttpResponse => {
+  const isText = typeof body === 'string'
+  const type = isText ? 'text/plain' : 'application/json'
+  const text = body === undefined ? '' : isText ? body : JSON.stringify(body)
+  return { status, headers: { 'content-type': type, ...headers }, body: Buffer.from(text) }
+}
+
+/** Calls the module's service, outside of the process that sent the request. */
+const answerBy = (life: Life, service: Service, request: HttpRequest, memory: object): Answer => {
+  const { method, path, headers } = request
+  const where = `services.${request.host} (${method} ${path})`
+  let answer: unknown
+  try {
+    const seen = { method, path, headers, body: readBody(request) }
+    answer = withoutTraps(() => life.realm.alone(() => service(seen, memory)))
+  } catch (error) {
+    throw new SimulationError(`${where} threw ${wordsOf(error)}`)
+  }
+  if (typeof (answer as { readonly then?: unknown } | null | undefined)?.then === 'function') {
+    throw new SimulationError(
+      `${where} returned a promise; it must return the response itself, without async`,
+    )
+  }
+  return (answer ?? {}) as Answer
+}
+
+/** A request for the model of the store; `service` answers when it arrives. */
+const bodyOf = (life: Life, service: Service, asked: HttpRequest): HostRequest => ({
+  op: 'host',
+  host: asked.host,
+  what: `${asked.method} ${asked.path}`,
+  writes: !READS.includes(asked.method),
+  answer(memory): HostAnswer {
+    const response = responseOf(answerBy(life, service, asked, memory))
+    return { isDone: response.status < FIRST_ERROR, response }
+  },
+})
+
+const withoutService = (request: HttpRequest): string => {
+  const { method, path, host } = request
+  const sent = `sent ${method} ${path} to ${host}, but no service answers there`
+  const remedy = `add \`export const services = { '${host}': (request) => ({ status: 200 }) }\` to its module`
+  const store = storeOfRequest(request)
+  // Such a service would grant a lock to everybody.
+  return store === undefined
+    ? `${sent}; ${remedy}`
+    : `${sent}. If the request is not part of the lock, ${remedy}. ${storeAdvice(store)}`
+}
+
+const isLast = ({ headers }: HttpRequest | HttpResponse): boolean =>
+  /\bclose\b/i.test(String(headers['connection']))
+
+/** Opens a connection that carries whole requests and responses, one at a time. */
+export const connectToServices = (life: Life, hear: (heard: Heard) => void): Pipe => {
+  const { frame } = life.realm
+  let state: 'opening' | 'open' | 'closed' = 'opening'
+  /** Sends the request that was made before the connection was open. */
+  let early: (() => void) | undefined
+  const tell = (heard: Heard): void => {
+    if (state !== 'closed') hear(heard)
+  }
+  const ended = (): void => tell({ kind: 'end' })
+  const hangUp = (): void => void life.soon(ended)
+  const { machine } = life.environment
+  const socket = machine.socket('store', 0, () => life.inbox.put({ frame, run: ended }))
+
+  const request = (asked: HttpRequest): void => {
+    const service = life.environment.serviceOf(asked.host)
+    if (service === undefined) {
+      life.giveUp(withoutService(asked))
+      return
+    }
+    const { origin } = life.frameOfRequest()
+    const answered = waiterFor(life, life.realm.frame, (reply) => {
+      const code = errorWhileOpen(reply)
+      if (code !== undefined) tell({ kind: 'error', code })
+      if (!reply.ok) return
+      const response = reply.value as HttpResponse
+      tell({ kind: 'response', response })
+      if (isLast(asked) || isLast(response)) hangUp()
+    })
+    const send = (): void =>
+      void life.asked.push(() => socket.send(bodyOf(life, service, asked), origin, answered))
+    if (state === 'open') send()
+    else early = send
+  }
+
+  const opened = waiterFor(life, frame, (reply) => {
+    const code = errorOf(reply)
+    if (code !== undefined) tell({ kind: 'error', code })
+    else if (state === 'opening') {
+      state = 'open'
+      hear({ kind: 'connect' })
+      if (state === 'open') early?.()
+    }
+  })
+  life.asked.push(() => socket.open(opened))
+  return {
+    request,
+    write: () =>
+      life.giveUp(
+        'wrote to a socket of a service, which takes only whole requests; use node:http or fetch()',
+      ),
+    end: hangUp,
+    close() {
+      state = 'closed'
+      life.asked.push(() => socket.close())
+    },
+  }
+}

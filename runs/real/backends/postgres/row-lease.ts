@@ -1,0 +1,98 @@
+/** Observes the lease of a row: how long after the crash of its holder another client can take it over. */
+
+import { SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
+import { parsePlan, PLAN_FORMAT } from '../../../plan/plan.ts'
+import { run } from '../../../run/run-plan.ts'
+import { EPOCH_MS } from '../../../node/life.ts'
+import { lineFor } from '../../module.ts'
+import { realLock } from '../../real-lock.ts'
+import type { RealLock } from '../../real-lock.ts'
+import { rowPlace } from './postgres-rows.ts'
+import type { FoundPlace } from '../real-store.ts'
+import { roundestIn } from './row-reading.ts'
+import type { RowReading } from './row-reading.ts'
+
+const LEASE_MIN_MS = 100
+const LEASE_MAX_MS = 30 * 86_400_000
+/** How long a client keeps trying, in case a timer of its process removes old rows. */
+const PATIENCE_MS = 120_000
+const ATTEMPTS = 4
+/** The search ends when its bounds differ by less than this factor. */
+const PRECISION = 1.005
+/** Time for a further attempt, besides that which the first hold has needed. */
+const SPARE_MS = 20
+
+/** Whether a client that starts `afterMs` after the first one, which has crashed with the lock, gets it within `forMs`. */
+const isTakenOver = (lock: RealLock, afterMs: number, forMs: number): boolean => {
+  const plan = parsePlan({
+    format: PLAN_FORMAT,
+    algorithm: lock.name,
+    workload: { startMs: [0, Math.ceil(afterMs)], retryMs: Math.ceil(forMs / ATTEMPTS) },
+    faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
+    horizonMs: Math.ceil(afterMs + forMs),
+  })
+  let isTaken = false
+  const until = ({ kind, node }: FactEvent): boolean =>
+    (isTaken ||= kind === 'granted' && node === 'client-2')
+  run(plan, { algorithm: realLock(lock), checkers: [], until })
+  return isTaken
+}
+
+/** The age at which a row is taken over at once; undefined if it never is. */
+const searchAge = (lock: RealLock, grantMs: number, forMs: number): number | undefined => {
+  let [early, late] = [LEASE_MIN_MS + grantMs, LEASE_MAX_MS]
+  if (!isTakenOver(lock, late, forMs)) return undefined
+  // Nothing keeps the second client out. That is a defect, and not a lease.
+  if (isTakenOver(lock, early, forMs)) return Infinity
+  while (late > early * PRECISION + 1) {
+    const middle = Math.sqrt(early * late)
+    if (isTakenOver(lock, middle, forMs)) late = middle
+    else early = middle
+  }
+  return roundestIn(early - grantMs, late + forMs)
+}
+
+/** Whether a row of the first hold is taken over at this age because the next due time has come, and not because it has a lease. */
+const isNextDueTime = ({ periodMs }: RealLock, ageMs: number, promptMs: number): boolean => {
+  if (periodMs === undefined) return false
+  const nextMs = periodMs - (EPOCH_MS % periodMs)
+  return Math.abs(ageMs - nextMs) <= nextMs * (PRECISION - 1) + promptMs
+}
+
+/**
+ * The row with its lease.
+ *
+ * @param grantMs when the first client of a run gets the lock
+ * @throws SimulationError if the row is taken over, but not at a certain age
+ */
+export const withLease = (
+  lock: RealLock,
+  { rule, dates, needsDate }: RowReading,
+  grantMs: number,
+  declaredMs: number | undefined,
+): Omit<FoundPlace, 'endpoints'> => {
+  const [date] = dates
+  const { aheadMs = 0, unitMs = 1 } = date ?? {}
+  const leased = (leaseMs: number): Omit<FoundPlace, 'endpoints'> => {
+    const isRead = date !== undefined && (leaseMs < Infinity || needsDate)
+    const afterMs = leaseMs < Infinity ? Math.max(0, leaseMs - aheadMs) : 0
+    const lease = isRead ? { columns: dates.map(({ name }) => name), unitMs, afterMs } : undefined
+    return { place: rowPlace({ ...rule, lease }), leaseMs }
+  }
+  if (declaredMs !== undefined) return leased(declaredMs)
+  const plain = { ...lock, place: rowPlace(rule) }
+  const promptMs = 2 * grantMs + SPARE_MS
+  if (aheadMs > 0 && isTakenOver(plain, grantMs + aheadMs + unitMs, promptMs))
+    return leased(aheadMs)
+  if (!isTakenOver(plain, LEASE_MAX_MS, PATIENCE_MS)) return leased(Infinity)
+  const ageMs = searchAge(plain, grantMs, promptMs)
+  if (ageMs !== undefined && isNextDueTime(lock, ageMs, promptMs))
+    return { place: plain.place, leaseMs: Infinity }
+  if (ageMs !== undefined) return leased(ageMs)
+  // A timer removes the rows whose date has passed.
+  if (aheadMs > 0) return leased(aheadMs)
+  throw new SimulationError(
+    `another client takes ${plain.place.text} over some time after its holder has crashed, but it is not clear at which age; add ${lineFor('leaseMs: …')}`,
+  )
+}

@@ -1,0 +1,102 @@
+/** Redis for real code: each endpoint is a server, and the lock is a key. */
+
+import { majorityOf, services } from '#sim'
+import type { Origin } from '#sim'
+import {
+  majorityOwners,
+  ownersOf,
+  quorumOwners,
+  writerOf,
+} from '../../../../algorithms/redis-holders.ts'
+import { EPOCH_MS } from '../../../node/life.ts'
+import type { LockPlace, RealStore, StoreViews } from '../real-store.ts'
+
+type Servers = StoreViews['redis']
+
+/** Whether an endpoint is a directory of servers, such as Sentinel. */
+export const isDirectory = (endpoint: string): boolean =>
+  services.redis.wire?.(Number(endpoint.split(':').at(-1))).toDirectory === true
+
+const isSingle = (endpoints: readonly string[]): boolean =>
+  endpoints.length <= 1 || endpoints.some(isDirectory)
+
+/** A single endpoint is the current leader, as with a virtual address. With Sentinel, hosts are the names of servers. */
+export const redisStore: RealStore = {
+  serversFor: (endpoints) => (isSingle(endpoints) ? 1 : endpoints.length),
+  options: () => ({ epochMs: EPOCH_MS }),
+  serverAt(machine, host, endpoint, endpoints, isComplete) {
+    if (endpoints.some(isDirectory)) {
+      const named = machine.directory('redis').servers.indexOf(host)
+      return isDirectory(endpoint) ? 0 : named < 0 ? undefined : named
+    }
+    if (isComplete && endpoints.length === 1) return machine.leaderOf('redis')
+    const index = endpoints.indexOf(endpoint)
+    return index < 0 ? undefined : index
+  },
+}
+
+/** The names of the keys on any of these servers. */
+export const keysOn = (servers: Servers): readonly string[] => [
+  ...new Set(servers.flatMap(({ data }) => data.names())),
+]
+
+/** Whether two keys differ only in their numbers, such as a date. */
+const isOfKind = (key: string, other: string): boolean =>
+  key.replaceAll(/\d+/g, '0') === other.replaceAll(/\d+/g, '0')
+
+/** Whether the value of a key is text, which identifies its holder. */
+const isText = (servers: Servers, key: string): boolean =>
+  servers.every(({ data }) => typeof (data.granted(key)?.value ?? '') === 'string')
+
+/** The key that is a lock. */
+interface LockKey {
+  readonly key: string
+  /** The field that is the lock, if the key is a hash with other fields. */
+  readonly field?: string | undefined
+  /** All endpoints of Redis. */
+  readonly endpoints: readonly string[]
+  /** Number of servers with the key, which come first. The code may use other servers, too, for example as a cache. */
+  readonly voters: number
+  /** Whether the name of the key changes over time: all keys that differ only in their numbers are the lock. */
+  readonly hasManyKeys?: boolean
+}
+
+/** A key as the place of a lock. */
+export const keyPlace = (lockKey: LockKey): LockPlace => {
+  const { key, field, endpoints, voters, hasManyKeys = false } = lockKey
+  const isOne = isSingle(endpoints)
+  const writerIn = writerOf(field)
+  const holdersOf = (redis: Servers, name: string): readonly Origin[] => {
+    if (isOne) return ownersOf(redis, name, writerIn)
+    const servers = voters < redis.length ? redis.slice(0, voters) : redis
+    return isText(servers, name)
+      ? majorityOwners(servers, name)
+      : quorumOwners(servers, name, majorityOf(servers.length))
+  }
+  const namesOn = (redis: Servers): readonly string[] =>
+    hasManyKeys ? keysOn(redis).filter((name) => isOfKind(name, key)) : [key]
+  const where = voters < endpoints.length ? ` on ${endpoints.slice(0, voters).join(', ')}` : ''
+  return {
+    service: 'redis',
+    name: key,
+    text: `the key ${key}${where}`,
+    holders: ({ redis }) =>
+      hasManyKeys
+        ? namesOn(redis).flatMap((name) => holdersOf(redis, name))
+        : holdersOf(redis, key),
+    writers: ({ redis }) =>
+      namesOn(redis)
+        .flatMap((name) => redis.flatMap(({ data }) => data.peek(name) ?? []))
+        .flatMap((entry) => (isOne ? (writerIn(entry) ?? []) : entry.origin)),
+    exists: ({ redis }) => keysOn(redis).includes(key),
+    stored: ({ redis }) =>
+      namesOn(redis).flatMap((name) =>
+        redis.flatMap(({ data }) => {
+          const entry = data.granted(name)
+          const writer = entry && writerIn(entry)
+          return entry === undefined || writer === undefined ? [] : { key: name, entry, writer }
+        }),
+      ),
+    ...(hasManyKeys ? {} : { widened: () => keyPlace({ ...lockKey, hasManyKeys: true }) }),
+  }
+}

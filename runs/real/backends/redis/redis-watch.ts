@@ -1,0 +1,77 @@
+/** Finds the keys of Redis that may be the lock, in a run without faults. */
+
+import type { CandidateWatch, Endpoints, FoundPlace, StoreViews } from '../real-store.ts'
+import { isDirectory, keyPlace, keysOn } from './redis-store.ts'
+
+/** When a key expires on a server, and its TTL when this was set. */
+interface Lease {
+  readonly expiresAtMs: number
+  readonly leaseMs: number
+}
+
+/** @param field the setting of the module */
+export const watchRedis = (field: string | undefined, isQueue: boolean): CandidateWatch => {
+  /** By key and server. It has the servers that had the key at any time: a majority may grant a lock before the others have replied. */
+  const made = new Map<string, Map<number, Lease>>()
+  let servers: StoreViews['redis'] = []
+  /** Keys that existed when `acquire` had returned, each with its last lease. */
+  let held: readonly { readonly name: string; readonly leaseMs: number }[] = []
+  let left: readonly string[] = []
+  /** For a queue, whose worker may have its next job when the release ends: keys that were gone for a moment. */
+  const gone = new Set<string>()
+  let atGrant = new Map<string, string>()
+  /** Keys whose value changed while the lock was held. */
+  let changed: readonly string[] = []
+  const valueOf = (name: string): string =>
+    JSON.stringify(servers.map(({ data }) => data.peek(name)?.value))
+
+  const found = (key: string, leaseMs: number, all: Endpoints): FoundPlace => {
+    const voters = all.redis.some(isDirectory)
+      ? all.redis
+      : all.redis.filter((_, index) => made.get(key)?.has(index))
+    const endpoints = [...new Set([...voters, ...all.redis])]
+    const place = keyPlace({ key, field, endpoints, voters: voters.length })
+    return { place, leaseMs, endpoints: { ...all, redis: endpoints } }
+  }
+
+  return {
+    look({ redis }, nowMs) {
+      servers = redis
+      if (isQueue) {
+        for (const { name } of held) if (!keysOn(redis).includes(name)) gone.add(name)
+      }
+      for (const [index, { data }] of redis.entries()) {
+        for (const name of data.names()) {
+          const leases = made.get(name) ?? new Map<number, Lease>()
+          made.set(name, leases)
+          const expiresAtMs = data.peek(name)?.expiresAtMs ?? Infinity
+          // Some locks create the key first, and set its TTL with a second command.
+          if (leases.get(index)?.expiresAtMs === expiresAtMs) continue
+          leases.set(index, { expiresAtMs, leaseMs: expiresAtMs - Math.floor(nowMs) })
+        }
+      }
+    },
+    see({ kind }) {
+      if (kind === 'granted') {
+        atGrant = new Map(keysOn(servers).map((name) => [name, valueOf(name)]))
+        held = keysOn(servers).map((name) => {
+          const leases = [...(made.get(name)?.values() ?? [])]
+          return { name, leaseMs: Math.max(...leases.map((lease) => lease.leaseMs)) }
+        })
+      } else if (kind === 'releasing') {
+        changed = [...atGrant.keys(), ...keysOn(servers)].filter(
+          (name) => atGrant.get(name) !== valueOf(name),
+        )
+      } else if (kind === 'released') left = keysOn(servers).filter((name) => !gone.has(name))
+    },
+    candidates: (endpoints) =>
+      held.map(({ name, leaseMs }) => ({
+        name,
+        isLeft: left.includes(name),
+        isNamedLock: name.endsWith(':lock'),
+        expires: Number.isFinite(leaseMs),
+        choose: () => found(name, leaseMs, endpoints),
+      })),
+    changedBesides: (place) => changed.some((name) => name !== place.name),
+  }
+}

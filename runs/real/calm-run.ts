@@ -1,0 +1,82 @@
+/** A run without faults of code whose lock is not known yet, or not completely. */
+
+import type { AnyLock } from '#algorithms'
+import { sleep } from '#sim'
+import type { TraceEvent } from '#sim'
+import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
+import { run } from '../run/run-plan.ts'
+import { realLock } from './real-lock.ts'
+import type { RealLock } from './real-lock.ts'
+import { EndpointSearch } from './backends/endpoints.ts'
+import type { Endpoints, StoreViews, StoreWatch } from './backends/real-store.ts'
+
+/** More servers than any lock uses. */
+const SERVERS_MAX = 9
+const HORIZON_MS = 120_000
+/** Some locks refuse until they are connected. */
+const RETRY_MS = 1_000
+/** Time for a request that `release` does not wait for, even on a new connection. */
+const LATE_RELEASE_MS = 20
+
+/** How the clients of such a run behave. */
+interface CalmWorkload {
+  readonly workMs?: number
+  /** When each client starts; by default there is one. */
+  readonly startMs?: readonly number[]
+  readonly seed?: number
+}
+
+/** What such a run has shown. */
+export interface CalmResult<Watches = unknown> {
+  readonly endpoints: Endpoints
+  readonly events: readonly TraceEvent[]
+  readonly watches: Watches
+}
+
+/** Each client takes the lock once, works and releases it. `watch` is called again if the run has to be repeated. */
+export const calmRun = <Watches extends readonly StoreWatch[]>(
+  lock: RealLock,
+  watch: () => Watches,
+  workload: CalmWorkload = {},
+): CalmResult<Watches> => {
+  const { workMs = 100, startMs, seed } = workload
+  const search = new EndpointSearch(lock.endpoints)
+  const watches = watch()
+  const events: TraceEvent[] = []
+  const plain = realLock(lock, search.find)
+  const watched = {
+    ...plain,
+    needs: { ...plain.needs, redis: SERVERS_MAX },
+    *release(...given: Parameters<AnyLock['release']>) {
+      const outcome = yield* plain.release(...given)
+      if (lock.freesLate === true) yield* sleep(LATE_RELEASE_MS)
+      return outcome
+    },
+    holders: ({ redis = [], sql = [] }: Partial<StoreViews>) => {
+      // A full trace also asks about each server alone.
+      if (redis[0]?.node === redis[1]?.node) return []
+      for (const one of watches) one.look({ redis, sql }, events.at(-1)?.atMs ?? 0)
+      return []
+    },
+  } as unknown as AnyLock
+  const plan = parsePlan({
+    format: PLAN_FORMAT,
+    algorithm: lock.name,
+    clients: startMs?.length ?? 1,
+    ...(seed === undefined ? {} : { seed }),
+    workload: { workMs, retryMs: RETRY_MS, ...(startMs === undefined ? {} : { startMs }) },
+    horizonMs: HORIZON_MS + workMs + (startMs?.at(-1) ?? 0),
+  })
+  run(plan, {
+    algorithm: watched,
+    checkers: [],
+    until: () => search.isOutdated,
+    record(event) {
+      events.push(event)
+      for (const one of watches) one.see(event)
+    },
+  })
+  if (!search.isOutdated) return { endpoints: search.endpoints, events, watches }
+  const endpoints = { redis: lock.endpoints.redis, sql: search.endpoints.sql }
+  return calmRun({ ...lock, endpoints }, watch, workload)
+}

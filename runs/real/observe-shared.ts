@@ -1,0 +1,92 @@
+/** Runs several clients in one process without faults, to find out how to follow their requests and their key. */
+
+import { SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
+import { parsePlan } from '../plan/plan.ts'
+import { run } from '../run/run-plan.ts'
+import { realLock } from './real-lock.ts'
+import type { RealLock } from './real-lock.ts'
+
+const CLIENTS = 3
+const WORK_MS = 2
+/** A day after the first run, because some keys have the date in their name. */
+const START_MS = 86_400_000
+const LENGTH_MS = 5_000
+
+/** The result of the run. */
+interface SharedProcess {
+  /** Whether requests seem to come from the wrong client, because the clients share a queue. */
+  readonly isQueued: boolean
+  /** Whether the servers granted the lock under the expected key. */
+  readonly isSeen: boolean
+}
+
+const watchClients = () => {
+  const holding = new Set<string>()
+  const releasing = new Set<string>()
+  const served = new Set<string>()
+  let grants = 0
+  let misplaced = 0
+  let overlaps = 0
+  return {
+    see(event: FactEvent): void {
+      switch (event.kind) {
+        case 'service-granted':
+          served.add(event.hold)
+          break
+        case 'granted':
+          grants++
+          holding.add(event.hold)
+          if (holding.size > 1) overlaps++
+          if (!served.has(event.hold)) misplaced++
+          break
+        case 'releasing':
+          holding.delete(event.hold)
+          releasing.add(event.hold)
+          break
+        case 'released':
+          releasing.delete(event.hold)
+          break
+        case 'service-revoked':
+          // A client's own release frees its lock, even if another one seems to have sent the request.
+          if (releasing.has(event.hold) && event.by?.hold !== event.hold) misplaced++
+          break
+        default:
+      }
+    },
+    // If two clients hold the lock at once, the code has a bug that separate processes would hide.
+    end: (): SharedProcess => ({
+      isQueued: misplaced > 0 && overlaps === 0,
+      isSeen: grants === 0 || served.size > 0,
+    }),
+  }
+}
+
+/** Runs the lock with several clients in one process. */
+export const observeShared = (
+  lock: RealLock,
+  { clients = CLIENTS, rounds = 4, startMs = START_MS } = {},
+): SharedProcess => {
+  const watch = watchClients()
+  const plan = parsePlan({
+    format: 'locksim-plan/1',
+    algorithm: lock.name,
+    clients,
+    rounds,
+    workload: {
+      clientsPerProcess: clients,
+      startMs: [startMs],
+      workMs: WORK_MS,
+      retryMs: WORK_MS,
+    },
+    horizonMs: startMs + LENGTH_MS,
+  })
+  try {
+    const algorithm = realLock({ ...lock, sharesProcess: true })
+    run(plan, { algorithm, checkers: [], fact: (event) => watch.see(event) })
+  } catch (error) {
+    // The first run that the user starts reports the same error.
+    if (!(error instanceof SimulationError)) throw error
+  }
+  return watch.end()
+}

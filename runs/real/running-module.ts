@@ -1,0 +1,149 @@
+/** The module of real code in a simulated process: starts it, and calls its functions. */
+
+import { dirname } from 'node:path'
+import type { Client, Grant } from '#algorithms'
+import { receive, spawn } from '#sim'
+import type { Machine, Mailbox, Process } from '#sim'
+import type { Jobs } from '../node/jobs.ts'
+import { EPOCH_MS, Life } from '../node/life.ts'
+import { namedExports } from './module.ts'
+import { theRealm } from '../node/realm.ts'
+import type { Service } from '../node/send-http.ts'
+import type { ServerFinder } from './backends/endpoints.ts'
+import type { StoreService } from './backends/real-store.ts'
+
+type Callable = (...given: readonly unknown[]) => unknown
+
+type Exports = Readonly<Partial<Record<string, Callable>>> & {
+  readonly services?: Readonly<Record<string, Service>>
+}
+
+/** A process in which the module runs, for all clients in it. */
+export interface Program {
+  readonly life: Life
+  exports: Exports
+}
+
+/** The module to run, and its servers. */
+export interface ProgramSource {
+  readonly file: string
+  /** The export that is the lock, if the module has several. */
+  readonly exportName: string | undefined
+  readonly find: ServerFinder
+}
+
+/** The services of real code, as a type. A run has only those that the code uses. */
+export type RealNeeds = Readonly<Record<StoreService, number>>
+
+/** A client of real code. */
+export type RealClient<Session = undefined> = Client<RealNeeds, Session>
+
+/** The same before it has a session. */
+export type StartingClient = Omit<RealClient, 'session'>
+
+/** A grant, with what the code made of it. */
+export interface RealGrant extends Grant {
+  readonly value: unknown
+}
+
+/** The message of an error without its class name. */
+export const messageOf = (error: unknown): string =>
+  String((error as Error | undefined)?.message ?? error).split('\n', 1)[0] as string
+
+/** Gets token and validity from the module, right after the grant. */
+export const grantOf = ({ token, validUntil }: Exports, value: unknown): RealGrant => ({
+  ...(token === undefined ? {} : { token: Number(token(value)) }),
+  ...(validUntil === undefined ? {} : { validUntilMs: Number(validUntil(value)) - EPOCH_MS }),
+  value,
+})
+
+/** Starts a process, which loads the module. */
+export function* startProgram(
+  me: StartingClient,
+  { file, exportName, find }: ProgramSource,
+  jobs?: Jobs,
+): Process<Program> {
+  const { machine } = me
+  const realm = theRealm()
+  const life = new Life(
+    realm,
+    {
+      name: me.name,
+      machine,
+      random: () => me.jitterMs(2 ** 32 - 2) / (2 ** 32 - 1),
+      find: (host, port) => find(machine, host, port),
+      folder: dirname(file),
+      serviceOf: (host) => program.exports.services?.[host],
+    },
+    jobs,
+  )
+  const program: Program = { life, exports: {} }
+  machine.memory.set(PROGRAM, program)
+  yield* spawn('event loop', life.run())
+  // Calls of the clients are queued after it.
+  life.inbox.put({
+    frame: { origin: me.origin() },
+    run: () => {
+      const exports = realm.modules.loader().load(file)
+      program.exports = namedExports(exports, exportName) as Exports
+      // Node evaluates an ES module in a promise, so that its promises run before its ticks.
+      if (realm.modules.isEsModule(file)) realm.drain(life)
+    },
+  })
+  return program
+}
+
+/** Key of the program in the memory of its machine. */
+const PROGRAM = Symbol('program')
+
+/** The program that another client has started on this machine. */
+export const programOn = ({ memory }: Machine): Program | undefined =>
+  memory.get(PROGRAM) as Program | undefined
+
+/** The result of a function of the module, or what it threw. */
+interface Answer {
+  readonly ok: boolean
+  readonly value: unknown
+}
+
+/** Calls a function of the module and waits for its result. `seen` gets it while the process still runs. */
+export function* callProgram(
+  me: StartingClient,
+  program: Program,
+  call: (exports: Exports) => unknown,
+  seen: (value: unknown) => unknown = (value) => value,
+): Process<Answer> {
+  const answers = me.machine.mailbox<Answer>()
+  program.life.call(
+    me.origin(),
+    () => call(program.exports),
+    [],
+    (ok, value) => answers.put({ ok, value: ok ? seen(value) : value }),
+  )
+  return (yield* receive(answers)) as Answer
+}
+
+/** A hold that the code reports as lost. */
+interface Loss {
+  readonly hold: string
+  readonly why: string
+}
+
+/** Notifies the application of lost holds, as long as the client lives. */
+function* tellLosses(me: StartingClient, losses: Mailbox<Loss>): Process {
+  for (;;) {
+    const { hold, why } = (yield* receive(losses)) as Loss
+    if (me.origin().hold === hold) yield* me.lost(why)
+  }
+}
+
+/** Reports that a hold is lost, with the reason that the code gave. */
+export type ReportLoss = (hold: string, why: unknown) => void
+
+/** Starts to pass on the losses that the code reports. */
+export function* watchLosses(me: StartingClient): Process<ReportLoss> {
+  const losses = me.machine.mailbox<Loss>()
+  yield* spawn('losses', tellLosses(me, losses))
+  return (hold, why) =>
+    losses.put({ hold, why: why === undefined ? 'its library said so' : messageOf(why) })
+}

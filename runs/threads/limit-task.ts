@@ -1,0 +1,24 @@
+/** A task for a guarded thread: loads a lock and answers a question of `limit`, so that real code is loaded only once. */
+
+import { parametersFor } from '../draw/request.ts'
+import { answerPause } from '../limit/answer-pause.ts'
+import type { PauseQuestion } from '../limit/answer-pause.ts'
+import type { PauseAnswer } from '../limit/pause-answer.ts'
+import type { RunRequest } from '../plan/repeat.ts'
+import { checkStated } from '../plan/service-options.ts'
+import { beginRun } from '../run/heartbeat.ts'
+import { lockOf } from './load-in-thread.ts'
+
+/** The question, with the parameters as the user wrote them. */
+export interface LimitTask
+  extends Omit<PauseQuestion, 'parameters'>, Pick<RunRequest, 'ttlMs' | 'settings'> {
+  /** Name or path of the lock. */
+  readonly reference: string
+}
+
+export const answerLimit = async (task: LimitTask): Promise<PauseAnswer> => {
+  const { lock } = await lockOf(task.reference)
+  checkStated('--service', [lock], task.service)
+  beginRun(0)
+  return answerPause(lock, { ...task, parameters: parametersFor(lock, task) })
+}
