@@ -10,7 +10,7 @@ import { run } from '../runs/run/run-plan.ts'
 import type { RunResult } from '../runs/run/run-plan.ts'
 import { breaks, failsWhere, shrink } from '../runs/shrink/shrink-plan.ts'
 import { sizeOf } from '../runs/shrink/sizes.ts'
-import { waitsInVain } from '../runs/shrink/unrecoverable.ts'
+import { isUnrecoverable } from '../runs/shrink/unrecoverable.ts'
 import { weakenings } from '../runs/shrink/weaken.ts'
 
 const SEEDS_MAX = 2_000
@@ -74,7 +74,7 @@ const isCertified = (algorithm: AnyAlgorithm, plan: Plan, guarantee: string): bo
     algorithm,
     ({ verdicts, plan: weaker, landed }) =>
       verdicts.some((one) => one.guarantee === guarantee && one.verdict === 'violated') &&
-      !waitsInVain(weaker, landed),
+      !isUnrecoverable(weaker, landed),
   )
   if (!stillBroken(plan)) return false
   for (const weaker of weakenings(plan, algorithm)) if (stillBroken(weaker)) return false

@@ -20,7 +20,7 @@ import type { DiffReportInput } from '../runs/report/diff-report.ts'
 import { pageText } from '../runs/report/html/page-text.ts'
 import type { Pages } from '../runs/report/text/check-text.ts'
 import type { Picture } from '../runs/story/picture/picture.ts'
-import { recordedRun } from '../runs/story/rerun.ts'
+import { recordRun } from '../runs/story/rerun.ts'
 
 interface PlanToShow {
   readonly plan: Plan
@@ -35,7 +35,7 @@ const writePage = (
   name: string,
   { plan, algorithm, guarantee, repeat }: PlanToShow,
 ): string => {
-  const { result, events } = recordedRun(plan, algorithm)
+  const { result, events } = recordRun(plan, algorithm)
   const options = { events, guarantee, ...(repeat === undefined ? {} : { repeat }) }
   return writeHtmlReport(folder, name, result, options)
 }
@@ -49,7 +49,7 @@ export const withPages = (
   const found = result.found.map((one) => {
     const { counterexample, guarantee } = one
     const name = basename(fileNameOf(counterexample, causeNameOf(one, result.found)), '.json')
-    const { result: run, events } = recordedRun(parsePlan(counterexample.plan), result.algorithm)
+    const { result: run, events } = recordRun(parsePlan(counterexample.plan), result.algorithm)
     const page = pageDataOf(run, { events, guarantee })
     const html = join(dirname(index), `${name}.html`)
     writeWhole(html, pageText({ ...page, index: basename(index) }))

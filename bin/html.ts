@@ -24,7 +24,7 @@ import { openInBrowser } from './browser.ts'
 import { EVENTS_SHOWN_MAX } from './events-shown.ts'
 import { withLines } from '../runs/story/rerun.ts'
 import type { PictureInput } from '../runs/story/picture/picture.ts'
-import { rehearsedSimilar } from './rehearse-similar.ts'
+import { runSimilarInThread } from './similar-in-thread.ts'
 
 export interface HtmlOptions {
   readonly html?: string
@@ -90,9 +90,9 @@ const closestOr = async (
   algorithm: AnyAlgorithm | undefined,
 ): Promise<ClosestRun | string> => {
   if (algorithm === undefined) return 'not compared: a similar run did not end'
-  const similar = await rehearsedSimilar({ ...input, algorithm }, 'closest')
-  if (similar !== undefined && 'mishap' in similar) {
-    return `not compared: in a similar run, the code of the lock ${similar.mishap}`
+  const similar = await runSimilarInThread({ ...input, algorithm }, 'closest')
+  if (similar !== undefined && 'lockError' in similar) {
+    return `not compared: in a similar run, the code of the lock ${similar.lockError}`
   }
   const closest =
     similar === undefined

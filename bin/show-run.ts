@@ -29,13 +29,13 @@ import type { HtmlOptions, HtmlTarget } from './html.ts'
 import { writeJson } from './io.ts'
 import type { Io } from './io.ts'
 import { styleOf, writePage } from './paint.ts'
-import { rehearsedSimilar, withDefects } from './rehearse-similar.ts'
+import { runSimilarInThread, withDefects } from './similar-in-thread.ts'
 
 /** How a run can be shown as text. */
 export const FORMATS = ['story', 'timeline', 'events'] as const
 
 /** How to show the run. */
-export interface Showing {
+export interface OutputOptions {
   readonly json: boolean
   readonly format: (typeof FORMATS)[number]
   /** Whether to show every event and all evidence. */
@@ -55,13 +55,13 @@ export interface Showing {
  *
  * @throws SimulationError if it hangs, crashes, takes all memory, or breaks the rules of the simulation
  */
-export const rehearsed = async (plan: Plan): Promise<void> => {
+export const dryRunIfUntrusted = async (plan: Plan): Promise<void> => {
   const oversized = oversizedText(plan)
   if (oversized !== undefined) warn(oversized)
   if (isTrusted(algorithmNamed(plan.algorithm))) return
   // Loaded only here, because loading threads takes as long as a run.
-  const { rehearse } = await import('../runs/threads/rehearse.ts')
-  const error = await rehearse(plan.algorithm, plan)
+  const { dryRun } = await import('../runs/threads/dry-run.ts')
+  const error = await dryRun(plan.algorithm, plan)
   if (error !== undefined) throw error
 }
 
@@ -73,7 +73,7 @@ export const runAndRecord = async (
 ): Promise<{ readonly result: RunResult; readonly events: readonly TraceEvent[] }> => {
   // Checked before the file is opened, so that an invalid plan does not overwrite it.
   resolvePlan(plan)
-  await rehearsed(plan)
+  await dryRunIfUntrusted(plan)
   const events: TraceEvent[] = []
   const writer = tracePath === undefined ? undefined : openTrace(tracePath, plan)
   let result: RunResult
@@ -130,7 +130,7 @@ const outdatedText = (file: string, { verdicts, algorithm }: RunResult): string 
 export const report = async (
   ran: RunResult,
   events: readonly TraceEvent[],
-  { json, format, full, asked, repeat, html, file }: Showing,
+  { json, format, full, asked, repeat, html, file }: OutputOptions,
   io: Io,
 ): Promise<ExitCode> => {
   if (events.length === EVENTS_SHOWN_MAX) {
@@ -142,13 +142,13 @@ export const report = async (
   // Each similar run would take as long again.
   const isTooLong = result.why === 'event-budget' && oversizedText(result.plan) !== undefined
   const isExplained = !isTooLong && (html !== undefined || (!json && format !== 'events'))
-  const similar = isExplained ? await rehearsedSimilar({ ...result, asked }, 'faults') : undefined
+  const similar = isExplained ? await runSimilarInThread({ ...result, asked }, 'faults') : undefined
   const { algorithm, ...ended } = result
-  const isSafe = similar === undefined || !('mishap' in similar)
+  const isSafe = similar === undefined || !('lockError' in similar)
   // Without the lock, a report runs no other plans.
   const shown = { ...ended, ...(isSafe && !isTooLong ? { algorithm } : {}), events, asked }
   if (!isSafe) {
-    const why = printable(similar.mishap)
+    const why = printable(similar.lockError)
     io.err(`locksim: ${algorithm.name}: in a similar run, its code ${why}\n`)
   }
   // Before any output, so that an error is the only one.

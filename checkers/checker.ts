@@ -95,8 +95,8 @@ export interface Verdict<Guarantee extends string = string> extends Finding {
   readonly guarantee: Guarantee
 }
 
-/** The first competition for the lock. */
-export interface Competition {
+/** The first contention for the lock. */
+export interface Contention {
   /** The event with which it began, or undefined. */
   began(): FactEvent | undefined
   /** The client that was already asking for the lock or held it at that event. */
@@ -108,9 +108,9 @@ export interface SharedHistory {
   /** Every fact so far, including the current one. */
   readonly facts: readonly FactEvent[]
   /** Whether two clients have competed. */
-  readonly clients: Competition
+  readonly clients: Contention
   /** The same for two holds, even of one client: after a crash its new hold may compete with its old one. */
-  readonly holds: Competition
+  readonly holds: Contention
 }
 
 /** A checker at work on one run. */

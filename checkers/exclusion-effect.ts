@@ -69,7 +69,7 @@ const explain = (history: readonly FactEvent[], cycle: Cycle): Witness => {
   }
 }
 
-const checkEffect = ({ facts, holds: competition }: SharedHistory): Judgement => {
+const checkEffect = ({ facts, holds: contention }: SharedHistory): Judgement => {
   const firstOf = new Map<string, Applied>()
   const firstWriteOf = new Map<string, Applied>()
   const operations = watchLatest()
@@ -128,7 +128,7 @@ const checkEffect = ({ facts, holds: competition }: SharedHistory): Judgement =>
       return untested(`${seen}: ${why}`, measures)
     }
     if (firstOf.size < 2) return untested(`${seen}: there was only one hold`, measures)
-    if (competition.began() === undefined) {
+    if (contention.began() === undefined) {
       return untested(`${seen}, but no two holds competed`, measures)
     }
     return held(`${seen}, as if the holds had run one after the other`, measures)

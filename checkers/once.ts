@@ -30,7 +30,7 @@ interface Turn {
 }
 
 /** One client. */
-interface Diary {
+interface ClientSchedule {
   readonly turns: Turn[]
   /** Its last attempt and release, until they return. */
   pending?: FactEvent | undefined
@@ -40,44 +40,44 @@ interface Diary {
 
 interface Schedule {
   readonly works: ReadonlyMap<string, Work>
-  readonly diaries: ReadonlyMap<string, Diary>
+  readonly schedules: ReadonlyMap<string, ClientSchedule>
 }
 
 const readSchedule = (facts: readonly FactEvent[]): Schedule => {
   const works = new Map<string, Work>()
-  const diaries = new Map<string, Diary>()
+  const schedules = new Map<string, ClientSchedule>()
   const turnOfHold = new Map<string, Turn | undefined>()
   for (const event of facts) {
     const { kind, node, atMs } = event
-    if (kind === 'due' && !diaries.has(node)) diaries.set(node, { turns: [] })
+    if (kind === 'due' && !schedules.has(node)) schedules.set(node, { turns: [] })
     const work = 'hold' in event ? works.get(event.hold) : undefined
     if (kind === 'store-written' && work !== undefined) work.isWritten = true
-    const diary = diaries.get(node)
-    if (diary === undefined) continue
-    const latest = diary.turns.at(-1)
+    const schedule = schedules.get(node)
+    if (schedule === undefined) continue
+    const latest = schedule.turns.at(-1)
     if (latest !== undefined && ['due', 'finished', 'stopping', 'crashed'].includes(kind)) {
       latest.isCutShort ??= kind === 'stopping' || kind === 'crashed'
       latest.endMs ??= atMs
     }
     switch (event.kind) {
       case 'due':
-        diary.turns.push({ due: event })
+        schedule.turns.push({ due: event })
         break
       case 'acquiring': {
-        const turn = diary.turns.findLast(({ due }) => due.dueMs === event.dueMs)
+        const turn = schedule.turns.findLast(({ due }) => due.dueMs === event.dueMs)
         turnOfHold.set(event.hold, turn && Object.assign(turn, { asked: event, denied: undefined }))
-        diary.pending = event
+        schedule.pending = event
         break
       }
       case 'denied':
         Object.assign(turnOfHold.get(event.hold) ?? {}, { denied: event })
-        diary.pending = undefined
+        schedule.pending = undefined
         break
       case 'granted': {
         const times = [turnOfHold.get(event.hold)?.due.dueMs ?? 0, event.dueMs ?? 0]
         const [firstMs, lastMs] = [Math.min(...times), Math.max(...times)]
         works.set(event.hold, { granted: event, firstMs, lastMs })
-        diary.pending = undefined
+        schedule.pending = undefined
         break
       }
       case 'read-failed':
@@ -88,26 +88,26 @@ const readSchedule = (facts: readonly FactEvent[]): Schedule => {
         break
       case 'releasing':
         if (work !== undefined) work.releasing = event
-        diary.pending = event
+        schedule.pending = event
         break
       case 'released':
         if (work !== undefined) work.endMs = atMs
-        diary.pending = undefined
+        schedule.pending = undefined
         break
       case 'crashed':
         for (const one of works.values()) if (one.granted.node === node) one.endMs ??= atMs
-        Object.assign(diary, { isDown: true, pending: undefined })
+        Object.assign(schedule, { isDown: true, pending: undefined })
         break
       case 'restarted':
-        diary.isDown = false
+        schedule.isDown = false
         break
       case 'finished':
-        diary.isFinished = true
+        schedule.isFinished = true
         break
       default:
     }
   }
-  return { works, diaries }
+  return { works, schedules }
 }
 
 /** Gives each work a due time of its own, among those that `isWanted` accepts. Returns these, and the works that are left over. */
@@ -148,23 +148,23 @@ const watchHindrances = (header: RunHeader, facts: readonly FactEvent[]): IsHind
 
 /** The turns that show that a client could have done the work, by due time, and the due times that may still be begun. */
 const findChances = (
-  { works, diaries }: Schedule,
+  { works, schedules }: Schedule,
   header: RunHeader,
   isHindered: IsHindered,
   end: RunEnd,
 ) => {
-  const hangs = (client: string, { pending }: Diary): boolean => {
+  const hangs = (client: string, { pending }: ClientSchedule): boolean => {
     const sinceMs = end.idle === true ? end.atMs : end.atMs - header.progressWithinMs
     return (
       pending !== undefined && pending.atMs <= sinceMs && !isHindered(client, sinceMs, Infinity)
     )
   }
   // A client whose clock is ahead may have had a due time before the run began. One that is behind may have it after the run.
-  const hasPassed = (client: string, diary: Diary, dueMs: number): boolean => {
-    const { turns, pending, isDown = false, isFinished = false } = diary
+  const hasPassed = (client: string, schedule: ClientSchedule, dueMs: number): boolean => {
+    const { turns, pending, isDown = false, isFinished = false } = schedule
     const [firstMs = 0, latestMs = 0] = [turns[0]?.due.dueMs, turns.at(-1)?.due.dueMs]
     if (firstMs > dueMs || isDown) return firstMs <= dueMs
-    if (isFinished || hangs(client, diary)) return latestMs >= dueMs
+    if (isFinished || hangs(client, schedule)) return latestMs >= dueMs
     return latestMs > dueMs && (pending?.kind !== 'acquiring' || (pending.dueMs ?? 0) > dueMs)
   }
   const wasAble = ({ due, asked = due, denied, endMs = end.atMs, isCutShort }: Turn): boolean => {
@@ -178,7 +178,7 @@ const findChances = (
       ![...works.values()].some(isGoingOn)
     )
   }
-  const all = [...diaries]
+  const all = [...schedules]
   // Most due times have a hold that can count for no other one.
   const served = new Set(
     [...works.values()].flatMap(({ firstMs, lastMs }) => (firstMs === lastMs ? [firstMs] : [])),
@@ -188,7 +188,7 @@ const findChances = (
   for (const turn of all.flatMap(([, { turns }]) => turns)) {
     const { dueMs } = turn.due
     if (chances.has(dueMs)) continue
-    if (!all.every(([client, diary]) => hasPassed(client, diary, dueMs))) open.add(dueMs)
+    if (!all.every(([client, schedule]) => hasPassed(client, schedule, dueMs))) open.add(dueMs)
     else if (!served.has(dueMs) && wasAble(turn)) chances.set(dueMs, turn)
   }
   return { chances, open }
@@ -258,7 +258,7 @@ const checkOnce = (
   const missed = [...chances].filter(([dueMs]) => !served.has(dueMs))
 
   const clientsAt = new Map<number, Set<string>>()
-  const turns = [...schedule.diaries.values()].flatMap((diary) => diary.turns)
+  const turns = [...schedule.schedules.values()].flatMap((schedule) => schedule.turns)
   for (const { due } of turns) {
     clientsAt.set(due.dueMs, (clientsAt.get(due.dueMs) ?? new Set<string>()).add(due.node))
   }

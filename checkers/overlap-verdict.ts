@@ -1,7 +1,7 @@
 /** The verdict of the three overlap checkers: the same statistics, with different texts. */
 
 import type { FactEvent } from '#sim'
-import type { Competition, Finding, RunEnd } from './checker.ts'
+import type { Contention, Finding, RunEnd } from './checker.ts'
 import type { Intervals, Overlap } from './intervals.ts'
 import { held, untested, violated } from './verdict.ts'
 import { countOf, inMs } from './words.ts'
@@ -28,7 +28,7 @@ const during = (overlap: Overlap, endMs: number): string => {
 /** Makes the verdict from the intervals of one guarantee. */
 export const overlapVerdict = (
   intervals: Intervals,
-  competition: Competition,
+  contention: Contention,
   end: RunEnd,
   words: OverlapWords,
 ): Finding => {
@@ -55,7 +55,7 @@ export const overlapVerdict = (
     )
   }
   if (count.intervals === 0) return untested('no client was granted the lock', measures)
-  if (competition.began() === undefined) {
+  if (contention.began() === undefined) {
     return untested(`${seen}, but no two clients competed`, measures)
   }
   return held(`${seen}, no overlap`, measures)

@@ -74,7 +74,7 @@ const explain = (history: readonly FactEvent[], harm: Harm): Witness => {
 
 const checkOwnership = (
   { leaseMs = Infinity }: RunHeader,
-  { facts, holds: competition }: SharedHistory,
+  { facts, holds: contention }: SharedHistory,
 ): Judgement => {
   const attempts = new Map<string, Attempt>()
   /** The place of each client's last crash. */
@@ -172,7 +172,7 @@ const checkOwnership = (
     if (releases === 0) return untested('no client released the lock', measures)
     if (!isTested)
       return untested(`${seen}, but none reached the servers while the lock was granted`, measures)
-    if (competition.began() === undefined) {
+    if (contention.began() === undefined) {
       return untested(`${seen}, but no two holds competed`, measures)
     }
     return held(`${seen}, each of its own hold only`, measures)

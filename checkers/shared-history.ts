@@ -2,7 +2,7 @@
 
 import type { FactEvent } from '#sim'
 import type { SharedHistory } from './checker.ts'
-import { watchCompetition } from './rivalry.ts'
+import { watchContention } from './contention-watch.ts'
 
 /** The history during a run. It gets every fact before the checkers do. */
 export interface HistoryWriter extends SharedHistory {
@@ -11,8 +11,8 @@ export interface HistoryWriter extends SharedHistory {
 
 export const newHistory = (): HistoryWriter => {
   const facts: FactEvent[] = []
-  const clients = watchCompetition('clients')
-  const holds = watchCompetition('holds')
+  const clients = watchContention('clients')
+  const holds = watchContention('holds')
   return {
     facts,
     clients,

@@ -11,7 +11,7 @@ import { runTimeline } from './report/text/timeline.ts'
 import { sequenceText } from './scenarios/published/index.ts'
 import { asciiGlyphs, plainPaint, unicodeGlyphs } from './report/text/style.ts'
 import { sparsePlan } from './plan/sparse.ts'
-import { eventsOf } from './story/rerun.ts'
+import { runForEvents } from './story/rerun.ts'
 import { storyOf } from './story/story.ts'
 
 /** Where the documentation is in the project of a user. */
@@ -40,7 +40,7 @@ export const repeatPlan = ({ plan, algorithm }: Pick<RunResult<string>, 'plan' |
     : commandLine(['run', name, '--plan', written])
 }
 
-export const withEvents = (result: RunResult<string>, events = eventsOf(result)) => {
+export const withEvents = (result: RunResult<string>, events = runForEvents(result)) => {
   if (events === undefined) {
     throw new InputError(
       'the plan of this run does not repeat it, because `choice` was set; record its events, and pass them as `events`',

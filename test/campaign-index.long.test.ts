@@ -13,7 +13,7 @@ import { fuzzHere } from '../runs/campaign/fuzz-campaign.ts'
 import type { FuzzResult } from '../runs/campaign/fuzz-request.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
-import { storyOfPlan } from '../runs/story/rerun.ts'
+import { runForStory } from '../runs/story/rerun.ts'
 import { locksim } from './helpers/on-a-page.ts'
 import { barriersIn, chartTexts, collisionsIn } from './helpers/page-checks.ts'
 import { describePages } from './helpers/pages.ts'
@@ -89,7 +89,7 @@ describePages('the index of a campaign', (pages) => {
       reference: algorithm.name,
       options: [],
       storyOf: ({ counterexample }: FuzzResult['found'][number]) =>
-        storyOfPlan(parsePlan(counterexample.plan), algorithm),
+        runForStory(parsePlan(counterexample.plan), algorithm),
       docs: 'docs/',
       failedPlan: undefined,
       stuckPlan: undefined,

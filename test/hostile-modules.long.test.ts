@@ -169,11 +169,11 @@ describe('a module that', () => {
       limits: limitsFor(plant.says),
     }))
     said = outside(
-      'rehearse.js',
+      'dry-run.js',
       `(async () => {
         const said = []
         for (const { reference, plan, limits } of asked) {
-          said.push((await guard.rehearse(reference, plan, limits))?.message ?? null)
+          said.push((await guard.dryRun(reference, plan, limits))?.message ?? null)
         }
         return said
       })()`,
@@ -205,12 +205,12 @@ describe('a module that', () => {
   })
 
   it('has no mistake is not reported', () => {
-    const rehearsed = outside(
-      'rehearse.js',
-      'guard.rehearse(asked.reference, asked.plan).then((error) => error?.message ?? null)',
+    const dryRunIfUntrusted = outside(
+      'dry-run.js',
+      'guard.dryRun(asked.reference, asked.plan).then((error) => error?.message ?? null)',
       { reference: write('honest', {}), plan: planOf('honest', 7) },
     )
-    expect(rehearsed).toBeNull()
+    expect(dryRunIfUntrusted).toBeNull()
   })
 
   it('hangs only without the fault of a plan is reported before the report runs that', () => {
@@ -233,13 +233,13 @@ describe('a module that', () => {
       ],
     })
     const ended = outside(
-      'rehearse.js',
+      'dry-run.js',
       `(async () => [
-        (await guard.rehearse(asked.reference, asked.plan))?.message ?? null,
-        await guard.rehearseSimilar(asked.reference, { ...asked, wanted: 'faults' }, asked.limits),
-        await guard.rehearseSimilar(asked.reference, { ...asked, wanted: 'closest' }, asked.limits),
-        await guard.rehearseSimilar(asked.reference, { ...asked, wanted: 'smallest' }, asked.limits),
-        await guard.rehearseSimilar(asked.reference, asked.byPredicate, asked.limits),
+        (await guard.dryRun(asked.reference, asked.plan))?.message ?? null,
+        await guard.dryRunSimilar(asked.reference, { ...asked, wanted: 'faults' }, asked.limits),
+        await guard.dryRunSimilar(asked.reference, { ...asked, wanted: 'closest' }, asked.limits),
+        await guard.dryRunSimilar(asked.reference, { ...asked, wanted: 'smallest' }, asked.limits),
+        await guard.dryRunSimilar(asked.reference, asked.byPredicate, asked.limits),
       ])()`,
       {
         reference,
@@ -249,8 +249,8 @@ describe('a module that', () => {
         limits: { stallMs: 3_000 },
       },
     )
-    const mishap = 'did not end one of its steps within 3 s'
-    expect(ended).toEqual([null, { mishap }, { mishap }, { mishap }, { mishap }])
+    const lockError = 'did not end one of its steps within 3 s'
+    expect(ended).toEqual([null, { lockError }, { lockError }, { lockError }, { lockError }])
   })
 
   it('is lost does not affect other locks, and the process ends normally', () => {
@@ -287,8 +287,10 @@ describe('a module that', () => {
     ) as readonly TaskEnd<PlansResult>[]
     const hostile = ended.filter((_one, index) => index % 2 === 0)
     const others = ended.filter((_one, index) => index % 2 === 1)
-    expect(hostile.map((one) => 'mishap' in one && one.mishap.beat)).toEqual(hostile.map(() => 0))
-    expect(others.flatMap((one) => ('mishap' in one ? [one.mishap] : []))).toEqual([])
+    expect(hostile.map((one) => 'lockError' in one && one.lockError.beat)).toEqual(
+      hostile.map(() => 0),
+    )
+    expect(others.flatMap((one) => ('lockError' in one ? [one.lockError] : []))).toEqual([])
     const hashes = others.map((one) =>
       'answer' in one ? one.answer.runs.map(({ hash }) => hash) : [],
     )

@@ -12,7 +12,7 @@ import { faultClasses, faultClassNamed } from '../runs/draw/classes/index.ts'
 import { drawPlan } from '../runs/draw/draw.ts'
 import { runCampaign } from '../runs/explore/campaign.ts'
 import { cellsOf, matrixGuarantees } from '../runs/explore/cells.ts'
-import { examplesFor } from '../runs/explore/examples.ts'
+import { findExamples } from '../runs/explore/examples.ts'
 import { describeLock } from '../runs/explore/description.ts'
 import { plannedCells } from '../runs/explore/witness.ts'
 import type { MatrixRow } from '../runs/explore/cells.ts'
@@ -186,7 +186,7 @@ describe('the table in the docs', () => {
 
 /** Guarantees that a row shows as held, but that a scenario or a sequence with the same faults violates, with the command. */
 const contradictionsIn = (row: MatrixRow): readonly string[] =>
-  cellsOf({ ...row, examples: examplesFor(row.algorithm) }).flatMap(
+  cellsOf({ ...row, examples: findExamples(row.algorithm) }).flatMap(
     ({ algorithm, guarantee, fault, violated, tested, example }) =>
       violated > 0 || tested === 0 || example === undefined
         ? []

@@ -13,7 +13,7 @@ import { checkSarif } from '../../runs/report/ci/check-sarif.ts'
 import { checkExitCode, checkJson } from '../../runs/report/json/check-json.ts'
 import { checkChanges, checkDifferences, checkLine } from '../../runs/report/text/check-text.ts'
 import type { Stories } from '../../runs/report/text/check-text.ts'
-import { storyOfPlan } from '../../runs/story/rerun.ts'
+import { runForStory } from '../../runs/story/rerun.ts'
 import { withoutDownload } from '../../runs/plan/repeat.ts'
 import { DOCS } from '../docs.ts'
 import { defineCommand } from '../command.ts'
@@ -49,7 +49,7 @@ const storiesOf = ({ locks }: CheckResult): Stories =>
       lock.differences.flatMap((difference) => {
         const plan = planToShow(lock, difference)
         if (difference.kind !== 'broken' || plan === undefined) return []
-        const story = storyOfPlan(plan, algorithmNamed(lock.algorithm), difference.guarantee)
+        const story = runForStory(plan, algorithmNamed(lock.algorithm), difference.guarantee)
         return [[difference, story] as const]
       }),
     ),

@@ -10,11 +10,11 @@ import { referenceOf } from '../../runs/plan/loaded.ts'
 import { PLAN_FORMAT, parsePlan } from '../../runs/plan/plan.ts'
 import { describeJson, describeReport } from '../../runs/report/text/describe-text.ts'
 import { EXIT } from '../../runs/run/outcome.ts'
-import { loadWarily } from '../../runs/threads/load-warily.ts'
+import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { wholeNumber } from '../option-values.ts'
-import { rehearsed } from '../show-run.ts'
+import { dryRunIfUntrusted } from '../show-run.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
 
@@ -45,10 +45,10 @@ export const command = defineCommand<{
       .option('--json', 'print the result as JSON')
   },
   async run([name = ''], { seeds, workers, json }, io) {
-    const [algorithm] = await loadWarily([name], { typed: [name] })
+    const [algorithm] = await loadUntrusted([name], { typed: [name] })
     if (algorithm === undefined) return EXIT.inconclusive
     // The costs are measured in this thread, so a lock that hangs or crashes must be detected before.
-    await rehearsed(parsePlan({ format: PLAN_FORMAT, algorithm: referenceOf(algorithm) }))
+    await dryRunIfUntrusted(parsePlan({ format: PLAN_FORMAT, algorithm: referenceOf(algorithm) }))
     const { signal, showShare, clear, exitCode } = liveCampaign(io)
     const measure = async (): Promise<MatrixRow | undefined> => {
       const [row] = await runMatrix({

@@ -24,8 +24,8 @@ import { diffReport } from '../../runs/report/text/diff-text.ts'
 import { splitRevision } from '../../runs/load/revision.ts'
 import { openVersions } from '../../runs/load/versions.ts'
 import type { OpenVersions } from '../../runs/load/versions.ts'
-import { loadWarily } from '../../runs/threads/load-warily.ts'
-import { storyOfPlan } from '../../runs/story/rerun.ts'
+import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
+import { runForStory } from '../../runs/story/rerun.ts'
 import { askDiff } from '../ask-diff.ts'
 import type { DiffOptions } from '../ask-diff.ts'
 import { defineCommand } from '../command.ts'
@@ -66,7 +66,7 @@ const withNames = <Data>(data: Data, { named }: OpenVersions): Data =>
 const load = async (opened: OpenVersions): Promise<Versions> => {
   // If both are wrong, the error is about the one that the user can change.
   const references = [opened.after, opened.before]
-  const [after, before] = await loadWarily(references, { typed: references })
+  const [after, before] = await loadUntrusted(references, { typed: references })
   if (before === undefined || after === undefined) throw new InputError('name two versions')
   return { before, after }
 }
@@ -101,7 +101,7 @@ const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => 
     SIDES.flatMap((side) => (opened.isTemporary(side) ? [] : [[side, names[side]]])),
   ),
   storyOf: ({ failing, counterexample }: FoundDifference) =>
-    storyOfPlan(parsePlan(counterexample.plan), result.versions[failing]),
+    runForStory(parsePlan(counterexample.plan), result.versions[failing]),
 })
 
 /** Writes the reports that the options ask for. */

@@ -18,7 +18,7 @@ import { fuzzFound, fuzzLine, fuzzReport, indexLines } from '../../runs/report/t
 import type { FuzzReportInput } from '../../runs/report/text/fuzz-text.ts'
 import { EXIT, worstOf } from '../../runs/run/outcome.ts'
 import { printable } from '../../runs/plan/printable.ts'
-import { storyOfPlan } from '../../runs/story/rerun.ts'
+import { runForStory } from '../../runs/story/rerun.ts'
 import type { Story } from '../../runs/story/story.ts'
 import { askFuzz, fuzzOptions } from '../ask-fuzz.ts'
 import type { FuzzOptions } from '../ask-fuzz.ts'
@@ -47,7 +47,7 @@ const pageOf = (result: FuzzResult, request: FuzzRequest): FuzzReportInput => {
     reference: referenceOf(algorithm),
     options: fuzzOptions(request),
     storyOf(one) {
-      const story = stories.get(one) ?? storyOfPlan(parsePlan(one.counterexample.plan), algorithm)
+      const story = stories.get(one) ?? runForStory(parsePlan(one.counterexample.plan), algorithm)
       stories.set(one, story)
       return story
     },

@@ -19,7 +19,7 @@ import {
   matrixOfLock,
   matrixTable,
 } from '../../runs/report/text/matrix-text.ts'
-import { loadWarily } from '../../runs/threads/load-warily.ts'
+import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { askPlanOptions } from '../ask-campaign.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
@@ -84,7 +84,9 @@ export const command = defineCommand<MatrixOptions>({
     const format =
       options.json === true ? 'json' : oneOfWords('--format', options.format ?? 'text', FORMATS)
     const everyLock = names.length === 0
-    const asNamed = everyLock ? algorithms : await loadWarily([...new Set(names)], { typed: names })
+    const asNamed = everyLock
+      ? algorithms
+      : await loadUntrusted([...new Set(names)], { typed: names })
     const classes =
       options.under === undefined
         ? usualClassesOf(asNamed)

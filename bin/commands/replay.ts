@@ -5,12 +5,12 @@ import { oneOfWords } from '../../runs/draw/request.ts'
 import { planOf, refuseDifference, replay as replayFile } from '../../runs/files/replay-file.ts'
 import { printable } from '../../runs/plan/printable.ts'
 import { commandLine } from '../../runs/plan/repeat.ts'
-import { loadWarily } from '../../runs/threads/load-warily.ts'
+import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { defineCommand } from '../command.ts'
 import { EVENTS_SHOWN_MAX } from '../events-shown.ts'
 import { withPlan } from '../failure.ts'
 import type { HtmlOptions } from '../html.ts'
-import { FORMATS, htmlWanted, rehearsed, report } from '../show-run.ts'
+import { FORMATS, htmlWanted, dryRunIfUntrusted, report } from '../show-run.ts'
 import { TRUST, trustWords } from '../trust.ts'
 
 interface ReplayOptions extends HtmlOptions {
@@ -41,9 +41,9 @@ export const command = defineCommand<ReplayOptions>({
     const wanted = oneOfWords('--format', format, FORMATS)
     const events: TraceEvent[] = []
     const plan = planOf(path)
-    await loadWarily([plan.algorithm], { trust })
+    await loadUntrusted([plan.algorithm], { trust })
     const html = await htmlWanted(page, plan.algorithm)
-    await rehearsed(plan)
+    await dryRunIfUntrusted(plan)
     const replayed = withPlan(plan, () =>
       replayFile(path, {
         record(event) {

@@ -11,7 +11,7 @@ import { runBrief } from '../../runs/report/text/run-brief.ts'
 import { runReport } from '../../runs/report/text/run-report.ts'
 import { runTimeline } from '../../runs/report/text/timeline.ts'
 import { setupIn } from '../../runs/run/setup.ts'
-import { loadWarily } from '../../runs/threads/load-warily.ts'
+import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { storyOf } from '../../runs/story/story.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
@@ -45,7 +45,7 @@ export const command = defineCommand<{
   async run([path = ''], { format, full, json, trust, ...page }, io) {
     const wanted = json === true ? 'json' : oneOfWords('--format', format, SHOWN_FORMATS)
     const { needsLock, plan: saved } = readFirstLine(path)
-    if (needsLock) await loadWarily([saved.algorithm], { trust })
+    if (needsLock) await loadUntrusted([saved.algorithm], { trust })
     const trace = readTrace(path)
     const { plan, events, end, lock } = trace
     const result = { ...end, ...judgeTrace(trace), plan, setup: setupIn(trace) }

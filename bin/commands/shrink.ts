@@ -13,7 +13,7 @@ import { printable } from '../../runs/report/text/style.ts'
 import { EXIT, outcomeOf } from '../../runs/run/outcome.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { loadPredicate, guaranteeOf } from '../../runs/load/question.ts'
-import { loadWarily } from '../../runs/threads/load-warily.ts'
+import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { causeOf } from '../../runs/shrink/cause.ts'
 import { necessaryFaults } from '../../runs/shrink/necessary.ts'
 import { breaks, failsWhere, shrink } from '../../runs/shrink/shrink-plan.ts'
@@ -21,9 +21,9 @@ import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { withPlan } from '../failure.ts'
 import { wholeNumber } from '../option-values.ts'
-import { rehearsed, report, runAndRecord } from '../show-run.ts'
+import { dryRunIfUntrusted, report, runAndRecord } from '../show-run.ts'
 import { styleOf, writePage } from '../paint.ts'
-import { shrunkElsewhere, withDefects } from '../rehearse-similar.ts'
+import { shrinkInThread, withDefects } from '../similar-in-thread.ts'
 import { TRUST, trustWords } from '../trust.ts'
 
 interface ShrinkOptions {
@@ -63,9 +63,9 @@ export const command = defineCommand<ShrinkOptions>({
       throw new InputError('use only one of --guarantee and --predicate')
     }
     const plan = planOf(path)
-    const [algorithm] = await loadWarily([plan.algorithm], { trust })
+    const [algorithm] = await loadUntrusted([plan.algorithm], { trust })
     if (algorithm === undefined) throw new LocksimBug('a loaded lock is missing')
-    await rehearsed(plan)
+    await dryRunIfUntrusted(plan)
     const predicate = module === undefined ? undefined : await loadPredicate(module)
     const before = withPlan(plan, () => run(plan, { algorithm }))
     const wanted = asked ?? guaranteeIn(path)
@@ -89,7 +89,7 @@ export const command = defineCommand<ShrinkOptions>({
         : failsWhere(algorithm, predicate)
     const limits = tries === undefined ? {} : { triesMax: tries }
     const shrunk =
-      (await shrunkElsewhere(
+      (await shrinkInThread(
         algorithm,
         plan,
         module === undefined ? { guarantee: guarantee ?? '' } : { predicate: module },

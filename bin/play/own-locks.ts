@@ -48,7 +48,7 @@ export const openOwnLocks = (references: readonly string[], limits: Limits = {})
       files.add(ended.answer.files)
       return ended.answer.json
     }
-    const { kind, beat, message } = ended.mishap
+    const { kind, beat, message } = ended.lockError
     if (kind === 'closed') return undefined
     const what = beat === undefined ? 'its module' : 'its code'
     throw new SimulationError(`${references.join(', ')}: ${what} ${message}`)

@@ -5,9 +5,9 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../plan/plan.ts'
 import { TOKENS } from './endings.ts'
 import type { Ending, Repair, WayName } from './endings.ts'
-import { natureOf } from './lock-nature.ts'
+import { measureNature } from './lock-nature.ts'
 import { observe } from './observe-run.ts'
-import type { Examined } from './observe-run.ts'
+import type { CheckTarget } from './observe-run.ts'
 
 /** Whether the servers of its lock are a relational database. */
 export const isInDatabase = ({ scales }: AnyAlgorithm): boolean => scales === 'sql'
@@ -34,22 +34,23 @@ const LEFT_ROW =
 export const OWN_CONNECTION_OR_TOKENS = `write on the connection that has the lock; for data elsewhere, ${TOKENS.text}`
 
 /** Clients that wait for a notification need other advice than those that keep asking. */
-const isStillRefused = (examined: Examined, plan: Plan): boolean =>
-  observe(examined, plan).facts.findLast(({ kind }) => kind === 'denied' || kind === 'released')
+const isStillRefused = (target: CheckTarget, plan: Plan): boolean =>
+  observe(target, plan).facts.findLast(({ kind }) => kind === 'denied' || kind === 'released')
     ?.kind === 'denied'
 
 /** The same repair for this lock: in the terms of SQL if it is such code, and otherwise unchanged. */
-export const fittedRepair = (
-  examined: Examined,
+export const fitRepair = (
+  target: CheckTarget,
   plan: Plan,
   { way }: Ending,
   repair: Repair,
 ): Repair => {
-  const { algorithm } = examined
+  const { algorithm } = target
   if (!isLock(algorithm) || !runsRealCode(algorithm) || !isInDatabase(algorithm)) return repair
   const named = (text: string | undefined): Repair =>
     text === undefined ? repair : { text, brief: text }
-  if (way === 'nobody-gets-it') return isStillRefused(examined, plan) ? named(LEFT_ROW) : repair
-  if (natureOf(algorithm, plan.parameters).carrier !== 'connection') return named(ROW_FIXES[way])
+  if (way === 'nobody-gets-it') return isStillRefused(target, plan) ? named(LEFT_ROW) : repair
+  if (measureNature(algorithm, plan.parameters).carrier !== 'connection')
+    return named(ROW_FIXES[way])
   return repair.text === TOKENS.text ? { ...repair, text: OWN_CONNECTION_OR_TOKENS } : repair
 }

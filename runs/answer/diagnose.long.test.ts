@@ -10,7 +10,7 @@ import { algorithmNamed } from '../plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { diagnose } from './diagnose.ts'
 import type { Ending } from './endings.ts'
-import { repairOf } from './repair.ts'
+import { findRepair } from './repair.ts'
 
 type Written = string | Partial<PlanInput>
 
@@ -27,10 +27,10 @@ const answerOf = (
   guarantee: GuaranteeName = 'exclusion/effect',
 ) => {
   const algorithm = typeof lock === 'string' ? algorithmNamed(lock) : lock
-  const examined = { algorithm, guarantee }
-  const found = diagnose(examined, planOf(algorithm, written))
+  const target = { algorithm, guarantee }
+  const found = diagnose(target, planOf(algorithm, written))
   if (found === undefined) return undefined
-  const repair = () => repairOf(examined, found.plan, found.ending, { isQuick: true })
+  const repair = () => findRepair(target, found.plan, found.ending, { isQuick: true })
   return { ...found.ending, repair }
 }
 
@@ -189,12 +189,12 @@ describe('the repair', () => {
 
   it('is no setting that ends a deadlock by letting everybody in', () => {
     const algorithm = algorithmNamed('db-insert-reentrant')
-    const examined = { algorithm, guarantee: 'deadlock-freedom' } as const
+    const target = { algorithm, guarantee: 'deadlock-freedom' } as const
     const at = { node: 'client-1', event: 'releasing' } as const
     const plan = planOf(algorithm, { seed: 1, faults: [{ kind: 'crash', node: 'client-1', at }] })
-    const ending = diagnose(examined, plan)?.ending
+    const ending = diagnose(target, plan)?.ending
     expect(ending?.way).toBe('no-lease')
-    expect(repairOf(examined, plan, ending as Ending).options).toBeUndefined()
+    expect(findRepair(target, plan, ending as Ending).options).toBeUndefined()
   })
 
   it('is a longer lease only if no fault is needed', () => {

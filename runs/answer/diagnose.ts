@@ -15,9 +15,9 @@ import { withLengths } from '../shrink/simpler-faults.ts'
 import { isInDatabase } from './database-repairs.ts'
 import { endingBy, isDefect } from './endings.ts'
 import type { Ending, EndingName, WayName } from './endings.ts'
-import { natureOf } from './lock-nature.ts'
+import { measureNature } from './lock-nature.ts'
 import { endsLike, observe } from './observe-run.ts'
-import type { Examined } from './observe-run.ts'
+import type { CheckTarget } from './observe-run.ts'
 import {
   durableOptions,
   forgettingOf,
@@ -87,14 +87,15 @@ const limitIn = (algorithm: AnyAlgorithm, plan: Plan): WayName | undefined => {
 }
 
 /** The limit that a wait needs: a dead connection that seems alive, or a run that ends just before the takeover. */
-const limitOfWait = (examined: Examined, plan: Plan, fails: Fails): WayName | undefined => {
-  const { algorithm, guarantee } = examined
+const limitOfWait = (target: CheckTarget, plan: Plan, fails: Fails): WayName | undefined => {
+  const { algorithm, guarantee } = target
   if (guarantee !== 'deadlock-freedom' || plan.faults.length === 0) return undefined
   if (!fails(withKeepalive(plan, KEEPALIVE_MS))) {
-    const hasLease = isLock(algorithm) && natureOf(algorithm, plan.parameters).carrier === 'lease'
+    const hasLease =
+      isLock(algorithm) && measureNature(algorithm, plan.parameters).carrier === 'lease'
     return hasLease ? 'slow-takeover' : 'half-open'
   }
-  const { ending } = observe(examined, {
+  const { ending } = observe(target, {
     ...plan,
     horizonMs: plan.horizonMs + plan.progressWithinMs,
     eventsMax: Math.max(plan.eventsMax, LONGER_EVENTS),
@@ -118,17 +119,17 @@ const OF_DUE_WORK: { readonly [Name in EndingName]?: WayName } = {
 
 /** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
 const confirmed = (
-  examined: Examined,
+  target: CheckTarget,
   drawn: Plan,
   landed: readonly number[],
   looksLike: Ending,
 ): Diagnosis => {
-  const { algorithm } = examined
-  const fails = endsLike(examined, looksLike)
+  const { algorithm } = target
+  const fails = endsLike(target, looksLike)
   let plan = reduced(drawn, landed, fails)
   const limit = (way: WayName): Diagnosis => ({
     ending: endingBy(
-      OF_DUE_WORK[looksLike.name] ?? (examined.guarantee === 'once' ? 'repeated' : way),
+      OF_DUE_WORK[looksLike.name] ?? (target.guarantee === 'once' ? 'repeated' : way),
     ),
     plan,
     looksLike,
@@ -153,9 +154,9 @@ const confirmed = (
   if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {
     return limit(plan.faults.every(hitsClient) ? 'paused' : 'cut-off')
   }
-  const ofWait = limitOfWait(examined, plan, fails)
+  const ofWait = limitOfWait(target, plan, fails)
   if (ofWait !== undefined) return limit(ofWait)
-  return { ending: observe(examined, plan).ending ?? looksLike, plan, looksLike }
+  return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
 }
 
 const HOLDS_MAX = 100
@@ -166,21 +167,21 @@ export const isQuickToDiagnose = ({ clients, rounds, faults }: Plan): boolean =>
   clients * rounds <= HOLDS_MAX && faults.length <= FAULTS_MAX
 
 /** Names the violation of a plan; undefined if there is none, or if it is not about a hold. It takes a few runs per fault. */
-export const diagnose = (examined: Examined, plan: Plan): Diagnosis | undefined => {
-  const { ending, landed } = observe(examined, plan)
+export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
+  const { ending, landed } = observe(target, plan)
   if (ending === undefined) return undefined
   if (ending.name === 'stops-early') {
     // The signal is not to blame if the lock gives up its grant without it, too.
     const faults = plan.faults.filter(({ kind }) => faultKinds[kind].isSignal !== true)
-    const anyway = observe(examined, { ...plan, faults }).ending
-    if (isDefect(anyway?.name)) return diagnose(examined, { ...plan, faults })
+    const anyway = observe(target, { ...plan, faults }).ending
+    if (isDefect(anyway?.name)) return diagnose(target, { ...plan, faults })
   }
-  if (isDefect(ending.name)) return confirmed(examined, plan, landed, ending)
+  if (isDefect(ending.name)) return confirmed(target, plan, landed, ending)
   // The holder crashed before it could release anything.
   if (ending.way === 'dead-connection') return { ending, plan, looksLike: ending }
   // What happens without any fault is never a limit.
   const calm = { ...plan, faults: [], clocks: {}, services: {} }
-  const inCalm = observe(examined, calm).ending
+  const inCalm = observe(target, calm).ending
   return inCalm !== undefined && isDefect(inCalm.name)
     ? { ending: inCalm, plan: calm, looksLike: inCalm }
     : { ending, plan, looksLike: ending }

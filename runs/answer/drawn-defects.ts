@@ -6,14 +6,14 @@ import { planDrawer } from '../draw/draw.ts'
 import type { Plan } from '../plan/plan.ts'
 import { isDefect } from './endings.ts'
 import type { EndingName } from './endings.ts'
-import { confirmedFailure, runForFailures } from './hold-failures.ts'
+import { confirmFailure, runForFailures } from './hold-failures.ts'
 
 /** Plans are drawn until their runs had so many events: some hundred plans, in about a second. */
 const EVENTS = 400_000
 const PLANS_MAX = 1_000
 
 /** Each defect with the settings of this plan once, as it is found. `undefined` stands for a run in which the lock's own code failed. */
-export function* drawnDefects(
+export function* searchDefects(
   lock: AnyLock,
   { parameters, statedOptions: service = {}, workload: { due } }: Plan,
 ): Generator<EndingName | undefined, void, void> {
@@ -28,7 +28,7 @@ export function* drawnDefects(
       for (const failure of failures) {
         const { ending } = failure
         if (!isDefect(ending) || found.has(ending)) continue
-        if (confirmedFailure(lock, failure)?.ending !== ending) continue
+        if (confirmFailure(lock, failure)?.ending !== ending) continue
         found.add(ending)
         yield ending
       }

@@ -8,7 +8,7 @@ import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { runOrRecall } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
-import { waitsInVain } from '../shrink/unrecoverable.ts'
+import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { diagnose } from './diagnose.ts'
 import { isDefect } from './endings.ts'
 import type { EndingName } from './endings.ts'
@@ -51,7 +51,7 @@ export const failuresIn = (
   asked?: GuaranteeName,
 ): readonly HoldFailure[] => {
   const { algorithm, plan, landed } = result
-  if (waitsInVain(plan, landed)) return []
+  if (isUnrecoverable(plan, landed)) return []
   return answeringGuarantees(algorithm, asked).flatMap((guarantee) => {
     const isHarmful = guarantee === asked || HARMFUL.includes(guarantee)
     if (!isHarmful && result.setup.fencing === 'off') return []
@@ -74,7 +74,7 @@ export const runForFailures = (algorithm: AnyAlgorithm, plan: Plan, asked?: Guar
 }
 
 /** A failure with the name that it has after its plan was reduced; undefined if it does not count then. */
-export const confirmedFailure = <One extends HoldFailure>(
+export const confirmFailure = <One extends HoldFailure>(
   algorithm: AnyAlgorithm,
   failure: One,
 ): One | undefined => {
@@ -89,7 +89,7 @@ export const confirmedFailure = <One extends HoldFailure>(
 export const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly GuaranteeName[] =>
   runForFailures(algorithm, plan)
     .failures.filter(
-      (one) => one.isDefectOnly !== true && isDefect(confirmedFailure(algorithm, one)?.ending),
+      (one) => one.isDefectOnly !== true && isDefect(confirmFailure(algorithm, one)?.ending),
     )
     .map(({ guarantee }) => guarantee)
 
@@ -97,7 +97,7 @@ export const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly Gua
 export const EXAMINED_MAX = 6
 
 /** The first of these failures for each guarantee and ending, with the name that it has after reducing its plan. */
-export const firstOfEachEnding = <One extends HoldFailure>(
+export const confirmEachEnding = <One extends HoldFailure>(
   algorithm: AnyAlgorithm,
   failures: Iterable<One>,
   begun: (failure: One) => void = () => undefined,
@@ -112,7 +112,7 @@ export const firstOfEachEnding = <One extends HoldFailure>(
     examined.set(key, tries + 1)
     // A limit is confirmed when its plan is shrunk.
     if (isDefect(failure.ending)) begun(failure)
-    const named = isDefect(failure.ending) ? confirmedFailure(algorithm, failure) : failure
+    const named = isDefect(failure.ending) ? confirmFailure(algorithm, failure) : failure
     if (named !== undefined && !first.has(keyOf(named))) first.set(keyOf(named), named)
   }
   return [...first.values()]

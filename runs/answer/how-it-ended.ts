@@ -14,7 +14,7 @@ import type { Ending } from './endings.ts'
 import { faultSpansOf } from './hindrances.ts'
 import { holdRecordsAt, isGranted, withOwnGrant } from './hold-records.ts'
 import { whyBlocked } from './kept-grant.ts'
-import { natureOf } from './lock-nature.ts'
+import { measureNature } from './lock-nature.ts'
 import { endedByOther, serverFailure, whyWithoutGrant } from './lost-grant.ts'
 import type { FailedRun } from './lost-grant.ts'
 import { forgettingOf } from './sturdier-plans.ts'
@@ -150,7 +150,7 @@ export const endingOf = (
   const witness = verdicts.find((one) => one.guarantee === guarantee)?.witness
   if (witness === undefined || !isLock(algorithm)) return undefined
   const run = {
-    nature: natureOf(algorithm, plan.parameters),
+    nature: measureNature(algorithm, plan.parameters),
     plan,
     facts,
     spans: faultSpansOf(plan, facts),

@@ -67,7 +67,7 @@ const natureWith = (lock: AnyLock, given: Plan['parameters']): LockNature => {
 const known = new WeakMap<AnyLock, Map<string, LockNature>>()
 
 /** The kind of a lock with these parameters. */
-export const natureOf = (lock: AnyLock, parameters: Plan['parameters']): LockNature => {
+export const measureNature = (lock: AnyLock, parameters: Plan['parameters']): LockNature => {
   const natures = known.get(lock) ?? new Map<string, LockNature>()
   const key = JSON.stringify(parameters)
   const nature = natures.get(key) ?? natureWith(lock, parameters)

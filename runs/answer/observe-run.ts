@@ -10,13 +10,13 @@ import { checkersOf } from '../run/outcome.ts'
 import { runOrRecall } from '../run/recall.ts'
 import type { RunOptions } from '../run/run-plan.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
-import { waitsInVain } from '../shrink/unrecoverable.ts'
+import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { isDefect } from './endings.ts'
 import type { Ending } from './endings.ts'
 import { endingOf, explainedBy } from './how-it-ended.ts'
 
 /** A lock, and the guarantee to look at. */
-export interface Examined extends Pick<RunOptions, 'extraRequest'> {
+export interface CheckTarget extends Pick<RunOptions, 'extraRequest'> {
   readonly algorithm: AnyAlgorithm
   readonly guarantee: GuaranteeName
 }
@@ -31,14 +31,14 @@ interface Observed {
 }
 
 /** Runs a plan with the checkers that are needed for its ending. */
-export const observe = ({ guarantee, ...options }: Examined, plan: Plan): Observed => {
+export const observe = ({ guarantee, ...options }: CheckTarget, plan: Plan): Observed => {
   const checkers = checkersOf(options.algorithm).filter((checker) =>
     [guarantee, explainedBy(guarantee)].includes(checker.guarantee),
   )
   try {
     const { result, facts } = runOrRecall(plan, { ...options, checkers })
     const { landed, verdicts } = result
-    if (waitsInVain(plan, landed)) return { landed, facts }
+    if (isUnrecoverable(plan, landed)) return { landed, facts }
     const verdict = verdicts.find((one) => one.guarantee === guarantee)?.verdict
     const ending = verdict === 'violated' ? endingOf(result, facts, guarantee) : undefined
     return { verdict, ending, landed, facts }
@@ -51,8 +51,8 @@ export const observe = ({ guarantee, ...options }: Examined, plan: Plan): Observ
 
 /** Whether a plan violates the guarantee with the same defect, or with the same way to a limit, so that a pause stays a pause. */
 export const endsLike =
-  (examined: Examined, { name, way }: Ending): Fails =>
+  (target: CheckTarget, { name, way }: Ending): Fails =>
   (plan) => {
-    const { ending } = observe(examined, plan)
+    const { ending } = observe(target, plan)
     return isDefect(name) ? ending?.name === name : ending?.way === way
   }

@@ -18,9 +18,9 @@ import { isTimeUp } from '../run/time-up.ts'
 import { planScenario } from '../scenarios/index.ts'
 import { isDefect } from './endings.ts'
 import type { EndingName } from './endings.ts'
-import { confirmedFailure, runForFailures } from './hold-failures.ts'
+import { confirmFailure, runForFailures } from './hold-failures.ts'
 import type { HoldFailure } from './hold-failures.ts'
-import { natureOf } from './lock-nature.ts'
+import { measureNature } from './lock-nature.ts'
 import { PROBES } from './probe-plans.ts'
 import type { Probe } from './probe-plans.ts'
 
@@ -78,7 +78,7 @@ function* plansOf(lock: AnyLock, probe: Probe, options: ProbeOptions): Generator
 
 const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
   const { faults: kinds = usualKindsOf(lock), parameters = {}, guarantee, only } = options
-  const nature = natureOf(lock, parameters)
+  const nature = measureNature(lock, parameters)
   const stated = statedFor(lock, options.service)
   const failures: HoldFailure[] = []
   const failed = new Set<EndingName>()
@@ -104,7 +104,7 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
       }
       try {
         const seen = runForFailures(lock, plan, guarantee).failures
-        failures.push(...seen.flatMap((one) => confirmedFailure(lock, one) ?? []).filter(isNew))
+        failures.push(...seen.flatMap((one) => confirmFailure(lock, one) ?? []).filter(isNew))
       } catch (error) {
         if (!(error instanceof SimulationError)) throw error
         failed.add(finds)

@@ -15,11 +15,11 @@ import { leaseOf, parametersOf } from '../plan/resolve.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { endsLike, observe } from './observe-run.ts'
-import { sharedStateRepair } from './shared-state.ts'
+import { findSharingRepair } from './shared-state.ts'
 import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
-import type { Examined } from './observe-run.ts'
-import { fittedRepair, isInDatabase } from './database-repairs.ts'
-import { drawnDefects } from './drawn-defects.ts'
+import type { CheckTarget } from './observe-run.ts'
+import { fitRepair, isInDatabase } from './database-repairs.ts'
+import { searchDefects } from './drawn-defects.ts'
 import { isDefect, namedRepair, SERVER_KEEPALIVE, TOKENS } from './endings.ts'
 import type { Ending, EndingName, Repair } from './endings.ts'
 
@@ -188,7 +188,7 @@ const sourcesFor = ({ name }: Ending): readonly Candidates[] => CANDIDATES[name]
 
 /** Whether a repair is only named, although the simulator can apply some to this plan. */
 export const isUntried = (
-  { algorithm: lock, guarantee }: Examined,
+  { algorithm: lock, guarantee }: CheckTarget,
   plan: Plan,
   ending: Ending,
   { triedIn }: Repair,
@@ -213,11 +213,11 @@ const EVENTS_MAX = 30_000
 const bounded = (plan: Plan): Plan => ({ ...plan, eventsMax: Math.min(plan.eventsMax, EVENTS_MAX) })
 
 /** The plan, and similar ones that end in the same way. */
-const failingLike = (examined: Examined, plan: Plan, counts: typeof SIMILAR): readonly Plan[] => {
-  const { ending } = observe(examined, plan)
+const failingLike = (target: CheckTarget, plan: Plan, counts: typeof SIMILAR): readonly Plan[] => {
+  const { ending } = observe(target, plan)
   if (ending === undefined) return []
-  const fails = endsLike(examined, ending)
-  const { near, far } = similarPlans(plan, examined.algorithm, counts)
+  const fails = endsLike(target, ending)
+  const { near, far } = similarPlans(plan, target.algorithm, counts)
   const failing = [plan, ...[...near, ...far].map(bounded).filter(fails)]
   if (failing.length >= TRIED_MIN) return failing
   const seeded = Array.from({ length: SEEDS }, (_, index) => ({
@@ -231,12 +231,12 @@ const failingLike = (examined: Examined, plan: Plan, counts: typeof SIMILAR): re
  * The number of these plans in which the guarantee holds with a change; 0 if one still violates it. It must hold in the first one: a
  * change that lets nobody in is no repair.
  */
-const heldIn = (examined: Examined, candidate: Candidate, plans: readonly Plan[]): number => {
+const heldIn = (target: CheckTarget, candidate: Candidate, plans: readonly Plan[]): number => {
   let held = 0
   for (const plan of plans) {
-    const algorithm = candidate.lock?.() ?? examined.algorithm
+    const algorithm = candidate.lock?.() ?? target.algorithm
     const { verdict = 'violated' } = observe(
-      { ...examined, algorithm },
+      { ...target, algorithm },
       bounded(candidate.plan(plan)),
     )
     if (verdict === 'held') held++
@@ -259,9 +259,9 @@ const breaksCalmRun = ({ lock, plan }: FailingPlan, candidate: Candidate): boole
 /** Whether a setting only takes away this way to the defect, or brings a defect that the lock did not have. */
 const leavesDefect = ({ lock, plan, ending }: FailingPlan, candidate: Candidate): boolean => {
   let known: readonly unknown[] | undefined
-  for (const name of drawnDefects(lock, candidate.plan(plan))) {
+  for (const name of searchDefects(lock, candidate.plan(plan))) {
     if (name === ending.name) return true
-    known ??= [...drawnDefects(lock, plan)]
+    known ??= [...searchDefects(lock, plan)]
     if (!known.includes(name)) return true
   }
   return false
@@ -277,11 +277,11 @@ const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
 
 /** The repair for a defect that needs jobs which share a process; undefined for any other ending. */
 export const sharingRepairOf = (
-  examined: Examined,
+  target: CheckTarget,
   plan: Plan,
   ending: Ending,
 ): Repair | undefined =>
-  sharedStateRepair(examined, plan, ending, () => failingLike(examined, plan, SIMILAR))
+  findSharingRepair(target, plan, ending, () => failingLike(target, plan, SIMILAR))
 
 interface RepairOptions {
   /** Leaves out the settings of a lock, which take some hundred runs to try. */
@@ -291,34 +291,30 @@ interface RepairOptions {
 }
 
 /** The repair for the ending of a plan that violates the guarantee. The named one is only right if those that can be tried do not help. */
-export const repairOf = (
-  examined: Examined,
+export const findRepair = (
+  target: CheckTarget,
   plan: Plan,
   ending: Ending,
   { isQuick = isTimeUp(), alsoIn = [] }: RepairOptions = {},
 ): Repair => {
-  const { algorithm: lock } = examined
+  const { algorithm: lock } = target
   if (!isLock(lock)) return namedRepair(ending)
-  const ofSharing = sharingRepairOf(examined, plan, ending)
+  const ofSharing = sharingRepairOf(target, plan, ending)
   if (ofSharing !== undefined) return ofSharing
-  const failed = { lock, plan, ending, guarantee: examined.guarantee }
+  const failed = { lock, plan, ending, guarantee: target.guarantee }
   const similar = isQuick ? FEW_SIMILAR : SIMILAR
   for (const source of sourcesFor(ending)) {
     const candidates = source(failed)
     if (candidates.length === 0 || (source === settings && isQuick)) continue
-    const failing = failingLike(
-      examined,
-      plan,
-      source === settings ? SIMILAR_FOR_SETTINGS : similar,
-    )
+    const failing = failingLike(target, plan, source === settings ? SIMILAR_FOR_SETTINGS : similar)
     for (const candidate of candidates) {
       if (source === settings && isTimeUp()) break
-      const triedIn = heldIn(examined, candidate, [...failing, ...alsoIn])
+      const triedIn = heldIn(target, candidate, [...failing, ...alsoIn])
       if (triedIn < TRIED_MIN) continue
       if (source === settings && isNoRepair(failed, candidate)) continue
       const { plan: _plan, lock: _lock, ...repair } = candidate
-      return fittedRepair(examined, plan, ending, { ...repair, triedIn })
+      return fitRepair(target, plan, ending, { ...repair, triedIn })
     }
   }
-  return fittedRepair(examined, plan, ending, namedRepair(ending))
+  return fitRepair(target, plan, ending, namedRepair(ending))
 }

@@ -8,9 +8,9 @@ import { isProcessShared } from '../plan/shared-process.ts'
 import { planScenario } from '../scenarios/index.ts'
 import { isDefect } from './endings.ts'
 import type { Ending, Repair } from './endings.ts'
-import { natureOf } from './lock-nature.ts'
+import { measureNature } from './lock-nature.ts'
 import { observe } from './observe-run.ts'
-import type { Examined } from './observe-run.ts'
+import type { CheckTarget } from './observe-run.ts'
 import { PROBES } from './probe-plans.ts'
 
 /** The plans that aim at this defect, with a process for each client. */
@@ -36,16 +36,16 @@ const OWN_CONNECTION: Repair = {
  * The repair, if the defect needs a shared process. Separate processes also move requests and faults, so one run may hold by luck:
  * `failing` gives similar plans with this ending, and none may keep it.
  */
-export const sharedStateRepair = (
-  examined: Examined,
+export const findSharingRepair = (
+  target: CheckTarget,
   plan: Plan,
   ending: Ending,
   failing: () => readonly Plan[],
 ): Repair | undefined => {
-  const { algorithm: lock } = examined
+  const { algorithm: lock } = target
   if (!isLock(lock) || !isDefect(ending.name) || !isProcessShared(plan, lock)) return undefined
   // Its clients stay on one machine, so that a fault still affects all of them.
-  const apart = { ...examined, algorithm: changedLock(lock, { sharesProcess: false }) }
+  const apart = { ...target, algorithm: changedLock(lock, { sharesProcess: false }) }
   const isGone = (one: Plan): boolean => {
     const seen = observe(apart, one)
     return seen.verdict !== undefined && seen.ending?.name !== ending.name
@@ -55,5 +55,7 @@ export const sharedStateRepair = (
   const needsSharing =
     isGoneBothWays(plan) && aimedAt(lock, ending).every(isGone) && failing().every(isGoneBothWays)
   if (!needsSharing) return undefined
-  return natureOf(lock, plan.parameters).carrier === 'connection' ? OWN_CONNECTION : repairFor(lock)
+  return measureNature(lock, plan.parameters).carrier === 'connection'
+    ? OWN_CONNECTION
+    : repairFor(lock)
 }

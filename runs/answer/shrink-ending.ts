@@ -5,7 +5,7 @@ import type { Fails, ShrinkOptions, Shrunk } from '../shrink/shrink-plan.ts'
 import { diagnose } from './diagnose.ts'
 import { endsLike } from './observe-run.ts'
 import type { Diagnosis } from './diagnose.ts'
-import type { Examined } from './observe-run.ts'
+import type { CheckTarget } from './observe-run.ts'
 import { isDefect } from './endings.ts'
 import type { Ending } from './endings.ts'
 
@@ -16,25 +16,25 @@ export interface ShrunkEnding extends Pick<Shrunk, 'plan' | 'minimal'> {
 
 /** Shrinks a diagnosed plan. `isAllowed` says which smaller plans may be tried. */
 export const shrinkEnding = (
-  examined: Examined,
+  target: CheckTarget,
   { ending, plan, looksLike }: Diagnosis,
   isAllowed: Fails,
   options: ShrinkOptions,
 ): ShrunkEnding => {
-  const looksSame = endsLike(examined, looksLike)
+  const looksSame = endsLike(target, looksLike)
   const shrunkWhile = (fails: Fails): Shrunk =>
-    shrink(examined.algorithm, plan, (one) => isAllowed(one) && fails(one), options)
+    shrink(target.algorithm, plan, (one) => isAllowed(one) && fails(one), options)
   const shrunk = shrunkWhile(looksSame)
   // No time was left, and the plan has its name already.
   if (shrunk.tries === 0 && !shrunk.minimal) return { ending, plan, minimal: false }
-  const after = diagnose(examined, shrunk.plan)
+  const after = diagnose(target, shrunk.plan)
   if (after === undefined) return { ending, plan, minimal: false }
   if (after.ending.name === ending.name) return { ...shrunk, ending: after.ending }
   // What seemed to need a limit does not.
   if (isDefect(looksLike.name) && isDefect(after.ending.name))
-    return shrinkEnding(examined, after, isAllowed, options)
+    return shrinkEnding(target, after, isAllowed, options)
   // A smaller plan can come to need lost data or the like. Asking that of every step is slow, so it is the second attempt.
-  const isSame: Fails = (one) => diagnose(examined, one)?.ending.name === ending.name
+  const isSame: Fails = (one) => diagnose(target, one)?.ending.name === ending.name
   const strict = shrunkWhile((one) => looksSame(one) && isSame(one))
-  return { ...strict, ending: diagnose(examined, strict.plan)?.ending ?? ending }
+  return { ...strict, ending: diagnose(target, strict.plan)?.ending ?? ending }
 }

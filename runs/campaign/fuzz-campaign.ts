@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { planDrawer } from '../draw/draw.ts'
 import { PART_RUNS, partsOf, planOfRun } from '../explore/campaign.ts'
 import type { RunRange } from '../explore/campaign.ts'
-import { explainedOf } from '../explore/smallest.ts'
+import { explainViolation } from '../explore/smallest.ts'
 import type { Violation } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { InputError } from '../plan/errors.ts'
@@ -14,7 +14,7 @@ import { parametersOf } from '../plan/resolve.ts'
 import { checkersOf } from '../run/outcome.ts'
 import { auditDeterminism } from '../threads/audit.ts'
 import type { PlansPool } from '../threads/plans-pool.ts'
-import { takeLoadedThread } from '../threads/rehearse.ts'
+import { takeLoadedThread } from '../threads/dry-run.ts'
 import { briefResult } from './brief-answer.ts'
 import type { Explain } from './brief-answer.ts'
 import { watchCode } from './code.ts'
@@ -295,7 +295,10 @@ export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzRes
     const { probing } = state
     if (probing !== undefined)
       state.probed = until(probes, () => probeJob.work(algorithm, probing, []))
-    const explain = (violation: Violation) => ({ violation, ...explainedOf(algorithm, violation) })
+    const explain = (violation: Violation) => ({
+      violation,
+      ...explainViolation(algorithm, violation),
+    })
     return state.result(until(shrinking, () => state.violations().map(explain)))
   } finally {
     limits.close()

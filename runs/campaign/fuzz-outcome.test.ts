@@ -9,7 +9,7 @@ import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { COUNTEREXAMPLE_FORMAT } from '../shrink/counterexample.ts'
-import { byTelling, causeNameOf, fuzzExitCode, untestedIn } from './fuzz-outcome.ts'
+import { byReportOrder, causeNameOf, fuzzExitCode, untestedIn } from './fuzz-outcome.ts'
 import type { Coverage, FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
 
 const algorithm = algorithmNamed('redlock')
@@ -153,10 +153,10 @@ describe('the counterexample that is shown first', () => {
   ]
 
   it('is the simplest defect, then a guarantee that decides and is violated without any fault, then the paused client', () => {
-    expect(inOrder.toReversed().toSorted(byTelling)).toEqual(inOrder)
+    expect(inOrder.toReversed().toSorted(byReportOrder)).toEqual(inOrder)
   })
 
   it('takes a plan that leaves them out for one with two clients, one round and no faults', () => {
-    expect(byTelling(found(), found({ clients: 2, rounds: 1, faults: [] }))).toBe(0)
+    expect(byReportOrder(found(), found({ clients: 2, rounds: 1, faults: [] }))).toBe(0)
   })
 })

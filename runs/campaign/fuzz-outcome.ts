@@ -131,7 +131,7 @@ const distanceOf = ({
 }
 
 /** The order in which counterexamples are shown: the defects, the simplest first; guarantees that decide and are violated without any fault; the limits; the rest, first those that decide. */
-export const byTelling = (one: ViolatedGuarantee, other: ViolatedGuarantee): number => {
+export const byReportOrder = (one: ViolatedGuarantee, other: ViolatedGuarantee): number => {
   const theirs = distanceOf(other)
   return (
     distanceOf(one)

@@ -6,7 +6,7 @@ import { answerIn } from '../../test/answers/answer-of.ts'
 import { realModule } from '../../test/helpers/real-module.ts'
 import { isDefect } from '../answer/endings.ts'
 import { runNaming } from '../explore/name-failures.ts'
-import { explainedOf } from '../explore/smallest.ts'
+import { explainViolation } from '../explore/smallest.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
@@ -46,7 +46,7 @@ describe('a failure that cannot be shrunk, because the lock hangs with a smaller
     expect(new Set(endings.map(({ ending }) => isDefect(ending))).size).toBe(2)
     for (const { run, guarantee, ending } of endings) {
       expect(
-        explainedOf(defective, { source, run, guarantee, ending, asDrawn: true }),
+        explainViolation(defective, { source, run, guarantee, ending, asDrawn: true }),
       ).toMatchObject({
         ending: { name: ending },
         repair: { text: expect.any(String) },

@@ -68,7 +68,7 @@ describe('a part of a campaign', () => {
       const { skip = [] } = input as { readonly skip?: readonly number[] }
       const left = runs.filter((run) => run === undefined || !skip.includes(run))
       if (left.length === 0) return { answer: work(algorithm, input, []) }
-      return { mishap: { kind: 'stalled', beat: left[0], message: 'did not end' } }
+      return { lockError: { kind: 'stalled', beat: left[0], message: 'did not end' } }
     },
   })
 

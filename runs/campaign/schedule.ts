@@ -8,7 +8,7 @@ import { planOfRun, runCampaign } from '../explore/campaign.ts'
 import type { PlanSource, RunRange } from '../explore/campaign.ts'
 import { runNaming } from '../explore/name-failures.ts'
 import type { Naming } from '../explore/name-failures.ts'
-import { explainedOf, violationText } from '../explore/smallest.ts'
+import { explainViolation, violationText } from '../explore/smallest.ts'
 import type { Explained, Unrepeatable, Violation } from '../explore/smallest.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum, LockError } from '../explore/sum.ts'
@@ -81,14 +81,14 @@ export const probedBy = async (
 ): Promise<Probed> => {
   const ended = await workers.run(probeJob, algorithm, options)
   if ('answer' in ended) return ended.answer
-  return { ...NOT_PROBED, [ended.mishap.kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS }
+  return { ...NOT_PROBED, [ended.lockError.kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS }
 }
 
 /** Turns a run into a counterexample. */
 export const smallestJob: Job<Violation, Explained | Unrepeatable> = {
   module: import.meta.url,
   name: 'smallestJob',
-  work: (algorithm, violation) => explainedOf(algorithm, violation),
+  work: (algorithm, violation) => explainViolation(algorithm, violation),
 }
 
 /** The number of threads that a lock may crash or hang before it is given up. Each costs time, and the next one would fail too. */
@@ -120,7 +120,7 @@ export const sumOfPart = async (
       addSum(sum, ended.answer)
       return sum
     }
-    const { kind, beat: run, message } = ended.mishap
+    const { kind, beat: run, message } = ended.lockError
     if (kind === 'closed') return emptySum()
     if (run === undefined) throw new InputError(`${algorithm.name}: its module ${message}`)
     const { seed } = planOfRun(algorithm, part.source, run)

@@ -3,7 +3,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { probe } from '../answer/probes.ts'
 import { runCampaign } from '../explore/campaign.ts'
-import { explainedOf } from '../explore/smallest.ts'
+import { explainViolation } from '../explore/smallest.ts'
 import { parsePlan } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { run } from '../run/run-plan.ts'
@@ -47,7 +47,7 @@ describe('when the time is up', () => {
     const paused = { ...source, faults: ['pause'] } as const
     const { first } = runCampaign(lock, paused, { from: 0, to: 30 }).guarantees[guarantee] ?? {}
     const violation = { source: paused, run: first?.run ?? -1, guarantee, ending: 'late' } as const
-    const made = late(() => explainedOf(lock, violation))
+    const made = late(() => explainViolation(lock, violation))
     if ('unrepeatable' in made) throw new Error(made.unrepeatable)
     expect(made.counterexample.minimal).toBe(false)
     expect(run(parsePlan(made.counterexample.plan)).verdicts).toContainEqual(

@@ -24,7 +24,7 @@ export interface Job<Input, Answer> {
 interface JobControls {
   /** From then on, their searches end with what they have found. */
   readonly deadline?: Deadline
-  /** Once it is aborted, a job that hangs soon ends with a mishap of the kind `closed`. */
+  /** Once it is aborted, a job that hangs soon ends with a lock error of the kind `closed`. */
   readonly interrupt?: AbortSignal | undefined
   readonly progress?: JobProgress
 }

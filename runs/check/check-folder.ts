@@ -140,9 +140,9 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
       lanes: crew.lanes,
       isOver: () => signal?.aborted === true,
       taken(ended, task) {
-        isCut ||= 'mishap' in ended && ended.mishap.kind === 'closed'
+        isCut ||= 'lockError' in ended && ended.lockError.kind === 'closed'
         if (isCut) return
-        const one = 'answer' in ended ? ended.answer : failedCheck(task, ended.mishap)
+        const one = 'answer' in ended ? ended.answer : failedCheck(task, ended.lockError)
         checks.push(one)
         request.lock?.(one, names)
         request.progress?.(checks.length / tasks.length)

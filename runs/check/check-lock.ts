@@ -6,7 +6,7 @@ import { isDefect } from '../answer/endings.ts'
 import type { Job } from '../campaign/workers.ts'
 import { runNaming } from '../explore/name-failures.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
-import { explainedOf } from '../explore/smallest.ts'
+import { explainViolation } from '../explore/smallest.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { VERSION } from '../files/version.ts'
@@ -14,13 +14,13 @@ import { currentHost } from '../plan/host.ts'
 import type { Plan } from '../plan/plan.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { checkersOf, decides, isClaimed, isDoubtful } from '../run/outcome.ts'
-import type { Mishap } from '../threads/pool.ts'
+import type { FatalLockError } from '../threads/pool.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import { breaks, shrink } from '../shrink/shrink-plan.ts'
 import { differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
-import { endingCasesOf } from './ending-cases.ts'
+import { findEndingCases } from './ending-cases.ts'
 import { harmlessChange } from './harmless-changes.ts'
 import {
   compareNames,
@@ -102,7 +102,8 @@ const casesOf = (
       isDoubtful: isDoubtful(algorithm, { guarantee, verdict: now }),
       violated: counts.violated ?? 0,
       smallest:
-        smallest && (() => explainedOf(algorithm, { source, run: smallest.run, guarantee }, begun)),
+        smallest &&
+        (() => explainViolation(algorithm, { source, run: smallest.run, guarantee }, begun)),
     }
   })
 
@@ -137,7 +138,7 @@ const placeOf = (at: number, files: LockTask['files'], { seed }: Budget): string
 /** The result for a lock that crashed or hung its thread. Nothing of it is recorded. */
 export const failedCheck = (
   { algorithm, budget, record, recordPath, files, edits }: LockTask,
-  { beat: at, message }: Mishap,
+  { beat: at, message }: FatalLockError,
 ): LockCheck => ({
   algorithm,
   budget,
@@ -256,7 +257,7 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   )
   const cases = casesOf(algorithm, files, task, sum, begun)
   const endings =
-    record === undefined && !update ? [] : endingCasesOf(algorithm, budget, { files, sum }, begun)
+    record === undefined && !update ? [] : findEndingCases(algorithm, budget, { files, sum }, begun)
   const { differences, notes } = update
     ? { differences: [], notes: [] }
     : compared(algorithm, task, cases, endings)

@@ -3,12 +3,12 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { ENDING_NAMES, isRegression, LIMITS } from '../answer/endings.ts'
-import { firstOfEachEnding, HARMFUL } from '../answer/hold-failures.ts'
+import { confirmEachEnding, HARMFUL } from '../answer/hold-failures.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
 import { observe } from '../answer/observe-run.ts'
 import { probe } from '../answer/probes.ts'
 import { bestRunOf } from '../campaign/choose-causes.ts'
-import { explainedOf } from '../explore/smallest.ts'
+import { explainViolation } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { currentHost } from '../plan/host.ts'
 import type { Budget, Rechecked } from './differences.ts'
@@ -26,11 +26,11 @@ const endingsOfFiles = (
       const ending = observe({ algorithm, guarantee }, plan).ending?.name
       return ending === undefined ? [] : [{ guarantee, ending, plan }]
     })
-    return firstOfEachEnding(algorithm, failures)
+    return confirmEachEnding(algorithm, failures)
   })
 
 /** One case for each name. */
-export const endingCasesOf = (
+export const findEndingCases = (
   algorithm: AnyAlgorithm,
   { seed, parameters, service, runs }: Budget,
   { files, sum }: { readonly files: readonly Rechecked[]; readonly sum: CampaignSum },
@@ -50,7 +50,7 @@ export const endingCasesOf = (
     const best = bestRunOf(name, sum, failures)
     const smallest =
       best &&
-      (() => explainedOf(algorithm, { ...best, source: { seed, parameters, service } }, begun))
+      (() => explainViolation(algorithm, { ...best, source: { seed, parameters, service } }, begun))
     return [{ name, guarantees, smallest, hasFile: inFiles.some(({ ending }) => ending === name) }]
   })
 }

@@ -10,7 +10,7 @@ import type { Counterexample } from '../shrink/counterexample.ts'
 import { formatOf, readCounterexample } from '../files/counterexample-file.ts'
 import { refuseUntrusted } from '../load/refuse-untrusted.ts'
 import type { Consent } from '../load/refuse-untrusted.ts'
-import { loadWarily } from '../threads/load-warily.ts'
+import { loadUntrusted } from '../threads/load-untrusted.ts'
 import { readRecord, readVerdicts, RECORD_FORMAT, VERDICTS_FORMAT } from '../files/record-file.ts'
 import type { LockRecord, RecordFile } from '../files/record-file.ts'
 
@@ -157,7 +157,7 @@ export const loadLocks = async (
   )
   await forEach(locks, async ({ algorithm, recordPath, files: [first] }) => {
     try {
-      await loadWarily([algorithm], consent)
+      await loadUntrusted([algorithm], consent)
     } catch (error) {
       const place = recordPath ?? first?.path
       if (!(error instanceof InputError) || place === undefined) throw error

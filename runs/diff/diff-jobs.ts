@@ -6,14 +6,14 @@ import { diagnose } from '../answer/diagnose.ts'
 import { isDefect } from '../answer/endings.ts'
 import type { Ending } from '../answer/endings.ts'
 import { HARMFUL } from '../answer/hold-failures.ts'
-import { repairOf } from '../answer/repair.ts'
+import { findRepair } from '../answer/repair.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedPlans, compareRuns } from './compare.ts'
 import type { Comparison, Side } from './compare.ts'
 import type { Contrast } from './contrast.ts'
-import { differenceOf } from './difference.ts'
+import { confirmDifference } from './difference.ts'
 import type { VersionDifference } from './difference.ts'
-import { ownEndingOf } from './own-ending.ts'
+import { confirmOwnEnding } from './own-ending.ts'
 import type { Explained } from '../explore/smallest.ts'
 import { currentHost } from '../plan/host.ts'
 import { beginRun } from '../run/heartbeat.ts'
@@ -66,7 +66,7 @@ const foundDifference = (
   const ending = known ?? diagnose(examined, plan)?.ending
   const isHarmful = byName || guarantee === options.guarantee || HARMFUL.includes(guarantee)
   if (ending === undefined || (isDefect(ending.name) && !isHarmful)) return found
-  return { ...found, ending, repair: repairOf(examined, plan, ending) }
+  return { ...found, ending, repair: findRepair(examined, plan, ending) }
 }
 
 const examine = (
@@ -91,7 +91,7 @@ const examine = (
     const { guarantee, run = 0, plan = planOf(run) } = own
     beginRun(run)
     const contrast = contrastIn(guarantee)
-    const difference = ownEndingOf(contrast, plan)
+    const difference = confirmOwnEnding(contrast, plan)
     if (difference !== undefined) {
       const found = foundDifference(group, contrast, difference, difference.ending)
       return difference.wasHidden ? { ...found, wasHidden: true } : found
@@ -101,7 +101,7 @@ const examine = (
     if (examined >= EXAMINED_MIN && nowMs() > endsAtMs) break
     beginRun(run)
     const contrast = contrastIn(guarantee)
-    const difference = differenceOf(contrast, planOf(run))
+    const difference = confirmDifference(contrast, planOf(run))
     const found = difference && foundDifference(group, contrast, difference)
     // What looked like this defect may need a limit as well.
     if (found !== undefined && (ending === undefined || found.ending?.name === ending)) return found

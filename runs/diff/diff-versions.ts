@@ -169,7 +169,7 @@ const comparisonOf = async (
       for (const side of SIDES) addSum(answer.sums[side], sums()[side])
       return answer
     }
-    const { beat, message } = ended.mishap
+    const { beat, message } = ended.lockError
     if (beat === undefined) throw new InputError(`${after.name}: its module ${message}`)
     const { number: run, side } = runOfBeat(beat)
     const { seed } = comparedPlans({ before, after }, part).planOf(run)
@@ -227,7 +227,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
         lanes: workers.lanes,
         isOver: () => signal?.aborted === true,
         taken(ended, { failing, about }) {
-          if ('mishap' in ended && failing === 'after') undecided.push(about)
+          if ('lockError' in ended && failing === 'after') undecided.push(about)
           if ('answer' in ended && ended.answer !== undefined) found.push(ended.answer)
           state.report()
         },

@@ -4,7 +4,7 @@ import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { breaks } from '../shrink/shrink-plan.ts'
-import { differenceOf } from './difference.ts'
+import { confirmDifference } from './difference.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 
 const planWith = (rest: Partial<PlanInput>): Plan =>
@@ -16,10 +16,10 @@ const pausedAt = (atMs: number): Plan =>
 
 const guarantee = 'exclusion/effect'
 
-describe('differenceOf', () => {
+describe('confirmDifference', () => {
   it('is the smallest plan with which only one version violates the guarantee', () => {
     const contrast = { failing: original, other: repaired, guarantee } as const
-    const found = differenceOf(contrast, pausedAt(50))
+    const found = confirmDifference(contrast, pausedAt(50))
     expect(found?.plan.faults).toHaveLength(1)
     expect(found?.minimal).toBe(true)
     expect(found?.similar.violated).toBeGreaterThan(30)
@@ -28,7 +28,7 @@ describe('differenceOf', () => {
   it('shows the defect, and not the failure that both versions have', () => {
     const plan = planWith({ workload: { workMs: 12_000 }, rounds: 2 })
     const [failing, other] = [algorithmNamed('redis-blind-delete'), original]
-    const found = differenceOf({ failing, other, guarantee: 'ownership' }, plan)
+    const found = confirmDifference({ failing, other, guarantee: 'ownership' }, plan)
     expect(found?.plan.faults).toEqual([])
     expect(found?.plan.workload.workMs).toBeGreaterThan(10_000)
   })
@@ -42,7 +42,7 @@ describe('differenceOf', () => {
     )
     expect(onlyOne.length).toBeGreaterThan(0)
     for (const plan of onlyOne) {
-      expect(differenceOf({ failing, other, guarantee }, plan)).toBeUndefined()
+      expect(confirmDifference({ failing, other, guarantee }, plan)).toBeUndefined()
     }
   })
 })

@@ -63,7 +63,10 @@ const hasAtLeast = (least: number, plans: readonly Plan[], fails: Fails): boolea
  *
  * Coincidences are the rule: if a version sends one request more, everything after it happens later, and a fault hits another step.
  */
-export const differenceOf = (contrast: Contrast, drawn: Plan): VersionDifference | undefined => {
+export const confirmDifference = (
+  contrast: Contrast,
+  drawn: Plan,
+): VersionDifference | undefined => {
   const { failing } = contrast
   const plan = planForVersion(failing, drawn, contrast)
   const effort = effortOf(contrast)

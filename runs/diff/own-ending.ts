@@ -6,7 +6,7 @@ import { observe } from '../answer/observe-run.ts'
 import { isRegression } from '../answer/endings.ts'
 import type { Ending } from '../answer/endings.ts'
 import { holdRecordsAt } from '../answer/hold-records.ts'
-import { natureOf } from '../answer/lock-nature.ts'
+import { measureNature } from '../answer/lock-nature.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import type { Plan } from '../plan/plan.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
@@ -35,8 +35,8 @@ const stopsRenewing = (
 ): boolean =>
   plans.some((plan) => {
     if (!isLock(failing) || !isLock(other)) return false
-    const { leaseMs } = natureOf(
-      natureOf(other, plan.parameters).carrier === 'nothing' ? failing : other,
+    const { leaseMs } = measureNature(
+      measureNature(other, plan.parameters).carrier === 'nothing' ? failing : other,
       plan.parameters,
     )
     const { facts } = observe({ algorithm: other, guarantee }, planForVersion(other, plan, asked))
@@ -46,17 +46,17 @@ const stopsRenewing = (
   })
 
 /** The smallest plan with this ending; undefined if the other version has it too, with this plan or a similar one. */
-export const ownEndingOf = (contrast: Contrast, drawn: Plan): OwnEnding | undefined => {
+export const confirmOwnEnding = (contrast: Contrast, drawn: Plan): OwnEnding | undefined => {
   const { failing: algorithm, guarantee } = contrast
-  const examined = { algorithm, guarantee }
-  const diagnosis = diagnose(examined, planForVersion(algorithm, drawn, contrast))
+  const target = { algorithm, guarantee }
+  const diagnosis = diagnose(target, planForVersion(algorithm, drawn, contrast))
   if (diagnosis === undefined || diagnosis.ending.name !== contrast.ending) return undefined
   // A limit may look like a defect.
   const looks = { ...contrast, ending: diagnosis.looksLike.name }
   const other = otherVersionOf(looks)
   if (other.shows(diagnosis.plan)) return undefined
   const { plan, minimal, ending } = shrinkEnding(
-    examined,
+    target,
     diagnosis,
     () => true,
     shrinkOptionsOf(contrast),

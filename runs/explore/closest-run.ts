@@ -6,7 +6,7 @@ import type { Closest } from '../shrink/closest.ts'
 import { firstDifferenceMs } from '../story/first-difference.ts'
 import { pictureOf, violationIn } from '../story/picture/picture.ts'
 import type { PictureInput } from '../story/picture/picture.ts'
-import { recordedRun } from '../story/rerun.ts'
+import { recordRun } from '../story/rerun.ts'
 import type { ClosestRun } from './run-page.ts'
 
 /** The closest run, once it is found. */
@@ -15,7 +15,7 @@ export const closestRunFrom = (
   { plan, difference }: Closest,
   algorithm: AnyAlgorithm,
 ): ClosestRun => {
-  const other = recordedRun(plan, algorithm)
+  const other = recordRun(plan, algorithm)
   const differsFromMs = firstDifferenceMs(events, other.events)
   // Without the lock, the picture needs no further runs. They would only improve its headline, which is not shown.
   const { algorithm: _lock, ...result } = other.result

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest'
 import { algorithmNamed } from '../plan/resolve.ts'
-import { costsOf } from './costs.ts'
+import { measureCosts } from './costs.ts'
 
-const costs = (name: string) => costsOf(algorithmNamed(name))
+const costs = (name: string) => measureCosts(algorithmNamed(name))
 
 it('a scheduler is measured at its due times', () => {
   expect(costs('redbeat')).toMatchObject({

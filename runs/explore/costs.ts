@@ -124,7 +124,7 @@ export interface CommitCosts {
 }
 
 /** Measures a commit protocol. */
-export const commitCostsOf = (algorithm: AnyAlgorithm): CommitCosts => {
+export const measureCommitCosts = (algorithm: AnyAlgorithm): CommitCosts => {
   let decidedMs = 0
   const alone = runOf(algorithm, { clients: 1, rounds: ROUNDS }, ({ kind, atMs }) => {
     if (kind === 'decided' && decidedMs === 0) decidedMs = atMs
@@ -145,7 +145,7 @@ export const commitCostsOf = (algorithm: AnyAlgorithm): CommitCosts => {
 }
 
 /** Measures a lock. */
-export const costsOf = (
+export const measureCosts = (
   algorithm: AnyAlgorithm,
   given: Readonly<Record<string, number | boolean | string>> = {},
 ): LockCosts => {

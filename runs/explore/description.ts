@@ -2,14 +2,14 @@
 
 import { isProtocol } from '#algorithms'
 import type { Story } from '../story/story.ts'
-import { storyOfPlan } from '../story/rerun.ts'
+import { runForStory } from '../story/rerun.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { commandLine } from '../plan/repeat.ts'
-import { examplesFor } from './examples.ts'
+import { findExamples } from './examples.ts'
 import type { MatrixRow } from './cells.ts'
 import { bySize } from './sum.ts'
-import { commitCostsOf, costsOf } from './costs.ts'
+import { measureCommitCosts, measureCosts } from './costs.ts'
 import type { CommitCosts, LockCosts } from './costs.ts'
 import { requirementsOf } from './requirements.ts'
 import type { Requirement } from './requirements.ts'
@@ -61,18 +61,18 @@ const simplestOf = (row: MatrixRow): Description['simplest'] => {
   const failure = failures.find(({ decides }) => decides) ?? failures[0]
   if (failure === undefined) return undefined
   const { plan, guarantee } = failure
-  return { ...failure, story: storyOfPlan(plan, row.algorithm, guarantee) }
+  return { ...failure, story: runForStory(plan, row.algorithm, guarantee) }
 }
 
 const measure = (row: MatrixRow): Description['measured'] => {
   const { algorithm } = row
-  if (isProtocol(algorithm)) return { commitCosts: commitCostsOf(algorithm) }
-  const costs = costsOf(algorithm)
+  if (isProtocol(algorithm)) return { commitCosts: measureCommitCosts(algorithm) }
+  const costs = measureCosts(algorithm)
   return { requirements: requirementsOf(row, costs), costs }
 }
 
 /** Measures a lock, runs scenarios and sequences with it, and repeats the simplest failing run for its story. */
 export const describeLock = (drawn: MatrixRow): Description => {
-  const row = { ...drawn, examples: examplesFor(drawn.algorithm) }
+  const row = { ...drawn, examples: findExamples(drawn.algorithm) }
   return { row, measured: measure(row), simplest: simplestOf(row) }
 }

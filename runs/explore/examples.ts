@@ -88,7 +88,7 @@ const violatedBy = (
 }
 
 /** Scenarios and sequences that violate guarantees. Drawn plans use TCP, so plans with another transport are left out. */
-export const examplesFor = (algorithm: AnyAlgorithm): readonly Example[] => {
+export const findExamples = (algorithm: AnyAlgorithm): readonly Example[] => {
   const all = handMadeFor(algorithm).filter(({ plan }) => plan.network.transport === undefined)
   return usualClassesOf([algorithm]).flatMap((fault) =>
     all.flatMap((one) =>

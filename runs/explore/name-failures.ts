@@ -5,10 +5,10 @@ import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
 import { isDefect } from '../answer/endings.ts'
 import {
-  confirmedFailure,
+  confirmFailure,
   EXAMINED_MAX,
   failuresIn,
-  firstOfEachEnding,
+  confirmEachEnding,
 } from '../answer/hold-failures.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
 import { currentHost } from '../plan/host.ts'
@@ -41,7 +41,7 @@ export const addFailures = (
 ): void => {
   const named = currentHost().guarded(() =>
     withRecall(algorithm, () =>
-      firstOfEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
+      confirmEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
     ),
   )
   addEndings(
@@ -67,7 +67,7 @@ const showsDefect = (
   if (!isDefect(ending)) return false
   const alike = all.filter((one) => one.guarantee === guarantee && one.ending === ending)
   if (alike.sort(bySize).indexOf(failure) >= EXAMINED_MAX) return false
-  return isDefect(confirmedFailure(algorithm, failure)?.ending)
+  return isDefect(confirmFailure(algorithm, failure)?.ending)
 }
 
 /** How failures are named. */

@@ -8,8 +8,8 @@ import { isDefect, namedRepair } from '../answer/endings.ts'
 import type { Ending, EndingName, Repair } from '../answer/endings.ts'
 import { HARMFUL } from '../answer/hold-failures.ts'
 import { endsLike, observe } from '../answer/observe-run.ts'
-import type { Examined } from '../answer/observe-run.ts'
-import { isUntried, repairOf } from '../answer/repair.ts'
+import type { CheckTarget } from '../answer/observe-run.ts'
+import { isUntried, findRepair } from '../answer/repair.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
 import { InputError } from '../plan/errors.ts'
@@ -82,7 +82,7 @@ const askedFor = ({ parameters, fencing }: PlanSource): readonly (keyof Plan)[] 
 /** A violation, with all that is needed to shrink it. */
 interface Shrinking {
   readonly violation: Violation
-  readonly examined: Examined
+  readonly target: CheckTarget
   readonly drawn: Plan
   /** Whether a weaker plan may be tried. */
   readonly isAllowed: Fails
@@ -105,58 +105,58 @@ const beginShrinking = (algorithm: AnyAlgorithm, violation: Violation, begun: Be
     return keepsDue && plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
   }
   const options = { keep: askedFor(source) }
-  return { violation, examined: { algorithm, guarantee }, drawn, isAllowed, options }
+  return { violation, target: { algorithm, guarantee }, drawn, isAllowed, options }
 }
 
-const shrinkFully = ({ violation, examined, drawn, isAllowed, options }: Shrinking): Explained => {
-  const { algorithm, guarantee } = examined
-  const diagnosis = violation.ending && diagnose(examined, drawn)
+const shrinkFully = ({ violation, target, drawn, isAllowed, options }: Shrinking): Explained => {
+  const { algorithm, guarantee } = target
+  const diagnosis = violation.ending && diagnose(target, drawn)
   if (diagnosis !== undefined) {
-    const { ending, ...shrunk } = shrinkEnding(examined, diagnosis, isAllowed, options)
+    const { ending, ...shrunk } = shrinkEnding(target, diagnosis, isAllowed, options)
     return {
       ending,
-      counterexample: counterexampleOf({ ...examined, ...shrunk, everyFault: true }),
+      counterexample: counterexampleOf({ ...target, ...shrunk, everyFault: true }),
     }
   }
   const violates = breaks(algorithm, guarantee)
   const shrunk = shrink(algorithm, drawn, (plan) => isAllowed(plan) && violates(plan), options)
-  return { counterexample: counterexampleOf({ ...examined, ...shrunk }) }
+  return { counterexample: counterexampleOf({ ...target, ...shrunk }) }
 }
 
-const tryRepair: typeof repairOf = (...input) => {
+const tryRepair: typeof findRepair = (...input) => {
   reportProgress('isTryingFix', 1)
-  const repair = repairOf(...input)
+  const repair = findRepair(...input)
   reportProgress('isTryingFix', 0)
   return repair
 }
 
 /** A limit with a plan that is shrunk only roughly; undefined if further shrinking may change its name. */
-const shrinkLimit = ({ violation, examined, drawn, isAllowed, options }: Shrinking) => {
-  const diagnosis = violation.ending && diagnose(examined, drawn)
+const shrinkLimit = ({ violation, target, drawn, isAllowed, options }: Shrinking) => {
+  const diagnosis = violation.ending && diagnose(target, drawn)
   // A limit that looks like a defect may turn out to be one. `shrinkEnding` renames no other.
   if (diagnosis === undefined || isDefect(diagnosis.looksLike.name)) return undefined
   const { ending } = diagnosis
-  const looksSame = endsLike(examined, ending)
+  const looksSame = endsLike(target, ending)
   const fails: Fails = (one) => isAllowed(one) && looksSame(one)
-  return { ending, plan: shrinkRoughly(examined.algorithm, diagnosis.plan, fails, options) }
+  return { ending, plan: shrinkRoughly(target.algorithm, diagnosis.plan, fails, options) }
 }
 
 /** The smallest plan may be too small to test a repair. It is then tried with the rough one as well, as for a brief report. */
 const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Repair => {
-  const { examined, violation } = shrinking
-  const repair = tryRepair(examined, plan, ending)
+  const { target, violation } = shrinking
+  const repair = tryRepair(target, plan, ending)
   // With `mayBeRough`, the rough plan has been tried already.
-  if (violation.mayBeRough === true || !isUntried(examined, plan, ending, repair)) return repair
+  if (violation.mayBeRough === true || !isUntried(target, plan, ending, repair)) return repair
   const rough = shrinkLimit(shrinking)
-  return rough === undefined ? repair : tryRepair(examined, rough.plan, ending, { alsoIn: [plan] })
+  return rough === undefined ? repair : tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
 }
 
 const explainFully = (shrinking: Shrinking): Explained => {
-  const { examined, violation } = shrinking
+  const { target, violation } = shrinking
   const { guarantee, asked } = violation
   const { counterexample, ending: kept } = shrinkFully(shrinking)
   const plan = parsePlan(counterexample.plan)
-  const ending = kept ?? diagnose(examined, plan)?.ending
+  const ending = kept ?? diagnose(target, plan)?.ending
   if (ending === undefined) return { counterexample }
   if (kept !== undefined || guarantee === asked || HARMFUL.includes(guarantee))
     return { counterexample, ending, repair: repairSmallest(shrinking, plan, ending) }
@@ -166,22 +166,22 @@ const explainFully = (shrinking: Shrinking): Explained => {
 
 /** A limit with its repair; undefined if its name or its repair needs the smallest plan. */
 const explainRoughly = (shrinking: Shrinking): Explained | undefined => {
-  const { examined } = shrinking
+  const { target } = shrinking
   const rough = shrinkLimit(shrinking)
   if (rough === undefined) return undefined
   const { plan, ending } = rough
-  const repair = tryRepair(examined, plan, ending)
+  const repair = tryRepair(target, plan, ending)
   // What is left in the plan may be the reason why no repair held.
-  if (isUntried(examined, plan, ending, repair)) return undefined
-  const counterexample = counterexampleOf({ ...examined, plan, minimal: false, everyFault: true })
+  if (isUntried(target, plan, ending, repair)) return undefined
+  const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
   return { counterexample, ending, repair, isRough: true }
 }
 
 /** Keeps the name that the campaign has found. It takes only runs that the campaign has made for that, so none of them hangs. */
-const explainAsDrawn = ({ violation, examined, drawn }: Shrinking): Explained => {
-  const counterexample = counterexampleOf({ ...examined, plan: drawn, minimal: false })
-  const seen = violation.ending && observe(examined, drawn).ending
-  const ending = seen?.name === violation.ending ? seen : diagnose(examined, drawn)?.ending
+const explainAsDrawn = ({ violation, target, drawn }: Shrinking): Explained => {
+  const counterexample = counterexampleOf({ ...target, plan: drawn, minimal: false })
+  const seen = violation.ending && observe(target, drawn).ending
+  const ending = seen?.name === violation.ending ? seen : diagnose(target, drawn)?.ending
   return { counterexample, ...(ending && { ending, repair: namedRepair(ending) }) }
 }
 
@@ -205,10 +205,10 @@ const explainingBy =
   }
 
 /** Shrinks the plan of a run while it still violates the guarantee. */
-export const smallestOf = explainingBy(shrinkFully)
+export const shrinkViolation = explainingBy(shrinkFully)
 
 /** The same with the ending of the smallest plan, and with its repair. */
-export const explainedOf = explainingBy((shrinking) => {
+export const explainViolation = explainingBy((shrinking) => {
   const { asDrawn = false, mayBeRough = false } = shrinking.violation
   if (asDrawn) return explainAsDrawn(shrinking)
   return (mayBeRough ? explainRoughly(shrinking) : undefined) ?? explainFully(shrinking)

@@ -86,8 +86,10 @@ const loadModule = async (reference: string): Promise<AnyAlgorithm> => {
   if (kind === 'real code') {
     // Loaded on demand, because it is large.
     const { loadRealLock } = await import('./load-real-lock.ts')
-    const { explainingStores } = await import('./store-error.ts')
-    const { lock, files } = explainingStores(path, file, () => loadRealLock(path, file, exportName))
+    const { explainingBackends } = await import('./backend-error.ts')
+    const { lock, files } = explainingBackends(path, file, () =>
+      loadRealLock(path, file, exportName),
+    )
     // It may import more, but only in rare cases.
     const findAll = async () => [...new Set([...files, ...(await findFiles(file))])]
     remember(reference, lock, findAll)

@@ -23,7 +23,7 @@ type ModuleKind = 'model' | 'real code' | ApplicationFile
 const isModelByImports = async (file: string): Promise<boolean> => {
   if (definesModel(file)) return true
   const { importsOf } = await import('./imports.ts')
-  const { hasStoreClient } = await import('./store-error.ts')
+  const { hasBackendClient } = await import('./backend-error.ts')
   const { files, packages } = importsOf(file, definesModel)
   const needsLocksim = (name: string): boolean => {
     const { dependencies, peerDependencies } = installedManifest(name, dirname(file)) ?? {}
@@ -32,7 +32,7 @@ const isModelByImports = async (file: string): Promise<boolean> => {
   const hasModel =
     files.some((one) => isOwnCode(one) || importsLocksim(one) || definesModel(one)) ||
     packages.some(needsLocksim)
-  return hasModel && !hasStoreClient(file, packages)
+  return hasModel && !hasBackendClient(file, packages)
 }
 
 /** Objects of applications have `acquire` and `release`, too. */

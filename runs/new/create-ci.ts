@@ -15,7 +15,7 @@ import { referenceOf } from '../plan/loaded.ts'
 import { serviceFlags } from '../plan/service-options.ts'
 import { shellWord } from '../plan/shell.ts'
 import { warn } from '../plan/warn.ts'
-import { loadWarily } from '../threads/load-warily.ts'
+import { loadUntrusted } from '../threads/load-untrusted.ts'
 import { installForCi } from './install.ts'
 import { PACKAGE_MANAGERS, workflowTemplate } from './workflow-template.ts'
 import type { CheckedProject } from './workflow-template.ts'
@@ -104,7 +104,7 @@ export const createCi = async ({ lock, ...request }: NewCiRequest): Promise<NewC
   const root = upFrom(cwd()).find((one) => existsSync(join(one, '.git'))) ?? projectOf(cwd())
   const project = { directory: slashed(relative(root, cwd())), folder, lockFile: lockFileIn(root) }
   const text = workflowTemplate(project)
-  const only = (await loadWarily([lock], { typed: [lock] })).map(referenceOf)
+  const only = (await loadUntrusted([lock], { typed: [lock] })).map(referenceOf)
   makeWritable(folder)
   const known = (await readFolder(folder)).find(({ algorithm }) => only.includes(algorithm))
   const checking = commandLine(['check', folder])

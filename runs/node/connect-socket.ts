@@ -3,19 +3,19 @@
 import { note, services } from '#sim'
 import type { AnyService, Line, Reply, ServiceName, Waiter } from '#sim'
 import { isUpkeep } from '../story/message-rows.ts'
-import type { Heard, Pipe } from './outside.ts'
+import type { SocketEvent, Pipe } from './outside.ts'
 import { connectToDirectory } from './directory.ts'
-import type { Life } from './life.ts'
+import type { NodeProcess } from './node-process.ts'
 import type { Frame } from './realm.ts'
 
 /** A receiver that passes a reply to the event loop of the process. */
 export const waiterFor = (
-  life: Life,
+  nodeProcess: NodeProcess,
   frame: Frame | undefined,
   done: (reply: Reply<unknown>) => void,
 ): Waiter => ({
   accepts: () => true,
-  fire: (_tag, reply) => life.inbox.put({ frame, run: () => done(reply as Reply<unknown>) }),
+  fire: (_tag, reply) => nodeProcess.inbox.put({ frame, run: () => done(reply as Reply<unknown>) }),
 })
 
 /** The error that Node reports for a failed request or connection; undefined for a reply of the server. */
@@ -35,36 +35,38 @@ export const errorWhileOpen = (reply: Reply<unknown>): string | undefined => {
 
 /** Opens a connection to a server, in the protocol of its service. */
 export const connect = (
-  life: Life,
+  nodeProcess: NodeProcess,
   name: ServiceName,
   server: number,
   port: number,
-  hear: (heard: Heard) => void,
+  onEvent: (event: SocketEvent) => void,
 ): Pipe => {
-  const { machine } = life.environment
+  const { machine } = nodeProcess.environment
   const wire = (services[name] as AnyService).wire?.(port)
   if (wire === undefined) throw new Error(`${name} has no protocol of its own`)
-  if (wire.toDirectory) return connectToDirectory(life, name, wire, hear)
-  const { frame } = life.realm
-  const onMail = (run: () => void): void => life.inbox.put({ frame, run })
-  const socket = machine.socket(name, server, () => onMail(() => hear({ kind: 'end' })))
-  const fail = (code: string): void => hear({ kind: 'error', code })
+  if (wire.toDirectory) return connectToDirectory(nodeProcess, name, wire, onEvent)
+  const { frame } = nodeProcess.realm
+  const onMail = (run: () => void): void => nodeProcess.inbox.put({ frame, run })
+  const socket = machine.socket(name, server, () => onMail(() => onEvent({ kind: 'end' })))
+  const fail = (code: string): void => onEvent({ kind: 'error', code })
   let waiting = 0
   let hasEnded = false
   // After everything that the server sends in the same step.
-  const hangUp = (): void => void life.soon(() => hear({ kind: 'end' }))
+  const hangUp = (): void => void nodeProcess.setImmediate(() => onEvent({ kind: 'end' }))
   // A server closes the connection when its client has ended it and all replies were sent.
   const endIfDone = (): void => {
     if (hasEnded && waiting === 0) hangUp()
   }
 
   const line: Line = {
-    memory: life.memory(),
+    memory: nodeProcess.memory(),
     ask(body, done) {
       // Requests that keep a connection alive do not belong to any client.
-      const asking = isUpkeep(body) ? (life.realm.frame as Frame) : life.frameOfRequest(body)
+      const asking = isUpkeep(body)
+        ? (nodeProcess.realm.frame as Frame)
+        : nodeProcess.frameOfRequest(body)
       waiting++
-      const waiter = waiterFor(life, asking, (reply) => {
+      const waiter = waiterFor(nodeProcess, asking, (reply) => {
         waiting--
         const error = errorWhileOpen(reply)
         if (error === undefined) {
@@ -72,35 +74,37 @@ export const connect = (
           endIfDone()
         } else fail(error)
       })
-      const source = life.realm.lineNow?.()?.text ?? asking.line
-      const origin = life.jobs.originToSend(asking.origin)
-      life.asked.push(() => socket.send(body, origin, waiter, source))
+      const source = nodeProcess.realm.lineNow?.()?.text ?? asking.line
+      const origin = nodeProcess.jobs.originToSend(asking.origin)
+      nodeProcess.asked.push(() => socket.send(body, origin, waiter, source))
     },
-    say: (bytes) => hear({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
-    hear(channel, heard) {
+    say: (bytes) => onEvent({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
+    hear(channel, event) {
       const letters = socket.channel(channel)
       const waiter: Waiter = {
         accepts: () => true,
         fire(_tag, letter) {
-          onMail(() => heard(letter))
+          onMail(() => event(letter))
           letters.await(waiter, 0)
         },
       }
       letters.await(waiter, 0)
     },
     hangUp,
-    giveUp: (why) => life.giveUp(why),
+    giveUp: (why) => nodeProcess.giveUp(why),
   }
   const take = wire.open(line)
-  const opened = waiterFor(life, frame, (reply) => {
+  const opened = waiterFor(nodeProcess, frame, (reply) => {
     const error = errorOf(reply)
-    if (error === undefined) hear({ kind: 'connect' })
+    if (error === undefined) onEvent({ kind: 'connect' })
     else fail(error)
   })
-  life.asked.push(() => socket.open(opened))
-  const probesFailed = waiterFor(life, frame, (reply) => {
+  nodeProcess.asked.push(() => socket.open(opened))
+  const probesFailed = waiterFor(nodeProcess, frame, (reply) => {
     const error = errorOf(reply) as string
-    life.asked.push(() => note(`TCP keepalive ends its connection to ${socket.server}: ${error}`))
+    nodeProcess.asked.push(() =>
+      note(`TCP keepalive ends its connection to ${socket.server}: ${error}`),
+    )
     fail(error)
   })
   return {
@@ -110,6 +114,6 @@ export const connect = (
       hasEnded = true
       endIfDone()
     },
-    close: () => life.asked.push(() => socket.close()),
+    close: () => nodeProcess.asked.push(() => socket.close()),
   }
 }

@@ -2,35 +2,36 @@
 
 import { ok } from '#sim'
 import type { Line, ServiceName, Wire } from '#sim'
-import type { Life } from './life.ts'
-import type { Heard, Pipe } from './outside.ts'
+import type { NodeProcess } from './node-process.ts'
+import type { SocketEvent, Pipe } from './outside.ts'
 
 /** Time until a reply arrives. */
 const ROUND_TRIP_MS = 1
 
 /** Opens a connection to the directory of a service. */
 export const connectToDirectory = (
-  life: Life,
+  nodeProcess: NodeProcess,
   name: ServiceName,
   wire: Wire,
-  hear: (heard: Heard) => void,
+  onEvent: (event: SocketEvent) => void,
 ): Pipe => {
-  const { machine } = life.environment
-  const { frame } = life.realm
-  const hangUp = (): void => void life.soon(() => hear({ kind: 'end' }))
+  const { machine } = nodeProcess.environment
+  const { frame } = nodeProcess.realm
+  const hangUp = (): void => void nodeProcess.setImmediate(() => onEvent({ kind: 'end' }))
   const line: Line = {
-    memory: life.memory(),
-    ask: (_, done) => life.later(ROUND_TRIP_MS, () => done(ok(machine.directory(name)))),
-    say: (bytes) => hear({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
-    hear: (_, heard) =>
+    memory: nodeProcess.memory(),
+    ask: (_, done) =>
+      nodeProcess.setTimeout(ROUND_TRIP_MS, () => done(ok(machine.directory(name)))),
+    say: (bytes) => onEvent({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
+    hear: (_, event) =>
       machine.onNewLeader(name, (directory) =>
-        life.inbox.put({ frame, run: () => heard(directory) }),
+        nodeProcess.inbox.put({ frame, run: () => event(directory) }),
       ),
     hangUp,
-    giveUp: (why) => life.giveUp(why),
+    giveUp: (why) => nodeProcess.giveUp(why),
   }
   const take = wire.open(line)
-  life.later(ROUND_TRIP_MS, () => hear({ kind: 'connect' }))
+  nodeProcess.setTimeout(ROUND_TRIP_MS, () => onEvent({ kind: 'connect' }))
   return {
     write: (bytes) => take(bytes.toString('latin1')),
     end: hangUp,

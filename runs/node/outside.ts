@@ -16,15 +16,15 @@ import type * as V8 from 'node:v8'
 export type Cancel = () => void
 
 /** An event of a connection for its socket. */
-export type Heard =
+export type SocketEvent =
   | { readonly kind: 'connect' | 'end' }
   | { readonly kind: 'data'; readonly bytes: Buffer }
   | { readonly kind: 'response'; readonly response: HttpResponse }
   /** `code` as in Node, e.g. `ECONNRESET`. */
   | { readonly kind: 'error'; readonly code: string }
 
-/** The peer of a connection: a server of a store, or the HTTP services of the user's module. */
-export type Peer = 'store' | 'services'
+/** The peer of a connection: a server of a backend, or the HTTP services of the user's module. */
+export type Peer = 'backend' | 'services'
 
 /** A connection as its socket sees it. */
 export interface Pipe {
@@ -65,12 +65,12 @@ export interface Outside {
   /** A number in [0, 1). */
   random(): number
   /** Runs the task right after the current one, as `process.nextTick` does. */
-  tick(task: () => void): void
+  nextTick(task: () => void): void
   /** Runs the task once, `ms` from now. */
-  later(ms: number, task: () => void): Cancel
+  setTimeout(ms: number, task: () => void): Cancel
   /** Runs the task after everything that follows from the current one, as `setImmediate` does. */
-  soon(task: () => void): Cancel
-  connect(peer: Peer, host: string, port: number, hear: (heard: Heard) => void): Pipe
+  setImmediate(task: () => void): Cancel
+  connect(peer: Peer, host: string, port: number, onEvent: (event: SocketEvent) => void): Pipe
   print(text: string): void
   /** Data of this process, by the symbol of the module that stores it. */
   memory(): Map<symbol, unknown>

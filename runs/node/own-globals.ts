@@ -148,7 +148,7 @@ export class OwnGlobals {
   /** Whether no process has started since the last run. */
   private isNewRun = true
   private current: Own | undefined
-  private awake: Owner | undefined
+  private running: Owner | undefined
 
   constructor(global: object, settings: object, make: () => Record<string, unknown>) {
     this.global = global
@@ -167,9 +167,9 @@ export class OwnGlobals {
 
   /** Switches to another process, or starts a new one. */
   enter(process: Owner): void {
-    if (process === this.awake) return
+    if (process === this.running) return
     this.leave()
-    this.awake = process
+    this.running = process
     this.current = process[OWN] ?? this.begin(process)
     Object.assign(this.settings, this.current.globals)
     for (const change of this.current.changes) put(change)

@@ -6,13 +6,13 @@ import { createContext, Script } from 'node:vm'
 import type { Origin } from '#sim'
 import { PACKAGE_FOLDER } from '../files/version.ts'
 import { endRun, refuse, watchPromises, withoutTraps } from '../traps/traps.ts'
-import { ATTRIBUTION } from './patches/attribution.ts'
+import { ATTRIBUTION } from './patches/redis-attribution.ts'
 import { CLIENT_CLASSES } from './patches/client-classes.ts'
 import type { Jobs } from './jobs.ts'
 import { patcherOf } from './patches/library-patch.ts'
 import { Links } from './links.ts'
 import { Modules } from './loader/modules.ts'
-import { storeRefusal } from './other-stores.ts'
+import { backendRefusal } from './other-backends.ts'
 import { OwnGlobals } from './own-globals.ts'
 import type { Owner } from './own-globals.ts'
 import type {
@@ -39,7 +39,7 @@ const withStores = (frame: Frame, { stores }: AsyncContext): Frame =>
   frame.stores === stores ? frame : { ...frame, stores }
 
 /** A simulated process in the realm. */
-export interface Resident extends Outside, Owner {
+export interface RealmProcess extends Outside, Owner {
   readonly jobs?: Jobs
 }
 
@@ -83,7 +83,7 @@ export class Realm {
   readonly modules: Modules
   private readonly own: OwnGlobals
   frame: Frame | undefined
-  private resident: Resident | undefined
+  private running: RealmProcess | undefined
   /** Finds the current line of the user's code, if a trace needs it. */
   lineNow: (() => SourceLine | undefined) | undefined
   private readonly context = createContext({}, { microtaskMode: 'afterEvaluate' })
@@ -98,25 +98,26 @@ export class Realm {
   private newestOf: Watched | undefined
 
   constructor() {
-    const awake = (): Resident => {
-      if (this.resident === undefined) throw new Error('no simulated process is awake')
-      return this.resident
+    const currentProcess = (): RealmProcess => {
+      if (this.running === undefined) throw new Error('no simulated process is running')
+      return this.running
     }
     const links = new Links()
     // Globals are created once, but processes for each run, so calls go to the running process.
     const outside: Outside = {
-      hostname: () => awake().hostname(),
-      wallMs: () => awake().wallMs(),
-      monotonicMs: () => awake().monotonicMs(),
-      random: () => awake().random(),
-      tick: (task) => awake().tick(task),
-      later: (ms, task) => links.cancel(awake().later(ms, task)),
-      soon: (task) => links.cancel(awake().soon(task)),
-      connect: (peer, host, port, hear) => links.pipe(awake().connect(peer, host, port, hear)),
-      print: (text) => awake().print(text),
-      memory: () => awake().memory(),
-      exit: (why) => awake().exit(why),
-      died: (error) => awake().died(error),
+      hostname: () => currentProcess().hostname(),
+      wallMs: () => currentProcess().wallMs(),
+      monotonicMs: () => currentProcess().monotonicMs(),
+      random: () => currentProcess().random(),
+      nextTick: (task) => currentProcess().nextTick(task),
+      setTimeout: (ms, task) => links.cancel(currentProcess().setTimeout(ms, task)),
+      setImmediate: (task) => links.cancel(currentProcess().setImmediate(task)),
+      connect: (peer, host, port, onEvent) =>
+        links.pipe(currentProcess().connect(peer, host, port, onEvent)),
+      print: (text) => currentProcess().print(text),
+      memory: () => currentProcess().memory(),
+      exit: (why) => currentProcess().exit(why),
+      died: (error) => currentProcess().died(error),
     }
     const global = new Script('globalThis').runInContext(this.context) as object
     const language = LANGUAGE.map((name) => Reflect.get(global, name) as unknown)
@@ -130,7 +131,12 @@ export class Realm {
         this.own.forwardEnvironment()
         return body()
       })
-    const shared = { context: this.context, builtin, alone, memory: () => awake().memory() }
+    const shared = {
+      context: this.context,
+      builtin,
+      alone,
+      memory: () => currentProcess().memory(),
+    }
     const inner = new Modules({
       ...shared,
       globals: LANGUAGE,
@@ -156,7 +162,7 @@ export class Realm {
         const made = inner.load(builtinsFile(name))
         this.own.adopt()
         return made
-      }, MAKER)
+      }, BUILTINS_PROCESS)
       parts.set(name, part)
       return part
     }
@@ -167,7 +173,7 @@ export class Realm {
       part: (name) => partNamed(name) as Record<string, unknown>,
       refuse: (name, refusal) => {
         const isLoaded = (file: string): boolean => this.modules.isLoaded(file)
-        const message = storeRefusal(name, packagesOnStack(isLoaded))
+        const message = backendRefusal(name, packagesOnStack(isLoaded))
         return message === undefined
           ? refuse({ name, ...refusal }, lineOfProgram(isLoaded))
           : endRun(name, message)
@@ -189,13 +195,13 @@ export class Realm {
     this.inside = (inner.load(builtinsFile('index')) as InsideModule).inside
     this.own = new OwnGlobals(global, this.context, () => ({ ...this.inside.makeGlobals() }))
     watchPromises({
-      isOurs: () => this.resident !== undefined,
+      isOurs: () => this.running !== undefined,
       made: (promise, of) => this.made(promise, of),
       resumed: (promise) => {
         this.newest = undefined
         const frame = (promise as Watched)[FRAME]
         this.frame = frame
-        if (frame !== undefined) this.resident?.jobs?.resumed(frame)
+        if (frame !== undefined) this.running?.jobs?.resumed(frame)
       },
       settled: (promise) => this.settle(promise),
       runEnded: () => {
@@ -206,37 +212,37 @@ export class Realm {
   }
 
   /** Runs code of a process. Its promises wait for `drain`. */
-  enter(resident: Resident, frame: Frame | undefined, task: () => void): void {
-    this.resident = resident
+  enter(running: RealmProcess, frame: Frame | undefined, task: () => void): void {
+    this.running = running
     this.frame = frame
-    this.own.enter(resident)
+    this.own.enter(running)
     try {
       task()
     } catch (error) {
       this.inside.uncaught(error)
     }
-    this.resident = undefined
+    this.running = undefined
   }
 
   /** Runs the promises of a process until none has anything left to do. */
-  drain(resident: Resident): void {
+  drain(running: RealmProcess): void {
     if (!this.hasPromises) return
-    this.resident = resident
+    this.running = running
     this.nothing.runInContext(this.context)
     this.hasPromises = false
-    this.resident = undefined
+    this.running = undefined
   }
 
   /** Returns a function that calls a listener for the job that is adding it now, or undefined if no job is. */
   follow(isOnce: boolean): AsJob | undefined {
-    const { frame: adder, resident } = this
-    const jobs = resident?.jobs
+    const { frame: adder, running } = this
+    const jobs = running?.jobs
     if (jobs === undefined || adder === undefined || adder.origin.activity === 'opening') {
       return undefined
     }
     return (call) => {
       const emitter = this.frame
-      if (emitter === undefined || this.resident !== resident) return call()
+      if (emitter === undefined || this.running !== running) return call()
       if (!jobs.runsForAdder(adder.origin, emitter.origin, isOnce)) return call()
       this.frame = withStores(adder, emitter)
       try {
@@ -249,42 +255,42 @@ export class Realm {
   }
 
   /** Evaluates code for all processes, independently of the running one. */
-  alone<Result>(body: () => Result, by: Resident = { ...NOBODY }): Result {
-    const { resident, frame } = this
+  alone<Result>(body: () => Result, by: RealmProcess = { ...NULL_PROCESS }): Result {
+    const { running, frame } = this
     // The running process may be loading a module that patches the language.
-    if (resident !== undefined) this.own.note()
-    this.resident = by
+    if (running !== undefined) this.own.note()
+    this.running = by
     this.own.enter(by)
     try {
       return body()
     } finally {
-      if (resident !== undefined) this.own.enter(resident)
-      this.resident = resident
+      if (running !== undefined) this.own.enter(running)
+      this.running = running
       this.frame = frame
     }
   }
 
   /** Reports unhandled rejections to a process, and earlier ones that it has handled by now. */
-  tellRejections(resident: Resident): void {
-    this.tellUnhandled(resident)
+  tellRejections(running: RealmProcess): void {
+    this.tellUnhandled(running)
     if (this.handledLate.length === 0) return
     for (const promise of this.handledLate.splice(0)) {
-      resident.tick(() => this.inside.handledLate(promise))
+      running.nextTick(() => this.inside.handledLate(promise))
     }
   }
 
-  private tellUnhandled(resident: Resident): void {
+  private tellUnhandled(running: RealmProcess): void {
     if (this.settled.length === 0) return
     const lost = this.settled.filter((promise) => promise[HANDLED] !== true)
     this.settled = []
     if (lost.length === 0) return
-    this.resident = resident
+    this.running = running
     const { lineNow } = this
     // These promises are locksim's own, so no stack is taken for them.
     this.lineNow = undefined
     this.inside.rejected(lost, markReported)
     this.lineNow = lineNow
-    this.drain(resident)
+    this.drain(running)
     this.settled = []
   }
 
@@ -314,15 +320,15 @@ export class Realm {
 }
 
 /** A process without time and connections. */
-const NOBODY: Resident = {
+const NULL_PROCESS: RealmProcess = {
   hostname: () => 'localhost',
   died: () => undefined,
   wallMs: () => 0,
   monotonicMs: () => 0,
   random: () => 0,
-  tick: () => undefined,
-  later: () => () => undefined,
-  soon: () => () => undefined,
+  nextTick: () => undefined,
+  setTimeout: () => () => undefined,
+  setImmediate: () => () => undefined,
   connect: () => ({ write: () => undefined, end: () => undefined, close: () => undefined }),
   print: () => undefined,
   memory: () => new Map(),
@@ -330,7 +336,7 @@ const NOBODY: Resident = {
 }
 
 /** The same, for loading Node's own modules. */
-const MAKER: Resident = { ...NOBODY }
+const BUILTINS_PROCESS: RealmProcess = { ...NULL_PROCESS }
 
 let realm: Realm | undefined
 

@@ -3,9 +3,9 @@
 import { SimulationError, wordsOf } from '#sim'
 import type { HostAnswer, HostRequest } from '#sim'
 import { withoutTraps } from '../traps/traps.ts'
-import type { Life } from './life.ts'
-import { storeAdvice, storeOfRequest } from './other-stores.ts'
-import type { Heard, HttpRequest, HttpResponse, Pipe } from './outside.ts'
+import type { NodeProcess } from './node-process.ts'
+import { backendAdvice, backendOfRequest } from './other-backends.ts'
+import type { SocketEvent, HttpRequest, HttpResponse, Pipe } from './outside.ts'
 import { errorOf, errorWhileOpen, waiterFor } from './connect-socket.ts'
 
 /** A request as a service in the user's module gets it. */
@@ -49,13 +49,18 @@ const responseOf = ({ status = 200, headers = {}, body }: Answer): HttpResponse 
 }
 
 /** Calls the module's service, outside of the process that sent the request. */
-const answerBy = (life: Life, service: Service, request: HttpRequest, memory: object): Answer => {
+const answerBy = (
+  nodeProcess: NodeProcess,
+  service: Service,
+  request: HttpRequest,
+  memory: object,
+): Answer => {
   const { method, path, headers } = request
   const where = `services.${request.host} (${method} ${path})`
   let answer: unknown
   try {
     const seen = { method, path, headers, body: readBody(request) }
-    answer = withoutTraps(() => life.realm.alone(() => service(seen, memory)))
+    answer = withoutTraps(() => nodeProcess.realm.alone(() => service(seen, memory)))
   } catch (error) {
     throw new SimulationError(`${where} threw ${wordsOf(error)}`)
   }
@@ -68,13 +73,13 @@ const answerBy = (life: Life, service: Service, request: HttpRequest, memory: ob
 }
 
 /** A request for the model of the store; `service` answers when it arrives. */
-const bodyOf = (life: Life, service: Service, asked: HttpRequest): HostRequest => ({
+const bodyOf = (nodeProcess: NodeProcess, service: Service, asked: HttpRequest): HostRequest => ({
   op: 'host',
   host: asked.host,
   what: `${asked.method} ${asked.path}`,
   writes: !READS.includes(asked.method),
   answer(memory): HostAnswer {
-    const response = responseOf(answerBy(life, service, asked, memory))
+    const response = responseOf(answerBy(nodeProcess, service, asked, memory))
     return { isDone: response.status < FIRST_ERROR, response }
   },
 })
@@ -83,38 +88,41 @@ const withoutService = (request: HttpRequest): string => {
   const { method, path, host } = request
   const sent = `sent ${method} ${path} to ${host}, but no service answers there`
   const remedy = `add \`export const services = { '${host}': (request) => ({ status: 200 }) }\` to its module`
-  const store = storeOfRequest(request)
+  const store = backendOfRequest(request)
   // Such a service would grant a lock to everybody.
   return store === undefined
     ? `${sent}; ${remedy}`
-    : `${sent}. If the request is not part of the lock, ${remedy}. ${storeAdvice(store)}`
+    : `${sent}. If the request is not part of the lock, ${remedy}. ${backendAdvice(store)}`
 }
 
 const isLast = ({ headers }: HttpRequest | HttpResponse): boolean =>
   /\bclose\b/i.test(String(headers['connection']))
 
 /** Opens a connection that carries whole requests and responses, one at a time. */
-export const connectToServices = (life: Life, hear: (heard: Heard) => void): Pipe => {
-  const { frame } = life.realm
+export const connectToServices = (
+  nodeProcess: NodeProcess,
+  onEvent: (event: SocketEvent) => void,
+): Pipe => {
+  const { frame } = nodeProcess.realm
   let state: 'opening' | 'open' | 'closed' = 'opening'
   /** Sends the request that was made before the connection was open. */
   let early: (() => void) | undefined
-  const tell = (heard: Heard): void => {
-    if (state !== 'closed') hear(heard)
+  const tell = (event: SocketEvent): void => {
+    if (state !== 'closed') onEvent(event)
   }
   const ended = (): void => tell({ kind: 'end' })
-  const hangUp = (): void => void life.soon(ended)
-  const { machine } = life.environment
-  const socket = machine.socket('store', 0, () => life.inbox.put({ frame, run: ended }))
+  const hangUp = (): void => void nodeProcess.setImmediate(ended)
+  const { machine } = nodeProcess.environment
+  const socket = machine.socket('store', 0, () => nodeProcess.inbox.put({ frame, run: ended }))
 
   const request = (asked: HttpRequest): void => {
-    const service = life.environment.serviceOf(asked.host)
+    const service = nodeProcess.environment.serviceOf(asked.host)
     if (service === undefined) {
-      life.giveUp(withoutService(asked))
+      nodeProcess.giveUp(withoutService(asked))
       return
     }
-    const { origin } = life.frameOfRequest()
-    const answered = waiterFor(life, life.realm.frame, (reply) => {
+    const { origin } = nodeProcess.frameOfRequest()
+    const answered = waiterFor(nodeProcess, nodeProcess.realm.frame, (reply) => {
       const code = errorWhileOpen(reply)
       if (code !== undefined) tell({ kind: 'error', code })
       if (!reply.ok) return
@@ -123,31 +131,33 @@ export const connectToServices = (life: Life, hear: (heard: Heard) => void): Pip
       if (isLast(asked) || isLast(response)) hangUp()
     })
     const send = (): void =>
-      void life.asked.push(() => socket.send(bodyOf(life, service, asked), origin, answered))
+      void nodeProcess.asked.push(() =>
+        socket.send(bodyOf(nodeProcess, service, asked), origin, answered),
+      )
     if (state === 'open') send()
     else early = send
   }
 
-  const opened = waiterFor(life, frame, (reply) => {
+  const opened = waiterFor(nodeProcess, frame, (reply) => {
     const code = errorOf(reply)
     if (code !== undefined) tell({ kind: 'error', code })
     else if (state === 'opening') {
       state = 'open'
-      hear({ kind: 'connect' })
+      onEvent({ kind: 'connect' })
       if (state === 'open') early?.()
     }
   })
-  life.asked.push(() => socket.open(opened))
+  nodeProcess.asked.push(() => socket.open(opened))
   return {
     request,
     write: () =>
-      life.giveUp(
+      nodeProcess.giveUp(
         'wrote to a socket of a service, which takes only whole requests; use node:http or fetch()',
       ),
     end: hangUp,
     close() {
       state = 'closed'
-      life.asked.push(() => socket.close())
+      nodeProcess.asked.push(() => socket.close())
     },
   }
 }

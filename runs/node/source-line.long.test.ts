@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { realModule } from '../../test/helpers/real-module.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import { recordedRun } from '../story/rerun.ts'
+import { recordRun } from '../story/rerun.ts'
 import { loadAlgorithms } from '../load/load-locks.ts'
 
 const MODULE = `import { Redis } from 'ioredis'
@@ -34,7 +34,7 @@ it.each([
   const locks = await loadAlgorithms([join(folder, 'mine.sim.mjs')])
   const plan = parsePlan({ format: PLAN_FORMAT, algorithm: 'mine', clients: 1, rounds: 2 })
   const lines = locks
-    .flatMap((lock) => recordedRun(plan, lock).events)
+    .flatMap((lock) => recordRun(plan, lock).events)
     .flatMap((event) => (event.kind === 'request-sent' ? (event.source ?? []) : []))
   // The requests before these open the connection.
   expect(lines.slice(-4)).toEqual([4, 5, 4, 5].map((line) => `mine.sim.mjs:${line}`))

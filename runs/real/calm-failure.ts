@@ -4,7 +4,7 @@ import type { TraceEvent } from '#sim'
 import { InputError } from '../plan/errors.ts'
 import type { CalmResult } from './calm-run.ts'
 import { lineFor } from './module.ts'
-import { storeAdvice, storeAt } from '../node/other-stores.ts'
+import { backendAdvice, backendAt } from '../node/other-backends.ts'
 
 const NOTES_MAX = 3
 
@@ -44,12 +44,12 @@ export const calmFailure = (path: string, calm: CalmResult, isQueue: boolean): I
   const printed = [...new Set(notes)].slice(0, NOTES_MAX).join('; ')
   const failure = `${path}: ${resultOf(events, isQueue)} in a run without faults; ${where}${printed === '' ? '' : `; notes: ${printed}`}`
   for (const endpoint of calm.endpoints.redis) {
-    const store = storeAt(endpoint)
-    if (store === undefined) continue
-    const port = `the port of ${store.name}. ${storeAdvice(store)}`
-    // If it also connects to a simulated store, its lock may be there, and fail for another reason.
+    const backend = backendAt(endpoint)
+    if (backend === undefined) continue
+    const port = `the port of ${backend.name}. ${backendAdvice(backend)}`
+    // If it also connects to a simulated backend, its lock may be there, and fail for another reason.
     return new InputError(
-      endpoints.every((each) => storeAt(each) !== undefined)
+      endpoints.every((each) => backendAt(each) !== undefined)
         ? `${path}: it connects to ${endpoint}, ${port}`
         : `${failure}. ${endpoint} is ${port}`,
     )

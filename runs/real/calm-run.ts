@@ -8,7 +8,7 @@ import { run } from '../run/run-plan.ts'
 import { realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 import { EndpointSearch } from './backends/endpoints.ts'
-import type { Endpoints, StoreViews, StoreWatch } from './backends/real-store.ts'
+import type { Endpoints, BackendViews, BackendWatch } from './backends/backend.ts'
 
 /** More servers than any lock uses. */
 const SERVERS_MAX = 9
@@ -34,7 +34,7 @@ export interface CalmResult<Watches = unknown> {
 }
 
 /** Each client takes the lock once, works and releases it. `watch` is called again if the run has to be repeated. */
-export const calmRun = <Watches extends readonly StoreWatch[]>(
+export const runCalm = <Watches extends readonly BackendWatch[]>(
   lock: RealLock,
   watch: () => Watches,
   workload: CalmWorkload = {},
@@ -52,7 +52,7 @@ export const calmRun = <Watches extends readonly StoreWatch[]>(
       if (lock.freesLate === true) yield* sleep(LATE_RELEASE_MS)
       return outcome
     },
-    holders: ({ redis = [], sql = [] }: Partial<StoreViews>) => {
+    holders: ({ redis = [], sql = [] }: Partial<BackendViews>) => {
       // A full trace also asks about each server alone.
       if (redis[0]?.node === redis[1]?.node) return []
       for (const one of watches) one.look({ redis, sql }, events.at(-1)?.atMs ?? 0)
@@ -78,5 +78,5 @@ export const calmRun = <Watches extends readonly StoreWatch[]>(
   })
   if (!search.isOutdated) return { endpoints: search.endpoints, events, watches }
   const endpoints = { redis: lock.endpoints.redis, sql: search.endpoints.sql }
-  return calmRun({ ...lock, endpoints }, watch, workload)
+  return runCalm({ ...lock, endpoints }, watch, workload)
 }

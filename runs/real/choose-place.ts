@@ -5,7 +5,7 @@ import { missingTableIn } from './calm-failure.ts'
 import type { CalmResult } from './calm-run.ts'
 import { lineFor } from './module.ts'
 import type { Declared } from './module.ts'
-import type { CandidateWatch, FoundPlace, PlaceCandidate } from './backends/real-store.ts'
+import type { CandidateWatch, FoundPlace, PlaceCandidate } from './backends/backend.ts'
 
 /** All that `acquire` had taken still existed when `release` returned. */
 export class NotFreed extends InputError {}

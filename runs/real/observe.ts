@@ -3,7 +3,7 @@
 import { SimulationError } from '#sim'
 import { InputError } from '../plan/errors.ts'
 import { calmFailure } from './calm-failure.ts'
-import { calmRun } from './calm-run.ts'
+import { runCalm } from './calm-run.ts'
 import { choosePlace, NotFreed } from './choose-place.ts'
 import { observeShared } from './observe-shared.ts'
 import { workIn } from './observe-work.ts'
@@ -12,8 +12,8 @@ import { isQueueModule } from './module.ts'
 import type { Declared } from './module.ts'
 import type { RealLock } from './real-lock.ts'
 import { watchPostgres } from './backends/postgres/postgres-watch.ts'
-import type { StoreViews, StoreWatch } from './backends/real-store.ts'
-import { keyPlace } from './backends/redis/redis-store.ts'
+import type { BackendViews, BackendWatch } from './backends/backend.ts'
+import { keyPlace } from './backends/redis/redis-places.ts'
 import { watchRedis } from './backends/redis/redis-watch.ts'
 
 /** Renewal is not observed for longer leases. */
@@ -52,9 +52,9 @@ const withWorkers = (path: string, lock: RealLock): RealLock => {
 
 /** Works for one and a half leases: the lock still exists only if the lease was renewed. Its own work may be shorter. */
 const isRenewed = (lock: RealLock): boolean => {
-  let views: StoreViews = { redis: [], sql: [] }
+  let views: BackendViews = { redis: [], sql: [] }
   let exists = false
-  const watch: StoreWatch = {
+  const watch: BackendWatch = {
     look(now) {
       views = now
     },
@@ -64,7 +64,7 @@ const isRenewed = (lock: RealLock): boolean => {
   }
   const functions = new Set([...lock.functions].filter((name) => name !== 'work'))
   const workMs = Math.ceil(lock.leaseMs * 1.5)
-  const { events } = calmRun({ ...lock, functions }, () => [watch], { workMs })
+  const { events } = runCalm({ ...lock, functions }, () => [watch], { workMs })
   // A queue that has given up on the job may have begun it again.
   return exists && events.filter(({ kind }) => kind === 'granted').length === 1
 }
@@ -100,7 +100,7 @@ const withPlace = (path: string, unknown: RealLock, declared: Declared): RealLoc
   const isQueue = isQueueModule(unknown)
   const watch = () =>
     [watchRedis(declared.field, isQueue), watchPostgres(unknown, declared)] as const
-  const calm = refusing(path, () => calmRun(unknown, watch))
+  const calm = refusing(path, () => runCalm(unknown, watch))
   if (!calm.events.some(({ kind }) => kind === 'granted')) throw calmFailure(path, calm, isQueue)
   // A release that does not wait gets its second look first.
   const mayStay =

@@ -82,8 +82,8 @@ describe('a job queue', () => {
     const lock = lockOf(bullmq())
     const plan = planScenario(scenarioNamed('gc-pause'), lock, 0) as Plan
     expect(play(lock, plan).violated).toContain('exclusion/effect')
-    const examined = { algorithm: lock, guarantee: 'exclusion/effect' } as const
-    expect(diagnose(examined, plan)?.ending.way).toBe('paused')
+    const target = { algorithm: lock, guarantee: 'exclusion/effect' } as const
+    expect(diagnose(target, plan)?.ending.way).toBe('paused')
   })
 
   it('has no deadlock when workers start late, crash or are paused', () => {
@@ -172,8 +172,8 @@ export const services = { shop: () => ({ status: 200 }) }`)
       services: { redis: { persistence: 'always' } },
       faults: [{ kind: 'crash', node: 'redis', at, forMs: 1_000, silent: true }],
     })
-    const examined = { algorithm: lock, guarantee: 'deadlock-freedom' } as const
-    expect(diagnose(examined, plan)?.ending.way).toBe('waits-for-dead-server')
+    const target = { algorithm: lock, guarantee: 'deadlock-freedom' } as const
+    expect(diagnose(target, plan)?.ending.way).toBe('waits-for-dead-server')
   })
 })
 

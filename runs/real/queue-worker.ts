@@ -53,7 +53,7 @@ function* produce(me: StartingClient, source: ProgramSource, everyMs: number): P
     const program = yield* startProgram(me, source)
     yield* addWhileAnswered(me, program, everyMs)
     yield* note('add did not return, so the producer starts again')
-    program.life.abandon()
+    program.nodeProcess.abandon()
   }
 }
 
@@ -65,21 +65,21 @@ export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
     const reportLoss = yield* watchLosses(me)
     const jobs = new WorkerJobs(() => me.origin())
     const program = yield* startProgram(me, source, jobs)
-    const { life } = program
+    const { nodeProcess } = program
     const calls = me.machine.mailbox<HandlerCall>()
     // With more than one parameter, some queues would pass a callback and wait for it.
     const handler = (job: unknown): Promise<void> =>
-      life.realm.inside.promise((finish) => {
+      nodeProcess.realm.inside.promise((finish) => {
         jobs.workerGoesOn()
         calls.put({ ...grantOf(program.exports, job), finish })
       })
     const lost = (why?: unknown): void => reportLoss(me.origin().hold, why)
     // Nothing waits for the result: many workers return a promise that settles when they are closed.
-    life.call(
+    nodeProcess.call(
       me.origin(),
       () => program.exports['register']?.(handler, lost),
       [],
-      (ok, error) => (ok ? undefined : life.died(error)),
+      (ok, error) => (ok ? undefined : nodeProcess.died(error)),
     )
     return { program, jobs, calls }
   },
@@ -95,7 +95,7 @@ export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
       jobs.whenWorkerGoesOn(() => ended.put('ok'))
       finish()
     }
-    program.life.inbox.put({ frame: { origin: me.origin() }, run })
+    program.nodeProcess.inbox.put({ frame: { origin: me.origin() }, run })
     return (yield* receive(ended, RELEASE_MAX_MS)) ?? 'unknown'
   },
 })

@@ -8,7 +8,7 @@ import { note } from '#sim'
 import type { Origin, Process } from '#sim'
 import { given } from '../plan/defaults.ts'
 import { acquiringClient } from './acquiring-client.ts'
-import { EPOCH_MS } from '../node/life.ts'
+import { EPOCH_MS } from '../node/node-process.ts'
 import { isQueueModule } from './module.ts'
 import type { RealModule } from './module.ts'
 import { callProgram, messageOf } from './running-module.ts'
@@ -17,7 +17,7 @@ import { holdOfStored, grantIdentityOf, grantRecordOf } from './queue-grants.ts'
 import type { StoredGrant } from './queue-grants.ts'
 import { queueWorker } from './queue-worker.ts'
 import { finderOf, REAL_STORES } from './backends/endpoints.ts'
-import type { Endpoints, LockPlace, StoreService, StoreViews } from './backends/real-store.ts'
+import type { Endpoints, LockPlace, BackendService, BackendViews } from './backends/backend.ts'
 import { WorkerJobs } from './worker-jobs.ts'
 
 /** What is known of the code, from the settings of its module or by observation. */
@@ -69,10 +69,10 @@ const workersText = (lock: RealLock, { takeoverMs }: JobQueue): readonly string[
     : 'When a worker crashed, no other one got the job.',
 ]
 
-/** The stores that it uses. That of the lock is first, because scenarios and reports mean the first servers. */
-const servicesOf = ({ place, endpoints }: RealLock): readonly StoreService[] => [
+/** The backends that it uses. That of the lock is first, because scenarios and reports mean the first servers. */
+const servicesOf = ({ place, endpoints }: RealLock): readonly BackendService[] => [
   place.service,
-  ...(Object.keys(endpoints) as StoreService[]).filter(
+  ...(Object.keys(endpoints) as BackendService[]).filter(
     (service) => service !== place.service && endpoints[service].length > 0,
   ),
 ]
@@ -80,7 +80,7 @@ const servicesOf = ({ place, endpoints }: RealLock): readonly StoreService[] => 
 /** The servers that its runs need. */
 const serversOf = (lock: RealLock) => {
   const { endpoints, place, tables } = lock
-  const each = <Value>(valueOf: (service: StoreService) => Value): Record<string, Value> =>
+  const each = <Value>(valueOf: (service: BackendService) => Value): Record<string, Value> =>
     Object.fromEntries(servicesOf(lock).map((service) => [service, valueOf(service)]))
   const needs = each((service) => REAL_STORES[service].serversFor(endpoints[service]))
   const options = each((service) => ({
@@ -128,7 +128,7 @@ function* work(me: Me, { value }: RealGrant): Process {
  */
 export const realLock = (lock: RealLock, find = finderOf(lock.endpoints)): AnyLock => {
   const { name, file, functions, place, leaseMs, renews, claims, due, perDueTime } = lock
-  const storedOn = (views: StoreViews): readonly StoredGrant[] => place.stored?.(views) ?? []
+  const storedOn = (views: BackendViews): readonly StoredGrant[] => place.stored?.(views) ?? []
   const isQueue = isQueueModule(lock)
   const source = { file, exportName: lock.exportName, find }
   const [hasToken, hasValidity] = [functions.has('token'), functions.has('validUntil')]
@@ -154,7 +154,7 @@ export const realLock = (lock: RealLock, find = finderOf(lock.endpoints)): AnyLo
       ? {
           ...queueWorker(source, addEveryMsOf(lock)),
           jobQueue: lock.jobQueue ?? { takeoverMs: Infinity },
-          grantRecord: (views: StoreViews) => grantRecordOf(storedOn(views)),
+          grantRecord: (views: BackendViews) => grantRecordOf(storedOn(views)),
         }
       : acquiringClient(source)),
     ...(functions.has('work') ? { work } : {}),
@@ -169,7 +169,7 @@ export const realLock = (lock: RealLock, find = finderOf(lock.endpoints)): AnyLo
     },
 
     reassign(me: Me, views, isHolder) {
-      const { jobs } = me.session.program.life
+      const { jobs } = me.session.program.nodeProcess
       if (jobs instanceof WorkerJobs) {
         const own = storedOn(views).find(({ writer }) => writer.client === me.name)
         if (own !== undefined) jobs.grants.set(me.origin().hold, grantIdentityOf(own))

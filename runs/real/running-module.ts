@@ -5,12 +5,12 @@ import type { Client, Grant } from '#algorithms'
 import { receive, spawn } from '#sim'
 import type { Machine, Mailbox, Process } from '#sim'
 import type { Jobs } from '../node/jobs.ts'
-import { EPOCH_MS, Life } from '../node/life.ts'
+import { EPOCH_MS, NodeProcess } from '../node/node-process.ts'
 import { namedExports } from './module.ts'
 import { theRealm } from '../node/realm.ts'
 import type { Service } from '../node/send-http.ts'
 import type { ServerFinder } from './backends/endpoints.ts'
-import type { StoreService } from './backends/real-store.ts'
+import type { BackendService } from './backends/backend.ts'
 
 type Callable = (...given: readonly unknown[]) => unknown
 
@@ -20,7 +20,7 @@ type Exports = Readonly<Partial<Record<string, Callable>>> & {
 
 /** A process in which the module runs, for all clients in it. */
 export interface Program {
-  readonly life: Life
+  readonly nodeProcess: NodeProcess
   exports: Exports
 }
 
@@ -33,7 +33,7 @@ export interface ProgramSource {
 }
 
 /** The services of real code, as a type. A run has only those that the code uses. */
-export type RealNeeds = Readonly<Record<StoreService, number>>
+export type RealNeeds = Readonly<Record<BackendService, number>>
 
 /** A client of real code. */
 export type RealClient<Session = undefined> = Client<RealNeeds, Session>
@@ -65,7 +65,7 @@ export function* startProgram(
 ): Process<Program> {
   const { machine } = me
   const realm = theRealm()
-  const life = new Life(
+  const nodeProcess = new NodeProcess(
     realm,
     {
       name: me.name,
@@ -77,17 +77,17 @@ export function* startProgram(
     },
     jobs,
   )
-  const program: Program = { life, exports: {} }
+  const program: Program = { nodeProcess, exports: {} }
   machine.memory.set(PROGRAM, program)
-  yield* spawn('event loop', life.run())
+  yield* spawn('event loop', nodeProcess.run())
   // Calls of the clients are queued after it.
-  life.inbox.put({
+  nodeProcess.inbox.put({
     frame: { origin: me.origin() },
     run: () => {
       const exports = realm.modules.loader().load(file)
       program.exports = namedExports(exports, exportName) as Exports
       // Node evaluates an ES module in a promise, so that its promises run before its ticks.
-      if (realm.modules.isEsModule(file)) realm.drain(life)
+      if (realm.modules.isEsModule(file)) realm.drain(nodeProcess)
     },
   })
   return program
@@ -114,7 +114,7 @@ export function* callProgram(
   seen: (value: unknown) => unknown = (value) => value,
 ): Process<Answer> {
   const answers = me.machine.mailbox<Answer>()
-  program.life.call(
+  program.nodeProcess.call(
     me.origin(),
     () => call(program.exports),
     [],

@@ -14,7 +14,7 @@ import { parsePlan } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
-import { storyOfPlan } from '../story/rerun.ts'
+import { runForStory } from '../story/rerun.ts'
 import { diffGithub } from './ci/diff-github.ts'
 import { diffSummary } from './diff-report.ts'
 import type { DiffReportInput } from './diff-report.ts'
@@ -77,7 +77,7 @@ const inputOf = (
     references: { after: './my-lock.ts' },
     isUnchanged: false,
     storyOf: ({ failing, counterexample }) =>
-      storyOfPlan(parsePlan(counterexample.plan), versions[failing]),
+      runForStory(parsePlan(counterexample.plan), versions[failing]),
     repeat: 'npx locksim diff main ./my-lock.ts',
     ...more,
   }

@@ -40,7 +40,7 @@ export const commitWorkload = (protocol: AnyProtocol, context: RunContext): Work
           world.start(
             coordinator.node,
             'client',
-            coordinatorLife(protocol, context, coordinator, first),
+            runCoordinator(protocol, context, coordinator, first),
             IDLE,
           )
         world.onRestart(coordinator.node, () => begin(false))
@@ -60,7 +60,7 @@ function* stating(fact: Fact, origin: Origin): Process {
 }
 
 /** One life of a coordinator's process: it completes the transactions that its log leaves open, then does its rounds. */
-function* coordinatorLife(
+function* runCoordinator(
   protocol: AnyProtocol,
   context: RunContext,
   coordinator: CoordinatorState,

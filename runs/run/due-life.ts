@@ -125,7 +125,11 @@ function* takeTurn(scheduled: DueClient, dueMs: number): Process {
 }
 
 /** One life of a client's process, from its start to its last due time. */
-export function* dueLife(shared: Shared, table: Timetable, member: ClientState): Process {
+export function* runScheduledClient(
+  shared: Shared,
+  table: Timetable,
+  member: ClientState,
+): Process {
   const { node } = member
   const timer = new DueTimer(shared, table, member)
   const client = yield* opened(shared, member)

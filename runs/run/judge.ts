@@ -31,12 +31,12 @@ export const judge = <Guarantee extends string>(
   end: RunEnd,
 ): Judged<Guarantee> => {
   const judging = startJudging(checkers, header)
-  const spells = measureOrphansAndPhantoms()
+  const intervals = measureOrphansAndPhantoms()
   const tally = countAttempts()
   for (const fact of facts) {
     judging.see(fact)
-    spells.see(fact)
+    intervals.see(fact)
     tally.see(fact)
   }
-  return { verdicts: judging.end(end), measures: spells.end(end.atMs), tally: tally.end() }
+  return { verdicts: judging.end(end), measures: intervals.end(end.atMs), tally: tally.end() }
 }

@@ -4,7 +4,7 @@ import { services, SimulationError, wordsOf } from '#sim'
 import type { Node, Origin, RevokeCause, Server, ServiceClients, World } from '#sim'
 import type { AnyLock, Client, Needs } from '#algorithms'
 import { checkedOrigins } from './check-returns.ts'
-import { dueLife } from './due-life.ts'
+import { runScheduledClient } from './due-life.ts'
 import type { Timetable } from './due-life.ts'
 import { firstDueMs } from '../plan/due.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -14,9 +14,9 @@ import type { Workload, RunContext } from './run-context.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import { watchServers } from './server-grants.ts'
 import type { ResolvedPlan } from '../plan/resolve.ts'
-import { workerLife } from './worker-life.ts'
-import type { Crew } from './worker-life.ts'
-import { clientLife, jobLife, LOCK } from './workload.ts'
+import { runWorker } from './worker-life.ts'
+import type { WorkerGroup } from './worker-life.ts'
+import { runClient, runJob, LOCK } from './workload.ts'
 import type { Shared, ClientState } from './workload.ts'
 
 /** How often to check whether the last messages to the store have arrived, in ms. */
@@ -41,7 +41,7 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
     stream: context.stream,
     acquired: grants.acquired,
   }
-  const crew: Crew | undefined = lock.jobQueue && {
+  const group: WorkerGroup | undefined = lock.jobQueue && {
     roundsLeft: plan.clients * plan.rounds,
     inboxes: new Map(),
   }
@@ -52,10 +52,10 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
     lastMs: new Map(),
   }
   const lifeOf = (member: ClientState, first: boolean) => {
-    if (timetable !== undefined) return dueLife(shared, timetable, member)
-    return crew === undefined
-      ? clientLife(shared, member, first)
-      : workerLife(shared, crew, member, first)
+    if (timetable !== undefined) return runScheduledClient(shared, timetable, member)
+    return group === undefined
+      ? runClient(shared, member, first)
+      : runWorker(shared, group, member, first)
   }
   const drain = (): void => {
     if (store.underWay === 0) world.kernel.halt()
@@ -87,7 +87,7 @@ const startJob = (shared: Shared, node: Node): void => {
   const { world } = shared
   const { name } = node
   const begin = (): void => {
-    const life = jobLife(shared, name, node, shared.stream('jitter', name))
+    const life = runJob(shared, name, node, shared.stream('jitter', name))
     world.start(node, 'job', life, outsideHolds(name))
   }
   world.onRestart(node, begin)

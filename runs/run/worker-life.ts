@@ -8,18 +8,18 @@ import { actFor, askForLock, holdLock, opened } from './workload.ts'
 import type { ClientState, OpenClient, Shared } from './workload.ts'
 
 /** What wakes a worker: the queue has called its handler, or a hold or the process is about to end. */
-type Wakening = AnyGrant | 'ended'
+type WakeReason = AnyGrant | 'ended'
 
 /** What the workers of one run share. */
-export interface Crew {
+export interface WorkerGroup {
   /** Rounds that no worker has completed yet. */
   roundsLeft: number
-  readonly inboxes: Map<string, Mailbox<Wakening>>
+  readonly inboxes: Map<string, Mailbox<WakeReason>>
 }
 
 /** One life of a worker's process. */
 interface QueueWorker extends OpenClient {
-  readonly inbox: Mailbox<Wakening>
+  readonly inbox: Mailbox<WakeReason>
   /** The holds whose handlers run, the oldest first. A queue that has given up on a handler may call it again before it returns. */
   readonly running: string[]
 }
@@ -33,7 +33,7 @@ function* passOnGrants({ algorithm, parameters }: Shared, { me, inbox }: QueueWo
 
 function* runHandler(
   shared: Shared,
-  crew: Crew,
+  group: WorkerGroup,
   worker: QueueWorker,
   hold: string,
   held: AnyGrant,
@@ -45,41 +45,42 @@ function* runHandler(
   const other = running.at(-1)
   if (other !== undefined) actFor(member, other, 'holding')
   if (isDone) member.roundsDone++
-  if (isDone && --crew.roundsLeft === 0) for (const each of crew.inboxes.values()) each.put('ended')
+  if (isDone && --group.roundsLeft === 0)
+    for (const each of group.inboxes.values()) each.put('ended')
   else inbox.put('ended')
 }
 
 /** A worker waits for the job whenever it has none, until the workers together have done the rounds of all clients. */
-export function* workerLife(
+export function* runWorker(
   shared: Shared,
-  crew: Crew,
+  group: WorkerGroup,
   member: ClientState,
   first: boolean,
 ): Process {
   const { node } = member
   if (first && member.startMs > 0) yield* sleep(member.startMs)
-  if (crew.roundsLeft > 0) {
+  if (group.roundsLeft > 0) {
     const client = yield* opened(shared, member)
     const worker: QueueWorker = { ...client, inbox: client.me.machine.mailbox(), running: [] }
     const { inbox, running } = worker
-    crew.inboxes.set(member.name, inbox)
+    group.inboxes.set(member.name, inbox)
     yield* spawn('queue', passOnGrants(shared, worker))
     shared.world.shutdownOf(node).listen(() => inbox.put('ended'))
     let asked: string | undefined
-    while (crew.roundsLeft > 0 || running.length > 0) {
+    while (group.roundsLeft > 0 || running.length > 0) {
       if (running.length === 0) {
         asked ??= yield* askForLock(member)
         // Its handler for the signal decides whether the queue still gives it the job.
         if (node.isStopping) yield* mark({ kind: 'withdrew' })
         rest(node)
       }
-      const next = (yield* receive(inbox)) as Wakening
+      const next = (yield* receive(inbox)) as WakeReason
       if (next === 'ended') continue
       node.isWorking = true
       const hold = asked ?? (yield* askForLock(member))
       asked = undefined
       running.push(hold)
-      yield* spawn('handler', runHandler(shared, crew, worker, hold, next))
+      yield* spawn('handler', runHandler(shared, group, worker, hold, next))
     }
   }
   yield* leave(node, true)

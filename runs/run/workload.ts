@@ -63,7 +63,7 @@ export interface Shared {
 function* nothingIsLost(): Process {}
 
 /** A job of the lock, from the start of its process to its end. */
-export function* jobLife(
+export function* runJob(
   { world, algorithm, parameters, services }: Shared,
   name: string,
   node: Node,
@@ -201,7 +201,7 @@ export function* holdLock(
 }
 
 /** One life of a client's process, from its start to its last round. */
-export function* clientLife(shared: Shared, member: ClientState, first: boolean): Process {
+export function* runClient(shared: Shared, member: ClientState, first: boolean): Process {
   const { plan, algorithm, parameters } = shared
   const { thinkMs } = plan.workload
   if (first && member.startMs > 0) yield* sleep(member.startMs)

@@ -12,7 +12,7 @@ import { algorithmNamed } from '../plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { causeOf } from './cause.ts'
 import { faultWords } from '../plan/fault-words.ts'
-import { necessaryFaults, weighedFaults } from './necessary.ts'
+import { necessaryFaults, weighFaults } from './necessary.ts'
 import { recordedRows } from '../../bench/records.ts'
 
 /** The smallest known plan of every fifth violated cell, as there are many of most, and of the first of each guarantee. */
@@ -104,7 +104,7 @@ describe('the cause of a violation', () => {
     for (const { guarantee, plan } of several) {
       const algorithm = algorithmNamed(plan.algorithm)
       const cause = causeOf(algorithm, plan, guarantee)
-      const weighed = weighedFaults(algorithm, plan, guarantee)
+      const weighed = weighFaults(algorithm, plan, guarantee)
       for (const { fault, necessary } of weighed) {
         // A cause also says that a client was away for longer than its lease.
         const plain = (text: string): string => text.replace(/, longer than its lease|,/g, '')
@@ -141,7 +141,7 @@ describe('the cause of a violation', () => {
 
   it('names all faults where each of them would do', () => {
     const twice = planWith([pause, { ...pause, forMs: 16_000 }])
-    expect(weighedFaults(redlock, twice, 'exclusion/effect').map((one) => one.necessary)).toEqual([
+    expect(weighFaults(redlock, twice, 'exclusion/effect').map((one) => one.necessary)).toEqual([
       false,
       false,
     ])

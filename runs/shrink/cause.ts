@@ -12,7 +12,7 @@ import { isClient } from '../plan/lock-setup.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { sharingWords } from '../plan/shared-process.ts'
 import { briefFaultWords, faultWords, spokenDuration } from '../plan/fault-words.ts'
-import { verdictOn, weighedFaults } from './necessary.ts'
+import { runForVerdict, weighFaults } from './necessary.ts'
 
 const listed = (parts: readonly string[]): string => parts.join('; ')
 
@@ -79,10 +79,10 @@ const faultsNeeded = (
   plan: Plan,
   guarantee: string,
 ): readonly AnyFaultPlan[] => {
-  const weighed = weighedFaults(algorithm, plan, guarantee)
+  const weighed = weighFaults(algorithm, plan, guarantee)
   const needed = plan.faults.filter((_fault, index) => weighed[index]?.necessary === true)
   if (needed.length === plan.faults.length) return needed
-  const verdict = verdictOn(algorithm, { ...plan, faults: needed }, guarantee)
+  const verdict = runForVerdict(algorithm, { ...plan, faults: needed }, guarantee)
   const suffice = !('message' in verdict) && verdict.verdict === 'violated'
   return suffice ? needed : plan.faults
 }
@@ -185,7 +185,7 @@ export const causeOf = (
   guarantee: string,
   everyFault = false,
 ): string => {
-  const verdict = verdictOn(algorithm, plan, guarantee)
+  const verdict = runForVerdict(algorithm, plan, guarantee)
   if ('message' in verdict) return `the run fails: ${verdict.message}`
   if (verdict.verdict !== 'violated') return `this plan does not violate ${guarantee}`
   const faults = everyFault ? plan.faults : faultsNeeded(algorithm, plan, guarantee)
@@ -223,7 +223,7 @@ export interface ViolatingRun {
 }
 
 /** The same for a run that has ended, as two clauses. Without its lock it names every fault that took effect. */
-export const explainViolation = ({
+export const causeAndHarmOf = ({
   plan,
   landed,
   verdict,
@@ -245,5 +245,4 @@ export const explainViolation = ({
 }
 
 /** The same as one sentence. */
-export const headlineOf = (violation: ViolatingRun): string =>
-  sentenceOf(explainViolation(violation))
+export const headlineOf = (violation: ViolatingRun): string => sentenceOf(causeAndHarmOf(violation))

@@ -11,7 +11,7 @@ import { faultWords } from '../plan/fault-words.ts'
 import { without } from './reduction.ts'
 
 /** The verdict on one guarantee in a run of this plan; a message if the lock's own code fails. */
-export const verdictOn = (
+export const runForVerdict = (
   algorithm: AnyAlgorithm,
   plan: Plan,
   guarantee: string,
@@ -34,7 +34,7 @@ const WORDS = {
   'not offered': 'is not offered',
 } as const
 
-const withoutWords = (guarantee: string, verdict: ReturnType<typeof verdictOn>): string =>
+const withoutWords = (guarantee: string, verdict: ReturnType<typeof runForVerdict>): string =>
   'message' in verdict
     ? `the run fails: ${verdict.message}`
     : `${guarantee} ${WORDS[verdict.verdict]}: ${verdict.evidence}`
@@ -45,13 +45,13 @@ export interface WeighedFault extends NecessaryFault {
 }
 
 /** Every fault of a plan, with the result of removing it. */
-export const weighedFaults = (
+export const weighFaults = (
   algorithm: AnyAlgorithm,
   plan: Plan,
   guarantee: string,
 ): readonly WeighedFault[] =>
   plan.faults.map((fault, index) => {
-    const verdict = verdictOn(
+    const verdict = runForVerdict(
       algorithm,
       { ...plan, faults: without(plan.faults, index) },
       guarantee,
@@ -69,7 +69,7 @@ export const necessaryFaults = (
   plan: Plan,
   guarantee: string,
 ): readonly NecessaryFault[] =>
-  weighedFaults(algorithm, plan, guarantee).map(({ fault, without: words }) => ({
+  weighFaults(algorithm, plan, guarantee).map(({ fault, without: words }) => ({
     fault,
     without: words,
   }))

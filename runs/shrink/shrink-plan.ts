@@ -9,7 +9,7 @@ import type { RunOptions, RunResult } from '../run/run-plan.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { isSame } from '../plan/defaults.ts'
 import type { Reduction } from './reduction.ts'
-import { waitsInVain } from './unrecoverable.ts'
+import { isUnrecoverable } from './unrecoverable.ts'
 import { roughWeakenings, weakenings, weakeningsByPart } from './weaken.ts'
 
 /** Whether a plan still fails. Any condition can be used: a violated guarantee, or a function of the user. */
@@ -54,7 +54,7 @@ export const breaks = (
   failsWhere(
     algorithm,
     ({ verdicts, plan, landed }) =>
-      verdicts[0]?.verdict === 'violated' && !waitsInVain(plan, landed),
+      verdicts[0]?.verdict === 'violated' && !isUnrecoverable(plan, landed),
     {
       ...options,
       checkers: checkersOf(algorithm).filter((checker) => checker.guarantee === guarantee),

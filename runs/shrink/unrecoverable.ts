@@ -13,7 +13,7 @@ export const leavesNobody = (weaker: Plan, plan: Plan): boolean =>
   weaker.faults.filter(isRepair).length < plan.faults.filter(isRepair).length
 
 /** Whether something has failed for good and no repair in the plan took effect, because it waits for the failed node. */
-export const waitsInVain = ({ faults }: Plan, landed: readonly number[]): boolean =>
+export const isUnrecoverable = ({ faults }: Plan, landed: readonly number[]): boolean =>
   faults.some(isForGood) &&
   faults.some(isRepair) &&
   !faults.some((fault, index) => isRepair(fault) && landed.includes(index))

@@ -5,10 +5,10 @@ import type { AnyAlgorithm } from '#algorithms'
 import { checkers } from '#checkers'
 import type { Repair } from '../answer/endings.ts'
 import type { GuaranteeName } from '#checkers'
-import { fittedRepair } from '../answer/database-repairs.ts'
+import { fitRepair } from '../answer/database-repairs.ts'
 import { diagnose, isQuickToDiagnose } from '../answer/diagnose.ts'
 import { isRegression, namedRepair } from '../answer/endings.ts'
-import { repairOf, sharingRepairOf } from '../answer/repair.ts'
+import { findRepair, sharingRepairOf } from '../answer/repair.ts'
 import type { Plan } from '../plan/plan.ts'
 import { optionsForFencing } from '../plan/fencing.ts'
 import type { RunSetup } from '../run/setup.ts'
@@ -65,9 +65,9 @@ interface AdvisedRun extends Advised {
 
 const diagnosisOf = (guarantee: string, { algorithm, plan }: AdvisedRun) => {
   if (algorithm === undefined || !isQuickToDiagnose(plan)) return undefined
-  const examined = { algorithm, guarantee: guarantee as GuaranteeName }
-  const diagnosis = diagnose(examined, plan)
-  return diagnosis && { examined, ...diagnosis }
+  const target = { algorithm, guarantee: guarantee as GuaranteeName }
+  const diagnosis = diagnose(target, plan)
+  return diagnosis && { target, ...diagnosis }
 }
 
 /** The repair that fits how the hold ended, tried where that is possible. Without its lock, a run gets the usual advice. */
@@ -75,17 +75,17 @@ export const triedAdvice = (guarantee: string, run: AdvisedRun): Advice | undefi
   const found = diagnosisOf(guarantee, run)
   return found === undefined
     ? adviceOn(guarantee, run)
-    : repairOf(found.examined, found.plan, found.ending, { isQuick: true })
+    : findRepair(found.target, found.plan, found.ending, { isQuick: true })
 }
 
 /** The same with few runs, for a page that follows each move of a fault. Where tokens help, the usual advice names their options. */
 export const quickAdvice = (guarantee: string, run: AdvisedRun): Advice | undefined => {
   const found = diagnosisOf(guarantee, run)
   if (found === undefined) return adviceOn(guarantee, run)
-  const { examined, plan, ending } = found
+  const { target, plan, ending } = found
   return isRegression(ending.name) || ending.name === 'stuck'
-    ? (sharingRepairOf(examined, plan, ending) ??
-        fittedRepair(examined, plan, ending, namedRepair(ending)))
+    ? (sharingRepairOf(target, plan, ending) ??
+        fitRepair(target, plan, ending, namedRepair(ending)))
     : adviceOn(guarantee, run)
 }
 

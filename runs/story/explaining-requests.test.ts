@@ -10,7 +10,7 @@ import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { highlightsOf } from './highlights.ts'
-import { storyOfPlan } from './rerun.ts'
+import { runForStory } from './rerun.ts'
 
 /** A lock whose key does not expire in a run. Its release and the clean-up after a failed attempt delete `released`. */
 const lockThatDeletes = (released: (lock: string) => string) =>
@@ -54,7 +54,7 @@ const linesOf = (
     horizonMs: 30_000,
     ...input,
   })
-  const story = storyOfPlan(plan, algorithm, guarantee)
+  const story = runForStory(plan, algorithm, guarantee)
   expect(story.clashes).toHaveLength(1)
   return highlightsOf(story, guarantee, rowsMax).rows.map(({ actor, text }) => `${actor} ${text}`)
 }

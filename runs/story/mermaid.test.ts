@@ -7,12 +7,12 @@ import type { Plan } from '../plan/plan.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { highlightsOf } from './highlights.ts'
 import { mermaidOf } from './mermaid.ts'
-import { storyOfPlan } from './rerun.ts'
+import { runForStory } from './rerun.ts'
 import type { Story } from './story.ts'
 
 const storyUnder = (lock: string, scenario: string): Story => {
   const algorithm = algorithmNamed(lock)
-  return storyOfPlan(planScenario(scenarioNamed(scenario), algorithm, 42) as Plan, algorithm)
+  return runForStory(planScenario(scenarioNamed(scenario), algorithm, 42) as Plan, algorithm)
 }
 
 const paused = storyUnder('redlock', 'gc-pause')

@@ -10,7 +10,7 @@ import { storyOf } from './story.ts'
 import type { Story } from './story.ts'
 
 /** A run of this plan with all its events. */
-export const recordedRun = (plan: Plan, algorithm: AnyAlgorithm, lines = false) => {
+export const recordRun = (plan: Plan, algorithm: AnyAlgorithm, lines = false) => {
   const events: TraceEvent[] = []
   const result = run(plan, { algorithm, lines, record: (event) => events.push(event) })
   return { result, events }
@@ -34,23 +34,23 @@ export const withLines = <
   if (algorithm === undefined || !isTrusted(algorithm) || events.length > LINES_MAX_EVENTS) {
     return run
   }
-  const again = recordedRun(plan, algorithm, true)
+  const again = recordRun(plan, algorithm, true)
   return again.result.hash === hash ? { ...run, events: again.events } : run
 }
 
 /** The events of a run; undefined if its plan does not repeat it, because its random choices came from elsewhere. */
-export const eventsOf = ({
+export const runForEvents = ({
   plan,
   algorithm,
   hash,
 }: RunResult<string>): readonly TraceEvent[] | undefined => {
-  const { result, events } = recordedRun(plan, algorithm)
+  const { result, events } = recordRun(plan, algorithm)
   return result.hash === hash ? events : undefined
 }
 
 /** The story of a plan, with the clashes of one guarantee, or of all that it violates. */
-export const storyOfPlan = (plan: Plan, algorithm: AnyAlgorithm, guarantee?: string): Story => {
-  const { result, events } = recordedRun(plan, algorithm)
+export const runForStory = (plan: Plan, algorithm: AnyAlgorithm, guarantee?: string): Story => {
+  const { result, events } = recordRun(plan, algorithm)
   const verdicts = result.verdicts.filter(
     (verdict) => guarantee === undefined || verdict.guarantee === guarantee,
   )

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { stateAt } from './board.ts'
-import { storyOfPlan } from './rerun.ts'
+import { runForStory } from './rerun.ts'
 
 const algorithm = algorithmNamed('redis-set-px')
 const plan = parsePlan({
@@ -19,7 +19,7 @@ const plan = parsePlan({
     },
   ],
 })
-const story = storyOfPlan(plan, algorithm)
+const story = runForStory(plan, algorithm)
 
 describe('the story of a run', () => {
   it('is plain data', () => {
@@ -67,7 +67,7 @@ describe('the story of a run', () => {
     const groups = [['client-1'], ['redis']]
     const textsOf = (oneWay: boolean): readonly string[] => {
       const cut = { kind: 'partition', groups, oneWay, at: 5, forMs: 100 } as const
-      return storyOfPlan({ ...plan, faults: [cut] }, algorithm).rows.map(({ text }) => text)
+      return runForStory({ ...plan, faults: [cut] }, algorithm).rows.map(({ text }) => text)
     }
     expect(textsOf(false)).toContain('client-1 is no longer partitioned from redis')
     expect(textsOf(true)).toContain('client-1 can reach redis again')
@@ -83,7 +83,7 @@ describe('the story of a run', () => {
       'a message from client-1 to redis is no longer delayed by 5 ms',
     ],
   ] as const)('says in the words of a fault that it is over: %o', (fault, text) => {
-    const { rows } = storyOfPlan({ ...plan, faults: [{ ...fault, at: 0, forMs: 50 }] }, algorithm)
+    const { rows } = runForStory({ ...plan, faults: [{ ...fault, at: 0, forMs: 50 }] }, algorithm)
     expect(rows.find(({ kind }) => kind === 'fault-ended')?.text).toBe(text)
   })
 
@@ -96,7 +96,7 @@ describe('the story of a run', () => {
   })
 
   it('marks the clash of one guarantee if only that is shown', () => {
-    const told = storyOfPlan(plan, algorithm, 'lost-update')
+    const told = runForStory(plan, algorithm, 'lost-update')
     expect(told.clashes.map(({ guarantee }) => guarantee)).toEqual(['lost-update'])
   })
 })

@@ -25,9 +25,9 @@ export const askLimit = async (task: LimitTask): Promise<PauseAnswer> => {
   try {
     const ended = await pool.run(task)
     if ('answer' in ended) return ended.answer
-    const { mishap } = ended
-    if (mishap.beat === undefined) throw loadingError(reference, mishap)
-    throw new SimulationError(`${reference}: its code ${mishap.message}`)
+    const { lockError } = ended
+    if (lockError.beat === undefined) throw loadingError(reference, lockError)
+    throw new SimulationError(`${reference}: its code ${lockError.message}`)
   } finally {
     await pool.close()
   }

@@ -9,7 +9,7 @@ import { runPlans } from './plans-task.ts'
 import type { PlansResult, PlanRun, PlansTask } from './plans-task.ts'
 import { openPlansPool } from './plans-pool.ts'
 import type { PlansPool } from './plans-pool.ts'
-import type { Mishap } from './pool.ts'
+import type { FatalLockError } from './pool.ts'
 import type { Limits } from './watch.ts'
 import { STATEFUL_CAUSE } from '../explore/rerun-check.ts'
 
@@ -20,9 +20,9 @@ export interface Nondeterminism {
   readonly plan: Plan
   /**
    * `stateful`: differs when repeated in the same thread; `fresh`: differs in a new thread, which loads the module again;
-   * `refused`: the lock's code broke a rule, for example with a trapped call; `mishap`: the thread was lost.
+   * `refused`: the lock's code broke a rule, for example with a trapped call; `lockError`: the thread was lost.
    */
-  readonly kind: 'stateful' | 'fresh' | 'refused' | 'mishap'
+  readonly kind: 'stateful' | 'fresh' | 'refused' | 'lockError'
   /** The first event in which the two runs differ, if their full traces show one. */
   readonly first: EventDifference | undefined
   /** The message for the user, with the likely cause. */
@@ -65,11 +65,11 @@ const APART_MS = 5
 
 /** Thrown when a thread was lost, which ends the check. */
 class Lost extends Error {
-  readonly mishap: Mishap
+  readonly lockError: FatalLockError
 
-  constructor(mishap: Mishap) {
-    super(mishap.message)
-    this.mishap = mishap
+  constructor(lockError: FatalLockError) {
+    super(lockError.message)
+    this.lockError = lockError
   }
 }
 
@@ -83,7 +83,7 @@ const threadOf =
   (pool: PlansPool, interrupt: AbortSignal | undefined): Thread =>
   async (task) => {
     const ended = await pool.run(task, interrupt)
-    if ('mishap' in ended) throw new Lost(ended.mishap)
+    if ('lockError' in ended) throw new Lost(ended.lockError)
     return ended.answer
   }
 
@@ -235,11 +235,11 @@ export const auditDeterminism = async (
     return await audit(request, options)
   } catch (error) {
     if (!(error instanceof Lost)) throw error
-    const { beat, message } = error.mishap
+    const { beat, message } = error.lockError
     const plan = request.plans[beat ?? 0]
     if (plan === undefined) throw new LocksimBug('an audit without plans has lost a run')
     const { algorithm: lock, seed } = plan
     const text = `${lock}, seed ${seed}: its code ${message}`
-    return [{ lock, seed, plan, kind: 'mishap', first: undefined, message: text }]
+    return [{ lock, seed, plan, kind: 'lockError', first: undefined, message: text }]
   }
 }

@@ -10,7 +10,7 @@ import { openWatch } from './watch.ts'
 import type { Limits, Watched } from './watch.ts'
 
 /** The reason why a thread did not finish its task. */
-export interface Mishap {
+export interface FatalLockError {
   readonly kind: 'stalled' | 'out-of-memory' | 'died' | 'closed'
   /** The last run that it began; undefined if it began none, for example while loading a module. */
   readonly beat: number | undefined
@@ -19,13 +19,13 @@ export interface Mishap {
 }
 
 /** The error for a module that ended its thread while it was loaded. */
-export const loadingError = (reference: string, { kind, message }: Mishap): InputError => {
+export const loadingError = (reference: string, { kind, message }: FatalLockError): InputError => {
   const hint = kind === 'stalled' ? '; does it contain an endless loop?' : ''
   return new InputError(`${reference}: its module ${message}${hint}`)
 }
 
 /** How a task ended. */
-export type TaskEnd<Answer> = { readonly answer: Answer } | { readonly mishap: Mishap }
+export type TaskEnd<Answer> = { readonly answer: Answer } | { readonly lockError: FatalLockError }
 
 /** A compiled module of locksim, and the exported function that runs one task. */
 export interface TaskEntry {
@@ -43,12 +43,12 @@ export interface GuardedPool<Task, Answer> {
   /**
    * Runs a task in one of the threads. Errors of the task are thrown here; the loss of its thread is a result.
    *
-   * @param interrupt once it is aborted, a task that makes no progress soon ends with a mishap of the kind `closed`
+   * @param interrupt once it is aborted, a task that makes no progress soon ends with a lock error of the kind `closed`
    */
   run(task: Task, interrupt?: AbortSignal): Promise<TaskEnd<Answer>>
   /** The same threads for another kind of task. They keep the modules that they have loaded. */
   withEntry<OtherTask, OtherAnswer>(entry: TaskEntry): GuardedPool<OtherTask, OtherAnswer>
-  /** Ends all threads. Tasks that are still running end with a mishap of the kind `closed`. */
+  /** Ends all threads. Tasks that are still running end with a lock error of the kind `closed`. */
   close(): Promise<void>
 }
 
@@ -66,11 +66,11 @@ const rebuilt = ({ kind, message, stack }: Thrown): Error => {
   return error
 }
 
-const mishapOf = (
+const lockErrorOf = (
   error: unknown,
   { blame, run }: Pick<Watched, 'blame'> & { readonly run: number | undefined },
   { stallMs, heapMb }: Required<Limits>,
-): Mishap => {
+): FatalLockError => {
   if (blame === 'stalled') {
     const what = run === undefined ? 'did not finish loading' : 'did not end one of its steps'
     return { kind: 'stalled', beat: run, message: `${what} within ${stallMs / 1_000} s` }
@@ -138,9 +138,9 @@ export const openPool = <Task, Answer>({
     } catch (error) {
       const { run } = readHeartbeat(memory)
       if (isClosed || watched.blame === 'abandoned')
-        return { mishap: { kind: 'closed', beat: run, message: 'was stopped' } }
+        return { lockError: { kind: 'closed', beat: run, message: 'was stopped' } }
       if (watched.blame === 'out-of-memory' && watched.isSuspect) return undefined
-      return { mishap: mishapOf(error, { blame: watched.blame, run }, limits) }
+      return { lockError: lockErrorOf(error, { blame: watched.blame, run }, limits) }
     } finally {
       watch.end(watched)
     }

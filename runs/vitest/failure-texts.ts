@@ -24,7 +24,7 @@ import { storyText } from '../report/text/story-text.ts'
 import { plainStyle, printable, wrap } from '../report/text/style.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
-import { eventsOf } from '../story/rerun.ts'
+import { runForEvents } from '../story/rerun.ts'
 import { highlightsOf } from '../story/highlights.ts'
 import { printableLines } from '../plan/printable.ts'
 import { storyOf } from '../story/story.ts'
@@ -59,7 +59,7 @@ const again = (result: RunResult<string>): string => `again: ${repeatPlan(result
 
 /** The events that explain one verdict. Empty if the plan does not repeat the run. */
 const explained = (result: RunResult<string>, verdict: Verdict<string>): string => {
-  const events = eventsOf(result)
+  const events = runForEvents(result)
   if (events === undefined) return ''
   const story = storyOf({ ...result, events, verdicts: [verdict] })
   return storyText(highlightsOf(story), plainStyle)
@@ -83,7 +83,7 @@ const HASH_DIGITS = 8
 /** Writes the run as a page if the user wants that, and says where it is. */
 const pageLine = (result: RunResult<string>, guarantee: string): string => {
   const folder = env[FOLDER]
-  const events = folder === undefined || folder === '' ? undefined : eventsOf(result)
+  const events = folder === undefined || folder === '' ? undefined : runForEvents(result)
   if (folder === undefined || events === undefined) return ''
   const { lock, guarantee: about } = fileNamesOf({ algorithm: result.algorithm.name, guarantee })
   const name = [lock, about, result.hash.slice(0, HASH_DIGITS)].join('.')

@@ -7,7 +7,7 @@ import { planForVersion } from '../diff/version-plan.ts'
 import { EXIT } from '../run/outcome.ts'
 import { errorText, lostTokensText, noWorseText, worseText } from './failure-texts.ts'
 import { lockIn, requestOf } from './to-hold.ts'
-import type { Answer, HoldOptions } from './to-hold.ts'
+import type { MatcherResult, HoldOptions } from './to-hold.ts'
 
 const NAME = 'toBeNoWorseThan'
 
@@ -21,7 +21,7 @@ export const toBeNoWorseThan = (
   received: unknown,
   old: unknown,
   options: HoldOptions = {},
-): Answer => {
+): MatcherResult => {
   const versions = { after: lockIn(NAME, received), before: lockIn(NAME, old) }
   const request = requestOf(NAME, versions.after, options)
   const result = worseHere(versions, request)

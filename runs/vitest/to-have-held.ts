@@ -4,7 +4,7 @@ import { InputError } from '../plan/errors.ts'
 import { oneOfWords } from '../draw/request.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { runText } from './failure-texts.ts'
-import type { Answer } from './to-hold.ts'
+import type { MatcherResult } from './to-hold.ts'
 
 const isResult = (received: unknown): received is RunResult<string> =>
   typeof received === 'object' && received !== null && 'verdicts' in received && 'plan' in received
@@ -15,7 +15,7 @@ const isResult = (received: unknown): received is RunResult<string> =>
  * @throws InputError for a guarantee that no checker covered
  * @throws Error if the run did not test the guarantee
  */
-export const toHaveHeld = (received: unknown, guarantee: string): Answer => {
+export const toHaveHeld = (received: unknown, guarantee: string): MatcherResult => {
   if (!isResult(received)) {
     throw new InputError('toHaveHeld expects the result of run(plan); for a lock, use toHold')
   }

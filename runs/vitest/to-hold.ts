@@ -45,7 +45,7 @@ export interface HoldOptions {
 }
 
 /** The result of a matcher, in the form that vitest expects. */
-export interface Answer {
+export interface MatcherResult {
   readonly pass: boolean
   readonly message: () => string
 }
@@ -124,7 +124,11 @@ const tookEffect = ({ coverage }: FuzzResult, { faults = [] }: FuzzRequest): boo
  * @throws Error if there is no result: no run tested the guarantee, the lock's own code failed, or the same plan gave
  * different runs
  */
-export const toHold = (received: unknown, guarantee: string, options: HoldOptions = {}): Answer => {
+export const toHold = (
+  received: unknown,
+  guarantee: string,
+  options: HoldOptions = {},
+): MatcherResult => {
   const algorithm = lockIn('toHold', received)
   const guarantees = checkersOf(algorithm).map((checker) => checker.guarantee)
   const asked: GuaranteeName = oneOfWords('toHold', guarantee, guarantees)

@@ -10,7 +10,7 @@ import { isAnswered } from '../../runs/report/text/answer-text.ts'
 import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
 import { plainStyle } from '../../runs/report/text/style.ts'
 import { loadAlgorithms } from '../../runs/load/load-locks.ts'
-import { storyOfPlan } from '../../runs/story/rerun.ts'
+import { runForStory } from '../../runs/story/rerun.ts'
 
 /** The name of a built-in lock, or the path of a module in `locks/`. */
 export const referenceIn = (lock: string): string =>
@@ -29,7 +29,7 @@ export const answerIn = (result: FuzzResult) => {
       result,
       reference: algorithm.name,
       options: [],
-      storyOf: ({ counterexample }) => storyOfPlan(parsePlan(counterexample.plan), algorithm),
+      storyOf: ({ counterexample }) => runForStory(parsePlan(counterexample.plan), algorithm),
       docs: 'docs/',
       failedPlan: undefined,
       stuckPlan: undefined,

@@ -13,7 +13,7 @@ import { run } from '../../runs/run/run-plan.ts'
 import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 import { planScenario, scenarioNamed } from '../../runs/scenarios/index.ts'
 import { highlightsOf } from '../../runs/story/highlights.ts'
-import { storyOfPlan } from '../../runs/story/rerun.ts'
+import { runForStory } from '../../runs/story/rerun.ts'
 import { lockNamed, namesOf } from './answer-of.ts'
 import type { AnswerOf } from './answer-of.ts'
 import { ON_SIGTERM } from './truth.ts'
@@ -69,7 +69,7 @@ export const describeDeploys = (answerOf: AnswerOf): void => {
       const plan = deployOf(lock)
       expect(violatedIn(plan, lock)).toEqual(expect.arrayContaining(['exclusion/effect']))
       expect(violatedIn(plan, lock)).not.toContain('ownership')
-      const { rows } = highlightsOf(storyOfPlan(plan, lock), 'exclusion/effect', 6)
+      const { rows } = highlightsOf(runForStory(plan, lock), 'exclusion/effect', 6)
       expect(rows.find(({ tone }) => tone === 'fault')?.text).toMatch(/^client-1 gets SIGTERM/)
     })
   })

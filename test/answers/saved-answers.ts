@@ -6,15 +6,15 @@ import type { GuaranteeName } from '#checkers'
 import { diagnose } from '../../runs/answer/diagnose.ts'
 import { isDefect } from '../../runs/answer/endings.ts'
 import type { EndingName } from '../../runs/answer/endings.ts'
-import { confirmedFailure, runForFailures } from '../../runs/answer/hold-failures.ts'
+import { confirmFailure, runForFailures } from '../../runs/answer/hold-failures.ts'
 import { probe } from '../../runs/answer/probes.ts'
-import { repairOf } from '../../runs/answer/repair.ts'
+import { findRepair } from '../../runs/answer/repair.ts'
 import { sourceOf } from '../../runs/campaign/campaign-options.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { FuzzState } from '../../runs/campaign/fuzz-state.ts'
 import { partJob } from '../../runs/campaign/schedule.ts'
 import { planOfRun, RUNS_MIN } from '../../runs/explore/campaign.ts'
-import { explainedOf } from '../../runs/explore/smallest.ts'
+import { explainViolation } from '../../runs/explore/smallest.ts'
 import type { Violation } from '../../runs/explore/smallest.ts'
 import { isSame } from '../../runs/plan/defaults.ts'
 import { currentHost } from '../../runs/plan/host.ts'
@@ -54,7 +54,7 @@ const falseAccusations = (
     for (const failure of runForFailures(algorithm, plan, asked).failures) {
       const { guarantee, ending: looksLike } = failure
       if (!isDefect(looksLike) || isFound(looksLike)) continue
-      const ending = confirmedFailure(algorithm, failure)?.ending
+      const ending = confirmFailure(algorithm, failure)?.ending
       const way = `${looksLike} ${ending}`
       if (ending === undefined || !isFound(ending) || first.has(way)) continue
       first.set(way, { run, guarantee, looksLike })
@@ -95,13 +95,14 @@ const explainedBy = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, violat
   const { smallest } =
     saved.find((one) => one.guarantee === guarantee && one.ending === violation.ending) ?? {}
   const isNamed = violation.ending !== undefined
-  if (smallest === undefined) return explainedOf(algorithm, { ...violation, asDrawn: !isNamed })
-  const examined = { algorithm, guarantee }
+  if (smallest === undefined)
+    return explainViolation(algorithm, { ...violation, asDrawn: !isNamed })
+  const target = { algorithm, guarantee }
   const plan = restoredPlan(smallest, algorithm)
-  const counterexample = counterexampleOf({ ...examined, plan, minimal: true, everyFault: isNamed })
-  const ending = isNamed ? diagnose(examined, plan)?.ending : undefined
+  const counterexample = counterexampleOf({ ...target, plan, minimal: true, everyFault: isNamed })
+  const ending = isNamed ? diagnose(target, plan)?.ending : undefined
   if (ending === undefined) return { counterexample }
-  return { counterexample, ending, repair: repairOf(examined, plan, ending) }
+  return { counterexample, ending, repair: findRepair(target, plan, ending) }
 }
 
 const resultOf = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, request: FuzzRequest) => {

@@ -3,7 +3,7 @@
 import type { GuaranteeName } from '#checkers'
 import { worseHere } from '../../runs/diff/diff-here.ts'
 import type { Versions } from '../../runs/diff/compare.ts'
-import { differenceOf } from '../../runs/diff/difference.ts'
+import { confirmDifference } from '../../runs/diff/difference.ts'
 import { currentHost } from '../../runs/plan/host.ts'
 import type { Counterexample } from '../../runs/shrink/counterexample.ts'
 import { counterexampleOf } from '../../runs/shrink/explain.ts'
@@ -36,7 +36,7 @@ export const savedRegressions =
     const [saved] = savedFile<SavedPlan>(topic).read(`${after.name} ${guarantee}`)
     if (saved === undefined) return undefined
     const difference = currentHost().guarded(() =>
-      differenceOf({ failing: after, other: before, guarantee }, restoredPlan(saved, after)),
+      confirmDifference({ failing: after, other: before, guarantee }, restoredPlan(saved, after)),
     )
     return difference && counterexampleOf({ algorithm: after, guarantee, ...difference })
   }

@@ -12,7 +12,7 @@ import {
   traceEvent,
   traceHeader,
 } from '../../runs/run/trace.ts'
-import { recordedRun } from '../../runs/story/rerun.ts'
+import { recordRun } from '../../runs/story/rerun.ts'
 import { VERSION } from '../../runs/files/version.ts'
 
 /** What is read here of the schemas of valibot. */
@@ -168,7 +168,7 @@ const drawnLines = fc
 
 const recordedLines = (algorithm: string, faults: readonly unknown[]): readonly string[] => {
   const plan = parsePlan({ format: 'locksim-plan/1', algorithm, faults })
-  const { result, events } = recordedRun(plan, algorithmNamed(algorithm))
+  const { result, events } = recordRun(plan, algorithmNamed(algorithm))
   return [
     JSON.stringify({ format: TRACE_FORMAT, locksim: VERSION, ...result.setup, plan }),
     ...events.map(eventLine),

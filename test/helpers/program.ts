@@ -6,7 +6,7 @@ import { run } from '../../runs/run/run-plan.ts'
 import type { RunResult } from '../../runs/run/run-plan.ts'
 import '../../runs/load/node-host.ts'
 import { realLock } from '../../runs/real/real-lock.ts'
-import { keyPlace } from '../../runs/real/backends/redis/redis-store.ts'
+import { keyPlace } from '../../runs/real/backends/redis/redis-places.ts'
 
 const REDIS = ['redis:6379']
 

@@ -10,7 +10,7 @@ import type {
   Answered,
   Cell,
   ClientRequest,
-  Said,
+  FrontendMessage,
 } from '../../sim/services/sql/text/requests.ts'
 
 /** The SQLSTATE of an error, the rows of the last statement as `a,1 b,2`, or else its tag. */
@@ -24,7 +24,10 @@ const short = ({ answers, summary }: Answered): string => {
     .join(' ')
 }
 
-const messagesFor = (text: string, parameters: readonly Cell[] | undefined): readonly Said[] =>
+const messagesFor = (
+  text: string,
+  parameters: readonly Cell[] | undefined,
+): readonly FrontendMessage[] =>
   parameters === undefined
     ? [{ type: 'query', sql: text }]
     : [

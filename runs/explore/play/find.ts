@@ -8,7 +8,7 @@ import { algorithmNamed } from '../../plan/resolve.ts'
 import { checkersOf, decides } from '../../run/outcome.ts'
 import { runCampaign } from '../campaign.ts'
 import type { PlanSource } from '../campaign.ts'
-import { smallestOf } from '../smallest.ts'
+import { shrinkViolation } from '../smallest.ts'
 import type { CampaignSum } from '../sum.ts'
 
 /** How far a search is. */
@@ -70,7 +70,7 @@ const smallestPlan = (
   tried: (tries: number) => void,
 ): Pick<Found, 'counterexample' | 'error'> => {
   let tries = 0
-  const smallest = smallestOf(algorithm, violation, () => {
+  const smallest = shrinkViolation(algorithm, violation, () => {
     if (tries++ % STEP_TRIES === 0) tried(tries)
   })
   if ('unrepeatable' in smallest) return { error: smallest.unrepeatable }

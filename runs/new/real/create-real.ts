@@ -9,8 +9,12 @@ import { isPathReference } from '../../plan/reference.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { fileHint, refuseMissing } from '../../load/load-locks.ts'
 import { nameOfIndex } from '../../load/index-name.ts'
-import { explainingStores, mayUseSimulatedStore, withStoreAdvice } from '../../load/store-error.ts'
-import { hasStoreAdvice } from '../../node/other-stores.ts'
+import {
+  explainingBackends,
+  mayUseSimulatedBackend,
+  withBackendAdvice,
+} from '../../load/backend-error.ts'
+import { hasStoreAdvice } from '../../node/other-backends.ts'
 import { packageNameOf } from '../../node/loader/package-file.ts'
 import { exportsOf } from '../../real/module.ts'
 import { resolveImport } from '../../node/loader/resolve-import.ts'
@@ -26,7 +30,7 @@ import { connectionsOf, postgresCodeOf } from './postgres-lock.ts'
 import type { PostgresCode } from './postgres-lock.ts'
 import { knownPostgresPackage } from './postgres-packages.ts'
 import { knownQueue } from './queues.ts'
-import { refuseLocks, refuseStoreClient } from './refuse.ts'
+import { refuseLocks, refuseBackendClient } from './refuse.ts'
 import { factoryOf, findLock } from './find-lock.ts'
 import type { FoundLock, Source } from './find-lock.ts'
 import { inLanguage, stringLiteral } from './text.ts'
@@ -85,7 +89,7 @@ const fileTarget = async ({ what, folder, javascript }: RealLockRequest): Promis
 }
 
 const packageTarget = ({ what, folder = '.', javascript }: RealLockRequest): Target => {
-  refuseStoreClient(what)
+  refuseBackendClient(what)
   let file: string
   try {
     file = resolveImport(what, join(resolve(folder), 'index.js'), true)
@@ -237,14 +241,14 @@ const textsFor = (target: Target, path: string): readonly string[] => {
  */
 const writeFor = async (target: Target, path: string): Promise<TriedModule> => {
   const { what, file, typescript } = target
-  const texts = explainingStores(what, file, () => textsFor(target, path))
+  const texts = explainingBackends(what, file, () => textsFor(target, path))
   const tried = await writeBest(
     path,
     texts.map((text) => inLanguage(text, typescript)),
   )
-  if (tried.problem === undefined || mayUseSimulatedStore(file)) return tried
+  if (tried.problem === undefined || mayUseSimulatedBackend(file)) return tried
   const problem = tried.problem.replace(relativeReference(resolve(path)), what)
-  const message = withStoreAdvice(what, file, problem)
+  const message = withBackendAdvice(what, file, problem)
   if (!hasStoreAdvice(message)) return tried
   rmSync(path, { force: true })
   throw new InputError(message)

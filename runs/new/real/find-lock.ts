@@ -2,7 +2,7 @@
 
 import { isWork, OPTIONS } from './arguments.ts'
 import { functionParameters, returnedFieldsOf } from './function-signature.ts'
-import type { Parameter, Written } from './function-signature.ts'
+import type { Parameter, AnyFunction } from './function-signature.ts'
 import { constructorParametersOf, usedParametersOf } from './parameter-use.ts'
 
 /** A method or a function. */
@@ -38,9 +38,9 @@ export interface FoundLock extends Source {
 }
 
 /** Methods by name, as a value or as source text. */
-type Methods = ReadonlyMap<string, Written | string>
+type Methods = ReadonlyMap<string, AnyFunction | string>
 
-type Class = Written & { readonly prototype: object }
+type Class = AnyFunction & { readonly prototype: object }
 
 type Exports = Readonly<Record<string, unknown>>
 
@@ -69,14 +69,15 @@ const STAND_IN = /fake|mock|noop|memory/i
 const FACTORY = /^(?:create|make|new|build|get)_?\w*lock|^default$/i
 
 const methodsOf = (value: object): Methods => {
-  const methods = new Map<string, Written>()
+  const methods = new Map<string, AnyFunction>()
   for (
     let at: object | null = value;
     at !== null && Object.getPrototypeOf(at) !== null;
     at = Object.getPrototypeOf(at) as object | null
   ) {
     for (const [name, { value: method }] of Object.entries(Object.getOwnPropertyDescriptors(at))) {
-      if (typeof method === 'function' && !methods.has(name)) methods.set(name, method as Written)
+      if (typeof method === 'function' && !methods.has(name))
+        methods.set(name, method as AnyFunction)
     }
   }
   return methods
@@ -193,7 +194,7 @@ const entriesOf = (exports: Exports): readonly (readonly [string, unknown])[] =>
 const functionsOf = (exports: Exports): Methods =>
   new Map(
     entriesOf(exports).flatMap(([name, value]) =>
-      typeof value === 'function' && !isClass(value) ? [[name, value as Written] as const] : [],
+      typeof value === 'function' && !isClass(value) ? [[name, value as AnyFunction] as const] : [],
     ),
   )
 

@@ -52,7 +52,7 @@ export const parametersFrom = (source: string, from: number): readonly Parameter
 const RETURNED = /(?:\breturn|=>\s*\(|[?:&|=]|\bresolve\(|\(null,)\s*\{/g
 
 /** The fields of the objects that a function returns, as far as its source shows them. */
-export const returnedFieldsOf = (method: Written | string): ReadonlySet<string> => {
+export const returnedFieldsOf = (method: AnyFunction | string): ReadonlySet<string> => {
   const source = String(method)
   const parts = [...source.matchAll(RETURNED)].flatMap(({ 0: found, index }) =>
     listAt(source, index + found.length - 1),
@@ -61,10 +61,10 @@ export const returnedFieldsOf = (method: Written | string): ReadonlySet<string> 
 }
 
 /** A function or a class. */
-export type Written = (...given: readonly never[]) => unknown
+export type AnyFunction = (...given: readonly never[]) => unknown
 
 /** The parameters of a function or method, given as a value or as source text. */
-export const functionParameters = (method: Written | string): readonly Parameter[] => {
+export const functionParameters = (method: AnyFunction | string): readonly Parameter[] => {
   const source = String(method)
   const [, single] = /^(?:async\s+)?([\w$]+)\s*=>/.exec(source) ?? []
   return single === undefined

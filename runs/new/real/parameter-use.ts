@@ -2,7 +2,7 @@
 
 import { OPTIONS } from './arguments.ts'
 import { functionParameters, listAt, parametersFrom } from './function-signature.ts'
-import type { Parameter, Written } from './function-signature.ts'
+import type { Parameter, AnyFunction } from './function-signature.ts'
 
 /** The clear names of a client. An optional field such as `minConnections` or `closeClient` is something else. */
 const CLIENT_FIELD = /^(?:(?:io)?redis|(?:redis_?)?(?:clients?|conn|connection|instances?))$/i
@@ -82,14 +82,14 @@ const withUse = (
 }
 
 /** The parameters of a function or method, given as a value or as source text. */
-export const usedParametersOf = (method: Written | string): readonly Parameter[] =>
+export const usedParametersOf = (method: AnyFunction | string): readonly Parameter[] =>
   functionParameters(method).map((parameter) => withUse(parameter, String(method)))
 
 /** The parameters of the constructor of a class, which may be inherited. */
-export const constructorParametersOf = (constructed: Written): readonly Parameter[] => {
+export const constructorParametersOf = (constructed: AnyFunction): readonly Parameter[] => {
   const source = String(constructed)
   if (!source.startsWith('class')) return usedParametersOf(constructed)
-  const parent = Object.getPrototypeOf(constructed) as Written
+  const parent = Object.getPrototypeOf(constructed) as AnyFunction
   const inherited = String(parent).startsWith('class') ? constructorParametersOf(parent) : []
   const listOf = (call: RegExp): number | undefined => {
     const found = call.exec(source)

@@ -3,7 +3,7 @@
 import { dirname } from 'node:path'
 import { readCode } from '../../files/read-text.ts'
 import { importsOf } from '../../load/imports.ts'
-import { storeOfPackage } from '../../node/other-stores.ts'
+import { backendOfPackage } from '../../node/other-backends.ts'
 import { packageOf } from '../../node/loader/resolve-import.ts'
 import { every, OPTIONS, takesName } from './arguments.ts'
 import type { FoundLock } from './find-lock.ts'
@@ -36,7 +36,7 @@ export const postgresCodeOf = (file: string): PostgresCode | undefined => {
   const { files, packages } = importsOf(file)
   const source = files.map((each) => readCode(each)).join('\n')
   const hasPg = packages.includes('pg')
-  if (!hasPg && packages.some((name) => storeOfPackage(name) !== undefined)) return undefined
+  if (!hasPg && packages.some((name) => backendOfPackage(name) !== undefined)) return undefined
   if (!ADVISORY.test(source) && (REDIS.test(source) || !(hasPg || SQL.test(source))))
     return undefined
   return { source, tables: tablesOf(source, packageOf(dirname(file)).folder) }

@@ -5,35 +5,35 @@ import { commandLine } from '../../plan/repeat.ts'
 import { kindOfModule } from '../../load/module-kind.ts'
 import { importsLocksim, isRealCode } from '../../load/real-code.ts'
 import { exportsOf } from '../../real/module.ts'
-import { storeAdvice, storeOfPackage } from '../../node/other-stores.ts'
+import { backendAdvice, backendOfPackage } from '../../node/other-backends.ts'
 import { packageNameOf } from '../../node/loader/package-file.ts'
 import { clientsWanted } from './arguments.ts'
 import { functionParameters } from './function-signature.ts'
-import type { Written } from './function-signature.ts'
+import type { AnyFunction } from './function-signature.ts'
 
 const LOST = /^_?(?:on)?_?lost$/i
 
 /** Whether `acquire` takes the arguments that locksim passes, a name and a callback for a lost lock, and `release` takes one value. */
 const isAdapter = ({ acquire, release }: Readonly<Record<string, unknown>>): boolean => {
   if (typeof acquire !== 'function' || typeof release !== 'function') return false
-  const parameters = functionParameters(acquire as Written)
+  const parameters = functionParameters(acquire as AnyFunction)
   return (
     clientsWanted(parameters) === 'none' &&
     parameters.slice(1).every(({ name }) => LOST.test(name)) &&
-    functionParameters(release as Written).length <= 1
+    functionParameters(release as AnyFunction).length <= 1
   )
 }
 
-/** @throws InputError for the client of another store than Redis, which is no lock or is not simulated, whether it is installed or not */
-export const refuseStoreClient = (what: string): void => {
+/** @throws InputError for the client of another backend than Redis, which is no lock or is not simulated, whether it is installed or not */
+export const refuseBackendClient = (what: string): void => {
   if (what === 'pg') {
     throw new InputError(
       `pg is a client of PostgreSQL, not a lock; name the file that takes the lock: ${commandLine(['new', '--real', './my-lock.ts'])}`,
     )
   }
-  const store = storeOfPackage(packageNameOf(what))
-  if (store !== undefined)
-    throw new InputError(`${what}: nothing was written. ${storeAdvice(store)}`)
+  const backend = backendOfPackage(packageNameOf(what))
+  if (backend !== undefined)
+    throw new InputError(`${what}: nothing was written. ${backendAdvice(backend)}`)
 }
 
 /** @throws InputError for a file that locksim can run directly */

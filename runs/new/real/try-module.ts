@@ -11,7 +11,7 @@ import { InputError } from '../../plan/errors.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { run } from '../../run/run-plan.ts'
 import { theRealm } from '../../node/realm.ts'
-import { loadWarily } from '../../threads/load-warily.ts'
+import { loadUntrusted } from '../../threads/load-untrusted.ts'
 import { UNKNOWN_OPTIONS } from './arguments.ts'
 
 export interface TriedModule {
@@ -57,7 +57,7 @@ export const writeModule = (path: string, text: string): void => {
 const tried = async (path: string): Promise<TriedModule & { readonly runs: boolean }> => {
   try {
     const reference = relativeReference(resolve(path))
-    const [lock] = await loadWarily([reference], { typed: [reference] })
+    const [lock] = await loadUntrusted([reference], { typed: [reference] })
     const problem = problemWith(lock as AnyAlgorithm)
     return { lock: problem === undefined ? lock : undefined, problem, runs: true }
   } catch (error) {
@@ -66,7 +66,7 @@ const tried = async (path: string): Promise<TriedModule & { readonly runs: boole
   }
 }
 
-/** The message of `loadWarily` for a module that it stopped. Another text would take as long again. */
+/** The message of `loadUntrusted` for a module that it stopped. Another text would take as long again. */
 const NEVER_ENDS = /\bloop\b[^?]*\?$/
 
 /** Messages about the clients and the creation of the lock. What is done with the result of `acquire` does not change them. */

@@ -7,7 +7,7 @@ export type Callback = (error: unknown, value?: unknown) => void
 
 /** Runs a function soon, and passes its result or error to the callback. */
 const answerSoon = (work: () => unknown, done: Callback): void =>
-  void outside.soon(() => {
+  void outside.setImmediate(() => {
     let value: unknown
     try {
       value = work()

@@ -1,6 +1,6 @@
 /** Sends the requests of the global `fetch`. */
 
-import type { Heard, HttpResponse } from '../outside.ts'
+import type { SocketEvent, HttpResponse } from '../outside.ts'
 import { host, outside } from './environment.ts'
 import { coded, connectionError, systemError } from './node-errors.ts'
 
@@ -71,21 +71,21 @@ const dispatch = (options: Options, handler: Handler): boolean => {
     cancel()
     handler.onError(reason ?? new Error('aborted'))
   })
-  const hear = (heard: Heard): void => {
-    if (heard.kind === 'connect') {
+  const onEvent = (event: SocketEvent): void => {
+    if (event.kind === 'connect') {
       isOpen = true
       return
     }
     isOver = true
     cancel()
-    if (heard.kind === 'response') answer(handler, heard.response)
-    else if (heard.kind !== 'error') handler.onError(closedEarly())
-    else if (isOpen) handler.onError(systemError('read', heard.code))
-    else handler.onError(connectionError(heard.code, url.hostname, port))
+    if (event.kind === 'response') answer(handler, event.response)
+    else if (event.kind !== 'error') handler.onError(closedEarly())
+    else if (isOpen) handler.onError(systemError('read', event.code))
+    else handler.onError(connectionError(event.code, url.hostname, port))
   }
   const send = (bytes: Buffer): void => {
     if (isOver) return
-    const pipe = outside.connect('services', url.hostname, port, hear)
+    const pipe = outside.connect('services', url.hostname, port, onEvent)
     cancel = pipe.close
     pipe.request?.({ method, host: url.hostname, path, headers, body: bytes })
   }

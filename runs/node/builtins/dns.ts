@@ -32,14 +32,14 @@ const lookup = (name: string, ...rest: readonly unknown[]): void => {
   const answer = (): void =>
     'address' in result ? done(null, result.address, result.family) : done(null, result)
   // Node looks up names in another thread, and addresses not at all.
-  if (isIP(name) === 0) outside.soon(answer)
-  else outside.tick(answer)
+  if (isIP(name) === 0) outside.setImmediate(answer)
+  else outside.nextTick(answer)
 }
 
 const promised = (name: string, options?: Options): Promise<unknown> =>
   new Promise((resolve) => {
     const result = resultOf(name, options)
-    if (isIP(name) === 0) outside.soon(() => resolve(result))
+    if (isIP(name) === 0) outside.setImmediate(() => resolve(result))
     else resolve(result)
   })
 Object.assign(lookup, { [PROMISIFIED]: promised })

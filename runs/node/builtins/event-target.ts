@@ -14,7 +14,7 @@ import { checkSignal, checkUint32, coded } from './node-errors.ts'
 import { timers } from './timers.ts'
 
 setErrorHandler((error) =>
-  outside.tick(() => {
+  outside.nextTick(() => {
     throw error
   }),
 )

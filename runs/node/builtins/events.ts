@@ -59,7 +59,7 @@ const capture = (
   const { then } = result as PromiseLike<unknown>
   if (typeof then !== 'function') return
   then.call(result as PromiseLike<unknown>, undefined, (error: unknown) =>
-    outside.tick(() => {
+    outside.nextTick(() => {
       const own = emitter[captureRejectionSymbol]
       if (typeof own === 'function') {
         own.call(emitter, error, name, ...given)

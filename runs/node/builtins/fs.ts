@@ -144,7 +144,7 @@ export const fs = partialModule('fs', {
     mkdirSync,
     ...printing(REFUSAL),
     exists: (path: unknown, done: (isThere: unknown) => void) =>
-      outside.soon(() => done(sync['existsSync']?.(path))),
+      outside.setImmediate(() => done(sync['existsSync']?.(path))),
     promises: fsPromises,
   },
   refusal: REFUSAL,

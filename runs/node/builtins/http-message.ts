@@ -55,7 +55,7 @@ export abstract class OutgoingMessage extends Stream {
     }
     this.flushHeaders()
     this.chunks.push(bytes)
-    if (done !== undefined) outside.tick(done)
+    if (done !== undefined) outside.nextTick(done)
     return true
   }
 
@@ -83,7 +83,7 @@ export abstract class OutgoingMessage extends Stream {
     const error = this.finished
       ? coded(new Error('write after end'), 'ERR_STREAM_WRITE_AFTER_END')
       : coded(new Error('Cannot call write after a stream was destroyed'), 'ERR_STREAM_DESTROYED')
-    outside.tick(() => {
+    outside.nextTick(() => {
       done?.(error)
       if (!this.destroyed) this.emit('error', error)
     })

@@ -128,7 +128,7 @@ export class ClientRequest extends OutgoingMessage implements PooledRequest {
   /** Takes the socket, or the reason why there is none. */
   onSocket(socket: PooledSocket | undefined, error?: Error): void {
     this.inOwnContext(() =>
-      outside.tick(() => {
+      outside.nextTick(() => {
         if (this.destroyed || error !== undefined) this.decline(socket, error)
         else this.use(socket instanceof Socket ? socket : refuseConnection())
       }),
@@ -170,7 +170,7 @@ export class ClientRequest extends OutgoingMessage implements PooledRequest {
     this.content = undefined
     this.inOwnContext(() => socket.sendRequest({ method, host, path, ...content }))
     const finish = (): void =>
-      outside.tick(() => {
+      outside.nextTick(() => {
         this.writableFinished = true
         this.emit('finish')
       })
@@ -200,7 +200,7 @@ export class ClientRequest extends OutgoingMessage implements PooledRequest {
     this.stopListening()
     this.destroyed = true
     response.socket = null
-    outside.tick(() => {
+    outside.nextTick(() => {
       this.close()
       socket.emit('free')
     })
@@ -254,7 +254,7 @@ export class ClientRequest extends OutgoingMessage implements PooledRequest {
   abort(): void {
     if (this.aborted) return
     this.aborted = true
-    outside.tick(() => this.emit('abort'))
+    outside.nextTick(() => this.emit('abort'))
     this.destroy()
   }
 

@@ -61,6 +61,6 @@ export class IncomingMessage extends Readable {
       this.socket?.destroy(error ?? undefined)
     }
     // Unlike other streams, it emits an error only if there is a listener.
-    outside.tick(() => done(this.listenerCount('error') === 0 ? null : error))
+    outside.nextTick(() => done(this.listenerCount('error') === 0 ? null : error))
   }
 }

@@ -18,7 +18,8 @@ type Listener = (value: unknown) => void
 type Transfer = readonly unknown[] | { readonly transfer?: readonly unknown[] }
 
 /** Runs a task in the next round of the event loop, after the immediates of this one. */
-const nextRound = (task: () => void): void => void outside.soon(() => outside.soon(task))
+const nextRound = (task: () => void): void =>
+  void outside.setImmediate(() => outside.setImmediate(task))
 
 /** The other port of each open port. */
 const peers = new WeakMap<MessagePort, MessagePort>()

@@ -2,7 +2,7 @@
 
 import { Duplex } from 'node:stream'
 import type { DuplexOptions } from 'node:stream'
-import type { Heard, HttpRequest, Pipe } from '../outside.ts'
+import type { SocketEvent, HttpRequest, Pipe } from '../outside.ts'
 import { eachOwn, host, outside } from './environment.ts'
 import { addressOfHost, endpointOf, familyOf, functionIn, LOOPBACK } from './endpoint.ts'
 import type { Endpoint } from './endpoint.ts'
@@ -112,9 +112,9 @@ export class Socket extends Duplex {
     this.remoteAddress = this.remotePort = this.remoteFamily = undefined
     this.touch()
     const { host, port } = (this.remote = remoteOf(endpoint))
-    const peer = ofServices().has(nameOf(this.remote)) ? 'services' : 'store'
-    this.pipeline = outside.connect(peer, host, port, (heard) => this.receiver.hear(heard))
-    if (!endpoint.path && isIP(host) === 0) outside.soon(() => this.receiver.lookedUp())
+    const peer = ofServices().has(nameOf(this.remote)) ? 'services' : 'backend'
+    this.pipeline = outside.connect(peer, host, port, (event) => this.receiver.onEvent(event))
+    if (!endpoint.path && isIP(host) === 0) outside.setImmediate(() => this.receiver.lookedUp())
     return this
   }
 
@@ -151,19 +151,19 @@ export class Socket extends Duplex {
     if (!this.isPaused()) this.read(0)
   }
 
-  private hear(heard: Heard): void {
+  private onEvent(event: SocketEvent): void {
     if (this.destroyed) return
     this.touch()
-    switch (heard.kind) {
+    switch (event.kind) {
       case 'connect':
         this.announce()
         return
       case 'data':
-        this.bytesRead += heard.bytes.length
-        this.handOut(heard.bytes)
+        this.bytesRead += event.bytes.length
+        this.handOut(event.bytes)
         return
       case 'response':
-        this.emit(RESPONSE, heard.response)
+        this.emit(RESPONSE, event.response)
         return
       case 'end':
         if (this.peerState === 'open') this.peerState = 'ended'
@@ -171,7 +171,7 @@ export class Socket extends Duplex {
         this.read(0)
         return
       case 'error':
-        this.fail(heard.code)
+        this.fail(event.code)
     }
   }
 
@@ -272,7 +272,7 @@ export class Socket extends Duplex {
         return Reflect.apply(Duplex.prototype.write, this, [chunk, ...rest]) as boolean
       const error = coded(new Error('This socket has been ended by the other party'), 'EPIPE')
       const done = rest.at(-1)
-      if (typeof done === 'function') outside.tick(() => (done as Done)(error))
+      if (typeof done === 'function') outside.nextTick(() => (done as Done)(error))
       this.destroy(error)
       return false
     }) as typeof this.write
@@ -284,7 +284,7 @@ export class Socket extends Duplex {
       this.once(event, () => this._final(done))
       return
     }
-    outside.soon(() => {
+    outside.setImmediate(() => {
       this.pipeline?.end()
       done()
     })
@@ -299,8 +299,8 @@ export class Socket extends Duplex {
     this.pipeline = undefined
     done(error)
     const close = (): void => void this.emit('close', isOpen && error !== null)
-    if (isOpen) outside.soon(close)
-    else outside.tick(close)
+    if (isOpen) outside.setImmediate(close)
+    else outside.nextTick(close)
   }
 
   destroySoon(): void {

@@ -8,7 +8,7 @@ const isDeprecation = ({ name }: Error): boolean => name === 'DeprecationWarning
 
 /** Emits a warning in the next tick. */
 export const announce = (warning: Error): void =>
-  outside.tick(() => {
+  outside.nextTick(() => {
     if (isDeprecation(warning) && currentProcess().throwDeprecation) throw warning
     currentProcess().emit('warning', warning)
   })

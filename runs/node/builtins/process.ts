@@ -22,7 +22,7 @@ const outlet = (fd: number): object =>
     write(text: unknown, ...rest: readonly unknown[]): boolean {
       print(String(text))
       const done = rest.at(-1)
-      if (typeof done === 'function') outside.tick(done as () => void)
+      if (typeof done === 'function') outside.nextTick(done as () => void)
       return true
     },
     end: () => undefined,
@@ -52,7 +52,7 @@ const common = Object.setPrototypeOf(
     stderr: outlet(2),
     nextTick(task: (...given: readonly unknown[]) => void, ...given: readonly unknown[]) {
       checkFunction('callback', task)
-      outside.tick(given.length === 0 ? task : () => task(...given))
+      outside.nextTick(given.length === 0 ? task : () => task(...given))
     },
     hrtime,
     uptime: () => outside.monotonicMs() / 1_000,

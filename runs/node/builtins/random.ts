@@ -15,7 +15,7 @@ const fill = <Bytes extends ArrayBufferView>(bytes: Bytes): Bytes => {
 
 const answered = <Value>(value: Value, done: Done | undefined): Value | undefined => {
   if (done === undefined) return value
-  outside.tick(() => done(null, value))
+  outside.nextTick(() => done(null, value))
   return undefined
 }
 

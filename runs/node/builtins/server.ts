@@ -47,7 +47,7 @@ class Server extends EventEmitter {
     const done = functionIn(given)
     if (done !== undefined) this.once('listening', done)
     this.at = addressOf(endpointOf(given))
-    outside.tick(() => this.listening && this.emit('listening'))
+    outside.nextTick(() => this.listening && this.emit('listening'))
     return this
   }
 
@@ -65,12 +65,12 @@ class Server extends EventEmitter {
           : done(coded(new Error('Server is not running.'), 'ERR_SERVER_NOT_RUNNING')),
       )
     }
-    outside.tick(() => this.emit('close'))
+    outside.nextTick(() => this.emit('close'))
     return this
   }
 
   getConnections(done: (error: null, count: number) => void): this {
-    outside.tick(() => done(null, 0))
+    outside.nextTick(() => done(null, 0))
     return this
   }
 

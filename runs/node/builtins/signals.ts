@@ -54,7 +54,7 @@ export const kill = (pid: number, signal: string | number = 'SIGTERM'): true => 
   if (signal === 0) return true
   const name = Object.keys(NUMBERS).find((one) => one === signal || NUMBERS[one] === signal)
   if (name === undefined) return host.refuse(`process.kill() with ${signal}`, UNKNOWN)
-  if (hasHandler(name)) outside.soon(() => callHandlers(name))
+  if (hasHandler(name)) outside.setImmediate(() => callHandlers(name))
   else takeDefaultAction(name)
   return true
 }

@@ -73,7 +73,7 @@ const lowerLimit = (): void => {
 const raiseLimit = (): void => {
   if (Error.stackTraceLimit !== 0) return
   Error.stackTraceLimit = RAISED
-  outside.tick(lowerLimit)
+  outside.nextTick(lowerLimit)
 }
 
 /** Replaces the property `Error.prepareStackTrace`, with which a program sets its own format. */

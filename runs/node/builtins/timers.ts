@@ -89,7 +89,7 @@ class Timeout extends Scheduled {
   refresh(): this {
     if (this.task === undefined) return this
     this.cancel?.()
-    this.cancel = outside.later(this.ms, () => this.fire())
+    this.cancel = outside.setTimeout(this.ms, () => this.fire())
     this._destroyed = false
     return this
   }
@@ -113,7 +113,7 @@ class Immediate extends Scheduled {
   constructor(task: Task, given: readonly unknown[]) {
     super()
     checkFunction('callback', task)
-    this.cancel = outside.soon(() => {
+    this.cancel = outside.setImmediate(() => {
       this._destroyed = true
       Reflect.apply(task, this, given)
     })

@@ -27,7 +27,7 @@ export class TLSSocket extends Socket {
 
   constructor(socket?: Socket, { allowHalfOpen, signal, servername }: Options = {}) {
     super({ allowHalfOpen: (socket?.allowHalfOpen ?? allowHalfOpen) === true, signal })
-    const shakeHands = (): void => void outside.soon(() => this.secured(servername))
+    const shakeHands = (): void => void outside.setImmediate(() => this.secured(servername))
     if (socket instanceof Socket) this.takeOver(socket)
     if (this.pending) this.once('connect', shakeHands)
     else shakeHands()

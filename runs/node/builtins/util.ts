@@ -42,8 +42,8 @@ const callbackify = (call: (...given: readonly unknown[]) => Promise<unknown>): 
     const done = given.at(-1) as Callback
     checkFunction('last argument', done)
     call.apply(this, given.slice(0, -1)).then(
-      (value) => outside.tick(() => done(null, value)),
-      (error: unknown) => outside.tick(() => done(reasonOf(error))),
+      (value) => outside.nextTick(() => done(null, value)),
+      (error: unknown) => outside.nextTick(() => done(reasonOf(error))),
     )
   }
 }

@@ -64,7 +64,7 @@ export class ZlibStream extends Transform {
     const { engine } = this
     const isLast = this.writableEnded && this.writableLength === chunk.length
     const flush = isLast ? engine._finishFlushFlag : (chunk[FLUSH] ?? engine._defaultFlushFlag)
-    outside.soon(() => {
+    outside.setImmediate(() => {
       if (this.destroyed || this.isComplete || this.pass(chunk, flush)) done()
     })
   }
@@ -102,7 +102,7 @@ export class ZlibStream extends Transform {
     const kind = typeof first === 'number' ? first : this.engine._defaultFullFlushFlag
     if (!this.writableEnded) this.write(Object.assign(Buffer.alloc(0), { [FLUSH]: kind }), done)
     else if (done === undefined) return
-    else if (this.writableFinished) outside.tick(done)
+    else if (this.writableFinished) outside.nextTick(done)
     else this.once('end', done)
   }
 

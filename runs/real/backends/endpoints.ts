@@ -1,13 +1,17 @@
-/** Decides to which store and server a connection of real code leads. */
+/** Decides to which backend and server a connection of real code leads. */
 
 import type { Machine } from '#sim'
-import type { Destination } from '../../node/life.ts'
-import { isPostgresEndpoint, isPostgresGreeting, postgresStore } from './postgres/postgres-store.ts'
-import type { Endpoints, RealStore, StoreService } from './real-store.ts'
-import { redisStore } from './redis/redis-store.ts'
+import type { Destination } from '../../node/node-process.ts'
+import {
+  isPostgresEndpoint,
+  isPostgresGreeting,
+  postgresStore,
+} from './postgres/postgres-places.ts'
+import type { Endpoints, Backend, BackendService } from './backend.ts'
+import { redisStore } from './redis/redis-places.ts'
 
-/** The stores that real code can use. */
-export const REAL_STORES: Readonly<Record<StoreService, RealStore>> = {
+/** The backends that real code can use. */
+export const REAL_STORES: Readonly<Record<BackendService, Backend>> = {
   redis: redisStore,
   sql: postgresStore,
 }
@@ -15,7 +19,7 @@ export const REAL_STORES: Readonly<Record<StoreService, RealStore>> = {
 /** Finds the server for a host and port; undefined if there is none. */
 export type ServerFinder = (machine: Machine, host: string, port: number) => Destination | undefined
 
-const serviceAt = ({ sql }: Endpoints, endpoint: string): StoreService =>
+const serviceAt = ({ sql }: Endpoints, endpoint: string): BackendService =>
   sql.includes(endpoint) || isPostgresEndpoint(endpoint) ? 'sql' : 'redis'
 
 const finderWith =
@@ -34,7 +38,7 @@ export const finderOf = (endpoints: Endpoints): ServerFinder => finderWith(endpo
 
 /** Collects the endpoints to which code connects in one run. */
 export class EndpointSearch {
-  readonly endpoints: Record<StoreService, string[]>
+  readonly endpoints: Record<BackendService, string[]>
   /** Whether the run has to be repeated: it lacks a database, or has taken one for Redis. */
   isOutdated = false
 

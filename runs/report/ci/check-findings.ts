@@ -11,7 +11,7 @@ import { repeatCommand } from '../text/check-text.ts'
 import type { Stories } from '../text/check-text.ts'
 import { signOfViolated } from '../verdict-signs.ts'
 import { eventLines } from './finding.ts'
-import type { Finding } from './finding.ts'
+import type { PlacedFinding } from './finding.ts'
 import { guiltyLine, moduleStart } from './place.ts'
 import type { Place } from './place.ts'
 import { inRepository } from './repository-path.ts'
@@ -78,7 +78,7 @@ const WORDS: Readonly<Record<CheckDifference['kind'], string>> = {
 }
 
 /** A difference as a finding. */
-export interface CheckFinding extends Finding {
+export interface CheckFinding extends PlacedFinding {
   readonly lock: LockCheck
   readonly difference: CheckDifference
 }

@@ -9,7 +9,7 @@ import { signed } from '../verdict-signs.ts'
 import type { Place } from './place.ts'
 
 /** A violated guarantee, or another reason why a check fails. */
-export interface Finding {
+export interface PlacedFinding {
   readonly place: Place
   /** The guarantee with its result, e.g. `ownership violated`. */
   readonly about: string
@@ -31,7 +31,7 @@ export const eventLines = (story: Story, guarantee: string): readonly string[] =
 }
 
 /** Findings by their place, in the order of the first ones. */
-export const byPlace = <One extends Finding>(
+export const byPlace = <One extends PlacedFinding>(
   findings: readonly One[],
 ): readonly (readonly [One, ...One[]])[] => {
   const groups = new Map<string, [One, ...One[]]>()
@@ -45,7 +45,7 @@ export const byPlace = <One extends Finding>(
 }
 
 /** The text for findings at the same line: the first in full, and a line for each of the others. */
-export const textOf = ([first, ...others]: readonly [Finding, ...Finding[]]): string =>
+export const textOf = ([first, ...others]: readonly [PlacedFinding, ...PlacedFinding[]]): string =>
   [
     first.sentence,
     '',

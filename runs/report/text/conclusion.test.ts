@@ -8,7 +8,7 @@ import type { ExitCode } from '../../run/outcome.ts'
 import type { LockCheck } from '../../check/check-lock.ts'
 import { checkLine } from './check-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
-import type { Concluded } from './conclusion.ts'
+import type { ConclusionInput } from './conclusion.ts'
 import { plainPaint, plainStyle } from './style.ts'
 import { proofs, verdictTable } from './verdict-lines.ts'
 
@@ -67,7 +67,7 @@ describe('a conclusion', () => {
   })
 
   it('says whether it is about one run or many, and about which guarantee', () => {
-    const text = (exitCode: ExitCode, fields: Partial<Concluded> = {}): string => {
+    const text = (exitCode: ExitCode, fields: Partial<ConclusionInput> = {}): string => {
       const outcome = { exitCode, broken: [], undocumented: [], whyInconclusive: ['a doubt'] }
       return conclusionText({ name: 'my-lock', outcome, ...fields })
     }

@@ -8,7 +8,7 @@ import { pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
 /** The input for a conclusion. */
-export interface Concluded {
+export interface ConclusionInput {
   readonly name: string
   readonly outcome: WeighedVerdicts & { readonly exitCode: ExitCode }
   /** Whether it is about many runs. */
@@ -17,13 +17,13 @@ export interface Concluded {
   readonly guarantee?: string | undefined
 }
 
-const undocumentedText = ({ name, outcome: { undocumented } }: Concluded): string => {
+const undocumentedText = ({ name, outcome: { undocumented } }: ConclusionInput): string => {
   const guarantees = listOf(undocumented.map(({ guarantee }) => guarantee))
   return `${guarantees} ${undocumented.length === 1 ? 'was' : 'were'} violated, which ${name} does not document`
 }
 
 /** The conclusion in words. */
-export const conclusionText = (input: Concluded): string => {
+export const conclusionText = (input: ConclusionInput): string => {
   const { name, outcome, many = false, guarantee } = input
   const { exitCode, broken, undocumented, whyInconclusive } = outcome
   const runs = many ? 'these runs' : 'this run'
@@ -46,5 +46,5 @@ export const conclusionText = (input: Concluded): string => {
 }
 
 /** The conclusion with its sign. */
-export const conclusion = (input: Concluded, style: Style): string =>
+export const conclusion = (input: ConclusionInput, style: Style): string =>
   pageOf(statement(signOfOutcome(input.outcome), conclusionText(input), style))

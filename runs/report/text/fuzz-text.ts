@@ -25,7 +25,7 @@ import {
 import type { Sign } from '../verdict-signs.ts'
 import { answerText, fixLines, isAnswered } from './answer-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
-import type { Concluded } from './conclusion.ts'
+import type { ConclusionInput } from './conclusion.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, listed, pageOf } from './style.ts'
@@ -244,7 +244,7 @@ const failureTexts = (input: FuzzReportInput, style: Style): string[] =>
   ])
 
 /** The input for the conclusion of a campaign. */
-export const concluded = (result: FuzzResult): Concluded => {
+export const concluded = (result: FuzzResult): ConclusionInput => {
   const { algorithm, guarantee } = result
   return { name: algorithm.name, outcome: fuzzOutcome(result), many: true, guarantee }
 }

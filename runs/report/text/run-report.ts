@@ -97,13 +97,13 @@ const END_TEXT = {
 const measured = (input: RunReportInput, style: Style): string => {
   const { setup, measures, endedAtMs, why, hash } = input
   const { orphanMs, phantomMs } = measures
-  const spells = [
+  const intervals = [
     `phantom ${numeral(phantomMs)} ms (a client believed it had the lock, but the servers had not granted it)`,
     `orphan ${numeral(orphanMs)} ms (the lock was granted, but no client believed it had it)`,
   ]
   return pageOf(
     [
-      ...(setup.lock.kind === 'protocol' ? [] : spells),
+      ...(setup.lock.kind === 'protocol' ? [] : intervals),
       `the run ${END_TEXT[why]} at ${numeral(endedAtMs)} ms, hash ${hash}`,
     ].flatMap((line) => indented(0, line, style, style.paint.dim)),
   )

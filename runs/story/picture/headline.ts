@@ -7,7 +7,7 @@ import type { Plan } from '../../plan/plan.ts'
 import { weigh } from '../../run/outcome.ts'
 import type { Outcome } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
-import { explainViolation } from '../../shrink/cause.ts'
+import { causeAndHarmOf } from '../../shrink/cause.ts'
 import type { NearMiss } from '../near-miss.ts'
 import { capitalised } from '../wording.ts'
 import type { Operation } from './operations.ts'
@@ -62,7 +62,7 @@ export const pictureHeadline = (input: HeadlineInput): Headline => {
   const { plan, setup, landed, outcome, verdict, algorithm, nearMiss, refused } = input
   const cutOff = outcome.cutOff === undefined ? [] : [`this run was ${outcome.cutOff}`]
   if (verdict !== undefined) {
-    const { wrong, harm } = explainViolation({
+    const { wrong, harm } = causeAndHarmOf({
       plan,
       landed,
       verdict,

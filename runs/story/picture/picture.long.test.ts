@@ -8,7 +8,7 @@ import { drawPlan } from '../../draw/draw.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import type { PlanInput } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
-import { recordedRun } from '../rerun.ts'
+import { recordRun } from '../rerun.ts'
 import type { Picture } from './picture.ts'
 import type { Span } from './span.ts'
 
@@ -80,7 +80,7 @@ describe('the picture of a run', () => {
       for (let seed = 0; seed < SEEDS; seed++) {
         const plan = drawPlan(algorithm, seed)
         if ('skip' in plan) continue
-        const { events } = recordedRun(plan, algorithm)
+        const { events } = recordRun(plan, algorithm)
         const { picture } = pictured(algorithm, plan)
         const state = startState()
         events.forEach((event, index) => {

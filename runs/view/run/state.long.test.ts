@@ -5,14 +5,14 @@ import { pictureOf } from '../../core.ts'
 import type { Picture } from '../../core.ts'
 import { planFor } from '../../draw/request.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
-import { recordedRun } from '../../story/rerun.ts'
+import { recordRun } from '../../story/rerun.ts'
 import { choicesIn, hashOf } from './state.ts'
 
 const pictureWith = (clients: number, rounds: number): Picture => {
   const algorithm = algorithmNamed('redlock')
   const plan = planFor(algorithm, { scenario: 'gc-pause', clients, rounds })
   if ('skip' in plan) throw new Error(plan.skip)
-  const { result, events } = recordedRun(plan, algorithm)
+  const { result, events } = recordRun(plan, algorithm)
   return pictureOf({ ...result, events })
 }
 

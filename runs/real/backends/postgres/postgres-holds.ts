@@ -1,10 +1,10 @@
 /** Records what the database contains during each hold of a run without faults, and after its release. */
 
 import { isClient } from '../../../plan/lock-setup.ts'
-import { EPOCH_MS } from '../../../node/life.ts'
+import { EPOCH_MS } from '../../../node/node-process.ts'
 import type { RowValues, RowVersion } from './postgres-rows.ts'
-import type { Database } from './postgres-store.ts'
-import type { StoreWatch } from '../real-store.ts'
+import type { Database } from './postgres-places.ts'
+import type { BackendWatch } from '../backend.ts'
 
 /** The definition of a table. */
 export type TableShape = ReturnType<Database['tables']>[number]
@@ -64,7 +64,7 @@ const stateOf = (data: Database | undefined, nowMs: number): DatabaseState => {
 }
 
 /** A watch that fills `holds`. The clients must take turns. */
-export const watchHolds = (): StoreWatch & { readonly holds: readonly SeenHold[] } => {
+export const watchHolds = (): BackendWatch & { readonly holds: readonly SeenHold[] } => {
   const holds: SeenHold[] = []
   const seen = new WeakSet<RowVersion>()
   const written = new Map<string, number>()

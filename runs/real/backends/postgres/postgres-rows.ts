@@ -3,10 +3,10 @@
 import { inMs } from '#checkers'
 import type { Origin } from '#sim'
 import { isClient } from '../../../plan/lock-setup.ts'
-import { EPOCH_MS } from '../../../node/life.ts'
-import { databasePlace } from './postgres-store.ts'
-import type { Database } from './postgres-store.ts'
-import type { LockPlace } from '../real-store.ts'
+import { EPOCH_MS } from '../../../node/node-process.ts'
+import { databasePlace } from './postgres-places.ts'
+import type { Database } from './postgres-places.ts'
+import type { LockPlace } from '../backend.ts'
 
 /** A committed row. */
 export type RowVersion = NonNullable<ReturnType<Database['row']>>

@@ -1,14 +1,14 @@
 /** Finds what may be the lock in PostgreSQL, in runs without faults. */
 
-import { calmRun } from '../../calm-run.ts'
-import { EPOCH_MS } from '../../../node/life.ts'
+import { runCalm } from '../../calm-run.ts'
+import { EPOCH_MS } from '../../../node/node-process.ts'
 import type { Declared } from '../../module.ts'
 import type { RealLock } from '../../real-lock.ts'
 import { watchHolds } from './postgres-holds.ts'
 import type { DatabaseState, SeenHold, SeenRow } from './postgres-holds.ts'
 import { lockedRowPlace, rowPlace } from './postgres-rows.ts'
-import { advisoryPlace, tablePlace } from './postgres-store.ts'
-import type { CandidateWatch, LockPlace, PlaceCandidate } from '../real-store.ts'
+import { advisoryPlace, tablePlace } from './postgres-places.ts'
+import type { CandidateWatch, LockPlace, PlaceCandidate } from '../backend.ts'
 import { withLease } from './row-lease.ts'
 import { choiceOf, counterpartOf, readRow } from './row-reading.ts'
 import type { RowInHold } from './row-reading.ts'
@@ -95,7 +95,7 @@ const rowCandidates = (
 const furtherHolds = (lock: RealLock, { released, granted }: SeenHold): readonly SeenHold[] => {
   const watch = watchHolds()
   const startMs = [0, Math.ceil((released ?? granted).dateMs - EPOCH_MS) + BETWEEN_MS]
-  calmRun(lock, () => [watch], { startMs, seed: 1 })
+  runCalm(lock, () => [watch], { startMs, seed: 1 })
   return watch.holds.filter((hold) => hold.released !== undefined)
 }
 

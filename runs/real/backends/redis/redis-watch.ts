@@ -1,7 +1,7 @@
 /** Finds the keys of Redis that may be the lock, in a run without faults. */
 
-import type { CandidateWatch, Endpoints, FoundPlace, StoreViews } from '../real-store.ts'
-import { isDirectory, keyPlace, keysOn } from './redis-store.ts'
+import type { CandidateWatch, Endpoints, FoundPlace, BackendViews } from '../backend.ts'
+import { isDirectory, keyPlace, keysOn } from './redis-places.ts'
 
 /** When a key expires on a server, and its TTL when this was set. */
 interface Lease {
@@ -13,7 +13,7 @@ interface Lease {
 export const watchRedis = (field: string | undefined, isQueue: boolean): CandidateWatch => {
   /** By key and server. It has the servers that had the key at any time: a majority may grant a lock before the others have replied. */
   const made = new Map<string, Map<number, Lease>>()
-  let servers: StoreViews['redis'] = []
+  let servers: BackendViews['redis'] = []
   /** Keys that existed when `acquire` had returned, each with its last lease. */
   let held: readonly { readonly name: string; readonly leaseMs: number }[] = []
   let left: readonly string[] = []

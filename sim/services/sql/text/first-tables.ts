@@ -5,7 +5,7 @@ import type { ServerConfig } from '../../service.ts'
 import { newSession } from '../memory.ts'
 import type { Request, SqlState } from '../memory.ts'
 import type { SqlOptions } from '../options.ts'
-import { converse } from './converse.ts'
+import { handleMessages } from './handle-messages.ts'
 import type { Query } from './requests.ts'
 
 const ORIGIN = { client: 'tables', hold: 'tables', activity: 'acquiring' } as const
@@ -41,7 +41,7 @@ export const withTables = (
   const body: Query = { kind: 'query', statement: sql, messages: [{ type: 'query', sql }] }
   const request: Request = { kind: 'request', connection, body, origin: ORIGIN }
   const session = newSession(alone, connection)
-  const { value: reply } = namingTables(() => converse(alone, session, request, body).next())
+  const { value: reply } = namingTables(() => handleMessages(alone, session, request, body).next())
   const error = reply?.ok
     ? reply.value.answers.find((each) => each.type === 'report' && each.severity === 'ERROR')
     : undefined

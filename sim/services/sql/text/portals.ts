@@ -9,7 +9,7 @@ import type { ResultColumn } from './plan/scope.ts'
 import { isAboutRows, planStatement, runPlan } from './plan/statement.ts'
 import type { Declared, StatementPlan } from './plan/statement.ts'
 import { isBinary } from './requests.ts'
-import type { Answer, Cell, Said } from './requests.ts'
+import type { Answer, Cell, FrontendMessage } from './requests.ts'
 import { settingOf } from './settings.ts'
 import type { Tree } from './syntax/tree.ts'
 import { fromBinary, toBinary } from './values/binary.ts'
@@ -71,7 +71,7 @@ export function* prepare(
 export function* bind(
   running: Running,
   { tree, declared }: Prepared,
-  said: Extract<Said, { type: 'bind' }>,
+  said: Extract<FrontendMessage, { type: 'bind' }>,
 ): Execution<Portal> {
   const prepared = yield* prepare(running, tree, declared)
   const types = prepared.plan?.parameters ?? []

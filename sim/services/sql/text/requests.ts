@@ -6,7 +6,7 @@ import type { ErrorDetails } from './errors.ts'
 export type Cell = string | null
 
 /** A message of the client. `formats` has no entry for text, one for all values, or one for each: 0 is text, 1 binary. */
-export type Said =
+export type FrontendMessage =
   | { readonly type: 'query'; readonly sql: string }
   | {
       readonly type: 'parse'
@@ -41,7 +41,7 @@ export interface Query {
   readonly kind: 'query'
   /** Their SQL text, for people. */
   readonly statement: string
-  readonly messages: readonly Said[]
+  readonly messages: readonly FrontendMessage[]
 }
 
 /** A request about the connection. */

@@ -2,7 +2,7 @@
 
 import { fromBytes } from '../../utf8.ts'
 import { isBinary } from '../text/requests.ts'
-import type { Said } from '../text/requests.ts'
+import type { FrontendMessage } from '../text/requests.ts'
 import { hexOf } from '../text/values/types.ts'
 
 /** The content of a message, which is read from left to right. */
@@ -42,7 +42,7 @@ export class Content {
   }
 }
 
-const bindIn = (content: Content): Said => {
+const bindIn = (content: Content): FrontendMessage => {
   const [portal, name] = [content.text(), content.text()]
   const formats = content.list(() => content.int16())
   const parameters = content.list((position) => {
@@ -61,7 +61,7 @@ const bindIn = (content: Content): Said => {
 }
 
 /** The message with this letter; undefined if it is not modelled. */
-export const saidIn = (letter: string, content: Content): Said | undefined => {
+export const saidIn = (letter: string, content: Content): FrontendMessage | undefined => {
   switch (letter) {
     case 'Q':
       return { type: 'query', sql: content.text() }

@@ -4,7 +4,7 @@ import type { Line, Wire } from '../../machine.ts'
 import { ERRORS } from '../statements.ts'
 import { SqlError, unmodelledText } from '../text/errors.ts'
 import { PUSHES } from '../text/requests.ts'
-import type { Answer, Answered, ClientRequest, Said } from '../text/requests.ts'
+import type { Answer, Answered, ClientRequest, FrontendMessage } from '../text/requests.ts'
 import { Content, parametersIn, saidIn } from './client-messages.ts'
 import { bytesOfAnswer } from './server-messages.ts'
 
@@ -25,7 +25,7 @@ class PostgresConversation {
   private hasStarted = false
   private isOver = false
   /** The messages since the last request. */
-  private messages: Said[] = []
+  private messages: FrontendMessage[] = []
   /** The texts of prepared statements. */
   private readonly texts = new Map<string, string>()
 

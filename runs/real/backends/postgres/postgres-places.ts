@@ -1,8 +1,8 @@
 /** PostgreSQL for real code: all endpoints are one database, and the lock is an advisory lock, a locked table or a row. */
 
 import type { Origin, ServiceViews } from '#sim'
-import { EPOCH_MS } from '../../../node/life.ts'
-import type { LockPlace, RealStore, StoreViews } from '../real-store.ts'
+import { EPOCH_MS } from '../../../node/node-process.ts'
+import type { LockPlace, Backend, BackendViews } from '../backend.ts'
 
 /** The data of one server. */
 export type Database = ServiceViews['sql']
@@ -21,7 +21,7 @@ export const isPostgresGreeting = (bytes: Buffer): boolean =>
   bytes.length >= 8 && bytes[0] === 0 && GREETINGS.includes(bytes.readUInt16BE(4))
 
 /** Every host leads to the current primary, as a virtual address does. */
-export const postgresStore: RealStore = {
+export const postgresStore: Backend = {
   serversFor: () => 1,
   options: (tables) => ({ flavour: 'postgres', epochMs: EPOCH_MS, tables }),
   serverAt: (machine) => machine.leaderOf('sql'),
@@ -32,7 +32,7 @@ export const databasePlace = (
   words: Pick<LockPlace, 'name' | 'text' | 'options' | 'widened'>,
   holdersOn: (data: Database) => readonly Origin[],
 ): LockPlace => {
-  const holders = ({ sql }: StoreViews): readonly Origin[] => {
+  const holders = ({ sql }: BackendViews): readonly Origin[] => {
     const all: Origin[] = []
     for (const { up, data } of sql) {
       if (!up || data.role !== 'primary') continue
@@ -42,7 +42,7 @@ export const databasePlace = (
     }
     return all
   }
-  const exists = (views: StoreViews): boolean => holders(views).length > 0
+  const exists = (views: BackendViews): boolean => holders(views).length > 0
   return { service: 'sql', ...words, holders, writers: holders, exists }
 }
 

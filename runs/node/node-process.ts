@@ -1,4 +1,4 @@
-/** One life of a simulated process: its clocks, timers and event loop. */
+/** A simulated Node process: its clocks, timers and event loop. */
 
 import { stripVTControlCharacters } from 'node:util'
 import { clock, monotonic, note, receive, SimulationError, wordsOf } from '#sim'
@@ -15,8 +15,8 @@ import type {
 } from '#sim'
 import { withoutTraps } from '../traps/traps.ts'
 import { Jobs } from './jobs.ts'
-import type { Cancel, Heard, Peer, Pipe } from './outside.ts'
-import type { Frame, Realm, Resident } from './realm.ts'
+import type { Cancel, SocketEvent, Peer, Pipe } from './outside.ts'
+import type { Frame, Realm, RealmProcess } from './realm.ts'
 import { connect } from './connect-socket.ts'
 import { connectToServices } from './send-http.ts'
 import type { Service } from './send-http.ts'
@@ -92,14 +92,14 @@ const checked = (pipe: Pipe, accepts: (bytes: Buffer) => boolean): Pipe => {
 }
 
 /** One run of a process, until it exits or crashes. */
-export class Life implements Resident, Runtime {
+export class NodeProcess implements RealmProcess, Runtime {
   readonly realm: Realm
   readonly environment: ProcessEnvironment
   readonly inbox: Mailbox<Task>
   readonly jobs: Jobs
   /** Effects that its code has requested in this turn. */
   readonly asked: (() => Effect<void>)[] = []
-  private readonly bell: MachineAlarm
+  private readonly alarm: MachineAlarm
   private ticks: Task[] = []
   private immediates: Task[] = []
   private readonly timers: Timer[] = []
@@ -109,7 +109,7 @@ export class Life implements Resident, Runtime {
   private steady = 0
   private isOver = false
   private isAbandoned = false
-  /** Data of this life of the process. */
+  /** Data of this process, which a restart loses. */
   private readonly own: Memory = new Map()
   private lineNow: ReturnType<typeof followCode> | undefined
 
@@ -120,7 +120,7 @@ export class Life implements Resident, Runtime {
     const { machine } = environment
     this.inbox = machine.mailbox()
     const ring: Task = { frame: undefined, run: () => undefined }
-    this.bell = machine.alarm(() => this.inbox.put(ring))
+    this.alarm = machine.alarm(() => this.inbox.put(ring))
     this.mayBeIdle = machine.runs(this)
   }
 
@@ -138,7 +138,7 @@ export class Life implements Resident, Runtime {
     const { inside } = this.realm
     this.inShutdown(() => {
       inside.announceEnd('beforeExit')
-      this.soon(() => {
+      this.setImmediate(() => {
         if (!this.isIdle) return
         inside.announceEnd('exit')
         this.exit(why)
@@ -201,11 +201,11 @@ export class Life implements Resident, Runtime {
     })
   }
 
-  tick(run: () => void): void {
+  nextTick(run: () => void): void {
     this.ticks.push({ frame: this.realm.frame, run })
   }
 
-  soon(run: () => void): Cancel {
+  setImmediate(run: () => void): Cancel {
     const task = { frame: this.realm.frame, run }
     this.immediates.push(task)
     return () => {
@@ -215,7 +215,7 @@ export class Life implements Resident, Runtime {
     }
   }
 
-  later(ms: number, run: () => void, frame = this.realm.frame): Cancel {
+  setTimeout(ms: number, run: () => void, frame = this.realm.frame): Cancel {
     const timer = { dueMs: this.steady + ms, frame, run }
     const { timers } = this
     let at = timers.length
@@ -227,8 +227,8 @@ export class Life implements Resident, Runtime {
     }
   }
 
-  connect(peer: Peer, host: string, port: number, hear: (heard: Heard) => void): Pipe {
-    const pipe = this.openPipe(peer, host, port, hear)
+  connect(peer: Peer, host: string, port: number, onEvent: (event: SocketEvent) => void): Pipe {
+    const pipe = this.openPipe(peer, host, port, onEvent)
     // Node's agents and `fetch` do not let an idle connection keep the process alive.
     if (peer !== 'services') this.connections.add(pipe)
     const close = (): void => {
@@ -238,14 +238,19 @@ export class Life implements Resident, Runtime {
     return { ...pipe, close }
   }
 
-  private openPipe(peer: Peer, host: string, port: number, hear: (heard: Heard) => void): Pipe {
-    if (peer === 'services') return connectToServices(this, hear)
+  private openPipe(
+    peer: Peer,
+    host: string,
+    port: number,
+    onEvent: (event: SocketEvent) => void,
+  ): Pipe {
+    if (peer === 'services') return connectToServices(this, onEvent)
     const found = this.environment.find(host, port)
     if (found !== undefined) {
-      const pipe = connect(this, found.service, found.server, port, hear)
+      const pipe = connect(this, found.service, found.server, port, onEvent)
       return found.accepts === undefined ? pipe : checked(pipe, found.accepts)
     }
-    this.soon(() => hear({ kind: 'error', code: 'ENOTFOUND' }))
+    this.setImmediate(() => onEvent({ kind: 'error', code: 'ENOTFOUND' }))
     return { write: () => undefined, end: () => undefined, close: () => undefined }
   }
 
@@ -280,7 +285,7 @@ export class Life implements Resident, Runtime {
       this.steady = yield* monotonic()
       withoutTraps(() => withoutStacks(() => this.turn(task)))
       for (let next = asked.shift(); next !== undefined; next = asked.shift()) yield* next()
-      this.bell.set(timers[0]?.dueMs ?? Infinity)
+      this.alarm.set(timers[0]?.dueMs ?? Infinity)
       this.mayBeIdle()
     }
   }
@@ -303,7 +308,7 @@ export class Life implements Resident, Runtime {
     for (let round = 0; this.immediates.length > 0; round++) {
       const due = this.immediates.splice(0)
       if (round < IMMEDIATES_MAX) for (const each of due) this.runTask(each)
-      else for (const each of due) this.later(1, () => each.run(), each.frame)
+      else for (const each of due) this.setTimeout(1, () => each.run(), each.frame)
     }
   }
 

@@ -10,7 +10,7 @@ import { failTransaction, finish } from './blocks.ts'
 import { raise, SqlError } from './errors.ts'
 import { bind, described, execute, prepare, typesFor } from './portals.ts'
 import type { Portal, Prepared } from './portals.ts'
-import type { Answer, Answered, Query, Said } from './requests.ts'
+import type { Answer, Answered, Query, FrontendMessage } from './requests.ts'
 import { settingOf, timeoutMsOf } from './settings.ts'
 import { parse } from './syntax/parse.ts'
 import { TYPES } from './values/types.ts'
@@ -54,7 +54,7 @@ const statementNamed = ({ backend }: Running, name: string): Prepared =>
 const portalNamed = ({ backend }: Running, name: string): Portal =>
   backend.portals.get(name) ?? raise('34000', `portal "${name}" does not exist`)
 
-function* take(running: Running, said: Said): Execution<void> {
+function* take(running: Running, said: FrontendMessage): Execution<void> {
   const { backend, session, answers } = running
   const { statements, portals } = backend
   switch (said.type) {
@@ -149,7 +149,7 @@ const HIDDEN: Readonly<Record<string, readonly string[]>> = {
 export const answered = (answers: readonly Answer[]): Reply<Answered> =>
   ok({ summary: summaryOf(answers), answers })
 
-export function* converse(
+export function* handleMessages(
   state: SqlState,
   session: Session,
   request: Request,

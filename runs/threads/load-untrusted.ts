@@ -14,7 +14,7 @@ import type { Limits } from './watch.ts'
  *
  * @throws InputError for what cannot be loaded
  */
-export const loadWarily = async (
+export const loadUntrusted = async (
   references: readonly string[],
   consent: Consent = {},
   limits: Limits = {},
@@ -22,8 +22,8 @@ export const loadWarily = async (
   refuseUntrusted(references, consent)
   const paths = references.filter(isPathReference)
   if (paths.length > 0) {
-    const { rehearseLoading } = await import('./rehearse.ts')
-    await rehearseLoading(paths, limits)
+    const { dryRunLoading } = await import('./dry-run.ts')
+    await dryRunLoading(paths, limits)
     await armLastingTraps()
   }
   return loadAlgorithms(references)

@@ -1,23 +1,23 @@
-/** The contract of a store for real code: how its servers are reached, and where on them a lock can be. */
+/** The contract of a backend for real code: how its servers are reached, and where on them a lock can be. */
 
 import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim'
 import type { StoredGrant } from '../queue-grants.ts'
 
 /** The services that real code can use. */
-export type StoreService = 'redis' | 'sql'
+export type BackendService = 'redis' | 'sql'
 
-/** The servers of each store in a run. A store that the code does not use has no entry. */
-export type StoreViews = {
-  readonly [Service in StoreService]: readonly ServerView<ServiceViews[Service]>[]
+/** The servers of each backend in a run. A backend that the code does not use has no entry. */
+export type BackendViews = {
+  readonly [Service in BackendService]: readonly ServerView<ServiceViews[Service]>[]
 }
 
 /** The addresses to which the code connects, e.g. `redis-1:6379`, in the order of the servers. */
-export type Endpoints = Readonly<Record<StoreService, readonly string[]>>
+export type Endpoints = Readonly<Record<BackendService, readonly string[]>>
 
 type Options = Readonly<Record<string, string | number>>
 
-/** The servers of a store. */
-export interface RealStore {
+/** The servers of a backend. */
+export interface Backend {
   /** Number of independent servers behind these endpoints. A single one may have replicas. */
   serversFor(endpoints: readonly string[]): number
   /** The options of its service. `tables` is the setting of the module. */
@@ -38,20 +38,20 @@ export interface RealStore {
 
 /** Where a lock is, and how to read its holders. */
 export interface LockPlace {
-  readonly service: StoreService
+  readonly service: BackendService
   /** Its name in the setting `key`. */
   readonly name: string
   /** Completes "The lock is …". */
   readonly text: string
   /** Options that its servers need, so that the checkers see it expire. */
   readonly options?: Options
-  holders(views: StoreViews): readonly Origin[]
+  holders(views: BackendViews): readonly Origin[]
   /** The requests that wrote it, whether or not they got the lock. */
-  writers(views: StoreViews): readonly Origin[]
+  writers(views: BackendViews): readonly Origin[]
   /** Whether a server has it. */
-  exists(views: StoreViews): boolean
-  /** For a job queue: what the servers store of the grant. */
-  stored?(views: StoreViews): readonly StoredGrant[]
+  exists(views: BackendViews): boolean
+  /** For a job queue: what the servers backend of the grant. */
+  stored?(views: BackendViews): readonly StoredGrant[]
   /** The same for a lock whose name changes over time; missing if it covers such names already. */
   widened?(): LockPlace
 }
@@ -77,15 +77,15 @@ export interface PlaceCandidate {
   choose(): FoundPlace
 }
 
-/** Follows the servers of one store through a run without faults. */
-export interface StoreWatch {
+/** Follows the servers of one backend through a run without faults. */
+export interface BackendWatch {
   /** Called after each change of the servers. */
-  look(views: StoreViews, nowMs: number): void
+  look(views: BackendViews, nowMs: number): void
   see(event: TraceEvent): void
 }
 
 /** The watch of the first such run. */
-export interface CandidateWatch extends StoreWatch {
+export interface CandidateWatch extends BackendWatch {
   /** @param endpoints all that the run has connected to */
   candidates(endpoints: Endpoints): readonly PlaceCandidate[]
   /** Whether data besides the lock changed while it was held. */

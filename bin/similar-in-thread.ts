@@ -8,7 +8,7 @@ import { isTrusted } from '../runs/plan/loaded.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { mainViolation, outcomeOf } from '../runs/run/outcome.ts'
 import type { EndedRun } from '../runs/run/outcome.ts'
-import type { SimilarEnded } from '../runs/threads/rehearse.ts'
+import type { SimilarEnded } from '../runs/threads/dry-run.ts'
 import type { SimilarPlans } from '../runs/threads/similar-runs.ts'
 import type { ShrinkOptions, Shrunk } from '../runs/shrink/shrink-plan.ts'
 
@@ -25,22 +25,22 @@ export interface RunToReport extends EndedRun {
  * @param failed the guarantee that must stay violated, or the module with the condition that must stay true
  * @throws SimulationError if the lock hangs or crashes under a smaller plan
  */
-export const shrunkElsewhere = async (
+export const shrinkInThread = async (
   algorithm: AnyAlgorithm,
   plan: Plan,
   failed: { readonly guarantee: string } | { readonly predicate: string },
   options: ShrinkOptions,
 ): Promise<Shrunk | undefined> => {
   if (isTrusted(algorithm)) return undefined
-  const { rehearseSimilar } = await import('../runs/threads/rehearse.ts')
+  const { dryRunSimilar } = await import('../runs/threads/dry-run.ts')
   const similar = { ...failed, plan, wanted: 'smallest', options } as const
-  const ended = await rehearseSimilar(plan.algorithm, similar)
-  if (!('mishap' in ended)) return ended.smallest
-  throw new SimulationError(`${plan.algorithm}: under a smaller plan, its code ${ended.mishap}`)
+  const ended = await dryRunSimilar(plan.algorithm, similar)
+  if (!('lockError' in ended)) return ended.smallest
+  throw new SimulationError(`${plan.algorithm}: under a smaller plan, its code ${ended.lockError}`)
 }
 
 /** Runs the similar plans of a user's lock in a separate thread first. Undefined if this thread can run them. */
-export const rehearsedSimilar = async (
+export const runSimilarInThread = async (
   run: RunToReport,
   wanted: SimilarPlans['wanted'],
 ): Promise<SimilarEnded | undefined> => {
@@ -49,8 +49,8 @@ export const rehearsedSimilar = async (
   const violated = mainViolation(outcomeOf(algorithm, run, asked), asked)
   if (violated === undefined) return undefined
   // Loaded only here, because loading threads takes as long as a run.
-  const { rehearseSimilar } = await import('../runs/threads/rehearse.ts')
-  return rehearseSimilar(plan.algorithm, { plan, guarantee: violated.guarantee, wanted })
+  const { dryRunSimilar } = await import('../runs/threads/dry-run.ts')
+  return dryRunSimilar(plan.algorithm, { plan, guarantee: violated.guarantee, wanted })
 }
 
 /** The run with the guarantees that a defect has violated, if they change its exit code. */
@@ -64,8 +64,8 @@ export const withDefects = async <Run extends RunToReport>(
     broken.length === 0 &&
     undocumented.some(({ guarantee }) => HARMFUL.some((name) => name === guarantee))
   if (!isSuspect || !isQuickToDiagnose(plan)) return run
-  const found = (await rehearsedSimilar(run, 'defect')) ?? {
+  const found = (await runSimilarInThread(run, 'defect')) ?? {
     defective: findDefective(algorithm, plan),
   }
-  return 'mishap' in found ? run : { ...run, defective: found.defective }
+  return 'lockError' in found ? run : { ...run, defective: found.defective }
 }

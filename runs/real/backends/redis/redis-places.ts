@@ -8,10 +8,10 @@ import {
   quorumOwners,
   writerOf,
 } from '../../../../algorithms/redis-holders.ts'
-import { EPOCH_MS } from '../../../node/life.ts'
-import type { LockPlace, RealStore, StoreViews } from '../real-store.ts'
+import { EPOCH_MS } from '../../../node/node-process.ts'
+import type { LockPlace, Backend, BackendViews } from '../backend.ts'
 
-type Servers = StoreViews['redis']
+type Servers = BackendViews['redis']
 
 /** Whether an endpoint is a directory of servers, such as Sentinel. */
 export const isDirectory = (endpoint: string): boolean =>
@@ -21,7 +21,7 @@ const isSingle = (endpoints: readonly string[]): boolean =>
   endpoints.length <= 1 || endpoints.some(isDirectory)
 
 /** A single endpoint is the current leader, as with a virtual address. With Sentinel, hosts are the names of servers. */
-export const redisStore: RealStore = {
+export const redisStore: Backend = {
   serversFor: (endpoints) => (isSingle(endpoints) ? 1 : endpoints.length),
   options: () => ({ epochMs: EPOCH_MS }),
   serverAt(machine, host, endpoint, endpoints, isComplete) {

@@ -1,10 +1,10 @@
-/** Competition for the lock: without it, a run says nothing about exclusion. */
+/** Contention for the lock: without it, a run says nothing about exclusion. */
 
 import type { FactEvent } from '#sim'
-import type { Competition } from './checker.ts'
+import type { Contention } from './checker.ts'
 
 /** Finds the first request while another client was asking, held the lock, or had it granted by the servers. */
-interface CompetitionWatch extends Competition {
+interface ContentionWatch extends Contention {
   see(event: FactEvent): void
 }
 
@@ -15,7 +15,7 @@ interface CompetitionWatch extends Competition {
  * `between: 'holds'` also counts a client that competes with itself: after a crash and restart it asks while the servers still have the
  * lock granted to its old hold.
  */
-export const watchCompetition = (between: 'clients' | 'holds'): CompetitionWatch => {
+export const watchContention = (between: 'clients' | 'holds'): ContentionWatch => {
   const clientOf = new Map<string, string>()
   const grantedTo = new Map<string, string>()
   let first: FactEvent | undefined

@@ -1,12 +1,12 @@
-/** The stores other than Redis and PostgreSQL that hold locks: how to recognise each, and what to tell its users. */
+/** The backends other than Redis and PostgreSQL that hold locks: how to recognise each, and what to tell its users. */
 
 import { algorithms } from '#algorithms'
 import type { ServiceName } from '#sim'
 import { commandLine } from '../plan/repeat.ts'
 import type { HttpRequest } from './outside.ts'
 
-/** A store that real code cannot use yet. */
-export interface OtherStore {
+/** A backend that real code cannot use yet. */
+export interface OtherBackend {
   readonly name: string
   /** Its client libraries, and much-used packages that bring their own. */
   readonly packages: readonly string[]
@@ -17,11 +17,11 @@ export interface OtherStore {
   readonly call?: RegExp
   /** The service that its models run on. */
   readonly service?: ServiceName
-  /** If stores share a service: how the names of the models begin that are only for this one. */
+  /** If backends share a service: how the names of the models begin that are only for this one. */
   readonly prefix?: string
 }
 
-const STORES: readonly OtherStore[] = [
+const BACKENDS: readonly OtherBackend[] = [
   {
     name: 'MySQL',
     packages: ['mysql2', 'mysql', 'mariadb'],
@@ -80,44 +80,44 @@ const STORES: readonly OtherStore[] = [
   },
 ]
 
-/** The store of which this package is a client. */
-export const storeOfPackage = (name: string): OtherStore | undefined =>
-  STORES.find(({ packages }) => packages.includes(name))
+/** The backend of which this package is a client. */
+export const backendOfPackage = (name: string): OtherBackend | undefined =>
+  BACKENDS.find(({ packages }) => packages.includes(name))
 
-/** The store that usually listens at an endpoint such as `db:5432`. */
-export const storeAt = (endpoint: string): OtherStore | undefined =>
-  STORES.find(({ port }) => port !== undefined && endpoint.endsWith(`:${port}`))
+/** The backend that usually listens at an endpoint such as `db:5432`. */
+export const backendAt = (endpoint: string): OtherBackend | undefined =>
+  BACKENDS.find(({ port }) => port !== undefined && endpoint.endsWith(`:${port}`))
 
-/** The store for which an HTTP request is meant. */
-export const storeOfRequest = ({ host, path }: HttpRequest): OtherStore | undefined =>
-  STORES.find(({ url }) => url?.test(host + path))
+/** The backend for which an HTTP request is meant. */
+export const backendOfRequest = ({ host, path }: HttpRequest): OtherBackend | undefined =>
+  BACKENDS.find(({ url }) => url?.test(host + path))
 
-/** The store that the refused call in a message may be for, and the words that name the call. */
-export const storeOfCall = (
+/** The backend that the refused call in a message may be for, and the words that name the call. */
+export const backendOfCall = (
   message: string,
-): readonly [store: OtherStore, call: string] | undefined => {
-  for (const store of STORES) {
-    const [call] = store.call?.exec(message) ?? []
-    if (call !== undefined) return [store, call]
+): readonly [backend: OtherBackend, call: string] | undefined => {
+  for (const backend of BACKENDS) {
+    const [call] = backend.call?.exec(message) ?? []
+    if (call !== undefined) return [backend, call]
   }
   return undefined
 }
 
-/** How the names of models begin that are only for one store. */
-const PREFIXES = ['postgres-', ...STORES.flatMap(({ prefix }) => prefix ?? [])]
+/** How the names of models begin that are only for one backend. */
+const PREFIXES = ['postgres-', ...BACKENDS.flatMap(({ prefix }) => prefix ?? [])]
 
-const isNamedAfter = (model: string, { prefix }: OtherStore): boolean =>
+const isNamedAfter = (model: string, { prefix }: OtherBackend): boolean =>
   prefix !== undefined && model.startsWith(prefix)
 
-/** The names of the built-in locks on a store; those that are only for this store come first. */
-const modelsOf = (store: OtherStore): readonly string[] => {
-  const { service } = store
+/** The names of the built-in locks on a backend; those that are only for this backend come first. */
+const modelsOf = (backend: OtherBackend): readonly string[] => {
+  const { service } = backend
   if (service === undefined) return []
   const names = algorithms
     .filter(({ needs, canary }) => service in needs && canary !== true)
     .map(({ name }) => name)
   return [
-    ...names.filter((name) => isNamedAfter(name, store)),
+    ...names.filter((name) => isNamedAfter(name, backend)),
     ...names.filter((name) => !PREFIXES.some((prefix) => name.startsWith(prefix))),
   ]
 }
@@ -125,10 +125,10 @@ const modelsOf = (store: OtherStore): readonly string[] => {
 const MODELS_MAX = 4
 const NOT_SIMULATED = 'are not simulated for real code yet'
 
-/** Says that real code cannot use this store, and what to try instead. */
-export const storeAdvice = (store: OtherStore): string => {
-  const limit = `Locks on ${store.name} ${NOT_SIMULATED}`
-  const models = modelsOf(store)
+/** Says that real code cannot use this backend, and what to try instead. */
+export const backendAdvice = (backend: OtherBackend): string => {
+  const limit = `Locks on ${backend.name} ${NOT_SIMULATED}`
+  const models = modelsOf(backend)
   const [first] = models
   if (first === undefined) {
     return `${limit}, and there is no built-in model of one. To write a model: ${commandLine(['new', 'my-lock'])}`
@@ -141,11 +141,12 @@ export const storeAdvice = (store: OtherStore): string => {
 /** Whether a message has that advice. Errors lose their class when they leave a thread. */
 export const hasStoreAdvice = (message: string): boolean => message.includes(NOT_SIMULATED)
 
-/** The message for a refused call, if the client of a store made it. `packages` are those on the stack. */
-export const storeRefusal = (call: string, packages: readonly string[]): string | undefined => {
+/** The message for a refused call, if the client of a backend made it. `packages` are those on the stack. */
+export const backendRefusal = (call: string, packages: readonly string[]): string | undefined => {
   for (const name of packages) {
-    const store = storeOfPackage(name)
-    if (store !== undefined) return `its package ${name} called ${call}. ${storeAdvice(store)}`
+    const backend = backendOfPackage(name)
+    if (backend !== undefined)
+      return `its package ${name} called ${call}. ${backendAdvice(backend)}`
   }
   return undefined
 }

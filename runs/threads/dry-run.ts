@@ -30,7 +30,7 @@ export const takeLoadedThread = (reference: string): PlansPool | undefined => {
  *
  * @throws InputError for what cannot be loaded
  */
-export const rehearseLoading = async (
+export const dryRunLoading = async (
   references: readonly string[],
   limits: Limits = {},
 ): Promise<void> => {
@@ -39,7 +39,7 @@ export const rehearseLoading = async (
   stage = openPlansPool(limits)
   for (const reference of references) {
     const ended = await stage.run({ reference, plans: [], traced: [] })
-    if ('mishap' in ended) throw loadingError(reference, ended.mishap)
+    if ('lockError' in ended) throw loadingError(reference, ended.lockError)
   }
   const [only, ...others] = references
   if (only !== undefined && others.length === 0) unused = absoluteReference(only)
@@ -55,7 +55,7 @@ const poolForRuns = (limits: Limits): PlansPool => {
  * Runs one plan of a lock in a guarded thread. Undefined if the run finished, whatever its verdicts; otherwise the error
  * for the user, with the lock's name and the seed.
  */
-export const rehearse = async (
+export const dryRun = async (
   reference: string,
   plan: Plan,
   limits: Limits = {},
@@ -64,8 +64,8 @@ export const rehearse = async (
   const named = `${plan.algorithm}, seed ${plan.seed}`
   try {
     const ended = await pool.run({ reference, plans: [plan], traced: [] })
-    if ('mishap' in ended) {
-      const { beat, message } = ended.mishap
+    if ('lockError' in ended) {
+      const { beat, message } = ended.lockError
       return beat === undefined
         ? new InputError(`${reference}: its module ${message}`)
         : new SimulationError(`${named}: its code ${message}`)
@@ -84,12 +84,12 @@ export const rehearse = async (
 export type SimilarEnded =
   | SimilarFound
   /** Completes "the lock …": why they cannot be run in this thread. */
-  | { readonly mishap: string }
+  | { readonly lockError: string }
 
 /**
  * Runs plans that are similar to one that violated a guarantee in a guarded thread: the lock may hang in them, although it did not before.
  */
-export const rehearseSimilar = async (
+export const dryRunSimilar = async (
   reference: string,
   similar: SimilarPlans | PlanToShrink,
   limits: Limits = {},
@@ -97,7 +97,9 @@ export const rehearseSimilar = async (
   const pool = poolForRuns(limits)
   try {
     const ended = await pool.run({ reference, plans: [], traced: [], similar })
-    return 'mishap' in ended ? { mishap: ended.mishap.message } : (ended.answer.similar ?? {})
+    return 'lockError' in ended
+      ? { lockError: ended.lockError.message }
+      : (ended.answer.similar ?? {})
   } finally {
     if (pool !== stage) await pool.close()
   }
