@@ -41,6 +41,7 @@ const congestion = defineFault<v.InferOutput<typeof schema>>({
   kind: 'congestion',
   summary: 'everything that a node sends is late',
   schema,
+  holdsUp: ({ byMs }) => ({ what: 'messages', lingersMs: byMs }),
   text: ({ node, byMs }) => `what ${node} sends is ${byMs} ms late`,
   past: (plan) => `what ${plan.node} sent was ${plan.byMs} ms late${lastingWords(plan, plan.node)}`,
   begin(world, { node, byMs, towards }, tookEffect) {

@@ -1,8 +1,6 @@
 /** Why work that was due was done twice, or by nobody. */
 
 import type { Witness } from '#checkers'
-import { isClient } from '../plan/lock-setup.ts'
-import { reachOf } from '../run/fault-reach.ts'
 import { endingBy, isDefect } from './endings.ts'
 import type { Ending } from './endings.ts'
 import type { FaultSpan } from './hindrances.ts'
@@ -27,10 +25,9 @@ export const dueTimesOfHolds = (
   )
 
 /** When the last request that a fault has held up arrives. A client that stays down sends none. */
-const lastEffectMs = ({ fault, fromMs, toMs }: FaultSpan): number => {
-  const isOfProcess = fault.kind === 'stop' || (fault.kind === 'crash' && isClient(fault.node))
-  if (isOfProcess) return toMs === Infinity ? fromMs : toMs
-  return fault.kind === 'clock' ? Infinity : toMs + (reachOf(fault)?.lingersMs ?? 0)
+const lastEffectMs = ({ endsClient = false, lingersMs = 0, fromMs, toMs }: FaultSpan): number => {
+  if (!endsClient) return toMs + lingersMs
+  return toMs === Infinity ? fromMs : toMs
 }
 
 /** Whether a fault may explain what happened in a period. */

@@ -33,8 +33,8 @@ const whyKept = (run: FailedRun, hold: HoldRecord): WayName => {
 
 /** The checker counts a wait from when a message is held up. Counted from its arrival, the wait may be allowed. */
 const isDelayedOnly = ({ plan, spans }: FailedRun, endMs: number): boolean => {
-  const arrivals = spans.flatMap(({ fault, fromMs, toMs }) =>
-    fault.kind === 'message' && toMs > fromMs ? [toMs] : [],
+  const arrivals = spans.flatMap(({ what, overAfterMs, fromMs, toMs }) =>
+    what === 'messages' && overAfterMs !== undefined && toMs > fromMs ? [toMs] : [],
   )
   return arrivals.length > 0 && endMs - Math.max(...arrivals) < plan.progressWithinMs
 }

@@ -36,9 +36,9 @@ export const serverFailure = (
   { nature, spans, isDurable, forgetting }: FailedRun,
   untilMs: number,
 ): WayName | undefined => {
-  const faults = spans.filter(({ fromMs }) => fromMs <= untilMs).map(({ fault }) => fault)
-  if (faults.some(({ kind }) => kind === 'failover')) return 'failover'
-  const crashes = faults.flatMap((one) =>
+  const begun = spans.filter(({ fromMs }) => fromMs <= untilMs)
+  if (begun.some(({ what }) => what === 'leader')) return 'failover'
+  const crashes = begun.flatMap(({ fault: one }) =>
     one.kind === 'crash' && !isClient(one.node) ? [one] : [],
   )
   if (crashes.length === 0) return undefined
@@ -51,7 +51,7 @@ export const serverFailure = (
 /** Whether a clock was wrong by this time. */
 export const hasWrongClock = ({ plan, spans }: FailedRun, untilMs: number): boolean =>
   Object.keys(plan.clocks).length > 0 ||
-  spans.some(({ fault, fromMs }) => fault.kind === 'clock' && fromMs <= untilMs)
+  spans.some(({ what, fromMs }) => what === 'clock' && fromMs <= untilMs)
 
 /** A client that does not renew is late, whatever held it up. */
 const lateBy = (hindered: readonly Hindered[]): WayName =>

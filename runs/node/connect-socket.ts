@@ -79,12 +79,12 @@ export const connect = (
       nodeProcess.asked.push(() => socket.send(body, origin, waiter, source))
     },
     say: (bytes) => onEvent({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
-    hear(channel, event) {
+    hear(channel, listener) {
       const letters = socket.channel(channel)
       const waiter: Waiter = {
         accepts: () => true,
         fire(_tag, letter) {
-          onMail(() => event(letter))
+          onMail(() => listener(letter))
           letters.await(waiter, 0)
         },
       }

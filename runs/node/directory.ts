@@ -23,9 +23,9 @@ export const connectToDirectory = (
     ask: (_, done) =>
       nodeProcess.setTimeout(ROUND_TRIP_MS, () => done(ok(machine.directory(name)))),
     say: (bytes) => onEvent({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),
-    hear: (_, event) =>
+    hear: (_, listener) =>
       machine.onNewLeader(name, (directory) =>
-        nodeProcess.inbox.put({ frame, run: () => event(directory) }),
+        nodeProcess.inbox.put({ frame, run: () => listener(directory) }),
       ),
     hangUp,
     giveUp: (why) => nodeProcess.giveUp(why),

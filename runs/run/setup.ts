@@ -2,15 +2,15 @@
 
 import { isProtocol } from '#algorithms'
 import type { AnyLock, Gives } from '#algorithms'
-import type { DueTimes, RunHeader } from '#checkers'
+import type { DueTimes, FaultReach, RunHeader } from '#checkers'
 import { faults } from '#sim'
 import * as v from 'valibot'
+import type { AnyFaultPlan } from '#sim'
 import type { ReadonlyDeep } from '../plan/issues.ts'
 import { dueSchema, FENCING, setting } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import type { ResolvedPlan } from '../plan/resolve.ts'
-import { reachOf } from './fault-reach.ts'
 
 const names = v.array(v.string())
 
@@ -109,6 +109,12 @@ export const setupOf = ({
     fencing,
     ...(due === undefined ? {} : { due: { ...due, perDueTime } }),
   }
+}
+
+const reachOf = (fault: AnyFaultPlan): FaultReach | undefined => {
+  const { what, isMomentary = false, lingersMs = 0 } = faults[fault.kind].holdsUp(fault)
+  const nodes = faults[fault.kind].nodes(fault)
+  return what === 'process' || what === 'messages' ? { nodes, isMomentary, lingersMs } : undefined
 }
 
 const dueTimesOf = (

@@ -57,6 +57,7 @@ export const clock = defineFault<Plan>({
   kind: 'clock',
   summary: 'a wall clock jumps forward or back or is slewed, or both clocks of a node drift',
   schema,
+  holdsUp: () => ({ what: 'clock', lingersMs: Infinity }),
   text: (plan) => changeWords(plan, ''),
   over: (plan) => changeWords(plan, 'no longer '),
   past(plan) {

@@ -1,7 +1,16 @@
 /** `crash`: the process dies and loses its memory. The service's persistence decides which writes survive on disk. */
 
 import * as v from 'valibot'
-import { anyNode, common, defineFault, drawMoment, lasting, nodeName, pickMs } from './fault.ts'
+import {
+  anyNode,
+  common,
+  defineFault,
+  drawMoment,
+  lasting,
+  nodeName,
+  pickMs,
+  resendMsAfter,
+} from './fault.ts'
 import { durationWords, whenWords } from './words.ts'
 
 const schema = v.strictObject({
@@ -20,6 +29,11 @@ export const crash = defineFault<v.InferOutput<typeof schema>>({
   kind: 'crash',
   summary: 'the process crashes and loses its memory; it restarts after a while, or never',
   schema,
+  holdsUp: (plan) => ({
+    what: 'process',
+    lingersMs: plan.silent === true ? resendMsAfter(plan) : 0,
+    endsClient: plan.node.startsWith('client-'),
+  }),
   text: ({ node, forMs, silent, losesDisk }) =>
     `${node} ${silent === true ? 'loses power' : 'crashes'}${losesDisk === true ? ', loses its disk' : ''}${forMs === undefined ? '' : ` and restarts after ${forMs} ms`}`,
   past({ node, at, forMs, silent, losesDisk }) {

@@ -28,6 +28,7 @@ export const disk = defineFault<v.InferOutput<typeof schema>>({
   summary:
     'the disk of a server stalls or is slow: what has to be written waits, the rest continues (fsync)',
   schema,
+  holdsUp: () => ({ what: 'messages' }),
   text: ({ node, forMs, writeMs }) =>
     writeMs === undefined
       ? `the disk of ${node} stalls for ${forMs} ms`

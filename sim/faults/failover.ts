@@ -20,6 +20,7 @@ export const failover = defineFault<v.InferOutput<typeof schema>>({
   kind: 'failover',
   summary: 'a replica is promoted before it has caught up (Sentinel, a managed database)',
   schema,
+  holdsUp: () => ({ what: 'leader', overAfterMs: 0 }),
   text: ({ to }) => `${to} is promoted`,
   past({ to, at, clients, demote }) {
     const notified =

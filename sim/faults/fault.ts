@@ -76,6 +76,23 @@ export interface FaultPlan {
 /** What a fault does to its nodes: harm the first of them, partition them, or replace a failed one. */
 export type FaultEffect = 'harm' | 'cut' | 'repair'
 
+/** How a fault holds up the nodes that it names. */
+export interface HoldUp {
+  /** It stops their process, blocks their messages, misleads their clock, or replaces the leader. */
+  readonly what: 'process' | 'messages' | 'clock' | 'leader' | 'nothing'
+  /** When it is over, in ms after it took effect, if the run does not state its end. */
+  readonly overAfterMs?: number
+  /** How long messages may still be held up after its end. */
+  readonly lingersMs?: number
+  /** Whether it hits only one message. */
+  readonly isMomentary?: boolean
+  /** Whether it ends the process of a client or a job, so that nothing is sent again. */
+  readonly endsClient?: boolean
+}
+
+/** TCP doubles its timeout: it may resend as long after a cut as the cut lasted, plus 200 ms. */
+export const resendMsAfter = ({ forMs = 0 }: FaultPlan): number => forMs + 200
+
 /** The definition of one kind of fault. */
 export interface FaultDefinition<Plan extends FaultPlan> {
   readonly kind: Plan['kind']
@@ -98,6 +115,8 @@ export interface FaultDefinition<Plan extends FaultPlan> {
   noun?(plan: Plan): string
   /** For a fault that only delays its node: the beginning of `past`, up to the duration. */
   delay?(plan: Plan): string
+  /** Whom it holds up, and for how long. This decides what it excuses. */
+  holdsUp(plan: Plan): HoldUp
   /** `harm` if left out. */
   readonly effect?: FaultEffect
   /** Whether its node states the end as a fact (`resumed`, `restarted`), so that the story does not repeat it. */
@@ -122,7 +141,7 @@ export interface FaultDefinition<Plan extends FaultPlan> {
   /** Whether random plans have it only if it is asked for by name: the plans of known seeds must not change. */
   readonly byNameOnly?: boolean
   /**
-   * Whether it is a signal to a client or a job, whose code decides what follows. It holds nobody up, so it excuses no lease that expires.
+   * Whether it is a signal to a client or a job, whose code decides what follows.
    * Locks that react to it get it in their random plans even if it is `byNameOnly`.
    */
   readonly isSignal?: boolean

@@ -20,11 +20,10 @@ export {
   pickMs,
   pickOne,
 } from './fault.ts'
-export type { Aim, FaultTargets, FaultEffect, FaultKind, FaultPlan } from './fault.ts'
+export type { Aim, FaultTargets, FaultEffect, FaultKind, FaultPlan, HoldUp } from './fault.ts'
 export type { Form } from './fields.ts'
 export { armFaults } from './inject.ts'
 export type { Injection } from './inject.ts'
-export { MESSAGE_DELAY_MS } from './message.ts'
 export { durationWords, listOf, ordinalWord, whenWords } from './words.ts'
 
 const registry = { pause, suspend, crash, partition, message, clock, failover, disk, stop }

@@ -46,7 +46,7 @@ const schema = v.strictObject({
 type Plan = v.InferOutput<typeof schema>
 
 /** The delay if a plan has no `byMs`. */
-export const MESSAGE_DELAY_MS = 5
+const MESSAGE_DELAY_MS = 5
 
 const actionOf = ({ action, byMs }: Plan): MessageAction => {
   switch (action) {
@@ -130,6 +130,12 @@ export const message = defineFault<Plan>({
   summary:
     'messages on a link are lost, delayed, duplicated or reordered; if a reply is lost, the caller does not know the outcome',
   schema,
+  holdsUp: ({ action, byMs = MESSAGE_DELAY_MS, forMs, count = 1 }) => ({
+    what: 'messages',
+    overAfterMs: action === 'lose' ? 0 : byMs,
+    lingersMs: byMs,
+    isMomentary: forMs === undefined && count === 1,
+  }),
   text: (plan) => `${subjectWords(plan)} ${effectWords(plan, 'is')}`,
   over: (plan) => `${subjectWords(plan)} ${effectWords(plan, 'is no longer')}`,
   past,

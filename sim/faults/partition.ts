@@ -1,7 +1,16 @@
 /** `partition`: groups of nodes cannot reach one another, in one direction or both, until the partition heals. */
 
 import * as v from 'valibot'
-import { common, defineFault, drawLength, drawMoment, lasting, nodeName, pickOne } from './fault.ts'
+import {
+  common,
+  defineFault,
+  drawLength,
+  drawMoment,
+  lasting,
+  nodeName,
+  pickOne,
+  resendMsAfter,
+} from './fault.ts'
 import { lastingWords, lengthWords, listOf } from './words.ts'
 
 const group = v.pipe(
@@ -64,6 +73,7 @@ export const partition = defineFault<Plan>({
   summary:
     'groups of nodes cannot reach one another, in one direction or both, until the partition heals',
   schema,
+  holdsUp: (plan) => ({ what: 'messages', lingersMs: resendMsAfter(plan) }),
   text: (plan) =>
     `${cutWords(plan, 'present')}${plan.hold === true ? ', messages are held back' : ''}${lengthWords(plan.forMs)}`,
   over: (plan) => cutWords(plan, 'over'),

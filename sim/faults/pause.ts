@@ -25,6 +25,7 @@ export const pause = defineFault<v.InferOutput<typeof schema>>({
   kind: 'pause',
   summary: 'the process is paused; its clocks run on (GC, SIGSTOP, CPU steal)',
   schema,
+  holdsUp: () => ({ what: 'process' }),
   text: ({ node, forMs }) => `${node} is paused for ${forMs} ms`,
   past: (plan, remark) => `${plan.node} was paused${lastingWords(plan, plan.node, remark)}`,
   delay: ({ node, forMs }) => `${node} was paused${lengthWords(forMs, durationWords)}`,

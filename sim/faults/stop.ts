@@ -38,6 +38,7 @@ export const stop = defineFault<v.InferOutput<typeof schema>>({
   summary:
     'the process gets SIGTERM, and is killed if it still runs after a grace period (deploy, scale-down)',
   schema,
+  holdsUp: () => ({ what: 'nothing', endsClient: true }),
   text: ({ node, graceMs = GRACE_MS, pid1 }) =>
     `${node} gets SIGTERM${roleWords(pid1)}, and has ${graceMs} ms to end`,
   past: ({ node, at, graceMs = GRACE_MS, pid1 }) =>

@@ -28,6 +28,7 @@ export const suspend = defineFault<v.InferOutput<typeof schema>>({
   summary:
     'the machine is suspended: like a pause, but its monotonic clock stops too (VM suspend, laptop lid)',
   schema,
+  holdsUp: () => ({ what: 'process' }),
   text: ({ node, forMs }) => `the machine of ${node} is suspended for ${forMs} ms`,
   past: (plan, remark) =>
     `the machine of ${plan.node} was suspended${lastingWords(plan, plan.node, remark)}`,
