@@ -263,17 +263,30 @@ export const defineAlgorithm = <
 /** Any lock, whatever the types of its parameters and grants. */
 export type AnyLock = Algorithm<Needs, ParameterDefinitions, unknown, AnyGrant>
 
+/** What only some locks declare. A commit protocol declares none of it. */
+type Undeclared = {
+  readonly [
+    Field in Exclude<keyof AnyLock, keyof AnyProtocol> as undefined extends AnyLock[Field]
+      ? Field
+      : never
+  ]?: undefined
+}
+
 /** Anything that a plan can name as its `algorithm`: a lock or a commit protocol. */
-export type AnyAlgorithm = AnyLock | AnyProtocol
+export type AnyAlgorithm = AnyLock | (AnyProtocol & Undeclared)
 
 /** Whether it is a commit protocol. */
 export const isProtocol = (algorithm: AnyAlgorithm): algorithm is AnyProtocol =>
   'coordinate' in algorithm
 
-export const runsRealCode = (algorithm: AnyAlgorithm): boolean =>
-  !isProtocol(algorithm) && algorithm.isRealCode === true
-
-export const isJobQueue = (algorithm: AnyAlgorithm): boolean =>
-  !isProtocol(algorithm) && algorithm.jobQueue !== undefined
+export const runsRealCode = ({ isRealCode }: AnyAlgorithm): boolean => isRealCode === true
 
 export const isLock = (algorithm: AnyAlgorithm): algorithm is AnyLock => 'acquire' in algorithm
+
+/** What its grants contain; nothing if it gives no grants. */
+export const givesOf = (algorithm: AnyAlgorithm, parameters: object): Gives =>
+  isLock(algorithm) ? algorithm.gives(parameters as never) : { token: false, validity: false }
+
+/** Its lease; Infinity if it has none. */
+export const leaseMsOf = (algorithm: AnyAlgorithm, parameters: object): number =>
+  isLock(algorithm) ? algorithm.leaseMs(parameters as never) : Infinity

@@ -5,7 +5,8 @@ import { describe, expect, it } from 'vitest'
 import { controlsOf } from '../runs/explore/play/controls.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { PlanInput } from '../runs/plan/plan.ts'
-import { algorithmNamed, leaseOf } from '../runs/plan/resolve.ts'
+import { algorithmNamed } from '../runs/plan/resolve.ts'
+import { leaseOf } from '../runs/run/resolve-plan.ts'
 import { run } from '../runs/run/run-plan.ts'
 
 type Changes = Partial<PlanInput>

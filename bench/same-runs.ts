@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, readdirSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { basename, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
@@ -13,10 +13,12 @@ import type * as Library from '../runs/library.ts'
 const USAGE = `npm run same-runs -- <another checkout, built> [lock …] [--seeds <n>]
 
 Runs each lock in both builds: 100 seeds of a built-in lock or 20 of a package,
-each scenario and each class of faults; all of these also with due times.`
+each scenario and each class of faults; built-in locks also with due times.`
 
 const BUNDLE = 'dist/bundle/library.js'
 const PACKAGES = ['', 'postgres/', 'queues/'].map((folder) => `./test/packages/${folder}`)
+/** The modules that have several locks. */
+const EXPORTS: Record<string, string[]> = { 'bullmq-sigterm.sim.ts': ['forced', 'graceful'] }
 const PARTS = ['plan', 'hash', 'verdicts'] as const
 
 interface Task {
@@ -41,7 +43,7 @@ const runLock = async (library: typeof Library, { lock, seeds }: Task) => {
   const [algorithm] = (await library.loadAlgorithms([lock])) as [Library.AnyAlgorithm]
   const digests: Digests = new Map()
   const beganMs = cpuMs()
-  for (const options of [{}, { due: { everyMs: 60_000 } }]) {
+  for (const options of algorithm.isRealCode === true ? [{}] : [{}, { due: { everyMs: 60_000 } }]) {
     const add = (name: string, plan: Library.Plan | { readonly skip: string }): void => {
       const result = 'skip' in plan ? undefined : library.run(plan, { algorithm })
       const parts = [plan, result?.hash ?? '', result?.verdicts ?? '']
@@ -57,9 +59,9 @@ const runLock = async (library: typeof Library, { lock, seeds }: Task) => {
 
 const allLocks = (): readonly string[] => [
   ...algorithms.map(({ name }) => name),
-  ...PACKAGES.flatMap((folder) => readdirSync(folder).map((file) => folder + file)).filter((path) =>
-    path.endsWith('.sim.ts'),
-  ),
+  ...PACKAGES.flatMap((folder) => readdirSync(folder).map((file) => folder + file))
+    .filter((path) => path.endsWith('.sim.ts'))
+    .flatMap((path) => EXPORTS[basename(path)]?.map((name) => `${path}#${name}`) ?? path),
 ]
 
 /** Returns the number of plans that differ. The builds take turns, so that both meet the same load. */

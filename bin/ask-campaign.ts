@@ -1,17 +1,19 @@
 /** The options that `fuzz`, `diff` and `matrix` share. */
 
-import type { AnyAlgorithm, Due } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import type { PlanOptions } from '../runs/draw/draw.ts'
 import { faultKindsNamed } from '../runs/draw/kinds.ts'
 import { parametersFor } from '../runs/draw/request.ts'
 import { given } from '../runs/plan/defaults.ts'
-import { whyNoDue } from '../runs/plan/due.ts'
 import { InputError } from '../runs/plan/errors.ts'
+import { settingsIn } from '../runs/plan/workload-settings.ts'
+import type { WorkloadSettings } from '../runs/plan/workload-settings.ts'
+import { workloadOf } from '../runs/workloads/index.ts'
 import { askFencing } from './lock-flags.ts'
 import { askService } from './service-flag.ts'
 
 /** The options of `fuzz` and `diff` as they were typed. */
-export interface CampaignFlags {
+export interface CampaignFlags extends WorkloadSettings {
   readonly runs?: number
   readonly time?: number
   readonly seed?: number
@@ -21,7 +23,6 @@ export interface CampaignFlags {
   readonly fencing?: string
   readonly set?: readonly string[]
   readonly service?: readonly string[]
-  readonly due?: Due
   readonly full?: boolean
   readonly html?: string
   readonly json?: boolean
@@ -34,20 +35,21 @@ export interface CampaignFlags {
  */
 export const askPlanOptions = (
   locks: readonly AnyAlgorithm[],
-  flags: Pick<CampaignFlags, 'faults' | 'fencing' | 'set' | 'service' | 'due'>,
+  flags: Pick<CampaignFlags, 'faults' | 'fencing' | 'set' | 'service' | keyof WorkloadSettings>,
 ): PlanOptions => {
-  const { faults, fencing, set: settings = [], service, due } = flags
+  const { faults, fencing, set: settings = [], service } = flags
   const lock = locks.length === 1 ? locks[0] : undefined
   if (settings.length > 0 && lock === undefined)
     throw new InputError('--set needs exactly one lock')
-  const why = due && lock && whyNoDue(lock)
+  const why = lock && workloadOf(lock, flags).refusal
   if (why !== undefined) throw new InputError(`--due: not for ${lock?.name}; ${why}`)
   return {
     ...(settings.length === 0 || lock === undefined
       ? {}
       : { parameters: parametersFor(lock, { settings }) }),
     ...(faults === undefined ? {} : { faults: faultKindsNamed(faults.split(',')) }),
-    ...given({ fencing: askFencing(fencing), due }),
+    ...given({ fencing: askFencing(fencing) }),
+    ...settingsIn(flags),
     ...askService(service, locks),
   }
 }

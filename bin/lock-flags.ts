@@ -1,7 +1,7 @@
 /** The options that change one lock and its store, as the arguments that declare them. */
 
 import { oneOfWords } from '../runs/draw/request.ts'
-import { readDue } from '../runs/plan/due.ts'
+import { readDue } from '../runs/plan/workload-settings.ts'
 import { FENCING } from '../runs/plan/plan.ts'
 import { collected, durationOrMs } from './option-values.ts'
 

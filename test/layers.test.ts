@@ -16,6 +16,8 @@ const LAYERS = [
   'algorithms',
   'checkers',
   'runs/plan',
+  'runs/endings',
+  'runs/workloads',
   'runs/run',
   'runs/scenarios',
   'runs/draw',

@@ -40,7 +40,7 @@ export const schedulerMutants: readonly AnyMutant[] = [
   },
   {
     fault: 'a client that asks once asks again',
-    file: 'runs/run/due-life.ts',
+    file: 'runs/workloads/scheduler/scheduled-client.ts',
     find: "asks === 'once' || !isOn()",
     replace: '!isOn()',
     probe: { sequence: 'B13.7' },

@@ -9,6 +9,8 @@ import { plannedCells } from '../../runs/explore/witness.ts'
 import { recordedSeeds } from '../../runs/files/recorded-table.ts'
 import { parametersOf } from '../../runs/plan/resolve.ts'
 import { serviceFlags } from '../../runs/plan/service-options.ts'
+import { settingFlags } from '../../runs/plan/workload-settings.ts'
+import type { WorkloadSettings } from '../../runs/plan/workload-settings.ts'
 import { matrixExitCode, matrixJson } from '../../runs/report/json/matrix-json.ts'
 import { matrixMarkdown } from '../../runs/report/markdown/matrix-markdown.ts'
 import {
@@ -29,10 +31,8 @@ import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
 import { SERVICE } from '../service-flag.ts'
 import { skippedText, withTokens } from '../with-tokens.ts'
-import type { Due } from '#algorithms'
-import { dueText } from '../../runs/plan/due.ts'
 
-interface MatrixOptions {
+interface MatrixOptions extends WorkloadSettings {
   readonly seeds?: number
   readonly seed?: number
   readonly under?: readonly string[]
@@ -40,7 +40,6 @@ interface MatrixOptions {
   readonly fencing?: string
   readonly set?: readonly string[]
   readonly service?: readonly string[]
-  readonly due?: Due
   readonly format?: string
   readonly json?: boolean
 }
@@ -93,7 +92,7 @@ export const command = defineCommand<MatrixOptions>({
         : [...new Set(options.under)].map(faultClassNamed)
     const [lock] = asNamed
     const overrides = { parameters: {}, ...askPlanOptions(asNamed, options) }
-    const { parameters, fencing, service, due } = overrides
+    const { parameters, fencing, service } = overrides
     if (lock !== undefined) parametersOf(lock, parameters)
     const { able: locks, skipped } = withTokens(asNamed, { everyLock, ...overrides })
 
@@ -102,7 +101,7 @@ export const command = defineCommand<MatrixOptions>({
       ...(fencing === undefined ? [] : ['--fencing', fencing]),
       ...(options.set ?? []).flatMap((setting) => ['--set', setting]),
       ...serviceFlags(service),
-      ...(due === undefined ? [] : ['--due', dueText(due)]),
+      ...settingFlags(overrides),
     ]
     const isTable = format === 'text' && locks.length > 1
     const table = matrixTable(

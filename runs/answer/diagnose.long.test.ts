@@ -9,7 +9,7 @@ import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { diagnose } from './diagnose.ts'
-import type { Ending } from './endings.ts'
+import type { Ending } from '../endings/endings.ts'
 import { findRepair } from './repair.ts'
 
 type Written = string | Partial<PlanInput>

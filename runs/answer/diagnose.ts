@@ -1,20 +1,23 @@
 /** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
 
-import { isLock, runsRealCode } from '#algorithms'
+import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { isForGood } from '../draw/kinds.ts'
-import { isClient, lockSetupOf } from '../plan/lock-setup.ts'
+import { omitted } from '../plan/defaults.ts'
+import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { lockSetupOf } from '../run/resolve-plan.ts'
 import { ensembleOf } from '../scenarios/scenario.ts'
-import { omitted, without } from '../shrink/reduction.ts'
+import { without } from '../shrink/reduction.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { withLengths } from '../shrink/simpler-faults.ts'
+import { workloadOf } from '../workloads/index.ts'
 import { isInDatabase } from './database-repairs.ts'
-import { endingBy, isDefect } from './endings.ts'
-import type { Ending, EndingName, WayName } from './endings.ts'
+import { endingBy, isDefect } from '../endings/endings.ts'
+import type { Ending, WayName } from '../endings/endings.ts'
 import { measureNature } from './lock-nature.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
@@ -91,8 +94,7 @@ const limitOfWait = (target: CheckTarget, plan: Plan, fails: Fails): WayName | u
   const { algorithm, guarantee } = target
   if (guarantee !== 'deadlock-freedom' || plan.faults.length === 0) return undefined
   if (!fails(withKeepalive(plan, KEEPALIVE_MS))) {
-    const hasLease =
-      isLock(algorithm) && measureNature(algorithm, plan.parameters).carrier === 'lease'
+    const hasLease = measureNature(algorithm, plan.parameters).carrier === 'lease'
     return hasLease ? 'slow-takeover' : 'half-open'
   }
   const { ending } = observe(target, {
@@ -110,13 +112,6 @@ const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | 
   return isOfPg && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
 }
 
-/** The limit that a defect with due work turns out to be, whichever fault it needs. */
-const OF_DUE_WORK: { readonly [Name in EndingName]?: WayName } = {
-  'runs-twice': 'repeated',
-  'misses-run': 'missed',
-  'lasts-too-long': 'missed',
-}
-
 /** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
 const confirmed = (
   target: CheckTarget,
@@ -127,13 +122,8 @@ const confirmed = (
   const { algorithm } = target
   const fails = endsLike(target, looksLike)
   let plan = reduced(drawn, landed, fails)
-  const limit = (way: WayName): Diagnosis => ({
-    ending: endingBy(
-      OF_DUE_WORK[looksLike.name] ?? (target.guarantee === 'once' ? 'repeated' : way),
-    ),
-    plan,
-    looksLike,
-  })
+  const own = workloadOf(algorithm, drawn.workload).limitOf?.(looksLike.name, target.guarantee)
+  const limit = (way: WayName): Diagnosis => ({ ending: endingBy(own ?? way), plan, looksLike })
   const needed = limitIn(algorithm, plan)
   // No data were lost: the new leader would grant the lock, if anybody asked it.
   if (needed === 'failover' && looksLike.name === 'nobody-gets-it')

@@ -1,11 +1,12 @@
 /** The defects of a lock in some drawn plans, to see whether another setting really repairs it. */
 
-import type { AnyLock } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import { planDrawer } from '../draw/draw.ts'
 import type { Plan } from '../plan/plan.ts'
-import { isDefect } from './endings.ts'
-import type { EndingName } from './endings.ts'
+import { isDefect } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
+import { settingsIn } from '../plan/workload-settings.ts'
 import { confirmFailure, runForFailures } from './hold-failures.ts'
 
 /** Plans are drawn until their runs had so many events: some hundred plans, in about a second. */
@@ -14,10 +15,10 @@ const PLANS_MAX = 1_000
 
 /** Each defect with the settings of this plan once, as it is found. `undefined` stands for a run in which the lock's own code failed. */
 export function* searchDefects(
-  lock: AnyLock,
-  { parameters, statedOptions: service = {}, workload: { due } }: Plan,
+  lock: AnyAlgorithm,
+  { parameters, statedOptions: service = {}, workload }: Plan,
 ): Generator<EndingName | undefined, void, void> {
-  const draw = planDrawer(lock, { parameters, service, ...(due && { due }) }) as (
+  const draw = planDrawer(lock, { parameters, service, ...settingsIn(workload) }) as (
     seed: number,
   ) => Plan
   const found = new Set<EndingName>()

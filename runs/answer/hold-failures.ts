@@ -1,33 +1,25 @@
 /** The failures that make the answer on a lock: which guarantees show them, and which of many failing runs get a certain name. */
 
-import { isLock } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
+import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import type { Plan } from '../plan/plan.ts'
-import { checkersOf } from '../run/outcome.ts'
 import { runOrRecall } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { isUnrecoverable } from '../shrink/unrecoverable.ts'
+import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { diagnose } from './diagnose.ts'
-import { isDefect } from './endings.ts'
-import type { EndingName } from './endings.ts'
-import { endingOf, explainedBy } from './how-it-ended.ts'
-
-/** The guarantees whose violations harm the user of a lock. For a defect, the first one tells the clearest story. */
-export const HARMFUL: readonly GuaranteeName[] = [
-  'ownership',
-  'once',
-  'exclusion/effect',
-  'deadlock-freedom',
-]
+import { isDefect } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
+import { endingOf } from './how-it-ended.ts'
 
 /** The guarantees to read endings from: the one that was asked for, or else those that can show harm or a defect. */
 export const answeringGuarantees = (
   algorithm: AnyAlgorithm,
   asked?: GuaranteeName,
 ): readonly GuaranteeName[] => {
-  if (!isLock(algorithm)) return []
+  if (workloadOf(algorithm).readEnding === undefined) return []
   return asked === undefined ? [...HARMFUL, 'exclusion/belief'] : [asked]
 }
 

@@ -1,8 +1,9 @@
 /** What kind of lock it is: how long its lease is, whether it renews it, and what ends the lock of a dead client. */
 
-import { isJobQueue } from '#algorithms'
-import type { AnyLock } from '#algorithms'
+import { leaseMsOf } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
+import type { LockNature } from '../endings/lost-grant.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -10,23 +11,11 @@ import { parametersOf } from '../plan/resolve.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
 import { run } from '../run/run-plan.ts'
 
-/** The kind of a lock. */
-export interface LockNature {
-  /** Infinity if it has no lease. */
-  readonly leaseMs: number
-  readonly renews: boolean
-  /** What ends the lock of a client that has crashed. */
-  readonly carrier: 'lease' | 'connection' | 'nothing'
-  /** Whether it is a job queue: any worker may end a lease that is over, and one loop sends the requests of all its holds. */
-  readonly isQueue: boolean
-  readonly reactsToStop: boolean
-}
-
 /** The second client only keeps the run going. */
 const RETRY_MS = 20_000
 
 /** Whether the lock ends with the connection of its holder, seen in one run in which the holder crashes. */
-const endsWithConnection = (algorithm: AnyLock, parameters: Plan['parameters']): boolean => {
+const endsWithConnection = (algorithm: AnyAlgorithm, parameters: Plan['parameters']): boolean => {
   const plan = parsePlan({
     format: PLAN_FORMAT,
     algorithm: referenceOf(algorithm),
@@ -50,10 +39,10 @@ const endsWithConnection = (algorithm: AnyLock, parameters: Plan['parameters']):
   return isEnded
 }
 
-const natureWith = (lock: AnyLock, given: Plan['parameters']): LockNature => {
+const natureWith = (lock: AnyAlgorithm, given: Plan['parameters']): LockNature => {
   const parameters = parametersOf(lock, given) as never
-  const leaseMs = lock.leaseMs(parameters)
-  const common = { leaseMs, isQueue: isJobQueue(lock), reactsToStop: reactsToStop(lock) }
+  const leaseMs = leaseMsOf(lock, parameters)
+  const common = { leaseMs, reactsToStop: reactsToStop(lock) }
   if (leaseMs !== Infinity) {
     return { ...common, renews: lock.holdMaxMs?.(parameters) === Infinity, carrier: 'lease' }
   }
@@ -64,10 +53,10 @@ const natureWith = (lock: AnyLock, given: Plan['parameters']): LockNature => {
   }
 }
 
-const known = new WeakMap<AnyLock, Map<string, LockNature>>()
+const known = new WeakMap<AnyAlgorithm, Map<string, LockNature>>()
 
 /** The kind of a lock with these parameters. */
-export const measureNature = (lock: AnyLock, parameters: Plan['parameters']): LockNature => {
+export const measureNature = (lock: AnyAlgorithm, parameters: Plan['parameters']): LockNature => {
   const natures = known.get(lock) ?? new Map<string, LockNature>()
   const key = JSON.stringify(parameters)
   const nature = natures.get(key) ?? natureWith(lock, parameters)

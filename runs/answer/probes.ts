@@ -1,28 +1,26 @@
 /** Probes: a few runs for each kind of fault, so that the limits of a lock do not depend on what a campaign happens to meet. */
 
-import { isLock } from '#algorithms'
-import type { AnyLock, AnyAlgorithm } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { faultClassNamed } from '../draw/classes/index.ts'
 import { drawPlan, planDrawer } from '../draw/draw.ts'
 import type { PlanOptions } from '../draw/draw.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
-import { given } from '../plan/defaults.ts'
-import { declaredDue } from '../plan/due.ts'
 import { currentHost } from '../plan/host.ts'
 import type { Plan } from '../plan/plan.ts'
 import { statedFor } from '../plan/service-options.ts'
 import { withRecall } from '../run/recall.ts'
 import { isTimeUp } from '../run/time-up.ts'
-import { planScenario } from '../scenarios/index.ts'
-import { isDefect } from './endings.ts'
-import type { EndingName } from './endings.ts'
+import { overridesIn, planScenario, scenarioNamed } from '../scenarios/index.ts'
+import { isDefect } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
+import { workloadOf } from '../workloads/index.ts'
+import type { Probe } from '../workloads/workload.ts'
 import { confirmFailure, runForFailures } from './hold-failures.ts'
 import type { HoldFailure } from './hold-failures.ts'
 import { measureNature } from './lock-nature.ts'
-import { PROBES } from './probe-plans.ts'
-import type { Probe } from './probe-plans.ts'
 
 /** The request for probes. */
 export interface ProbeOptions extends PlanOptions {
@@ -57,12 +55,24 @@ const HORIZON_WAITS = 3
 /** Clients that poll without a pause reach this first. */
 const EVENTS_MAX = 40_000
 
-function* plansOf(lock: AnyLock, probe: Probe, options: ProbeOptions): Generator<Plan, void, void> {
-  const { parameters, fencing, service, due, runs, known = [] } = options
-  const overrides = given({ parameters, fencing, service, due })
-  const { aimed, seeds = 1, under, finds } = probe
-  const plan = aimed && planScenario({ summary: '', source: '', ...aimed }, lock, 0, overrides)
-  if (plan !== undefined && !('skip' in plan)) {
+/** The plan with which a probe aims its fault at the grant; undefined if it has none for this lock. */
+export const aimedPlan = (lock: AnyAlgorithm, { aimed }: Probe, overrides?: ClassOverrides) => {
+  const scenario = typeof aimed === 'string' ? scenarioNamed(aimed) : aimed
+  const plan =
+    scenario && planScenario({ summary: '', source: '', ...scenario }, lock, 0, overrides)
+  return plan === undefined || 'skip' in plan ? undefined : plan
+}
+
+function* plansOf(
+  lock: AnyAlgorithm,
+  probe: Probe,
+  options: ProbeOptions,
+): Generator<Plan, void, void> {
+  const { runs, known = [] } = options
+  const overrides = overridesIn(options)
+  const { seeds = 1, under, finds } = probe
+  const plan = aimedPlan(lock, probe, overrides)
+  if (plan !== undefined) {
     // Clients may wait for as long as in the campaign.
     const { progressWithinMs } = drawPlan(lock, 0, overrides)
     const horizonMs = HORIZON_WAITS * progressWithinMs
@@ -76,7 +86,7 @@ function* plansOf(lock: AnyLock, probe: Probe, options: ProbeOptions): Generator
   for (let seed = 0; seed < Math.min(DRAWN_MAX, runs * DRAWN_SHARE); seed++) yield draw(seed)
 }
 
-const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
+const probeLock = (lock: AnyAlgorithm, options: ProbeOptions): Probed => {
   const { faults: kinds = usualKindsOf(lock), parameters = {}, guarantee, only } = options
   const nature = measureNature(lock, parameters)
   const stated = statedFor(lock, options.service)
@@ -86,14 +96,13 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
   const isShown = (limit: EndingName): boolean => failures.some(({ ending }) => ending === limit)
   const isNew = (one: HoldFailure): boolean =>
     !failures.some(({ ending, guarantee: name }) => ending === one.ending && name === one.guarantee)
-  for (const probe of PROBES) {
+  for (const probe of workloadOf(lock, options).probes) {
     const { finds, under, affects } = probe
     const faultClass = faultClassNamed(under)
     const needed = faultClass.kinds
     const isAllowed =
       (needed.length === 0 || needed.some((kind) => kinds.includes(kind))) &&
       faultClass.ruledOut?.(stated) === undefined
-    if (probe.isOfDueWork === true && (options.due ?? declaredDue(lock)) === undefined) continue
     if (!isAllowed || affects?.(nature) === false || only?.includes(finds) === false) continue
     for (const plan of plansOf(lock, probe, options)) {
       if (isShown(finds)) break
@@ -118,6 +127,6 @@ const probeLock = (lock: AnyLock, options: ProbeOptions): Probed => {
 
 /** Runs the probes that the kinds of faults allow. They do not depend on the seed of the campaign. */
 export const probe = (algorithm: AnyAlgorithm, options: ProbeOptions): Probed =>
-  isLock(algorithm)
+  workloadOf(algorithm, options).probes.length > 0
     ? currentHost().guarded(() => withRecall(algorithm, () => probeLock(algorithm, options)))
     : NOT_PROBED

@@ -7,21 +7,24 @@ import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
 import { ttlOf } from '../plan/ttl-parameter.ts'
 import { changedLock } from '../plan/changed-lock.ts'
-import { declaredDue, dueOf } from '../plan/due.ts'
 import { spokenDuration } from '../plan/fault-words.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
-import { leaseOf, parametersOf } from '../plan/resolve.ts'
+import { parametersOf } from '../plan/resolve.ts'
+import { withoutSettings } from '../plan/workload-settings.ts'
+import { lockSetupOf } from '../run/resolve-plan.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
+import { workloadOf } from '../workloads/index.ts'
+import type { ParameterRepair } from '../workloads/workload.ts'
 import { endsLike, observe } from './observe-run.ts'
 import { findSharingRepair } from './shared-state.ts'
 import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
 import type { CheckTarget } from './observe-run.ts'
 import { fitRepair, isInDatabase } from './database-repairs.ts'
 import { searchDefects } from './drawn-defects.ts'
-import { isDefect, namedRepair, SERVER_KEEPALIVE, TOKENS } from './endings.ts'
-import type { Ending, EndingName, Repair } from './endings.ts'
+import { isDefect, namedRepair, SERVER_KEEPALIVE, TOKENS } from '../endings/endings.ts'
+import type { Ending, EndingName, Repair } from '../endings/endings.ts'
 
 /** A change that the simulator can apply. */
 interface Candidate extends Repair {
@@ -111,20 +114,26 @@ const keepalive: Candidates = () => [
   { ...SERVER_KEEPALIVE, plan: (plan) => withKeepalive(plan, KEEPALIVE_MS) },
 ]
 
+const withParameter = ({ name, value, ...repair }: ParameterRepair): Candidate => ({
+  ...repair,
+  options: `--set ${name}=${value}`,
+  plan: (plan) => withParameters(plan, { [name]: value }),
+})
+
+const ofWorkload: Candidates = ({ lock, plan, ending }) => {
+  const setup = lockSetupOf(lock, parametersOf(lock, plan.parameters))
+  return workloadOf(lock, plan.workload).repairsFor?.(ending, setup).map(withParameter) ?? []
+}
+
 /** Each other value of a parameter that is a flag or a choice. */
 const settings: Candidates = ({ lock, plan, ending }) => {
   const parameters = parametersOf(lock, plan.parameters)
+  const change = isDefect(ending.name) ? `${namedRepair(ending).text}; or change` : 'change'
   return Object.entries(lock.parameters).flatMap(([name, definition]) =>
     wordsOfParameter(definition)
       .filter((value) => value !== parameters[name])
-      .map((value) => ({
-        text: isDefect(ending.name)
-          ? `${namedRepair(ending).text}; or change ${name}`
-          : `change ${name}`,
-        brief: `${name}=${value}`,
-        options: `--set ${name}=${value}`,
-        plan: (one: Plan) => withParameters(one, { [name]: value }),
-      })),
+      .map((value) => ({ name, value, text: `${change} ${name}`, brief: `${name}=${value}` }))
+      .map(withParameter),
   )
 }
 
@@ -138,33 +147,7 @@ const longerLease: Candidates = ({ lock, plan, ending }) => {
   const value = (LONGER_TIMES * ms) / unitMs
   const brief = `a TTL of ${spokenDuration(LONGER_TIMES * ms)}`
   const text = `${namedRepair(ending).text}; or use a TTL that is longer than the longest work`
-  const options = `--set ${name}=${value}`
-  return [{ text, brief, options, plan: (one) => withParameters(one, { [name]: value }) }]
-}
-
-/** A TTL of half the period, for a lock that outlasts it. */
-const shorterLease: Candidates = ({ lock, plan, ending }) => {
-  const ttl = ttlOf(lock, plan.parameters)
-  const due = dueOf(plan, lock)
-  if (ttl === undefined || due === undefined) return []
-  const value = Math.floor(due.everyMs / 2 / ttl.unitMs)
-  const brief = `a TTL of ${spokenDuration(value * ttl.unitMs)}`
-  const options = `--set ${ttl.name}=${value}`
-  const { text } = namedRepair(ending)
-  return [{ text, brief, options, plan: (one) => withParameters(one, { [ttl.name]: value }) }]
-}
-
-/** A parameter that keeps the lock after the work, set to a part of the lease and of the period. */
-const keptLonger: Candidates = ({ lock, plan, ending }) => {
-  const due = dueOf(plan, lock)
-  const name = lock.keepParameter
-  if (name === undefined || due === undefined || ending.way !== 'ends-too-soon') return []
-  const ms = Math.floor(Math.min(due.everyMs, leaseOf(lock, plan.parameters)) / 2)
-  const text = 'keep the lock after the work until all clients have asked'
-  const options = `--set ${name}=${ms}`
-  return [
-    { text, brief: `${name}=${ms}`, options, plan: (one) => withParameters(one, { [name]: ms }) },
-  ]
+  return [withParameter({ name, value, text, brief })]
 }
 
 /** What to try, in this order. Other defects try the settings of the lock; for `not-renewed` a setting may only delay the next client. */
@@ -178,13 +161,15 @@ const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
   stuck: [keepalive],
   setting: [],
   'not-renewed': [longerLease],
-  'runs-twice': [keptLonger, settings],
-  'lasts-too-long': [shorterLease],
+  'lasts-too-long': [],
   repeated: [],
   missed: [],
 }
 
-const sourcesFor = ({ name }: Ending): readonly Candidates[] => CANDIDATES[name] ?? [settings]
+const sourcesFor = ({ name }: Ending): readonly Candidates[] => [
+  ofWorkload,
+  ...(CANDIDATES[name] ?? [settings]),
+]
 
 /** Whether a repair is only named, although the simulator can apply some to this plan. */
 export const isUntried = (
@@ -267,13 +252,12 @@ const leavesDefect = ({ lock, plan, ending }: FailingPlan, candidate: Candidate)
   return false
 }
 
-/** A lock that is no scheduler must still work without due times: a holder that keeps it for ever also does all due work once. */
-const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean => {
-  if (breaksCalmRun(failed, candidate) || leavesDefect(failed, candidate)) return true
-  const { due, ...workload } = failed.plan.workload
-  if (due === undefined || declaredDue(failed.lock) !== undefined) return false
-  return leavesDefect({ ...failed, plan: { ...failed.plan, workload } }, candidate)
-}
+/** Whether a setting that holds in the failing runs does harm in others. */
+const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean =>
+  breaksCalmRun(failed, candidate) ||
+  leavesDefect(failed, candidate) ||
+  (workloadOf(failed.lock, failed.plan.workload).needsDefaultToo === true &&
+    leavesDefect({ ...failed, plan: withoutSettings(failed.plan) }, candidate))
 
 /** The repair for a defect that needs jobs which share a process; undefined for any other ending. */
 export const sharingRepairOf = (

@@ -1,27 +1,23 @@
 /** The repair for a defect that real code has only because jobs of one process share something. */
 
 import { isLock } from '#algorithms'
-import type { AnyLock } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { changedLock } from '../plan/changed-lock.ts'
 import type { Plan } from '../plan/plan.ts'
 import { isProcessShared } from '../plan/shared-process.ts'
-import { planScenario } from '../scenarios/index.ts'
-import { isDefect } from './endings.ts'
-import type { Ending, Repair } from './endings.ts'
+import { isDefect } from '../endings/endings.ts'
+import type { Ending, Repair } from '../endings/endings.ts'
+import { workloadOf } from '../workloads/index.ts'
 import { measureNature } from './lock-nature.ts'
 import { observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
-import { PROBES } from './probe-plans.ts'
+import { aimedPlan } from './probes.ts'
 
 /** The plans that aim at this defect, with a process for each client. */
-const aimedAt = (lock: AnyLock, { name }: Ending): readonly Plan[] =>
-  PROBES.flatMap(({ finds, aimed }) => {
-    if (finds !== name || aimed === undefined) return []
-    const plan = planScenario({ summary: '', source: '', ...aimed }, lock, 0)
-    return 'skip' in plan ? [] : [plan]
-  })
+const aimedAt = (lock: AnyAlgorithm, { name }: Ending): readonly Plan[] =>
+  workloadOf(lock).probes.flatMap((one) => (one.finds === name && aimedPlan(lock, one)) || [])
 
-const repairFor = ({ sources: [module] }: AnyLock): Repair => ({
+const repairFor = ({ sources: [module] }: AnyAlgorithm): Repair => ({
   text: `the jobs share an object or other state: give each its own. If yours have a lock each, create it in acquire() in ${module}`,
   brief: 'separate state for each job',
 })

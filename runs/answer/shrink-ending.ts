@@ -6,8 +6,8 @@ import { diagnose } from './diagnose.ts'
 import { endsLike } from './observe-run.ts'
 import type { Diagnosis } from './diagnose.ts'
 import type { CheckTarget } from './observe-run.ts'
-import { isDefect } from './endings.ts'
-import type { Ending } from './endings.ts'
+import { isDefect } from '../endings/endings.ts'
+import type { Ending } from '../endings/endings.ts'
 
 /** A smallest plan, and how its hold ends. */
 export interface ShrunkEnding extends Pick<Shrunk, 'plan' | 'minimal'> {

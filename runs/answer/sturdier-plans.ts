@@ -1,11 +1,11 @@
 /** The same plan in better surroundings: to see whether a failure needs the worse ones, and as a repair. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { lockSetupOf } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { lockSetupOf } from '../run/resolve-plan.ts'
 import { durable, ensembleOf } from '../scenarios/scenario.ts'
-import type { WayName } from './endings.ts'
+import type { WayName } from '../endings/endings.ts'
 
 /** The options that make the servers of a lock write to disk before they answer. */
 export const durableOptions = (algorithm: AnyAlgorithm, plan: Plan) =>

@@ -1,7 +1,7 @@
 /** Makes only the counterexamples that a brief report needs: it tells one or two stories, and has a line for each other limit. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { HARMFUL } from '../answer/hold-failures.ts'
+import { HARMFUL } from '../endings/hold-readers.ts'
 import type { Violation } from '../explore/smallest.ts'
 import { decides } from '../run/outcome.ts'
 import { hasOwnTrouble } from './fuzz-outcome.ts'

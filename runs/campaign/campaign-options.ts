@@ -5,9 +5,9 @@ import { guaranteeNames } from '#checkers'
 import { FAULT_KINDS } from '../draw/kinds.ts'
 import type { CampaignOptions, PlanSource } from '../explore/campaign.ts'
 import { given } from '../plan/defaults.ts'
-import { dueText } from '../plan/due.ts'
 import { dueSchema, FENCING, setting, statedSchema } from '../plan/plan.ts'
 import type { OptionNames } from '../plan/unknown-names.ts'
+import { settingFlags } from '../plan/workload-settings.ts'
 
 export type CampaignOption = keyof CampaignOptions
 
@@ -52,7 +52,8 @@ export const wordsOfOption = (
 ): readonly string[] => {
   const value = options[name]
   if (value === undefined) return []
-  if (name === 'due' && options.due !== undefined) return [flagOf(name), dueText(options.due)]
+  const ofWorkload = settingFlags({ [name]: value })
+  if (ofWorkload.length > 0) return ofWorkload
   const values =
     typeof value !== 'object' || Array.isArray(value)
       ? [[value].flat().join(',')]

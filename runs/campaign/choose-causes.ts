@@ -1,10 +1,10 @@
 /** Selects the failing runs that become counterexamples: one for each ending, and one for each other violated guarantee. */
 
 import type { GuaranteeName } from '#checkers'
-import { ENDING_NAMES, isDefect } from '../answer/endings.ts'
-import type { EndingName } from '../answer/endings.ts'
-import { HARMFUL } from '../answer/hold-failures.ts'
+import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
+import { HARMFUL } from '../endings/hold-readers.ts'
 import type { Violation } from '../explore/smallest.ts'
 import type { CampaignSum, NamedRun } from '../explore/sum.ts'
 

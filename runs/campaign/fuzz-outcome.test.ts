@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest'
 import type { GuaranteeName } from '#checkers'
-import { endingBy, namedRepair } from '../answer/endings.ts'
-import type { WayName } from '../answer/endings.ts'
+import { endingBy, namedRepair } from '../endings/endings.ts'
+import type { WayName } from '../endings/endings.ts'
 import { matrixGuarantees } from '../explore/cells.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'

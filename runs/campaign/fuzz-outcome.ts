@@ -1,9 +1,8 @@
 /** The outcome of a campaign: its exit code, and the guarantees that it did not test. */
 
 import type { GuaranteeName } from '#checkers'
-import { ENDING_NAMES, isDefect } from '../answer/endings.ts'
-import { HARMFUL } from '../answer/hold-failures.ts'
-import { explainedBy } from '../answer/how-it-ended.ts'
+import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
+import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import { campaignOutcome } from '../explore/campaign-outcome.ts'
 import type { CampaignOutcome } from '../explore/campaign-outcome.ts'
 import { EXIT } from '../run/outcome.ts'

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import type { Ending, EndingName, Repair } from '../answer/endings.ts'
+import type { Ending, EndingName, Repair } from '../endings/endings.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'

@@ -2,12 +2,12 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { FaultClass } from '../draw/classes/index.ts'
-import type { ClassOverrides } from '../draw/draw.ts'
 import { partsOf } from '../explore/campaign.ts'
 import type { RunRange } from '../explore/campaign.ts'
 import type { Campaign, MatrixRow } from '../explore/cells.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum } from '../explore/sum.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
 import { inOrder, LOST_MAX, sumOfPart } from './schedule.ts'
 import { openWorkers } from './workers.ts'
 

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { NOT_PROBED, probe } from '../answer/probes.ts'
 import type { Probed, ProbeOptions } from '../answer/probes.ts'
-import { LIMITS } from '../answer/endings.ts'
+import { LIMITS } from '../endings/endings.ts'
 import { planOfRun, runCampaign } from '../explore/campaign.ts'
 import type { PlanSource, RunRange } from '../explore/campaign.ts'
 import { runNaming } from '../explore/name-failures.ts'

@@ -3,7 +3,6 @@
 import { readdirSync, statSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { InputError } from '../plan/errors.ts'
-import { checkersOf } from '../run/outcome.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { fileError } from '../files/text-file.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
@@ -13,6 +12,7 @@ import type { Consent } from '../load/refuse-untrusted.ts'
 import { loadUntrusted } from '../threads/load-untrusted.ts'
 import { readRecord, readVerdicts, RECORD_FORMAT, VERDICTS_FORMAT } from '../files/record-file.ts'
 import type { LockRecord, RecordFile } from '../files/record-file.ts'
+import { checkersOf } from '../workloads/index.ts'
 
 /** A counterexample with its place. */
 interface LocatedCounterexample {

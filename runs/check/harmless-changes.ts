@@ -1,9 +1,8 @@
 /** Verdicts that differ from the recorded ones although the lock is no worse: new tokens, and new limits. */
 
-import { isRegression } from '../answer/endings.ts'
-import type { EndingName } from '../answer/endings.ts'
-import { HARMFUL } from '../answer/hold-failures.ts'
-import { explainedBy } from '../answer/how-it-ended.ts'
+import { isRegression } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
+import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import type { Case } from './differences.ts'
 import type { EndingCase, NamedDifferences } from './named-differences.ts'
 

@@ -1,9 +1,9 @@
 /** Compares the defects of a lock with the recorded ones, by name. */
 
-import { endingText } from '../answer/ending-text.ts'
+import { endingText } from '../endings/ending-text.ts'
 import type { AnyAlgorithm } from '#algorithms'
-import { isDefect, isRegression } from '../answer/endings.ts'
-import type { EndingName } from '../answer/endings.ts'
+import { isDefect, isRegression } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { CheckDifference } from './differences.ts'
 

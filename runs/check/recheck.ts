@@ -1,6 +1,6 @@
 /** Repeats a counterexample after its lock was edited: whether it still violates the guarantee, and if not, why. */
 
-import { isLock } from '#algorithms'
+import { leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { inMs } from '#checkers'
 import type { Verdict } from '#checkers'
@@ -147,11 +147,10 @@ export const recheck = (
 
 /** The lease of the lock with the parameters of the plan, without those that the lock no longer has. */
 const presentLease = (algorithm: AnyAlgorithm, { parameters }: Plan): number => {
-  if (!isLock(algorithm)) return Infinity
   const known = Object.entries(parameters).filter(([name]) =>
     Object.hasOwn(algorithm.parameters, name),
   )
-  return algorithm.leaseMs(parametersOf(algorithm, Object.fromEntries(known)) as never)
+  return leaseMsOf(algorithm, parametersOf(algorithm, Object.fromEntries(known)))
 }
 
 /** Whether a similar plan violates the guarantee. A plan with names that no longer exist does not. */

@@ -1,30 +1,31 @@
 /** Runs two versions of a lock with the same plans, and collects those with which only one of them violates a guarantee. */
 
-import { isLock } from '#algorithms'
+import { givesOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { faults as faultKinds, seedOfRun, SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
-import { isRegression } from '../answer/endings.ts'
-import type { EndingName } from '../answer/endings.ts'
-import { answeringGuarantees, HARMFUL } from '../answer/hold-failures.ts'
+import { isRegression } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
+import { answeringGuarantees } from '../answer/hold-failures.ts'
 import { planDrawer } from '../draw/draw.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
 import { withoutMissing } from '../draw/request.ts'
+import { HARMFUL } from '../endings/hold-readers.ts'
 import { given, isSame } from '../plan/defaults.ts'
-import { neededDue } from '../plan/due.ts'
 import { fencingOf } from '../plan/fencing.ts'
 import { currentHost } from '../plan/host.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { withoutSettings } from '../plan/workload-settings.ts'
 import { beginRun } from '../run/heartbeat.ts'
-import { checkersOf, decides, isClaimed } from '../run/outcome.ts'
+import { decides, isClaimed } from '../run/outcome.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
-import { omitted } from '../shrink/reduction.ts'
 import { signatureOf } from '../shrink/signature.ts'
+import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { planIndexOf } from './plan-order.ts'
 import { preparedPlans } from './prepared.ts'
 import { fencingFor } from './tokens.ts'
@@ -48,9 +49,7 @@ export const SIDES = ['after', 'before'] as const
 
 /** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
 const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
-  isLock(algorithm) &&
-  algorithm.claims.length === 0 &&
-  algorithm.gives(parametersOf(algorithm, {}) as never).token
+  algorithm.claims.length === 0 && givesOf(algorithm, parametersOf(algorithm, {})).token
 
 const isCompared = (algorithm: AnyAlgorithm, guarantee: GuaranteeName): boolean =>
   decides(algorithm, guarantee) || (guarantee === 'fencing' && hasOwnTokens(algorithm))
@@ -115,16 +114,14 @@ export const comparedPlans = (
     )
   const distinct = new Map(applying.map((plan) => [keyOf(plan), plan]))
   const prepared = [...distinct.values()]
-  const hasOwnDue =
-    options.due === undefined &&
-    both.every(neededDue) &&
-    !isSame(neededDue(versions.before), neededDue(versions.after))
+  const own = both.map((one) => workloadOf(one, options).settings)
+  const hasOwnSettings = own.every(Boolean) && !isSame(own[0], own[1])
   const planOf = (number: number): Plan => {
     const index = planIndexOf(number, prepared.length)
     const draw = draws[index % draws.length] as (seed: number) => Plan
     const plan = prepared[index] ?? draw(seedOfRun(seed, index) % PLAN_SEEDS)
-    // Each scheduler then has its own due times: changing them is a change of the lock.
-    const common = hasOwnDue ? { ...plan, workload: omitted(plan.workload, 'due') } : plan
+    // Each version then has its own settings, such as due times: changing them is a change of the lock.
+    const common = hasOwnSettings ? withoutSettings(plan) : plan
     return both.reduce(withoutMissing, common)
   }
   return { planOf, prepared: prepared.length }

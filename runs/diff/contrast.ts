@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { observe } from '../answer/observe-run.ts'
-import type { Ending } from '../answer/endings.ts'
+import type { Ending } from '../endings/endings.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { disturbed } from './disturbed.ts'
 import type { Disturbed } from './disturbed.ts'

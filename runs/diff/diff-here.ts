@@ -12,7 +12,7 @@ import { isWorse } from './diff-outcome.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
 import { probingOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
-import { isRegression } from '../answer/endings.ts'
+import { isRegression } from '../endings/endings.ts'
 
 /** The same as `diff`, but synchronous. It explains only the first thing that got worse, because each takes seconds. */
 export const worseHere = (

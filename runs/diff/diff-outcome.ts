@@ -1,7 +1,7 @@
 /** The outcome of a comparison: whether the new version is worse, and whether the runs say enough. */
 
 import type { GuaranteeName } from '#checkers'
-import { isRegression } from '../answer/endings.ts'
+import { isRegression } from '../endings/endings.ts'
 import { comparedGuarantees } from './compare.ts'
 import type { Side } from './compare.ts'
 import { verdictOfRuns } from '../explore/cells.ts'

@@ -1,7 +1,7 @@
 /** What a comparison examines: the defects and limits of each version by name, and guarantees that only one version violated. */
 
-import { ENDING_NAMES, isRegression } from '../answer/endings.ts'
-import type { EndingName } from '../answer/endings.ts'
+import { ENDING_NAMES, isRegression } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
 import { guaranteesComparedWhole, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'

@@ -1,11 +1,10 @@
 /** Confirms a defect or a limit that the runs have shown for only one version. */
 
-import { isLock } from '#algorithms'
 import { diagnose } from '../answer/diagnose.ts'
 import { observe } from '../answer/observe-run.ts'
-import { isRegression } from '../answer/endings.ts'
-import type { Ending } from '../answer/endings.ts'
-import { holdRecordsAt } from '../answer/hold-records.ts'
+import { isRegression } from '../endings/endings.ts'
+import type { Ending } from '../endings/endings.ts'
+import { holdRecordsAt } from '../endings/hold-records.ts'
 import { measureNature } from '../answer/lock-nature.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -34,7 +33,6 @@ const stopsRenewing = (
   plans: readonly Plan[],
 ): boolean =>
   plans.some((plan) => {
-    if (!isLock(failing) || !isLock(other)) return false
     const { leaseMs } = measureNature(
       measureNature(other, plan.parameters).carrier === 'nothing' ? failing : other,
       plan.parameters,

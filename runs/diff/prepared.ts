@@ -1,22 +1,23 @@
 /** Plans that were written by hand and apply to a lock: the scenarios, and published fault sequences of similar locks. */
 
-import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import type { ClassOverrides } from '../draw/draw.ts'
-import { given } from '../plan/defaults.ts'
-import { neededDue } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
-import { algorithmNamed, leaseOf } from '../plan/resolve.ts'
+import { algorithmNamed } from '../plan/resolve.ts'
 import { statedFor } from '../plan/service-options.ts'
+import { settingsIn } from '../plan/workload-settings.ts'
+import { leaseOf } from '../run/resolve-plan.ts'
 import { planScenario, scenarios } from '../scenarios/index.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
 import { planSequence, sequences } from '../scenarios/published/index.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
 import { scaledFault } from '../shrink/nearby.ts'
+import { workloadOf } from '../workloads/index.ts'
 
 /** Whether both run on the same servers. */
 const isSimilar = (one: AnyAlgorithm, other: AnyAlgorithm): boolean =>
-  isProtocol(one) === isProtocol(other) && JSON.stringify(one.needs) === JSON.stringify(other.needs)
+  workloadOf(one).kind === workloadOf(other).kind &&
+  JSON.stringify(one.needs) === JSON.stringify(other.needs)
 
 /** The plan of a sequence for another lock, with its times in proportion to the lease. */
 const adapted = (plan: Plan, algorithm: AnyAlgorithm, overrides: ClassOverrides): Plan => {
@@ -42,17 +43,17 @@ const adapted = (plan: Plan, algorithm: AnyAlgorithm, overrides: ClassOverrides)
 /** All of them. Those of sequences can name nodes that the lock does not have. */
 export const preparedPlans = (
   algorithm: AnyAlgorithm,
-  { parameters = {}, fencing, service, due }: ClassOverrides,
+  overrides: ClassOverrides,
 ): readonly Plan[] => {
-  const overrides = { parameters, ...given({ fencing, service, due }) }
-  const stated = statedFor(algorithm, service)
+  const { settings } = workloadOf(algorithm, overrides)
+  const stated = statedFor(algorithm, overrides.service)
   return [
     ...scenarios
       .map((scenario) => planScenario(scenario, algorithm, 0, overrides))
       .flatMap((plan) => ('skip' in plan ? [] : [plan])),
     // The times of a sequence fit only its own period, or clients that keep asking.
     ...sequences.flatMap((sequence) =>
-      (due ?? neededDue(algorithm) ?? sequence.plan.workload?.due) === undefined &&
+      (settings ?? settingsIn(sequence.plan.workload)) === undefined &&
       isSimilar(algorithm, algorithmNamed(sequence.lock))
         ? [onStatedServers(adapted(planSequence(sequence, 0), algorithm, overrides), stated)]
         : [],

@@ -1,10 +1,10 @@
 /** Fencing tokens in a comparison: whether a version has gained or lost them, and which store each version gets. */
 
+import { givesOf } from '#algorithms'
 import type { AnyAlgorithm, Fencing } from '#algorithms'
-import { isLock } from '#algorithms'
-import type { ClassOverrides } from '../draw/draw.ts'
 import { fencingOf, whyNoFencing } from '../plan/fencing.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
 
 /** What the store checks for this version, if the user asked for this: nothing if the version gives no tokens. */
 export const fencingFor = (
@@ -30,7 +30,7 @@ export const tokenChangeOf = (
   const [before, after] = versions.map((algorithm) => {
     const parameters = parametersOf(algorithm, options.parameters ?? {})
     return {
-      gives: isLock(algorithm) && algorithm.gives(parameters as never).token,
+      gives: givesOf(algorithm, parameters).token,
       checks: fencingOf(algorithm, parameters, fencingFor(algorithm, options)) !== 'off',
     }
   })

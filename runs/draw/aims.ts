@@ -1,47 +1,9 @@
 /** The events to which a drawn fault is moved: of a client, of a server of the lock or of the store. */
 
-import { isProtocol } from '#algorithms'
-import { CLIENT_AIMS, drawMomentAfter, pickOne } from '#sim'
-import type { Aim, Moment, Stream } from '#sim'
+import { drawMomentAfter, pickOne } from '#sim'
+import type { Moment, Stream } from '#sim'
 import type { LockWithClients } from '../plan/lock-setup.ts'
-
-/** Events that only some clients have, and rarely. */
-const RARE = ['denied', 'released', 'queued', 'reentered', 'leaving-inner', 'lost'] as const
-
-/** Events during which requests to the lock's servers are in flight. */
-const REQUESTS = ['acquiring', 'releasing'] as const
-
-/** An event of a lock, preferably of `client`, the one that the fault hits. */
-const ofLock = (stream: Stream, targets: LockWithClients, client: string | undefined): Aim => {
-  const { clients, servers, stores } = targets
-  const node = client !== undefined && stream.pick(4) !== 0 ? client : pickOne(stream, clients)
-  switch (stream.pick(8)) {
-    case 0:
-      return { node, event: pickOne(stream, RARE) }
-    case 1:
-      return servers.length === 0 || stream.pick(2) === 0
-        ? { node: pickOne(stream, stores), event: pickOne(stream, ['store-read', 'store-written']) }
-        : {
-            node: pickOne(stream, servers),
-            event: pickOne(stream, ['service-granted', 'service-revoked']),
-          }
-    default:
-      return { node, event: pickOne(stream, CLIENT_AIMS) }
-  }
-}
-
-/** Events after which a fault is most likely to disturb a commit protocol. */
-export const commitAims = ({ clients, servers }: LockWithClients): readonly Aim[] => [
-  ...clients.flatMap((node) => [
-    { node, event: 'transaction-began' as const },
-    { node, event: 'decided' as const },
-  ]),
-  ...servers.flatMap((node) => [
-    { node, event: 'voted' as const },
-    { node, event: 'pre-committed' as const },
-    { node, event: 'decided' as const },
-  ]),
-]
+import { workloadOf } from '../workloads/index.ts'
 
 /** A request is answered within `FEW_LATENCIES`, a few requests within `MANY_LATENCIES`. */
 const FEW_LATENCIES = 4
@@ -50,11 +12,12 @@ const MANY_LATENCIES = 16
 /** A moment while requests are in flight: a fault then leaves them half done. */
 export const requestMoment = (
   stream: Stream,
-  { clients }: LockWithClients,
+  { algorithm, clients }: LockWithClients,
   latencyMs: number,
   client: string | undefined,
 ): Moment => {
-  const aim = { node: client ?? pickOne(stream, clients), event: pickOne(stream, REQUESTS) }
+  const { requestAims } = workloadOf(algorithm)
+  const aim = { node: client ?? pickOne(stream, clients), event: pickOne(stream, requestAims) }
   return drawMomentAfter(stream, aim, [1, 2, 3], [latencyMs * FEW_LATENCIES])
 }
 
@@ -69,9 +32,8 @@ export const aimedMoment = (
   client: string | undefined,
 ): Moment => {
   const { algorithm, leaseMs } = targets
-  const aim = isProtocol(algorithm)
-    ? pickOne(stream, commitAims(targets))
-    : ofLock(stream, targets, client)
+  const { aims, drawAim } = workloadOf(algorithm)
+  const aim = drawAim?.(stream, targets, client) ?? pickOne(stream, aims(targets))
   return drawMomentAfter(stream, aim, OCCURRENCES, [
     0,
     latencyMs * FEW_LATENCIES,

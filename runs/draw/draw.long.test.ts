@@ -3,11 +3,12 @@
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { randomChoice } from '#sim'
+import { lockSetupOf, resolvePlan } from '../run/resolve-plan.ts'
 import { faultClassNamed } from './classes/index.ts'
 import { drawPlan } from './draw.ts'
 import { DRAWN_KINDS, isForGood } from './kinds.ts'
-import { isClient, lockSetupOf } from '../plan/lock-setup.ts'
-import { algorithmNamed, parametersOf, resolvePlan } from '../plan/resolve.ts'
+import { isClient } from '../plan/lock-setup.ts'
+import { algorithmNamed, parametersOf } from '../plan/resolve.ts'
 
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed)
 

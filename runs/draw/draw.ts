@@ -4,38 +4,28 @@
 // counterexamples have to be made again: `npm run table`, then `npm run corpus`.
 
 import { runsRealCode } from '#algorithms'
-import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { pickOne, randomChoice } from '#sim'
 import type { Stream } from '#sim'
+import { lockSetupOf, withClients } from '../run/resolve-plan.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
+import { workloadOf } from '../workloads/index.ts'
+import type { Shape } from '../workloads/workload.ts'
 import { allFaultClasses, faultClassNamed } from './classes/index.ts'
 import type { FaultClass } from './classes/index.ts'
-import { drawDue, drawDuePlan, drawScale } from './due-times.ts'
 import { FAULT_KINDS, usualKindsOf } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
-import type { Shape } from './shape.ts'
 import { drawSwarm } from './swarm.ts'
 import type { Menu } from './swarm.ts'
 import { filledPlan } from '../plan/defaults.ts'
-import { declaredDue, whyNoDue } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
-import type { Plan } from '../plan/plan.ts'
+import type { Plan, Skip } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { statedFor } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
-import { lockSetupOf, withClients } from '../plan/lock-setup.ts'
 import type { LockSetup, ServerGroup } from '../plan/lock-setup.ts'
-
-/** Options for all drawn plans. */
-export interface ClassOverrides {
-  readonly parameters?: Readonly<Record<string, number | boolean | string>>
-  readonly fencing?: Fencing
-  /** What the user's servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
-  readonly service?: StatedOptions
-  /** When work is due, e.g. `{ everyMs: 60_000 }`. By default only schedulers have due times. */
-  readonly due?: Due
-}
 
 /** Options for the plans of a campaign. */
 export interface PlanOptions extends ClassOverrides {
@@ -47,11 +37,6 @@ export interface PlanOptions extends ClassOverrides {
 export interface DrawOptions extends PlanOptions {
   /** Name of a fault class: the plan has a fault of this class and no others. */
   readonly under?: string
-}
-
-/** The reason why the faults of a class cannot happen to a lock. */
-export interface Skip {
-  readonly skip: string
 }
 
 /** How long a client may have to wait for a free lock after the last fault, in leases. */
@@ -100,14 +85,11 @@ const drawLimits = (stream: Stream, setup: LockSetup, { workload }: Shape) => {
 const smallest: Stream = { pick: () => 0 }
 
 /** A class that does not apply to this lock skips it whatever is drawn, so one draw is enough to find out. */
-const menuOf = (
-  setup: LockSetup,
-  {
-    under,
-    faults: kinds = under === undefined ? usualKindsOf(setup.algorithm) : FAULT_KINDS,
-  }: DrawOptions,
-  stated: StatedOptions,
-): Menu | Skip => {
+const menuOf = (setup: LockSetup, options: DrawOptions, stated: StatedOptions): Menu | Skip => {
+  const { under } = options
+  const { faults: kinds = under === undefined ? usualKindsOf(setup.algorithm) : FAULT_KINDS } =
+    options
+  const workload = workloadOf(setup.algorithm, options)
   const targets = withClients(setup, 1)
   const whyNot = (faultClass: FaultClass): string | undefined => {
     const drawn = faultClass.draw(smallest, targets)
@@ -116,12 +98,12 @@ const menuOf = (
   if (under !== undefined) {
     const only = faultClassNamed(under)
     const skip = whyNot(only)
-    return skip === undefined ? { kinds, classes: [only], isOneClass: true } : { skip }
+    return skip === undefined ? { workload, kinds, classes: [only], isOneClass: true } : { skip }
   }
   const classes = allFaultClasses.filter(
     (one) => one.kinds.some((kind) => kinds.includes(kind)) && whyNot(one) === undefined,
   )
-  return { kinds, classes, isOneClass: false }
+  return { workload, kinds, classes, isOneClass: false }
 }
 
 /** Numbers of servers to try for a lock that needs a majority of them. */
@@ -149,8 +131,6 @@ export const planDrawer = (
   const { parameters = {}, fencing } = options
   const usual = lockSetupOf(algorithm, parametersOf(algorithm, parameters))
   const stated = statedFor(algorithm, options.service)
-  const mayBeDue =
-    whyNoDue(algorithm) === undefined && (options.due ?? declaredDue(algorithm)) !== undefined
   const menu = menuOf(usual, options, stated)
   if ('skip' in menu) return menu
   // A fault class is drawn for the lock with its default number of servers.
@@ -159,25 +139,25 @@ export const planDrawer = (
     const choice = randomChoice(seed)
     const stream = choice.stream(`plan/${algorithm.drawnAs ?? algorithm.name}`)
     const setup = pickOne(stream, setups)
-    const ofDue = mayBeDue ? choice.stream('plan-of-due-times') : smallest
-    const due = mayBeDue ? drawDue(ofDue, algorithm, options.due) : undefined
-    const { shape, drawn } = drawSwarm(stream, due ? drawScale(ofDue, setup, due) : setup, menu)
-    const plan = filledPlan({
-      format: PLAN_FORMAT,
-      algorithm: referenceOf(algorithm),
-      parameters,
-      drawn: true,
-      seed,
-      ...(setup === usual ? {} : { servers: setup.servers.length }),
-      ...shape,
-      ...drawn,
-      faults: [...drawn.faults],
-      workload: { ...shape.workload, ...drawn.workload },
-      services: { ...shape.services, ...drawn.services },
-      ...(fencing === undefined ? {} : { store: { fencing } }),
-      ...drawLimits(stream, setup, shape),
-    })
-    return onStatedServers(due ? drawDuePlan(ofDue, plan, setup, due) : plan, stated)
+    const draw = (scale: LockSetup): Plan => {
+      const { shape, drawn } = drawSwarm(stream, scale, menu)
+      return filledPlan({
+        format: PLAN_FORMAT,
+        algorithm: referenceOf(algorithm),
+        parameters,
+        drawn: true,
+        seed,
+        ...(setup === usual ? {} : { servers: setup.servers.length }),
+        ...shape,
+        ...drawn,
+        faults: [...drawn.faults],
+        workload: { ...shape.workload, ...drawn.workload },
+        services: { ...shape.services, ...drawn.services },
+        ...(fencing === undefined ? {} : { store: { fencing } }),
+        ...drawLimits(stream, setup, shape),
+      })
+    }
+    return onStatedServers(menu.workload.drawPlan?.(choice, setup, draw) ?? draw(setup), stated)
   }
 }
 

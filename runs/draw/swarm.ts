@@ -1,12 +1,12 @@
 /** Draws one plan of a campaign: each has its own subset and weights of faults, clocks, latencies, clients and work. */
 
-import { isProtocol } from '#algorithms'
 import { faults, pickMs, pickOne } from '#sim'
 import type { AnyFaultPlan, FaultTargets, Stream } from '#sim'
-import { ALL_SHAPES, CALM_SHAPES, drawShape } from './shape.ts'
-import type { Shape } from './shape.ts'
+import { lockSetupOf, withClients } from '../run/resolve-plan.ts'
+import { workloadOf } from '../workloads/index.ts'
+import type { Latency, Shape, Shapes, Workload } from '../workloads/workload.ts'
 import type { ClassDraw, FaultClass } from './classes/index.ts'
-import { isClient, lockSetupOf, withClients } from '../plan/lock-setup.ts'
+import { isClient } from '../plan/lock-setup.ts'
 import { ensembleOf } from '../scenarios/scenario.ts'
 import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
 import { aimedMoment, requestMoment } from './aims.ts'
@@ -15,6 +15,7 @@ import type { FaultKindName } from './kinds.ts'
 
 /** Faults that the plans of a campaign may have. */
 export interface Menu {
+  readonly workload: Workload
   /** Kinds of faults that may be drawn. */
   readonly kinds: readonly FaultKindName[]
   /** Classes that apply to this lock and have such faults. */
@@ -27,6 +28,29 @@ export interface Menu {
 export interface Swarm {
   readonly shape: Shape
   readonly drawn: ClassDraw
+}
+
+/** Latencies with which every call is answered in time: constant, narrow, wide. */
+const CALM_NETWORKS: readonly Latency[] = [
+  { minMs: 1, maxMs: 1 },
+  { minMs: 0.5, maxMs: 1.5 },
+  { minMs: 0.5, maxMs: 25 },
+]
+
+/** For plans with one fault, which must hit the right moment. */
+const CALM_SHAPES: Shapes = {
+  networks: CALM_NETWORKS,
+  longOneIn: 5,
+  laterOneIn: 10,
+  spreadOneIn: 4,
+}
+
+/** For plans with many faults. On the last network some calls time out, but not so many that nothing works. */
+const ALL_SHAPES: Shapes = {
+  networks: [...CALM_NETWORKS, { minMs: 5, maxMs: 5 }, { minMs: 0.125, maxMs: 35 }],
+  longOneIn: 12,
+  laterOneIn: 16,
+  spreadOneIn: 8,
 }
 
 const nothing: ClassDraw = { faults: [] }
@@ -108,8 +132,9 @@ const sharpened = (
   const { algorithm, clients, servers } = targets
   const client = faults[fault.kind].nodes(fault).find((node) => clients.includes(node))
   const isOfServer = 'node' in fault && servers.includes(fault.node)
+  const hasRequests = workloadOf(algorithm).requestAims.length > 0
   const at =
-    (isOfServer || client !== undefined) && !isProtocol(algorithm) && stream.pick(2) === 0
+    (isOfServer || client !== undefined) && hasRequests && stream.pick(2) === 0
       ? requestMoment(stream, targets, latencyMs, client)
       : aimedMoment(stream, targets, latencyMs, client)
   const leader = ensembleOf(targets)?.leader
@@ -123,7 +148,7 @@ const DRAWS = [3, 4, 5] as const
 
 /** One draw of one fault class, as for the table, at the moments of its class or at any other. */
 const drawOneClass = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
-  const shape = drawShape(stream, setup, CALM_SHAPES)
+  const shape = menu.workload.drawShape(stream, setup, CALM_SHAPES)
   const targets = withClients(setup, shape.clients)
   const drawn = drawClass(stream, menu, pickOne(stream, menu.classes), targets)
   if (stream.pick(2) === 0) return { shape, drawn }
@@ -132,7 +157,7 @@ const drawOneClass = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
 
 /** Several draws of one or two classes, at moments of all kinds. */
 const drawClasses = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
-  const shape = drawShape(stream, setup, ALL_SHAPES)
+  const shape = menu.workload.drawShape(stream, setup, ALL_SHAPES)
   let targets = withClients(setup, shape.clients)
   const classes = [pickOne(stream, menu.classes), pickOne(stream, menu.classes)]
   const mixed = stream.pick(2) === 0 ? classes : classes.slice(0, 1)
@@ -163,7 +188,7 @@ const drawKinds = (stream: Stream, kinds: readonly FaultKindName[]): readonly Fa
 
 /** Several kinds of faults at once, with weights of their own for each plan. */
 const drawKindsMixed = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
-  const shape = drawShape(stream, setup, ALL_SHAPES)
+  const shape = menu.workload.drawShape(stream, setup, ALL_SHAPES)
   const targets = withClients(setup, shape.clients)
   const faultTargets: FaultTargets = {
     ...targets,

@@ -2,8 +2,9 @@
 
 import type { GuaranteeName, VerdictName } from '#checkers'
 import type { AnyAlgorithm } from '#algorithms'
-import { checkersOf, decidesWith } from '../run/outcome.ts'
+import { decidesWith } from '../run/outcome.ts'
 import type { FaultClass } from '../draw/classes/index.ts'
+import { checkersOf } from '../workloads/index.ts'
 import type { Example } from './examples.ts'
 import type { CampaignSum, FailingRun, VerdictCounts } from './sum.ts'
 

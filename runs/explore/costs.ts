@@ -2,14 +2,15 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { FactEvent } from '#sim'
-import { dueEndMs, neededDue, OTHERS_LATE_MS } from '../plan/due.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
+import { leaseOf } from '../run/resolve-plan.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { groupsOf } from '../plan/lock-setup.ts'
-import { leaseOf } from '../plan/resolve.ts'
+import { workloadOf } from '../workloads/index.ts'
+import { dueEndMs, OTHERS_LATE_MS } from '../workloads/scheduler/due-plans.ts'
 
 /** Measured costs of a lock, with one-way latencies of 1 ms. */
 export interface LockCosts {
@@ -40,7 +41,7 @@ type Input = Omit<PlanInput, 'format' | 'algorithm'>
 
 /** A scheduler is measured with one attempt for each due time, and with time for all of them. */
 const onceEach = (algorithm: AnyAlgorithm, input: Input): Input => {
-  const due = neededDue(algorithm)
+  const due = workloadOf(algorithm).settings?.due
   if (due === undefined) return input
   const { everyMs } = due
   const horizonMs = dueEndMs(algorithm, due, (input.rounds ?? 1) + 1)
@@ -93,7 +94,7 @@ const takeOver = (
   leaseMs: number,
   silent: boolean,
 ): number | undefined => {
-  const due = neededDue(algorithm)
+  const due = workloadOf(algorithm).settings?.due
   if (due !== undefined) return takeOverOfDueWork(algorithm, leaseMs, due.everyMs, silent)
   const { verdicts } = runOf(algorithm, {
     workload: { startMs: [0, leaseMs / 20], workMs: leaseMs / 2, retryMs: leaseMs / 100 },

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
-import { isDefect } from '../answer/endings.ts'
+import { isDefect } from '../endings/endings.ts'
 import {
   confirmFailure,
   EXAMINED_MAX,

@@ -7,9 +7,10 @@ import { InputError } from '../plan/errors.ts'
 import { faultClasses } from '../draw/classes/index.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
-import { algorithmNamed, resolvePlan } from '../plan/resolve.ts'
+import { algorithmNamed } from '../plan/resolve.ts'
 import { drawPlan } from '../draw/draw.ts'
 import { DRAWN_KINDS, FAULT_KINDS, faultKindsNamed } from '../draw/kinds.ts'
+import { resolvePlan } from '../run/resolve-plan.ts'
 import { plansFor } from './plans.ts'
 
 const redlock = algorithmNamed('redlock')

@@ -4,18 +4,19 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { diagnose } from '../answer/diagnose.ts'
-import { isDefect, namedRepair } from '../answer/endings.ts'
-import type { Ending, EndingName, Repair } from '../answer/endings.ts'
-import { HARMFUL } from '../answer/hold-failures.ts'
+import { isDefect, namedRepair } from '../endings/endings.ts'
+import type { Ending, EndingName, Repair } from '../endings/endings.ts'
 import { endsLike, observe } from '../answer/observe-run.ts'
 import type { CheckTarget } from '../answer/observe-run.ts'
 import { isUntried, findRepair } from '../answer/repair.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
+import { HARMFUL } from '../endings/hold-readers.ts'
 import { InputError } from '../plan/errors.ts'
 import { currentHost } from '../plan/host.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
+import { settingsIn } from '../plan/workload-settings.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { reportProgress } from '../run/job-progress.ts'
 import { withRecall } from '../run/recall.ts'
@@ -100,9 +101,9 @@ const beginShrinking = (algorithm: AnyAlgorithm, violation: Violation, begun: Be
   const failsSoon = failsAsSoonAs(algorithm, guarantee, drawn)
   const isAllowed: Fails = (plan) => {
     begun(run)
-    const keepsDue = source.due === undefined || plan.workload.due !== undefined
+    if (settingsIn(source) && !settingsIn(plan.workload)) return false
     // Shrinking replaces faults with calmer kinds, which may be kinds that the user did not ask for.
-    return keepsDue && plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
+    return plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
   }
   const options = { keep: askedFor(source) }
   return { violation, target: { algorithm, guarantee }, drawn, isAllowed, options }

@@ -2,7 +2,7 @@
 
 import { VERDICTS } from '#checkers'
 import type { GuaranteeName, VerdictName } from '#checkers'
-import type { EndingName } from '../answer/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { RunResult } from '../run/run-plan.ts'

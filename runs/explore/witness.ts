@@ -1,8 +1,8 @@
 /** The plans behind the cells of the matrix: a cell stores only the seed of its smallest run. */
 
-import type { ClassOverrides } from '../draw/draw.ts'
 import { drawPlan } from '../draw/draw.ts'
 import type { Plan } from '../plan/plan.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
 import { cellsOf } from './cells.ts'
 import type { Cell, MatrixRow } from './cells.ts'
 

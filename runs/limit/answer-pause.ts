@@ -1,6 +1,6 @@
 /** Answers the two questions of `limit`: how long may a pause be, and which TTL do pauses of some length need? */
 
-import { runsRealCode } from '#algorithms'
+import { givesOf, runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { fencingOf } from '../plan/fencing.ts'
 import { referenceOf } from '../plan/loaded.ts'
@@ -41,7 +41,7 @@ const ttlAnswer = (runs: PauseRuns, finding: PauseFinding, search: SearchWith): 
 }
 
 const carefulWarnings = ({ lock, parameters, careful }: PauseSetup): readonly string[] => {
-  if (!careful || lock.gives(parametersOf(lock, parameters) as never).validity) return []
+  if (!careful || givesOf(lock, parametersOf(lock, parameters)).validity) return []
   const how = runsRealCode(lock) ? '; export validUntil from its module' : ''
   return [
     `${lock.name} does not say when its lease ends, so a careful client checks only whether it was told of a loss${how}`,

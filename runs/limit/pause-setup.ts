@@ -1,15 +1,15 @@
 /** What a search for the shortest pause works with: the user's options, and the defaults that follow from the lock. */
 
-import { isLock, runsRealCode } from '#algorithms'
-import type { AnyAlgorithm, AnyLock, Fencing } from '#algorithms'
+import { leaseMsOf, runsRealCode } from '#algorithms'
+import type { AnyAlgorithm, Fencing } from '#algorithms'
 import type { FactKind } from '#sim'
-import { neededDue } from '../plan/due.ts'
 import { InputError } from '../plan/errors.ts'
 import { fencingOf } from '../plan/fencing.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { statedFor } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import { workloadOf } from '../workloads/index.ts'
 import type { PauseKind } from './pause-answer.ts'
 import { planWith, runOfSearch } from './search-plan.ts'
 import type { PlanBasis } from './search-plan.ts'
@@ -75,7 +75,7 @@ const ownWorkMs = (basis: PlanBasis): number | undefined => {
   return endMs === undefined ? undefined : Math.ceil(endMs - (times.get('granted') ?? 0))
 }
 
-const refuseForOwnWork = (lock: AnyLock, { workMs, careful }: PauseOptions): void => {
+const refuseForOwnWork = (lock: AnyAlgorithm, { workMs, careful }: PauseOptions): void => {
   if (lock.work === undefined || (workMs === undefined && careful !== true)) return
   const option = workMs === undefined ? '--careful' : '--work'
   throw new InputError(
@@ -89,23 +89,15 @@ const refuseForOwnWork = (lock: AnyLock, { workMs, careful }: PauseOptions): voi
  * @throws InputError for a commit protocol, and for options that do not fit the lock
  */
 export const pauseSetupOf = (lock: AnyAlgorithm, options: PauseOptions): PauseSetup => {
-  if (!isLock(lock)) {
-    throw new InputError(
-      `${lock.name} is a commit protocol; limit needs a lock (see \`npx locksim list\`)`,
-    )
-  }
-  if (neededDue(lock) !== undefined) {
-    throw new InputError(
-      `${lock.name} is a scheduler, and limit needs clients that keep asking for the lock; \`fuzz --faults pause\` shows what pauses do to it`,
-    )
-  }
+  const { whyNoLimit } = workloadOf(lock)
+  if (whyNoLimit !== undefined) throw new InputError(`${lock.name} ${whyNoLimit}`)
   refuseForOwnWork(lock, options)
   const { kind = 'pause', careful = false, parameters = {}, fencing, service } = options
   const values = parametersOf(lock, parameters)
   fencingOf(lock, values, fencing)
   const basis = { lock, careful, parameters, fencing, stated: statedFor(lock, service) }
   // A lock without servers declares a lease only as a scale for scenarios.
-  const leaseMs = Object.keys(lock.needs).length === 0 ? Infinity : lock.leaseMs(values as never)
+  const leaseMs = Object.keys(lock.needs).length === 0 ? Infinity : leaseMsOf(lock, values)
   const leasesMs = leaseMs === Infinity ? 0 : Math.ceil(2 * leaseMs)
   const renews = leasesMs > 0 && isRenewed(basis, leaseMs)
   const workMs = options.workMs ?? ownWorkMs(basis) ?? (renews ? leasesMs : WORK_MS)

@@ -1,9 +1,8 @@
 /** The plans of `limit`, in which every message takes the same time, and how they are run. */
 
-import { isJobQueue } from '#algorithms'
-import type { AnyLock, Fencing } from '#algorithms'
+import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { SimulationError } from '#sim'
-import { filledPlan } from '../plan/defaults.ts'
+import { filledPlan, given } from '../plan/defaults.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
@@ -13,11 +12,12 @@ import type { StatedOptions } from '../plan/service-options.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunOptions, RunResult } from '../run/run-plan.ts'
 import { withStated } from '../scenarios/stated-servers.ts'
+import { workloadOf } from '../workloads/index.ts'
 import { LATENCY_MS } from './pause-answer.ts'
 
 /** What all runs of a search have in common. */
 export interface PlanBasis {
-  readonly lock: AnyLock
+  readonly lock: AnyAlgorithm
   readonly careful: boolean
   /** Those that the user has set. */
   readonly parameters: Parameters
@@ -28,9 +28,6 @@ export interface PlanBasis {
 
 /** Time for the clients to connect and to get the lock, besides their work and the pause. */
 const SPARE_MS = 60_000
-
-/** Workers that poll without a delay would keep the search busy for hours. */
-const EVENTS_OF_QUEUE = 50_000
 
 /** A plan with time for `afterMs`, and some to spare. */
 export const planWith = (
@@ -50,7 +47,7 @@ export const planWith = (
       store: fencing === undefined ? {} : { fencing },
       faults,
       horizonMs: Math.ceil(afterMs + SPARE_MS),
-      ...(isJobQueue(lock) ? { eventsMax: EVENTS_OF_QUEUE } : {}),
+      ...given({ eventsMax: workloadOf(lock).limitEventsMax }),
     }),
     stated,
   )
@@ -60,7 +57,7 @@ export const planWith = (
  *
  * @throws SimulationError with the command that repeats it, if the lock's own code fails
  */
-export const runOfSearch = (lock: AnyLock, plan: Plan, options: RunOptions): RunResult => {
+export const runOfSearch = (lock: AnyAlgorithm, plan: Plan, options: RunOptions): RunResult => {
   try {
     return run(plan, { algorithm: lock, checkers: [], ...options })
   } catch (error) {

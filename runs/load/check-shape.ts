@@ -1,6 +1,6 @@
 /** Validates a lock from a module before it runs. */
 
-import { algorithms, isProtocol } from '#algorithms'
+import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { claimableGuarantees } from '#checkers'
 import * as v from 'valibot'
@@ -10,6 +10,7 @@ import { isAlgorithmName, NAME_EXPECTED } from '../plan/names.ts'
 import { withClaimNames } from '../plan/old-names.ts'
 import { dueSchema, statedSchema } from '../plan/plan.ts'
 import { ttlOf } from '../plan/ttl-parameter.ts'
+import { workloadOf } from '../workloads/index.ts'
 import { fieldsIn, generator, plain, text } from './lock-fields.ts'
 import { mistakeInServices, needs } from './service-shape.ts'
 
@@ -134,7 +135,7 @@ export const checkAlgorithm = (value: unknown, where: string): AnyAlgorithm => {
   const algorithm = lock as AnyAlgorithm
   if (algorithms.some(({ name }) => name === algorithm.name)) {
     throw new InputError(
-      `${where}: name: "${algorithm.name}" is the name of a built-in ${isProtocol(algorithm) ? 'protocol' : 'lock'}; choose another name`,
+      `${where}: name: "${algorithm.name}" is the name of a built-in ${workloadOf(algorithm).kind}; choose another name`,
     )
   }
   const mistake = mistakeInServices(algorithm)

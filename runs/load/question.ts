@@ -4,8 +4,9 @@ import type { AnyAlgorithm } from '#algorithms'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { didYouMean, InputError } from '../plan/errors.ts'
+import { checkersOf } from '../workloads/index.ts'
 import { importModule } from './import.ts'
-import { checkersOf, decides } from '../run/outcome.ts'
+import { decides } from '../run/outcome.ts'
 import type { RunResult } from '../run/run-plan.ts'
 
 /** A condition on the result of a run. */

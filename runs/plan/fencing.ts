@@ -1,14 +1,14 @@
 /** What the protected store checks. If it checked tokens of a lock that gives none, it would refuse every write. */
 
-import { algorithms, isProtocol, runsRealCode } from '#algorithms'
-import type { AnyAlgorithm, AnyLock, Fencing, ParameterDefinition } from '#algorithms'
+import { algorithms, givesOf, isProtocol, runsRealCode } from '#algorithms'
+import type { AnyAlgorithm, Fencing, ParameterDefinition } from '#algorithms'
 import { InputError } from './errors.ts'
 
 /** Values of a lock's parameters. */
 export type Parameters = Readonly<Record<string, number | boolean | string>>
 
-const givesToken = (lock: AnyLock, parameters: Parameters): boolean =>
-  lock.gives(parameters as never).token
+const givesToken = (lock: AnyAlgorithm, parameters: Parameters): boolean =>
+  givesOf(lock, parameters).token
 
 /** The values of a parameter that is a flag or a choice; none for a number. */
 export const wordsOfParameter = (
@@ -20,7 +20,7 @@ export const wordsOfParameter = (
 
 /** The parameter that makes the lock give tokens, with its value; undefined if there is none. */
 const tokenSetting = (
-  lock: AnyLock,
+  lock: AnyAlgorithm,
   parameters: Parameters,
 ): readonly [name: string, value: boolean | string] | undefined => {
   for (const [name, definition] of Object.entries(lock.parameters)) {
@@ -35,12 +35,11 @@ const tokenSetting = (
 /** Locks that give tokens by default. */
 const locksWithTokens = (): readonly string[] =>
   algorithms.flatMap((algorithm) => {
-    if (isProtocol(algorithm)) return []
     const defaults = Object.entries(algorithm.parameters).map(([name, one]) => [name, one.default])
     return givesToken(algorithm, Object.fromEntries(defaults)) ? [algorithm.name] : []
   })
 
-const howToGetOne = (lock: AnyLock, parameters: Parameters): string => {
+const howToGetOne = (lock: AnyAlgorithm, parameters: Parameters): string => {
   const setting = tokenSetting(lock, parameters)
   if (setting !== undefined) {
     const [name, value] = setting
@@ -59,7 +58,6 @@ export const settingsForFencing = (
   algorithm: AnyAlgorithm,
   parameters: Parameters,
 ): Readonly<Record<string, boolean | string>> | undefined => {
-  if (isProtocol(algorithm)) return undefined
   if (givesToken(algorithm, parameters)) return {}
   const setting = tokenSetting(algorithm, parameters)
   return setting === undefined ? undefined : Object.fromEntries([setting])
@@ -83,10 +81,7 @@ const wanted = (
   algorithm: AnyAlgorithm,
   parameters: Parameters,
   asked: Fencing | undefined,
-): Fencing => {
-  const byDefault = isProtocol(algorithm) ? undefined : algorithm.fencing?.(parameters as never)
-  return asked ?? byDefault ?? 'off'
-}
+): Fencing => asked ?? algorithm.fencing?.(parameters as never) ?? 'off'
 
 /** The reason why the store cannot do the requested checks, or those that the lock asks for, and how to fix it. Undefined if it can. */
 export const whyNoFencing = (

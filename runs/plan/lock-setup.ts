@@ -1,8 +1,7 @@
 /** Who takes part in a run: a lock with its parameters, its nodes, and the times that follow from them. */
 
-import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { CLIENT_AIMS, numberedNames, serverNames, services } from '#sim'
+import { serverNames, services } from '#sim'
 import type { AnyService, FactKind } from '#sim'
 import { InputError } from './errors.ts'
 import type { Parameters } from './fencing.ts'
@@ -53,15 +52,14 @@ export interface LockWithClients extends LockSetup {
   readonly clientAims: readonly FactKind[]
 }
 
-const COORDINATOR_AIMS = ['transaction-began', 'transaction-began', 'decided'] as const
-
 /** Name of the node that runs the protected store. */
 export const STORE = 'store'
 
 /** Whether a node is a client, by its name. */
 export const isClient = (node: string): boolean => node.startsWith('client-')
 
-const LEASE_FOR_EVER_MS = 10_000
+/** The number at the end of a node's name; 1 if there is none. */
+export const numberOfNode = (name: string): number => Number(/-(\d+)$/.exec(name)?.[1] ?? 1)
 
 /** The services that a lock needs, built-in or its own, by name. */
 export const servicesOf = ({ needs }: AnyAlgorithm): ReadonlyMap<string, NeededServers> =>
@@ -88,52 +86,6 @@ export const groupsOf = (
     const size = service === algorithm.scales ? (servers ?? count) : count
     return { service, definition, nodes: serverNames(definition.nodeName, size) }
   })
-}
-
-const timesOf = (algorithm: AnyAlgorithm, parameters: Parameters) => {
-  if (isProtocol(algorithm)) {
-    const leaseMs = algorithm.timeoutMs(parameters as never)
-    return { leaseMs, holdMaxMs: Infinity, answerTimeoutMs: 0 }
-  }
-  const leaseMs = algorithm.leaseMs(parameters as never)
-  const { takeoverMs = Infinity } = algorithm.jobQueue ?? {}
-  return {
-    leaseMs: Number.isFinite(takeoverMs) ? takeoverMs : leaseMs,
-    holdMaxMs: algorithm.holdMaxMs?.(parameters as never) ?? leaseMs,
-    answerTimeoutMs: algorithm.answerTimeoutMs?.(parameters as never) ?? 0,
-  }
-}
-
-/** Collects what a run needs to know of a lock. */
-export const lockSetupOf = (
-  algorithm: AnyAlgorithm,
-  parameters: Parameters,
-  servers?: number,
-): LockSetup => {
-  const { leaseMs, holdMaxMs, answerTimeoutMs } = timesOf(algorithm, parameters)
-  const groups = groupsOf(algorithm, servers)
-  return {
-    algorithm,
-    parameters,
-    leaseMs: Number.isFinite(leaseMs) ? leaseMs : LEASE_FOR_EVER_MS,
-    holdMaxMs,
-    answerTimeoutMs,
-    groups,
-    servers: groups.flatMap(({ nodes }) => nodes),
-  }
-}
-
-/** Adds clients to a lock, with its jobs and the store that it protects. */
-export const withClients = (setup: LockSetup, clients: number): LockWithClients => {
-  const { algorithm, leaseMs } = setup
-  return {
-    ...setup,
-    clients: numberedNames('client', clients),
-    jobs: isProtocol(algorithm) ? [] : (algorithm.jobs ?? []).map(({ name }) => name),
-    stores: isProtocol(algorithm) ? [] : [STORE],
-    spanMs: 2 * leaseMs,
-    clientAims: isProtocol(algorithm) ? COORDINATOR_AIMS : CLIENT_AIMS,
-  }
 }
 
 /** The names of all nodes of a run. */

@@ -237,3 +237,19 @@ const refuseReserved = (input: unknown): void => {
     }
   }
 }
+
+/** What a scenario adds to a plan that names a lock. */
+export type ScenarioPlan = Omit<PlanInput, 'format' | 'algorithm' | 'scenario' | 'seed'>
+
+/** The reason why a scenario or a class of faults does not apply to a lock. */
+export interface Skip {
+  readonly skip: string
+}
+
+/** The plan with each fault that begins at a time so much later. */
+export const withLaterFaults = (plan: Plan, ms: number): Plan => ({
+  ...plan,
+  faults: plan.faults.map((one) =>
+    typeof one.at === 'number' ? { ...one, at: one.at + ms } : one,
+  ),
+})

@@ -4,11 +4,12 @@ import { describe, expect, it } from 'vitest'
 import { algorithms, count, duration, flag, oneOf } from '#algorithms'
 import type { AnyLock } from '#algorithms'
 import { FACT_KINDS } from '#sim'
+import { resolvePlan } from '../run/resolve-plan.ts'
 import { didYouMean, InputError } from './errors.ts'
 import { parsePlan } from './plan.ts'
 import type { PlanInput } from './plan.ts'
 import { groupsOf } from './lock-setup.ts'
-import { algorithmNamed, expectedOf, parametersOf, resolvePlan } from './resolve.ts'
+import { algorithmNamed, expectedOf, parametersOf } from './resolve.ts'
 
 const resolved = (
   input: Omit<PlanInput, 'format' | 'algorithm'> & { readonly algorithm?: string } = {},

@@ -1,6 +1,6 @@
 /** Which clients of a plan are jobs of one process, in words. */
 
-import { algorithms, isLock } from '#algorithms'
+import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { listOf, numberedNames } from '#sim'
 import type { Plan } from './plan.ts'
@@ -13,7 +13,7 @@ export const isProcessShared = (plan: Plan, algorithm: AnyAlgorithm | undefined)
   Math.min(plan.clients, plan.workload.clientsPerProcess) > 1 &&
   (algorithm === undefined
     ? algorithms.every(({ name }) => name !== plan.algorithm)
-    : isLock(algorithm) && algorithm.sharesProcess === true)
+    : algorithm.sharesProcess === true)
 
 /** "client-1 and client-2 are jobs of one process"; nothing if each client has its own. */
 export const sharingWords = (

@@ -1,6 +1,6 @@
 /** The parameter that is the TTL of a lock, and its value for a time. */
 
-import { isLock, runsRealCode } from '#algorithms'
+import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm, TtlParameter } from '#algorithms'
 import { inMs } from '#checkers'
 import { InputError } from './errors.ts'
@@ -25,7 +25,7 @@ const namesOf = ({ parameters }: AnyAlgorithm): string =>
   Object.keys(parameters).join(', ') || 'none'
 
 const declaredBy = (lock: AnyAlgorithm, parameters: Parameters): TtlParameter | undefined => {
-  if (!isLock(lock) || lock.ttlParameter === undefined) return undefined
+  if (lock.ttlParameter === undefined) return undefined
   const declared = lock.ttlParameter(parameters as never) as TtlParameter | undefined
   const names = [declared?.name, ...(declared?.renewal === undefined ? [] : [declared.renewal])]
   for (const name of names) {

@@ -1,6 +1,7 @@
 /** How long the clients of a plan work, round by round. */
 
 import type { Plan } from './plan.ts'
+import type { WithSettings } from './workload-settings.ts'
 
 type Workload = Plan['workload']
 type Work = Pick<Workload, 'workMs' | 'roundsWorkMs'>
@@ -26,3 +27,6 @@ export const withEachWork = (workload: Workload, change: (ms: number) => number)
     ...(roundsWorkMs === undefined ? {} : { roundsWorkMs: roundsWorkMs.map((ms) => change(ms)) }),
   }
 }
+
+/** The time that the settings give each round; undefined if a round follows the one before. */
+export const roundMsOf = ({ due }: WithSettings): number | undefined => due?.everyMs

@@ -2,8 +2,8 @@
 
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
-import { isDefect, isOfAnyLease } from '../answer/endings.ts'
-import type { EndingName } from '../answer/endings.ts'
+import { isDefect, isOfAnyLease } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { FoundDifference } from '../diff/diff-jobs.ts'
 import { diffOutcome, failuresOf, violatedByBoth } from '../diff/diff-outcome.ts'
 import type { DiffResult } from '../diff/diff-versions.ts'

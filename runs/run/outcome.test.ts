@@ -6,7 +6,8 @@ import type { GuaranteeName, Verdict, VerdictName } from '#checkers'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
-import { checkersOf, decides, outcomeOf, worstOf } from './outcome.ts'
+import { checkersOf } from '../workloads/index.ts'
+import { decides, outcomeOf, worstOf } from './outcome.ts'
 
 const plan = parsePlan({ format: PLAN_FORMAT, algorithm: 'redlock' })
 

@@ -1,12 +1,10 @@
 /** The outcome of a run: which guarantees it violated, which it did not test, and the exit code. */
 
-import { isProtocol } from '#algorithms'
-import type { AnyAlgorithm } from '#algorithms'
-import { checkers, commitCheckers, countOf, inMs, lockCheckers } from '#checkers'
-import type { Checker, RunEnd, Verdict, VerdictName } from '#checkers'
+import { checkers, countOf, inMs } from '#checkers'
+import type { RunEnd, Verdict, VerdictName } from '#checkers'
 import { faults } from '#sim'
 import { DEFAULTS } from '../plan/defaults.ts'
-import { totalWorkMs } from '../plan/work.ts'
+import { roundMsOf, totalWorkMs } from '../plan/work.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { Remark } from './warnings.ts'
 
@@ -38,10 +36,6 @@ export interface Outcome extends WeighedVerdicts<Verdict<string>> {
   /** `cut off at 1,500 ms` if the run reached its limit of events before it was over. */
   readonly cutOff?: string
 }
-
-/** The checkers of a lock, or of a commit protocol. */
-export const checkersOf = (algorithm: AnyAlgorithm): readonly Checker[] =>
-  isProtocol(algorithm) ? commitCheckers : lockCheckers
 
 /** The part of a lock that the outcome depends on. Traces contain it too. */
 export interface Claims {
@@ -175,7 +169,7 @@ const unfinished = ({ plan, why }: EndedRun): readonly string[] => {
   const { drawn, clients, rounds, horizonMs, workload } = plan
   const workMs = totalWorkMs(workload, rounds)
   const neededMs = Math.max(
-    workMs + rounds * (workload.due?.everyMs ?? workload.thinkMs),
+    workMs + rounds * (roundMsOf(workload) ?? workload.thinkMs),
     clients * workMs,
   )
   return why === 'horizon' && !drawn && horizonMs === DEFAULTS.horizonMs && neededMs > horizonMs

@@ -1,22 +1,22 @@
 /** Whether a lock reacts to SIGTERM. Only then do its random plans have the fault `stop` by default, so that other locks keep their plans. */
 
 import { isLock } from '#algorithms'
-import type { AnyAlgorithm, AnyLock } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import { DEFAULTS } from '../plan/defaults.ts'
 import { InputError } from '../plan/errors.ts'
 import { wordsOfParameter } from '../plan/fencing.ts'
 import { isTrusted, referenceOf } from '../plan/loaded.ts'
-import { lockSetupOf } from '../plan/lock-setup.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { lockSetupOf } from './resolve-plan.ts'
 import { run } from './run-plan.ts'
 
 const EVENTS_MAX = 5_000
 
 /** Whether the lock's code looks for the signal in a run in which the holder gets it while another client waits. */
-const notices = (lock: AnyLock, parameters: Plan['parameters']): boolean => {
+const notices = (lock: AnyAlgorithm, parameters: Plan['parameters']): boolean => {
   let isNoticed = false
   try {
     const { leaseMs } = lockSetupOf(lock, parametersOf(lock, parameters))
@@ -50,7 +50,7 @@ const notices = (lock: AnyLock, parameters: Plan['parameters']): boolean => {
 }
 
 /** The defaults, and each other value of a flag or a choice. */
-const settingsOf = ({ parameters }: AnyLock): readonly Plan['parameters'][] => [
+const settingsOf = ({ parameters }: AnyAlgorithm): readonly Plan['parameters'][] => [
   {},
   ...Object.entries(parameters).flatMap(([name, definition]) =>
     wordsOfParameter(definition)

@@ -23,23 +23,21 @@ import type {
   StopReason,
   TraceEvent,
 } from '#sim'
-import { isProtocol, runsRealCode } from '#algorithms'
+import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { commitWorkload } from './commit-workload.ts'
+import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { heartbeat } from './heartbeat.ts'
 import { judge } from './judge.ts'
 import type { Judged } from './judge.ts'
 import { currentHost } from '../plan/host.ts'
 import { moduleOf } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
-import { lockWorkload } from './lock-workload.ts'
+import { resolvePlan } from './resolve-plan.ts'
 import { remarksOf } from './warnings.ts'
 import type { Remark } from './warnings.ts'
-import { checkersOf } from './outcome.ts'
-import type { Workload, RunContext } from './run-context.ts'
+import type { RunContext } from '../workloads/run-context.ts'
 import { headerOf, setupOf } from './setup.ts'
 import type { RunSetup } from './setup.ts'
-import { resolvePlan } from '../plan/resolve.ts'
 import { optionsInRun } from '../plan/service-options.ts'
 
 /** Options of a run besides its plan. Only the last three affect what happens in it. */
@@ -166,9 +164,8 @@ export const run = <Guarantee extends string = GuaranteeName>(
       ),
     stream: (kind, client) => choice.stream(streamOfNode(kind, client)),
   }
-  const workload: Workload = isProtocol(algorithm)
-    ? commitWorkload(algorithm, context)
-    : lockWorkload(algorithm, context)
+  const { start, outlivesClients = false } = workloadOf(algorithm, plan.workload)
+  const workload = start(context)
 
   const comesBack = ({ node, why, stopped }: FactOf<'crashed'>): boolean => {
     if (world.node(node).process.shutdown?.signal?.isReplaced === true) return true
@@ -194,8 +191,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
   const end: RunEnd = {
     atMs: world.kernel.nowMs,
     why: reasonOf(stopped, living.size),
-    // Participants may stay in doubt after the last coordinator has finished.
-    idle: stopped === 'idle' && (living.size > 0 || isProtocol(algorithm)),
+    idle: stopped === 'idle' && (living.size > 0 || outlivesClients),
     faultsOverAtMs: injection.overAtMs(),
   }
   const faultsOverAtMs = end.faultsOverAtMs === Infinity ? null : end.faultsOverAtMs

@@ -1,7 +1,6 @@
 /** The setup of a run: everything that a checker or a report needs to know about the lock, without its code. A trace begins with it. */
 
-import { isProtocol } from '#algorithms'
-import type { AnyLock, Gives } from '#algorithms'
+import { givesOf, leaseMsOf } from '#algorithms'
 import type { DueTimes, FaultReach, RunHeader } from '#checkers'
 import { faults } from '#sim'
 import * as v from 'valibot'
@@ -9,8 +8,8 @@ import type { AnyFaultPlan } from '#sim'
 import type { ReadonlyDeep } from '../plan/issues.ts'
 import { dueSchema, FENCING, setting } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
-import type { Parameters } from '../plan/fencing.ts'
-import type { ResolvedPlan } from '../plan/resolve.ts'
+import { workloadOf } from '../workloads/index.ts'
+import type { ResolvedPlan } from '../workloads/run-context.ts'
 
 const names = v.array(v.string())
 
@@ -63,42 +62,22 @@ export type RunSetup = ReadonlyDeep<v.InferOutput<typeof schema>>
 /** The fields of a setup among others, such as those of a trace. */
 export const setupIn = (whole: RunSetup): RunSetup => v.parse(schema, whole)
 
-/** A commit protocol gives no grants. */
-const NO_GRANTS: Gives = { token: false, validity: false }
-
-/** A job that runs periodically removes a lease later than it is allowed to. */
-const removableAfterMs = (lock: AnyLock, parameters: Parameters): number =>
-  Math.min(lock.leaseMs(parameters as never), lock.holdMaxMs?.(parameters as never) ?? Infinity)
-
 /** The setup for a resolved plan. */
-export const setupOf = ({
-  algorithm,
-  parameters,
-  clients,
-  groups,
-  jobs,
-  stores,
-  fencing,
-  due,
-}: ResolvedPlan): RunSetup => {
+export const setupOf = (resolved: ResolvedPlan): RunSetup => {
+  const { algorithm, parameters, clients, groups, jobs, stores, fencing, settings } = resolved
   const { name, claims } = algorithm
-  const protocol = isProtocol(algorithm)
-  const {
-    token,
-    validity,
-    reentry = false,
-    perDueTime = false,
-  } = protocol ? NO_GRANTS : algorithm.gives(parameters as never)
-  const leaseMs = protocol ? Infinity : removableAfterMs(algorithm, parameters)
+  const { token, validity, reentry = false, perDueTime = false } = givesOf(algorithm, parameters)
+  // A job that runs periodically removes a lease later than it is allowed to.
+  const leaseMs = Math.min(leaseMsOf(algorithm, parameters), resolved.holdMaxMs)
   return {
     lock: {
       name,
-      kind: protocol ? 'protocol' : 'lock',
+      kind: workloadOf(algorithm).kind,
       claims: claims.map(({ guarantee, from }) => ({ guarantee, from })),
       parameters,
       gives: { token, validity, reentry },
       leaseMs: Number.isFinite(leaseMs) ? leaseMs : null,
-      doorway: (protocol ? undefined : algorithm.doorway?.name) ?? null,
+      doorway: algorithm.doorway?.name ?? null,
     },
     nodes: {
       clients,
@@ -107,7 +86,7 @@ export const setupOf = ({
       stores,
     },
     fencing,
-    ...(due === undefined ? {} : { due: { ...due, perDueTime } }),
+    ...(settings?.due && { due: { ...settings.due, perDueTime } }),
   }
 }
 

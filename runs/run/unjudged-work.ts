@@ -1,6 +1,5 @@
 /** The warning that `exclusion/effect` does not cover what the `work` of real code does. */
 
-import { isLock } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 
 const LIMIT = 'locksim judges only requests with fetch or http; leave work out to use its own store'
@@ -10,7 +9,7 @@ export const workWarnings = (
   algorithm: AnyAlgorithm | undefined,
   isUntested: boolean,
 ): readonly string[] => {
-  const work = algorithm !== undefined && isLock(algorithm) ? algorithm.observedWork : undefined
+  const work = algorithm?.observedWork
   if (work === undefined) return []
   const { requests, changesRedis, changesDatabase = false, isSilent } = work
   const stores = [

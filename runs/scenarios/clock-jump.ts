@@ -1,16 +1,15 @@
 /** `clock-jump`: the wall clock of one server jumps ahead while the lock is held on a bare majority. */
 
-import { isJobQueue } from '#algorithms'
+import type { ScenarioPlan } from '../plan/plan.ts'
 import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { ScenarioPlan } from './scenario.ts'
 
 const jump = (setup: LockSetup): ScenarioPlan | { readonly skip: string } => {
   const { leaseMs, servers } = setup
   if (servers.length === 0) return { skip: 'it has no servers' }
   // A queue needs its usual time to notice that the lease is gone.
-  const isLong = isJobQueue(setup.algorithm) && setup.holdMaxMs === Infinity
+  const isLong = setup.algorithm.jobQueue !== undefined && setup.holdMaxMs === Infinity
   const workMs = isLong ? leaseMs * 2 : leaseMs / 2
   return withSlowWork(setup, 'client-1', {
     clients: 2,

@@ -1,8 +1,8 @@
 /** `coordinator-crash` and variants: the coordinator crashes before, while or after it sends its decision. */
 
+import type { ScenarioPlan } from '../plan/plan.ts'
 import { defineScenario } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { ScenarioPlan } from './scenario.ts'
 
 const ARTICLE = '聂鹏程 (Nie Pengcheng), Geekbang, questions and answers no. 14'
 const BOOK = 'Bernstein, Hadzilacos, Goodman (1987), section 7.4'

@@ -1,9 +1,9 @@
 /** `failover`: the leader crashes before it has replicated the grant, and a replica is promoted. */
 
+import type { ScenarioPlan } from '../plan/plan.ts'
 import { withSlowWork } from './own-work.ts'
 import { defineScenario, ensembleOf, isQuorum, nodesOf } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { ScenarioPlan } from './scenario.ts'
 import { whyNoFailover } from './stated-servers.ts'
 
 const replicated = (

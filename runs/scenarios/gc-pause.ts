@@ -1,6 +1,6 @@
 /** `gc-pause`: the holder is paused for longer than its lease, and then writes. */
 
-import { beforeLastWrite, ownWorkOf } from './own-work.ts'
+import { beforeLastWrite } from './own-work.ts'
 import { defineScenario } from './scenario.ts'
 
 /** C1 reads and is paused for one and a half leases; C2 gets the lock and writes; C1 resumes and writes at once. */
@@ -11,7 +11,7 @@ export const gcPause = defineScenario({
   source: 'Kleppmann, How to do distributed locking (2016), first figure; also HBase',
   plan(setup) {
     const { leaseMs } = setup
-    const work = ownWorkOf(setup)
+    const work = setup.algorithm.observedWork
     return {
       clients: 2,
       workload: { startMs: [0, leaseMs * 1.1], workMs: leaseMs / 10, retryMs: leaseMs / 100 },

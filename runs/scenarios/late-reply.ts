@@ -1,16 +1,9 @@
 /** `late-reply`: the replies that grant the lock arrive after its lease is over. */
 
-import { isJobQueue } from '#algorithms'
+import type { ScenarioPlan } from '../plan/plan.ts'
+import { workloadOf } from '../workloads/index.ts'
 import { withSlowWork } from './own-work.ts'
-import {
-  acquisitionOf,
-  NO_REQUEST_OF_WORKERS,
-  defineScenario,
-  firstMajority,
-  isQuorum,
-  pivot,
-} from './scenario.ts'
-import type { ScenarioPlan } from './scenario.ts'
+import { acquisitionOf, defineScenario, firstMajority, isQuorum, pivot } from './scenario.ts'
 
 /** A client with a timeout does not wait for them. Without one, it must measure how long it waited. */
 export const lateReply = defineScenario({
@@ -20,7 +13,8 @@ export const lateReply = defineScenario({
   plan(setup) {
     const { servers, leaseMs } = setup
     if (servers.length === 0) return { skip: 'it has no servers' }
-    if (isJobQueue(setup.algorithm)) return NO_REQUEST_OF_WORKERS
+    const { whyNoRequest: skip } = workloadOf(setup.algorithm)
+    if (skip !== undefined) return { skip }
     const late = isQuorum(setup) ? firstMajority(setup) : [pivot(setup)]
     const plan: ScenarioPlan = {
       clients: 2,

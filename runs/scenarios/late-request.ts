@@ -1,13 +1,7 @@
 /** `late-request`: a request to take the lock arrives long after the lock was released. */
 
-import { isJobQueue } from '#algorithms'
-import {
-  acquisitionOf,
-  NO_REQUEST_OF_WORKERS,
-  defineScenario,
-  isQuorum,
-  nodesOf,
-} from './scenario.ts'
+import { workloadOf } from '../workloads/index.ts'
+import { acquisitionOf, defineScenario, isQuorum, nodesOf } from './scenario.ts'
 
 /** Safe, but it leaves an orphaned lock until the lease expires. */
 export const lateRequest = defineScenario({
@@ -22,7 +16,8 @@ export const lateRequest = defineScenario({
         skip: 'its requests arrive in the order of their session, so none can arrive after its end',
       }
     }
-    if (isJobQueue(setup.algorithm)) return NO_REQUEST_OF_WORKERS
+    const { whyNoRequest: skip } = workloadOf(setup.algorithm)
+    if (skip !== undefined) return { skip }
     if (servers.length === 0) return { skip: 'it has no servers' }
     return {
       clients: 2,

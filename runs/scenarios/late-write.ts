@@ -2,7 +2,7 @@
 
 import { HOST_OPERATION } from '#sim'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import { lastWriteOf, ownWorkOf, withoutRequest } from './own-work.ts'
+import { lastWriteOf, withoutRequest } from './own-work.ts'
 import { defineScenario } from './scenario.ts'
 
 const GRANTED = { node: 'client-1', event: 'granted' } as const
@@ -10,7 +10,7 @@ const GRANTED = { node: 'client-1', event: 'granted' } as const
 /** The message that is the write, and a moment soon after it was sent; undefined if the lock's own work has no write. */
 const aimsOf = (setup: LockSetup) => {
   const { leaseMs } = setup
-  const work = ownWorkOf(setup)
+  const work = setup.algorithm.observedWork
   if (work === undefined) {
     return {
       write: { operation: 'write', at: 0 },

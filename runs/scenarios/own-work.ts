@@ -1,18 +1,13 @@
 /** Moments and durations of scenarios for a lock with its own `work`, which ignores the `workMs` of a plan. */
 
-import { isLock } from '#algorithms'
 import type { ObservedWork } from '#algorithms'
 import { HOST_OPERATION } from '#sim'
 import { spokenDuration } from '../plan/fault-words.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { ScenarioPlan } from './scenario.ts'
+import type { ScenarioPlan } from '../plan/plan.ts'
 
 type Work = Pick<ObservedWork, 'ms' | 'requests'>
-
-/** The own work of real code; undefined if its clients do the usual read, work and write, and for a model, whose work is not observed. */
-export const ownWorkOf = ({ algorithm }: LockSetup): Work | undefined =>
-  isLock(algorithm) ? algorithm.observedWork : undefined
 
 /** The index of the last write among the requests; -1 if there is none. */
 export const lastWriteOf = ({ requests }: Work): number =>
@@ -41,7 +36,7 @@ export const withSlowWork = (
   plan: ScenarioPlan,
   workMs = plan.workload?.workMs ?? 0,
 ): ScenarioPlan | { readonly skip: string } => {
-  const work = ownWorkOf(setup)
+  const work = setup.algorithm.observedWork
   if (work === undefined || work.ms >= workMs) return plan
   if (work.requests.length === 0) {
     return withoutRequest(`its work would have to take ${spokenDuration(workMs)} or send a request`)

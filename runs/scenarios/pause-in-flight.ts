@@ -1,10 +1,10 @@
 /** `pause-in-flight` and two variants: the client is paused while the servers' replies are in flight. */
 
 import { runsRealCode } from '#algorithms'
-import { ownWorkOf, withSlowWork } from './own-work.ts'
+import type { ScenarioPlan } from '../plan/plan.ts'
+import { withSlowWork } from './own-work.ts'
 import { acquisitionOf, defineScenario } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { ScenarioPlan } from './scenario.ts'
 
 // The requests are sent when the acquisition begins; no reply can arrive within half a ms.
 const inFlight = (setup: LockSetup) => ({ ...acquisitionOf(setup), afterMs: 0.5 })
@@ -13,7 +13,7 @@ const inFlight = (setup: LockSetup) => ({ ...acquisitionOf(setup), afterMs: 0.5 
 const withClients = (setup: LockSetup, plan: ScenarioPlan) => {
   const { leaseMs } = setup
   // Own work is slow in one round only, so client-2 starts later by the first round of client-1.
-  const firstRoundMs = Math.min(Math.ceil(ownWorkOf(setup)?.ms ?? 0), leaseMs * 10)
+  const firstRoundMs = Math.min(Math.ceil(setup.algorithm.observedWork?.ms ?? 0), leaseMs * 10)
   return withSlowWork(setup, 'client-2', {
     clients: 2,
     ...(runsRealCode(setup.algorithm) ? { rounds: 3 } : {}),

@@ -1,13 +1,11 @@
 /** The contract of a scenario: a published timeline as a plan, for every lock to which it applies. */
 
-import { isJobQueue, runsRealCode } from '#algorithms'
+import { runsRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { PlanInput } from '../plan/plan.ts'
+import type { PlanInput, ScenarioPlan } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
-
-/** What a scenario adds to a plan that names a lock. */
-export type ScenarioPlan = Omit<PlanInput, 'format' | 'algorithm' | 'scenario' | 'seed'>
+import { workloadOf } from '../workloads/index.ts'
 
 /** A timeline of faults. It makes a plan for any lock. */
 export interface Scenario {
@@ -61,18 +59,13 @@ export const ensembleOf = (
  * second. A worker waits for its job, so its reply is under way when the server has granted the first one.
  */
 export const acquisitionOf = ({ algorithm, servers }: LockSetup) =>
-  isJobQueue(algorithm)
+  workloadOf(algorithm).whyNoRequest !== undefined
     ? ({ node: servers[0] as string, event: 'service-granted' } as const)
     : ({
         node: 'client-1',
         event: 'acquiring',
         ...(runsRealCode(algorithm) ? { nth: 2 } : {}),
       } as const)
-
-/** For scenarios that delay the request for the lock, or its reply. */
-export const NO_REQUEST_OF_WORKERS = {
-  skip: 'it is a job queue, whose workers take the job with no particular request',
-} as const
 
 /**
  * Whether the servers are independent, so that the lock needs a majority of them. A group whose members replicate each

@@ -1,6 +1,6 @@
 /** The cause of a violation in a sentence: what went wrong, and the harm that it did. */
 
-import { algorithms, isLock } from '#algorithms'
+import { algorithms, leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { inMs, numeral } from '#checkers'
 import type { Verdict } from '#checkers'
@@ -12,6 +12,7 @@ import { isClient } from '../plan/lock-setup.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { sharingWords } from '../plan/shared-process.ts'
 import { briefFaultWords, faultWords, spokenDuration } from '../plan/fault-words.ts'
+import { workloadOf } from '../workloads/index.ts'
 import { runForVerdict, weighFaults } from './necessary.ts'
 
 const listed = (parts: readonly string[]): string => parts.join('; ')
@@ -35,6 +36,8 @@ interface Limits {
   readonly holdMaxMs: number
   /** How long its own work takes, if it does not do that of the plan. */
   readonly ownWorkMs?: number | undefined
+  /** What its workload adds to a cause. */
+  readonly ofWorkload?: readonly string[] | undefined
 }
 
 /** Work that takes longer than the lease violates guarantees without any fault. */
@@ -49,18 +52,6 @@ const workWords = (
         `the work took ${spokenDuration(workMs)}, longer than the lease of ${spokenDuration(Math.min(leaseMs, holdMaxMs))}`,
       ]
 }
-
-/** Timers that fire up to this long after a due time are normal. */
-const USUAL_LATE_MS = 1_000
-
-const lateWords = ({ clients, workload: { due, startMs } }: Plan): readonly string[] =>
-  startMs
-    .slice(0, clients)
-    .flatMap((ms, index) =>
-      due === undefined || ms <= USUAL_LATE_MS
-        ? []
-        : [`client-${index + 1} asked ${spokenDuration(ms)} after each due time`],
-    )
 
 const serviceWords = ({ services }: Plan): readonly string[] =>
   Object.entries(services).flatMap(([service, options]) =>
@@ -88,13 +79,13 @@ const faultsNeeded = (
 }
 
 const limitsOf = (algorithm: AnyAlgorithm, plan: Plan): Limits => {
-  if (!isLock(algorithm)) return { leaseMs: Infinity, holdMaxMs: Infinity }
   const parameters = parametersOf(algorithm, plan.parameters) as never
-  const leaseMs = algorithm.leaseMs(parameters)
+  const leaseMs = leaseMsOf(algorithm, parameters)
   return {
     leaseMs,
     holdMaxMs: algorithm.holdMaxMs?.(parameters) ?? leaseMs,
     ownWorkMs: algorithm.observedWork?.ms,
+    ofWorkload: workloadOf(algorithm, plan.workload).causesIn?.(plan),
   }
 }
 
@@ -144,7 +135,7 @@ const clausesOf = (
 ): CauseAndHarm => ({
   wrong: [
     ...clockWords(plan),
-    ...lateWords(plan),
+    ...(limits.ofWorkload ?? []),
     ...serviceWords(plan),
     ...workWords(plan, limits),
     ...withoutRepetition(faults, (fault) => wordsOf(fault, limits.leaseMs)),

@@ -1,6 +1,6 @@
 /** Changes of one thing in a plan, each by more or less: a shorter pause, a longer lease, shorter work, another seed. */
 
-import { isLock } from '#algorithms'
+import { leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds, ordinalWord } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -98,11 +98,10 @@ const LEASE_TIMES = 4
 
 /** The parameter that sets the lease of a lock, if there is one. */
 export const amountsOfLease = (plan: Plan, algorithm: AnyAlgorithm): readonly Amount[] => {
-  if (!isLock(algorithm)) return []
   const parameters = parametersOf(algorithm, plan.parameters)
   const leaseWith = (name: string, value: number): number =>
-    algorithm.leaseMs({ ...parameters, [name]: value } as never)
-  const leaseMs = algorithm.leaseMs(parameters as never)
+    leaseMsOf(algorithm, { ...parameters, [name]: value })
+  const leaseMs = leaseMsOf(algorithm, parameters)
   const durations = Object.entries(parameters).flatMap(([name, value]) =>
     algorithm.parameters[name]?.type === 'duration' ? [{ name, value: Number(value) }] : [],
   )

@@ -1,8 +1,8 @@
 /** Weaker work per round: the same in all rounds, a round less, or a rounder time. */
 
-import { DEFAULTS } from '../plan/defaults.ts'
+import { DEFAULTS, omitted } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
-import { omitted, replaced, without } from './reduction.ts'
+import { replaced, without } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 import { simplerNumbers } from './simpler-numbers.ts'
 

@@ -1,9 +1,9 @@
 /** Equivalent plans that are easier to read: lower names, rounder seeds, no labels. */
 
+import { omitted } from '../plan/defaults.ts'
 import { groupsOf } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { renamed, swapping } from './node-names.ts'
-import { omitted } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 import { startsOf, withStarts } from './starts.ts'
 

@@ -1,12 +1,12 @@
 /** Weaker plans with fewer faults, clients, rounds or servers. */
 
-import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { numberedNames } from '#sim'
-import { groupsOf, isClient } from '../plan/lock-setup.ts'
+import { groupsOf, isClient, numberOfNode } from '../plan/lock-setup.ts'
 import type { ServerGroup } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
-import { numberOfNode, renamed } from './node-names.ts'
+import { workloadOf } from '../workloads/index.ts'
+import { renamed } from './node-names.ts'
 import type { Renaming } from './node-names.ts'
 import { simplerNumbers } from './simpler-numbers.ts'
 import { without } from './reduction.ts'
@@ -95,8 +95,9 @@ const serverCounts = (plan: Plan, algorithm: AnyAlgorithm): readonly (number | u
   const now = scaledGroup(plan, algorithm)?.nodes.length
   const usual = scaledGroup({ ...plan, servers: undefined }, algorithm)?.nodes.length
   if (now === undefined || usual === undefined) return []
-  const isMajority = usual >= 3 && !isProtocol(algorithm)
-  const least = isProtocol(algorithm) ? Math.min(2, usual) : isMajority ? 3 : 1
+  const { serversMin } = workloadOf(algorithm)
+  const isMajority = usual >= 3 && serversMin === undefined
+  const least = isMajority ? 3 : Math.min(serversMin ?? 1, usual)
   const counts: (number | undefined)[] = []
   for (let count = least; count < now; count += isMajority ? 2 : 1) {
     if (count !== usual) counts.push(count)

@@ -2,10 +2,8 @@
 
 import { faults } from '#sim'
 import type { AnyFaultPlan, Form, Moment } from '#sim'
+import { numberOfNode } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
-
-/** The number at the end of a node's name; 1 if there is none. */
-export const numberOfNode = (name: string): number => Number(/-(\d+)$/.exec(name)?.[1] ?? 1)
 
 /** The new name of a node; undefined if it is removed. */
 export type Renaming = (name: string) => string | undefined

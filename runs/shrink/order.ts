@@ -3,11 +3,10 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { faults } from '#sim'
 import type { AnyFaultPlan, Moment } from '#sim'
-import { groupsOf } from '../plan/lock-setup.ts'
+import { groupsOf, numberOfNode } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { DEFAULTS, isSame } from '../plan/defaults.ts'
 import type { FaultFields } from './simpler-faults.ts'
-import { numberOfNode } from './node-names.ts'
 import { isLess, rankOfNumber } from './simpler-numbers.ts'
 
 const rankOfMoment = (at: Moment): readonly number[] => {

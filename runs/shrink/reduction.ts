@@ -13,9 +13,3 @@ export const without = <Item>(items: readonly Item[], index: number): Item[] =>
 /** A list with another item at this index. */
 export const replaced = <Item>(items: readonly Item[], index: number, item: Item): Item[] =>
   items.map((one, at) => (at === index ? item : one))
-
-/** An object without one of its fields. */
-export const omitted = <Fields extends object>(fields: Fields, name: keyof Fields): Fields => {
-  const { [name]: _dropped, ...rest } = fields
-  return rest as Fields
-}

@@ -5,13 +5,13 @@ import { CLIENT_AIMS, faults as faultKinds, numberedNames, pickOne, randomChoice
 import type { AnyFaultPlan, FactKind, Moment, Stream, TraceEvent } from '#sim'
 import { DEFAULTS } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
-import { isClient } from '../plan/lock-setup.ts'
-import { leaseOf } from '../plan/resolve.ts'
+import { isClient, numberOfNode } from '../plan/lock-setup.ts'
 import { withEachWork } from '../plan/work.ts'
+import { leaseOf } from '../run/resolve-plan.ts'
 import { run } from '../run/run-plan.ts'
 import { startsOf, withStarts } from './starts.ts'
 import { withLengths } from './simpler-faults.ts'
-import { numberOfNode, renamed } from './node-names.ts'
+import { renamed } from './node-names.ts'
 
 /** Time before the first client starts, so that a fault can begin before it. */
 const LEAD_MS = 10

@@ -3,9 +3,10 @@
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan, Form } from '#sim'
 import * as v from 'valibot'
+import { omitted } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
 import { simplerNumbers } from './simpler-numbers.ts'
-import { omitted, replaced, without } from './reduction.ts'
+import { replaced, without } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 
 /** A fault of any kind, with access to all fields. */

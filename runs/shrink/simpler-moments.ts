@@ -2,11 +2,12 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { AnyFaultPlan, FaultPlan, Moment } from '#sim'
+import { omitted } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
 import { landmarksOf } from './landmarks.ts'
 import type { Landmark, Landmarks } from './landmarks.ts'
 import { simplerNumbers } from './simpler-numbers.ts'
-import { omitted, replaced } from './reduction.ts'
+import { replaced } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 
 const momentAt = ({ node, event, nth }: Landmark): Exclude<Moment, number> =>

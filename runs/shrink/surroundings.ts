@@ -2,12 +2,13 @@
 
 import type { AnyFaultPlan } from '#sim'
 import type { Plan } from '../plan/plan.ts'
-import { DEFAULTS } from '../plan/defaults.ts'
+import { DEFAULTS, omitted } from '../plan/defaults.ts'
 import { whyNoFencing } from '../plan/fencing.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import { settingsIn, withoutSettings } from '../plan/workload-settings.ts'
 import { withLengths } from './simpler-faults.ts'
 import { rounderAbove, simplerNumbers } from './simpler-numbers.ts'
-import { omitted, replaced } from './reduction.ts'
+import { replaced } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 
 /** More exact clocks: all, one, or one property of one. */
@@ -107,9 +108,9 @@ export const plainerWork: Reduction = function* (plan) {
   const { workload } = plan
   const { careful, clientsPerProcess, nested, startMs } = workload
   yield { ...plan, workload: DEFAULTS.workload }
-  if (workload.due !== undefined) {
-    yield withWork(plan, { ...DEFAULTS.workload, due: workload.due })
-    yield { ...plan, workload: omitted(workload, 'due') }
+  if (settingsIn(workload)) {
+    yield withWork(plan, { ...DEFAULTS.workload, ...settingsIn(workload) })
+    yield withoutSettings(plan)
   }
   if (careful) yield withWork(plan, { careful: false })
   if (nested) yield withWork(plan, { nested: false })

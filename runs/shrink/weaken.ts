@@ -1,8 +1,9 @@
 /** All plans that are one step weaker than a plan: one fault less, one client less, a shorter pause, a rounder time. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { neededDue } from '../plan/due.ts'
 import type { Plan } from '../plan/plan.ts'
+import { settingsIn } from '../plan/workload-settings.ts'
+import { workloadOf } from '../workloads/index.ts'
 import { leavesNobody } from './unrecoverable.ts'
 import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
 import { evenerWork } from './even-work.ts'
@@ -53,11 +54,10 @@ const parts: readonly Reduction[] = [
   rounderSeed,
 ]
 
-/** A scheduler runs on its own due times if the plan has none, and those may be others than the plan had. */
-const keepsDue = (weaker: Plan, { workload }: Plan, algorithm: AnyAlgorithm): boolean =>
-  neededDue(algorithm) === undefined ||
-  workload.due === undefined ||
-  weaker.workload.due !== undefined
+/** A lock runs with its own settings, such as due times, if the plan has none, and those may be others than the plan had. */
+const keepsSettings = (weaker: Plan, { workload }: Plan, algorithm: AnyAlgorithm): boolean =>
+  settingsIn(weaker.workload) !== undefined ||
+  !(settingsIn(workload) && workloadOf(algorithm).settings)
 
 /** These reductions, without plans that are not simpler than the original. So repeated weakening ends. */
 export const weakeningsByPart: readonly Reduction[] = parts.map(
@@ -65,7 +65,11 @@ export const weakeningsByPart: readonly Reduction[] = parts.map(
     function* (plan, algorithm) {
       const isSimpler = simplerThan(plan, algorithm)
       for (const weaker of part(plan, algorithm)) {
-        if (isSimpler(weaker) && !leavesNobody(weaker, plan) && keepsDue(weaker, plan, algorithm))
+        if (
+          isSimpler(weaker) &&
+          !leavesNobody(weaker, plan) &&
+          keepsSettings(weaker, plan, algorithm)
+        )
           yield weaker
       }
     },

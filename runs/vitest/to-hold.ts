@@ -1,27 +1,30 @@
 /** `toHold`: a lock holds a guarantee in many runs with faults. */
 
 import { isLock, isProtocol } from '#algorithms'
-import type { Due, AnyAlgorithm, Fencing } from '#algorithms'
+import type { AnyAlgorithm, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { fuzzHere } from '../campaign/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../campaign/fuzz-request.ts'
 import { sourceOf } from '../campaign/campaign-options.ts'
+import type { PlanOptions } from '../draw/draw.ts'
 import { planOfRun } from '../explore/campaign.ts'
 import { InputError } from '../plan/errors.ts'
 import { faultKindsNamed } from '../draw/kinds.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
 import type { Synonym } from '../plan/names.ts'
 import { FENCING } from '../plan/plan.ts'
+import { settingsIn } from '../plan/workload-settings.ts'
+import type { WorkloadSettings } from '../plan/workload-settings.ts'
 import { printable } from '../report/text/style.ts'
 import { oneOfWords } from '../draw/request.ts'
-import { checkersOf } from '../run/outcome.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { checkStated } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import { checkersOf } from '../workloads/index.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
 
 /** The runs of the lock, and their faults. All options have defaults. */
-export interface HoldOptions {
+export interface HoldOptions extends WorkloadSettings {
   /**
    * The kinds of faults that may occur, e.g. `['pause']`; `[]` for none. By default every kind but `disk`. Clocks that start
    * wrong belong to `clock`, lost disks to `crash`.
@@ -40,8 +43,6 @@ export interface HoldOptions {
   readonly fencing?: Fencing
   /** What your servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
   readonly service?: StatedOptions
-  /** When work is due, e.g. `{ everyMs: 60_000 }`. By default only schedulers have due times. */
-  readonly due?: Due
 }
 
 /** The result of a matcher, in the form that vitest expects. */
@@ -66,9 +67,9 @@ export const requestOf = (
   matcher: string,
   algorithm: AnyAlgorithm,
   options: HoldOptions,
-): Pick<FuzzRequest, 'runs' | 'seed' | 'parameters' | 'faults' | 'fencing' | 'service' | 'due'> => {
+): Pick<FuzzRequest, 'runs' | 'seed' | keyof PlanOptions> => {
   for (const name of Object.keys(options)) oneOfWords(matcher, name, KNOWN)
-  const { under, runs = RUNS, seed = 0, parameters = {}, fencing, service, due } = options
+  const { under, runs = RUNS, seed = 0, parameters = {}, fencing, service } = options
   parametersOf(algorithm, parameters)
   checkStated('service', [algorithm], service)
   const faults = under === undefined ? undefined : faultKindsNamed(under)
@@ -79,7 +80,7 @@ export const requestOf = (
     ...(faults === undefined ? {} : { faults }),
     ...(fencing === undefined ? {} : { fencing: oneOfWords('fencing', fencing, FENCING) }),
     ...(service === undefined ? {} : { service }),
-    ...(due === undefined ? {} : { due }),
+    ...settingsIn(options),
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
-import { isDefect } from '../../runs/answer/endings.ts'
+import { isDefect } from '../../runs/endings/endings.ts'
 import { fuzzHere } from '../../runs/campaign/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'

@@ -1,7 +1,7 @@
 /** The defects that the sources of a lock describe are among the first counterexamples of a campaign. */
 
 import { describe, expect, it } from 'vitest'
-import { isDefect } from '../../runs/answer/endings.ts'
+import { isDefect } from '../../runs/endings/endings.ts'
 import { algorithmNamed } from '../../runs/plan/resolve.ts'
 import type { FuzzRequest } from '../../runs/campaign/fuzz-request.ts'
 import type { AnswerOf } from './answer-of.ts'

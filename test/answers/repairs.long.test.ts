@@ -1,7 +1,7 @@
 /** Published locks and their repairs, without the search of `diff`. */
 
 import { describe, expect, it } from 'vitest'
-import type { EndingName } from '../../runs/answer/endings.ts'
+import type { EndingName } from '../../runs/endings/endings.ts'
 import { worseHere } from '../../runs/diff/diff-here.ts'
 import { explainJob } from '../../runs/diff/diff-jobs.ts'
 import { sortedDifferences } from '../../runs/diff/diff-outcome.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { runsRealCode } from '#algorithms'
-import { isMiss } from '../../runs/answer/endings.ts'
+import { isMiss } from '../../runs/endings/endings.ts'
 import { runCampaign } from '../../runs/explore/campaign.ts'
 import { adviceText } from '../../runs/story/advice.ts'
 import { lockNamed } from './answer-of.ts'

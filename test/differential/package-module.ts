@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import type { AnyLock } from '#algorithms'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import type { Plan } from '../../runs/plan/plan.ts'
-import { resolvePlan } from '../../runs/plan/resolve.ts'
 import '../../runs/load/node-host.ts'
 import { loadRealLock } from '../../runs/load/load-real-lock.ts'
+import { resolvePlan } from '../../runs/run/resolve-plan.ts'
 
 /** The folder for the modules. From there they find the packages, and git ignores them. */
 const FOLDER = join(PACKAGE_FOLDER, 'node_modules/.cache/locksim')

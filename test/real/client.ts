@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createJiti } from 'jiti'
 import type { Fact } from '#sim'
 import { splitReference } from '../../runs/plan/reference.ts'
-import { LOCK } from '../../runs/run/workload.ts'
+import { LOCK } from '../../runs/workloads/lock/lock-client.ts'
 import type { Answer, Job, Saying } from './job.ts'
 import { answerLookups, redirectConnections } from './redirect.ts'
 

@@ -1,6 +1,5 @@
 /** Classes of client faults: `none`, `client-crash`, `client-pause`, `client-suspend`, `client-stop`. */
 
-import { isLock } from '#algorithms'
 import { drawMoment, faults, pickMs, pickOne } from '#sim'
 import type { AnyFaultPlan, FaultTargets, Stream } from '#sim'
 import { defineFaultClass } from './fault-class.ts'
@@ -78,9 +77,9 @@ export const clientStop = defineFaultClass({
   summary: 'a client gets SIGTERM, and is killed if it still runs after a grace period',
   owns: ({ kind }) => kind === 'stop',
   draw(stream, targets) {
-    const { algorithm, holdMaxMs, leaseMs } = targets
+    const { stores, holdMaxMs, leaseMs } = targets
     const fault = faults.stop.draw(stream, targets) as AnyFaultPlan
-    const isLong = isLock(algorithm) && holdMaxMs === Infinity && stream.pick(2) === 0
+    const isLong = stores.length > 0 && holdMaxMs === Infinity && stream.pick(2) === 0
     const workload = { workMs: RENEWED_WORK_LEASES * leaseMs }
     return { faults: [fault], ...(isLong ? { workload } : {}) }
   },

@@ -2,9 +2,9 @@
 
 import type { AnyFaultPlan, Stream } from '#sim'
 import type { Plan, PlanInput } from '../../plan/plan.ts'
-import { withClients } from '../../plan/lock-setup.ts'
 import type { LockSetup, LockWithClients } from '../../plan/lock-setup.ts'
 import type { StatedOptions } from '../../plan/service-options.ts'
+import { withClients } from '../../run/resolve-plan.ts'
 
 /** The targets as programs of release c393ce7e pass them, with the lock in a field. */
 type OldTargets = Pick<LockWithClients, 'clients' | 'stores' | 'leaseMs' | 'spanMs'> & {

@@ -1,18 +1,17 @@
 /** What can be changed in a plan with simple controls: its lease, fencing and faults, as far as the lock allows. */
 
-import { isProtocol } from '#algorithms'
-import type { AnyAlgorithm, AnyLock } from '#algorithms'
-import { CLIENT_AIMS, faults, whenWords } from '#sim'
+import { leaseMsOf } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { faults, whenWords } from '#sim'
 import type { AnyFaultPlan } from '#sim'
-import { commitAims } from '../../draw/aims.ts'
-import { neededDue, whyNoDue } from '../../plan/due.ts'
 import { ttlOf } from '../../plan/ttl-parameter.ts'
 import { inSeconds } from '../../plan/fault-words.ts'
 import { settingsForFencing } from '../../plan/fencing.ts'
 import type { Parameters } from '../../plan/fencing.ts'
 import type { Plan } from '../../plan/plan.ts'
+import { lockSetupOf, withClients } from '../../run/resolve-plan.ts'
 import type { RunSetup } from '../../run/setup.ts'
-import { lockSetupOf, withClients } from '../../plan/lock-setup.ts'
+import { workloadOf } from '../../workloads/index.ts'
 
 /** A moment at which a fault can begin, in words: `after client-1 had read the store`. */
 interface AimText {
@@ -50,9 +49,8 @@ export interface Controls {
 const STEP_MS = 1_000
 
 /** The parameter that sets the lease as the others are now: of a lock with a watchdog, that of the watchdog. */
-const leaseOf = (lock: AnyLock, parameters: Parameters): Controls['lease'] => {
-  const leaseWith = (changed: Parameters): number =>
-    lock.leaseMs({ ...parameters, ...changed } as never)
+const leaseOf = (lock: AnyAlgorithm, parameters: Parameters): Controls['lease'] => {
+  const leaseWith = (changed: Parameters): number => leaseMsOf(lock, { ...parameters, ...changed })
   const ms = leaseWith({})
   const ttl = ttlOf(lock, parameters)
   const names = [...(ttl === undefined ? [] : [ttl.name]), ...Object.keys(lock.parameters)]
@@ -74,9 +72,7 @@ const CLIENTS_MAX = 8
 const aimsOf = (algorithm: AnyAlgorithm, parameters: Parameters, plan: Plan): Controls['aims'] => {
   const setup = lockSetupOf(algorithm, parameters, plan.servers)
   const targets = withClients(setup, Math.min(plan.clients, CLIENTS_MAX))
-  const aims = isProtocol(algorithm)
-    ? commitAims(targets)
-    : targets.clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event })))
+  const aims = workloadOf(algorithm).aims(targets)
   return aims.map((aim) => ({ ...aim, text: withoutDelay(aim) }))
 }
 
@@ -88,11 +84,13 @@ export const controlsOf = (
   landed: readonly number[],
 ): Controls => {
   const { parameters } = lock
-  const lease = isProtocol(algorithm) ? undefined : leaseOf(algorithm, parameters)
+  const { stores, settings } = workloadOf(algorithm)
+  const { refusal } = workloadOf(algorithm, { due: { everyMs: STEP_MS } })
+  const lease = leaseOf(algorithm, parameters)
   const needed = settingsForFencing(algorithm, parameters)
   return {
     ...(lease === undefined ? {} : { lease }),
-    ...(isProtocol(algorithm) || fencing === 'compare'
+    ...(stores.length === 0 || fencing === 'compare'
       ? {}
       : {
           fencing: {
@@ -100,7 +98,7 @@ export const controlsOf = (
             ...(needed === undefined ? {} : { parameters: needed }),
           },
         }),
-    ...(whyNoDue(algorithm) === undefined && { due: neededDue(algorithm) ? 'needed' : 'possible' }),
+    ...(refusal === undefined && { due: settings?.due ? 'needed' : 'possible' }),
     faults: plan.faults.map((fault, index) => ({
       text: inSeconds(faults[fault.kind].text(fault)),
       ...(typeof fault.at === 'number' ? {} : { after: withoutDelay(fault.at) }),

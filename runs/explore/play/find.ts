@@ -5,7 +5,9 @@ import type { GuaranteeName } from '#checkers'
 import { parsePlan } from '../../plan/plan.ts'
 import type { PlanInput } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
-import { checkersOf, decides } from '../../run/outcome.ts'
+import { settingsIn } from '../../plan/workload-settings.ts'
+import { decides } from '../../run/outcome.ts'
+import { checkersOf } from '../../workloads/index.ts'
 import { runCampaign } from '../campaign.ts'
 import type { PlanSource } from '../campaign.ts'
 import { shrinkViolation } from '../smallest.ts'
@@ -93,7 +95,7 @@ export const findCounterexample = (
     seed,
     ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
     ...(store.fencing === undefined ? {} : { fencing: store.fencing }),
-    ...(workload.due && { due: workload.due }),
+    ...settingsIn(workload),
     ...(statedOptions === undefined ? {} : { service: statedOptions }),
   }
   const of = from + FIND_RUNS

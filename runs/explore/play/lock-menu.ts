@@ -1,11 +1,11 @@
 /** What a page offers for a lock: the scenarios and the classes of random faults that apply to it. */
 
-import { isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { usualClassesOf } from '../../draw/classes/index.ts'
 import { drawPlan } from '../../draw/draw.ts'
 import { referenceOf } from '../../plan/loaded.ts'
 import { planScenario, scenarios } from '../../scenarios/index.ts'
+import { workloadOf } from '../../workloads/index.ts'
 
 /** A name with an explanation. */
 export interface Choice {
@@ -27,7 +27,7 @@ const choiceOf = ({ name, summary }: Choice): Choice => ({ name, summary })
 export const lockChoiceOf = (algorithm: AnyAlgorithm): LockChoice => ({
   name: referenceOf(algorithm),
   summary: algorithm.summary,
-  kind: isProtocol(algorithm) ? 'protocol' : 'lock',
+  kind: workloadOf(algorithm).kind,
   scenarios: scenarios
     .filter((scenario) => !('skip' in planScenario(scenario, algorithm, 0)))
     .map(choiceOf),

@@ -1,7 +1,7 @@
 /** Runs a new module once and finds out whether it works. */
 
 import { resolve } from 'node:path'
-import { isLock } from '#algorithms'
+import { leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
@@ -40,9 +40,8 @@ const violatedBy = (lock: AnyAlgorithm, fields: object): readonly GuaranteeName[
 const problemWith = (lock: AnyAlgorithm): string | undefined => {
   const found = violatedBy(lock, { rounds: 2 }).find((guarantee) => guarantee in PROBLEMS)
   if (found !== undefined) return PROBLEMS[found]
-  if (!isLock(lock)) return undefined
   // Only long work shows what an `acquire` that waits for a while returns when it gives up.
-  const workMs = Math.ceil(Math.min(lock.leaseMs({}) / 2, LONG_WORK_MAX_MS))
+  const workMs = Math.ceil(Math.min(leaseMsOf(lock, {}) / 2, LONG_WORK_MAX_MS))
   const long = violatedBy(lock, { clients: 2, rounds: 1, workload: { workMs } })
   return long.includes('exclusion/belief') ? PROBLEMS['exclusion/belief'] : undefined
 }

@@ -2,8 +2,8 @@
 
 import * as v from 'valibot'
 import type { AnyAlgorithm } from '#algorithms'
-import { endingText } from '../../answer/ending-text.ts'
-import { ENDING_NAMES, isDefect } from '../../answer/endings.ts'
+import { endingText } from '../../endings/ending-text.ts'
+import { ENDING_NAMES, isDefect } from '../../endings/endings.ts'
 import type { Explained } from '../../explore/smallest.ts'
 
 /** The schemas of the fields. */

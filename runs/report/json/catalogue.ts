@@ -1,12 +1,13 @@
 /** All names that locksim knows, as one JSON value: the output of `list --json`. */
 
-import { algorithms, isProtocol } from '#algorithms'
+import { algorithms } from '#algorithms'
 import { checkers } from '#checkers'
 import { faults } from '#sim'
 import { allFaultClasses } from '../../draw/classes/index.ts'
 import { MOODS } from '../../plan/old-names.ts'
 import { scenarios } from '../../scenarios/index.ts'
 import { sequences } from '../../scenarios/published/index.ts'
+import { workloadOf } from '../../workloads/index.ts'
 
 /** All names that locksim knows. */
 export const catalogue = () => ({
@@ -14,7 +15,7 @@ export const catalogue = () => ({
     const { name, summary, sources, steps, useWhen, claims, canary, needs, parameters } = algorithm
     return {
       name,
-      kind: isProtocol(algorithm) ? 'protocol' : 'lock',
+      kind: workloadOf(algorithm).kind,
       summary,
       sources,
       steps: steps ?? [],

@@ -2,9 +2,9 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
-import { isDefect } from '../../answer/endings.ts'
-import type { Ending, Repair } from '../../answer/endings.ts'
-import { endingText } from '../../answer/ending-text.ts'
+import { isDefect } from '../../endings/endings.ts'
+import type { Ending, Repair } from '../../endings/endings.ts'
+import { endingText } from '../../endings/ending-text.ts'
 import { adviceText } from '../../story/advice.ts'
 import type { Advice } from '../../story/advice.ts'
 import { signed, statement } from '../verdict-signs.ts'

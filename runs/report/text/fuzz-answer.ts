@@ -2,7 +2,7 @@
 
 import { countOf } from '#checkers'
 import { OWN_CONNECTION_OR_TOKENS } from '../../answer/database-repairs.ts'
-import { isDefect, TOKENS } from '../../answer/endings.ts'
+import { isDefect, TOKENS } from '../../endings/endings.ts'
 import { hasProtectedData, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import { answerText, isAnswered } from './answer-text.ts'

@@ -1,6 +1,7 @@
 /** A campaign on one screen: is the lock safe, what is the worst that happens, and what should change. Each further defect adds its story. */
 
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
+import { settingsIn } from '../../plan/workload-settings.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines, isAnswered, limitLines } from './answer-text.ts'
@@ -114,7 +115,7 @@ const coverageLines = (
 /** People take the pause of such a story for the shortest. */
 const isOverwriteAfterPause = ({ guarantee, counterexample }: ViolatedGuarantee): boolean =>
   guarantee === 'exclusion/effect' &&
-  counterexample.plan.workload?.due === undefined &&
+  settingsIn(counterexample.plan.workload) === undefined &&
   (counterexample.plan.faults ?? []).some(({ kind }) => kind === 'pause')
 
 /** The lines that lead to more: the page, the next option, and the command itself. */

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
-import { isDefect } from '../../answer/endings.ts'
+import { isDefect } from '../../endings/endings.ts'
 import { fuzzOutcome, untestedIn, warningsIn } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee, FuzzResult } from '../../campaign/fuzz-request.ts'
 import type { Plan } from '../../plan/plan.ts'
@@ -30,7 +30,7 @@ import { highlightsOf } from '../../story/highlights.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
-import { isMiss } from '../../answer/endings.ts'
+import { isMiss } from '../../endings/endings.ts'
 
 export interface FuzzReportInput {
   readonly result: FuzzResult

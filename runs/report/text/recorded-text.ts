@@ -2,8 +2,8 @@
 
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
-import { isDefect } from '../../answer/endings.ts'
-import type { EndingName } from '../../answer/endings.ts'
+import { isDefect } from '../../endings/endings.ts'
+import type { EndingName } from '../../endings/endings.ts'
 import type { LockCheck } from '../../check/check-lock.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { serviceFlags, withStatedText } from '../../plan/service-options.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '#sim'
 import { parsePlan } from '../../plan/plan.ts'
-import { resolvePlan } from '../../plan/resolve.ts'
+import { resolvePlan } from '../../run/resolve-plan.ts'
 import { setupOf } from '../../run/setup.ts'
 import { storyOf } from '../../story/story.ts'
 import { storyText } from './story-text.ts'

@@ -1,12 +1,12 @@
 /** Many runs as a table: one line per lock, one column per guarantee. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { commitCheckers, lockCheckers } from '#checkers'
+import { lockCheckers } from '#checkers'
 import type { Checker, Verdict } from '#checkers'
-import { checkersOf, EXIT } from '../../run/outcome.ts'
+import { EXIT } from '../../run/outcome.ts'
 import type { Outcome } from '../../run/outcome.ts'
-import { dueOf } from '../../plan/due.ts'
 import type { Plan } from '../../plan/plan.ts'
+import { checkersOf, workloadOf } from '../../workloads/index.ts'
 import { aboutOf, signLegend, signOf, signOfOutcome, wordOf } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { GUARANTEE_CODES } from './codes.ts'
@@ -78,9 +78,13 @@ const block = (
 export const runTable = (rows: readonly TableRow[], style: Style): string => {
   const { paint } = style
   const names = rows.map(({ algorithm }) => algorithm.name)
-  const kinds = [lockCheckers, commitCheckers].flatMap((checkers) => {
+  const kinds = [
+    ...new Set([lockCheckers, ...rows.map((row) => checkersOf(row.algorithm))]),
+  ].flatMap((checkers) => {
     const own = rows.filter(({ algorithm }) => checkersOf(algorithm) === checkers)
-    const hasDueTimes = own.some((row) => 'plan' in row && dueOf(row.plan, row.algorithm))
+    const hasDueTimes = own.some(
+      (row) => 'plan' in row && workloadOf(row.algorithm, row.plan.workload).settings?.due,
+    )
     const guarantees = checkers
       .map(({ guarantee }) => guarantee)
       .filter((name) => name !== 'once' || hasDueTimes)

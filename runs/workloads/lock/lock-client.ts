@@ -1,4 +1,4 @@
-/** The workload: what each client does with the lock. Acquire, read, work, write with the token, release, again. */
+/** What each client does with the lock. Acquire, read, work, write with the token, release, again. */
 
 import { clock, mark, monotonic, sleep } from '#sim'
 import type {
@@ -14,10 +14,10 @@ import type {
 } from '#sim'
 import type { AnyGrant, AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
-import type { Plan } from '../plan/plan.ts'
-import { workMsOfRound } from '../plan/work.ts'
-import { checkedGenerator } from './run-context.ts'
-import { leave, onMachine, rest } from './stopping.ts'
+import type { Plan } from '../../plan/plan.ts'
+import { workMsOfRound } from '../../plan/work.ts'
+import { checkedGenerator } from '../run-context.ts'
+import { leave, onMachine, rest } from '../stopping.ts'
 
 /** Name of the one lock that all clients use. */
 export const LOCK = 'lock'
@@ -200,7 +200,7 @@ export function* holdLock(
   return use !== 'changed'
 }
 
-/** One life of a client's process, from its start to its last round. */
+/** A client, from the start of its process to its last round. */
 export function* runClient(shared: Shared, member: ClientState, first: boolean): Process {
   const { plan, algorithm, parameters } = shared
   const { thinkMs } = plan.workload

@@ -1,11 +1,11 @@
-/** The workload of a job queue. Its clients are workers: the queue decides which of them gets the job, so they share all rounds. */
+/** The workers of a job queue. The queue decides which of them gets the job, so they share all rounds. */
 
 import { mark, receive, sleep, spawn } from '#sim'
 import type { Mailbox, Process } from '#sim'
 import type { AnyGrant } from '#algorithms'
-import { leave, rest } from './stopping.ts'
-import { actFor, askForLock, holdLock, opened } from './workload.ts'
-import type { ClientState, OpenClient, Shared } from './workload.ts'
+import { leave, rest } from '../stopping.ts'
+import { actFor, askForLock, holdLock, opened } from '../lock/lock-client.ts'
+import type { ClientState, OpenClient, Shared } from '../lock/lock-client.ts'
 
 /** What wakes a worker: the queue has called its handler, or a hold or the process is about to end. */
 type WakeReason = AnyGrant | 'ended'
@@ -17,7 +17,7 @@ export interface WorkerGroup {
   readonly inboxes: Map<string, Mailbox<WakeReason>>
 }
 
-/** One life of a worker's process. */
+/** A worker, from the start of its process to its end. */
 interface QueueWorker extends OpenClient {
   readonly inbox: Mailbox<WakeReason>
   /** The holds whose handlers run, the oldest first. A queue that has given up on a handler may call it again before it returns. */

@@ -3,14 +3,22 @@
 import type { FactEvent, FactOf } from '#sim'
 import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
-import { omitted } from '../shrink/reduction.ts'
 import { endingBy } from './endings.ts'
 import type { Ending, WayName } from './endings.ts'
 import { HINDRANCES, hindrancesOf } from './hindrances.ts'
 import type { FaultSpan, Hindered } from './hindrances.ts'
 import type { HoldRecord } from './hold-records.ts'
-import type { LockNature } from './lock-nature.ts'
 import { isReleasedOnSignal, withSignal } from './stopped-hold.ts'
+
+/** The kind of a lock. */
+export interface LockNature {
+  /** Infinity if it has no lease. */
+  readonly leaseMs: number
+  readonly renews: boolean
+  /** What ends the lock of a client that has crashed. */
+  readonly carrier: 'lease' | 'connection' | 'nothing'
+  readonly reactsToStop: boolean
+}
 
 /** A run that violated a guarantee. */
 export interface FailedRun {
@@ -22,12 +30,16 @@ export interface FailedRun {
   readonly isDurable: boolean
   /** The way in which these servers lose data. */
   readonly forgetting: WayName
+  /** What the end of a grant means for this workload, if that is not what its fact says. */
+  readonly interpret?: (run: FailedRun, hold: HoldRecord, revoked: Revoked) => Revoked
+  /** Why clients waited although no hold had the grant, if that is not `nobody-gets-it`. */
+  readonly whyUnused?: (isGrantedLater: boolean) => WayName
 }
 
 /** A holder that had more than this share of a lease left after the last fault could have renewed it. */
 const TIME_TO_RENEW = 0.5
 /** Others measure the age of a lock from another moment than the servers, so a lease this far gone counts as over. */
-const ALMOST_OVER = 0.95
+export const ALMOST_OVER = 0.95
 /** Faults that ended more than so many leases before a lease did cannot be the reason. */
 const LEASES_BACK = 2
 
@@ -57,7 +69,7 @@ export const hasWrongClock = ({ plan, spans }: FailedRun, untilMs: number): bool
 const lateBy = (hindered: readonly Hindered[]): WayName =>
   hindered.some(({ how }) => how === 'paused') ? 'paused' : 'delayed'
 
-type Revoked = FactOf<'service-revoked'>
+export type Revoked = FactOf<'service-revoked'>
 
 /** Why a lease ran out before `usedMs`, when its holder still worked. */
 const whyExpired = (
@@ -136,25 +148,10 @@ const whyRevoked = (
   return whyExpired(run, hold, revoked, usedMs)
 }
 
-/** The end of a grant in a job queue, as if it had been its own release or its expiry, if it was one of these. */
-const inQueue = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked => {
-  const { name, client, releasingMs = Infinity, renewedMs = 0 } = hold
-  const { by, atMs } = revoked
-  if (by === undefined) return revoked
-  if (by.client === client && releasingMs <= atMs) {
-    return { ...revoked, by: { client, hold: name, activity: 'releasing' } }
-  }
-  const isOver = atMs - renewedMs >= ALMOST_OVER * run.nature.leaseMs || hasWrongClock(run, atMs)
-  return isOver && by.activity !== 'releasing'
-    ? { ...omitted(revoked, 'by'), cause: 'expired' }
-    : revoked
-}
-
 /** Why the servers did not have the grant of this hold alone at `usedMs`. */
 export const whyWithoutGrant = (run: FailedRun, hold: HoldRecord, usedMs: number): Ending => {
   const { client, renewedMs = 0 } = hold
-  const revoked =
-    hold.revoked && run.nature.isQueue ? inQueue(run, hold, hold.revoked) : hold.revoked
+  const revoked = hold.revoked && (run.interpret?.(run, hold, hold.revoked) ?? hold.revoked)
   if (hold.grantedMs === undefined) {
     // A leader that was replaced may have granted it.
     const isReplaced = serverFailure(run, usedMs) === 'failover'

@@ -1,11 +1,8 @@
 /** Whether a lock gave up its grant because of SIGTERM, while its holder still worked. */
 
-import type { FactOf } from '#sim'
 import type { WayName } from './endings.ts'
 import type { HoldRecord } from './hold-records.ts'
-import type { FailedRun } from './lost-grant.ts'
-
-type Revoked = FactOf<'service-revoked'>
+import type { FailedRun, Revoked } from './lost-grant.ts'
 
 /** Whether the process of a client had got SIGTERM by this time, and still ran. */
 export const isStoppingAt = ({ facts }: FailedRun, client: string, untilMs: number): boolean =>

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest'
 import type { AnyLock, Grant } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { Process } from '#sim'
-import { parsePlan } from '../plan/plan.ts'
-import { run } from './run-plan.ts'
-import { algorithmNamed } from '../plan/resolve.ts'
+import { parsePlan } from '../../plan/plan.ts'
+import { run } from '../../run/run-plan.ts'
+import { algorithmNamed } from '../../plan/resolve.ts'
 
 const plan = parsePlan({ format: 'locksim-plan/1', algorithm: 'own-lock', seed: 7 })
 const base = algorithmNamed('redis-set-px') as AnyLock

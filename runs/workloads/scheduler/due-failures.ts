@@ -1,25 +1,23 @@
 /** Why work that was due was done twice, or by nobody. */
 
-import type { Witness } from '#checkers'
-import { endingBy, isDefect } from './endings.ts'
-import type { Ending } from './endings.ts'
-import type { FaultSpan } from './hindrances.ts'
-import { holdRecordsAt, isGranted } from './hold-records.ts'
-import { hasWrongClock } from './lost-grant.ts'
-import type { FailedRun } from './lost-grant.ts'
+import type { GuaranteeName, Witness } from '#checkers'
+import { endingBy, isDefect } from '../../endings/endings.ts'
+import type { Ending } from '../../endings/endings.ts'
+import type { FaultSpan } from '../../endings/hindrances.ts'
+import { holdNames, READERS, whoWasWithout } from '../../endings/hold-readers.ts'
+import { holdRecordsAt, isGranted } from '../../endings/hold-records.ts'
+import { hasWrongClock } from '../../endings/lost-grant.ts'
+import type { FailedRun } from '../../endings/lost-grant.ts'
 
 /** A run with due times. */
-export interface DueRun extends FailedRun {
+interface DueRun extends FailedRun {
   readonly everyMs: number
   /** Whether each due time is granted on its own. */
   readonly isPerDueTime: boolean
 }
 
 /** The due times for which these holds asked, or which had come when they got the lock. */
-export const dueTimesOfHolds = (
-  { facts }: FailedRun,
-  holds: readonly string[],
-): readonly number[] =>
+const dueTimesOfHolds = ({ facts }: FailedRun, holds: readonly string[]): readonly number[] =>
   facts.flatMap((one) =>
     'dueMs' in one && 'hold' in one && holds.includes(one.hold) ? [one.dueMs] : [],
   )
@@ -42,7 +40,7 @@ const PERIODS_TO_RECOVER = 2
  * Why two holds did the work for one due time. `overlap` is how the first of them ended, if they worked at the same time: it may name a
  * defect of the lock itself.
  */
-export const whyTwice = (run: DueRun, holds: readonly string[], overlap?: Ending): Ending => {
+const whyTwice = (run: DueRun, holds: readonly string[], overlap?: Ending): Ending => {
   const records = holdRecordsAt(run.facts, Infinity)
   const [first, second] = holds.flatMap((name) => records.get(name) ?? [])
   if (first === undefined || second === undefined) return endingBy('repeated')
@@ -66,7 +64,7 @@ const turnsOf = ({ facts }: FailedRun, dueMs: number) => {
 }
 
 /** Why nobody began the work for the last due time in these events. */
-export const whyMissed = (run: DueRun, { events }: Witness): Ending => {
+const whyMissed = (run: DueRun, { events }: Witness): Ending => {
   const refused = events.flatMap((one) => (one.kind === 'denied' ? [one.hold] : []))
   const named = events.flatMap((one) => ('dueMs' in one ? [one.dueMs] : []))
   const dueMs = dueTimesOfHolds(run, refused)[0] ?? named.at(-1) ?? Infinity
@@ -82,4 +80,32 @@ export const whyMissed = (run: DueRun, { events }: Witness): Ending => {
   const isLeftByFault = blocker !== undefined && carrier === 'connection' && run.spans.length > 0
   const sinceMs = fromMs - PERIODS_TO_RECOVER * run.everyMs
   return endingBy(isLeftByFault || isDisturbed(run, sinceMs, toMs) ? 'missed' : 'all-refused')
+}
+
+/** Work was repeated if the witness has grants, and missed otherwise. */
+const dueWork = (run: DueRun, witness: Witness): Ending => {
+  const { events } = witness
+  const [first, second] = events.filter(({ kind }) => kind === 'granted')
+  if (first === undefined || second === undefined) return whyMissed(run, witness)
+  const isAtOnce = events[1] === second
+  return whyTwice(
+    run,
+    holdNames(witness),
+    isAtOnce ? whoWasWithout(run, events, [second.atMs]) : undefined,
+  )
+}
+
+/** A lock that grants each due time on its own does not keep the holds of different ones apart. */
+export const readWithDue = (
+  run: DueRun,
+  guarantee: GuaranteeName,
+  witness: Witness,
+): Ending | undefined => {
+  if (guarantee === 'once') return dueWork(run, witness)
+  if (guarantee === 'deadlock-freedom') return whyMissed(run, witness)
+  const ending = READERS[guarantee]?.(run, witness)
+  if (!run.isPerDueTime || !guarantee.startsWith('exclusion/')) return ending
+  const holds = holdNames(witness)
+  const isShared = new Set(dueTimesOfHolds(run, holds)).size === 1
+  return isShared ? whyTwice(run, holds, ending) : endingBy('overlaps-next')
 }

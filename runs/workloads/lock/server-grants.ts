@@ -2,9 +2,9 @@
 
 import type { Origin, Server, World } from '#sim'
 import type { AnyLock } from '#algorithms'
+import type { ResolvedPlan } from '../run-context.ts'
 import { checkedOrigins } from './check-returns.ts'
-import type { ResolvedPlan } from '../plan/resolve.ts'
-import { LOCK } from './workload.ts'
+import { LOCK } from './lock-client.ts'
 
 interface ServerGrant {
   readonly client: string

@@ -2,9 +2,9 @@
 
 import type { Observer, Origin, Server, World } from '#sim'
 import type { AnyLock } from '#algorithms'
-import type { ResolvedPlan } from '../plan/resolve.ts'
+import type { ResolvedPlan } from '../run-context.ts'
 import { holdersOn } from './server-grants.ts'
-import type { ClientState } from './workload.ts'
+import type { ClientState } from './lock-client.ts'
 
 /** `holders` gives the holds that the servers currently grant. */
 export const watchProlonged = (

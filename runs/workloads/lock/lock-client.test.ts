@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
-import { parsePlan } from '../plan/plan.ts'
-import type { PlanInput } from '../plan/plan.ts'
-import { run } from './run-plan.ts'
+import { parsePlan } from '../../plan/plan.ts'
+import type { PlanInput } from '../../plan/plan.ts'
+import { run } from '../../run/run-plan.ts'
 
 const exact = { latencyMs: { minMs: 1, maxMs: 1 } }
 

@@ -1,11 +1,11 @@
-/** The workload of a commit protocol: its coordinators, whose logs survive a crash. */
+/** The coordinators of a commit protocol, whose logs survive a crash. */
 
 import { mark, sleep } from '#sim'
 import type { Activity, Fact, Node, Origin, Process } from '#sim'
 import type { AnyProtocol, Coordinator, LogRecord, Needs } from '#algorithms'
-import { checkedGenerator, IDLE, startOf } from './run-context.ts'
-import type { Workload, RunContext } from './run-context.ts'
-import { leave, rest } from './stopping.ts'
+import { checkedGenerator, IDLE, startOf } from '../run-context.ts'
+import type { RunningWorkload, RunContext } from '../run-context.ts'
+import { leave, rest } from '../stopping.ts'
 
 /** The row that every transaction changes, so that they compete for it. */
 const ROW = 'account'
@@ -23,7 +23,7 @@ interface CoordinatorState {
 }
 
 /** Sets up the coordinators. */
-export const commitWorkload = (protocol: AnyProtocol, context: RunContext): Workload => {
+export const startCoordinators = (protocol: AnyProtocol, context: RunContext): RunningWorkload => {
   const { world, resolved, clients } = context
   const coordinators = clients.map((node, index): CoordinatorState => ({
     name: node.name,
@@ -59,7 +59,7 @@ function* stating(fact: Fact, origin: Origin): Process {
   yield* mark(fact, origin)
 }
 
-/** One life of a coordinator's process: it completes the transactions that its log leaves open, then does its rounds. */
+/** A coordinator, from the start of its process: it completes the transactions that its log leaves open, then does its rounds. */
 function* runCoordinator(
   protocol: AnyProtocol,
   context: RunContext,

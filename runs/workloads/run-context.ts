@@ -1,8 +1,18 @@
-/** The contract of a workload: what the clients of a run do, and how it follows the servers. */
+/** What a workload gets from a run, and how it follows the servers. */
 
+import type { Fencing } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { FactEvent, Node, Observer, Origin, Process, Stream, World } from '#sim'
-import type { ResolvedPlan } from '../plan/resolve.ts'
+import type { LockWithClients } from '../plan/lock-setup.ts'
+import type { Plan } from '../plan/plan.ts'
+import type { WorkloadSettings } from '../plan/workload-settings.ts'
+
+/** A plan with all names looked up. */
+export interface ResolvedPlan extends LockWithClients {
+  readonly plan: Plan
+  readonly fencing: Fencing
+  readonly settings: WorkloadSettings | undefined
+}
 
 /** What a workload gets from the run. */
 export interface RunContext {
@@ -16,8 +26,8 @@ export interface RunContext {
   readonly stream: (kind: string, client: string) => Stream
 }
 
-/** A workload: created after the servers, started after the faults are armed. It may observe the servers. */
-export interface Workload extends Partial<Omit<Observer, 'fact' | 'record'>> {
+/** A workload in one run: created after the servers, started after the faults are armed. It may observe the servers. */
+export interface RunningWorkload extends Partial<Omit<Observer, 'fact' | 'record'>> {
   begin(): void
   /** A fact was stated. */
   saw?(event: FactEvent): void

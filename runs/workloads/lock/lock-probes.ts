@@ -1,24 +1,7 @@
 /** The probes: for each kind of fault, a plan that aims it at the grant, and the ending that it looks for. */
 
-import { scenarioNamed } from '../scenarios/index.ts'
-import type { Scenario } from '../scenarios/index.ts'
-import { ownWorkOf } from '../scenarios/own-work.ts'
-import type { EndingName } from './endings.ts'
-import type { LockNature } from './lock-nature.ts'
-
-/** The search for one ending under one class of faults. */
-export interface Probe {
-  readonly finds: EndingName
-  readonly under: string
-  /** A plan that aims the fault at the grant. For a limit, drawn plans of the class follow. */
-  readonly aimed?: Pick<Scenario, 'name' | 'plan'>
-  /** The number of seeds for that plan; 1 by default. */
-  readonly seeds?: number
-  /** Whether a lock of this kind can have the ending; any can if left out. */
-  readonly affects?: (nature: LockNature) => boolean
-  /** Whether only plans with due times can have it. */
-  readonly isOfDueWork?: boolean
-}
+import type { LockNature } from '../../endings/lost-grant.ts'
+import type { Probe } from '../workload.ts'
 
 const GRANTED = { node: 'client-1', event: 'granted' } as const
 
@@ -103,7 +86,7 @@ const LATENCY_MAX_MS = 25
 const signalBeforeWrite: Probe['aimed'] = {
   name: 'signal-before-write',
   plan(setup) {
-    if (ownWorkOf(setup) !== undefined || setup.leaseMs < 4 * BRIEF_WORK_MS) {
+    if (setup.algorithm.observedWork !== undefined || setup.leaseMs < 4 * BRIEF_WORK_MS) {
       return { skip: 'its work cannot take this time' }
     }
     const afterMs = BRIEF_WORK_MS - LATENCY_MAX_MS
@@ -123,31 +106,21 @@ const hasNoLease = ({ carrier }: LockNature): boolean => carrier !== 'lease'
 
 /** The first probe that shows a limit tells its story, so the pause is first. */
 export const PROBES: readonly Probe[] = [
-  { finds: 'late', under: 'client-pause', aimed: scenarioNamed('gc-pause') },
+  { finds: 'late', under: 'client-pause', aimed: 'gc-pause' },
   { finds: 'late', under: 'client-suspend' },
-  { finds: 'late', under: 'late-message', aimed: scenarioNamed('late-write') },
+  { finds: 'late', under: 'late-message', aimed: 'late-write' },
   { finds: 'cut-off', under: 'partition', aimed: cutOff, affects: renews },
   { finds: 'cut-off', under: 'server-disk', affects: renews },
-  {
-    finds: 'connection',
-    under: 'server-crash',
-    aimed: scenarioNamed('crash-restart'),
-    affects: hasNoLease,
-  },
+  { finds: 'connection', under: 'server-crash', aimed: 'crash-restart', affects: hasNoLease },
   { finds: 'connection', under: 'partition', affects: hasNoLease },
-  { finds: 'forgets', under: 'server-loss', aimed: scenarioNamed('crash-restart') },
-  { finds: 'failover', under: 'failover', aimed: scenarioNamed('failover') },
-  { finds: 'clock', under: 'clock-jump', aimed: scenarioNamed('clock-jump') },
+  { finds: 'forgets', under: 'server-loss', aimed: 'crash-restart' },
+  { finds: 'failover', under: 'failover', aimed: 'failover' },
+  { finds: 'clock', under: 'clock-jump', aimed: 'clock-jump' },
   { finds: 'stuck', under: 'client-crash', aimed: powerLoss, affects: hasNoLease },
   { finds: 'not-renewed', under: 'none', aimed: renewals, seeds: 8, affects: renews },
   { finds: 'not-renewed', under: 'lost-reply', aimed: lostRenewal, affects: renews },
   { finds: 'ends-other', under: 'client-pause', aimed: overtaken },
-  {
-    finds: 'stops-early',
-    under: 'client-stop',
-    aimed: scenarioNamed('rolling-deploy'),
-    affects: reacts,
-  },
+  { finds: 'stops-early', under: 'client-stop', aimed: 'rolling-deploy', affects: reacts },
   { finds: 'stops-early', under: 'client-stop', aimed: signalWithSlowReply, affects: reacts },
   {
     finds: 'stops-early',
@@ -156,7 +129,4 @@ export const PROBES: readonly Probe[] = [
     seeds: 40,
     affects: reacts,
   },
-  { finds: 'repeated', under: 'client-pause', isOfDueWork: true },
-  { finds: 'repeated', under: 'server-loss', isOfDueWork: true },
-  { finds: 'missed', under: 'lost-reply', isOfDueWork: true },
 ]

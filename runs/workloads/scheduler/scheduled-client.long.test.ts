@@ -3,14 +3,14 @@
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import type { FactEvent } from '#sim'
-import { drawPlan } from '../draw/draw.ts'
-import { declaredDue, dueText, readDue } from '../plan/due.ts'
-import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import type { PlanInput } from '../plan/plan.ts'
-import { algorithmNamed } from '../plan/resolve.ts'
-import { breaks, shrink } from '../shrink/shrink-plan.ts'
-import { outcomeOf } from './outcome.ts'
-import { run } from './run-plan.ts'
+import { drawPlan } from '../../draw/draw.ts'
+import { readDue, settingFlags } from '../../plan/workload-settings.ts'
+import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
+import type { PlanInput } from '../../plan/plan.ts'
+import { algorithmNamed } from '../../plan/resolve.ts'
+import { breaks, shrink } from '../../shrink/shrink-plan.ts'
+import { outcomeOf } from '../../run/outcome.ts'
+import { run } from '../../run/run-plan.ts'
 
 const due = { everyMs: 10_000 }
 
@@ -183,7 +183,7 @@ describe('plans', () => {
 
   it('are drawn with due times only for schedulers', () => {
     const drawn = algorithms.filter(({ name }) => withDueTimes(name) > 0)
-    expect(drawn).toEqual(algorithms.filter(declaredDue))
+    expect(drawn).toEqual(algorithms.filter(({ due }) => due))
     expect(drawn.map(({ name }) => name)).toEqual(['laravel-scheduler', 'redbeat', 'shedlock'])
   })
 
@@ -227,7 +227,7 @@ describe('the value of --due', () => {
   it.each(['90s', '5m,until-done', '24h,always', '1500ms'])(
     '%s is written as it was read',
     (text) => {
-      expect(dueText(readDue(text))).toBe(text)
+      expect(settingFlags({ due: readDue(text) })[1]).toBe(text)
     },
   )
 

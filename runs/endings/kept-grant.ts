@@ -52,11 +52,8 @@ export const whyBlocked = (run: FailedRun, { events }: Witness): Ending => {
   const grantMs = run.facts.find(({ kind, atMs }) => kind === 'granted' && atMs >= waitingMs)?.atMs
   if (isDelayedOnly(run, grantMs ?? run.plan.horizonMs)) return endingBy('slow-takeover')
   const hold = blockerOf(run, grantMs ?? Infinity)
-  if (hold === undefined && run.nature.isQueue) {
-    // No worker has the job between the end of its lease and the check for stalled jobs.
-    return endingBy(grantMs !== undefined && run.spans.length > 0 ? 'slow-takeover' : 'job-stuck')
-  }
-  if (hold === undefined) return endingBy('nobody-gets-it')
+  if (hold === undefined)
+    return endingBy(run.whyUnused?.(grantMs !== undefined) ?? 'nobody-gets-it')
   const { client, prolongedBy: by, isCrashed = false } = hold
   if (by !== undefined) return endingBy('renews-other', { client, by })
   const hasExpired = grantMs !== undefined && isCrashed && run.nature.carrier === 'lease'

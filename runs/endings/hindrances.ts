@@ -2,9 +2,8 @@
 
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan, FactEvent, HoldUp } from '#sim'
-import { isClient, STORE } from '../plan/lock-setup.ts'
+import { isClient, numberOfNode, STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
-import { numberOfNode } from '../shrink/node-names.ts'
 
 /** A fault that took effect, and its times. */
 export interface FaultSpan extends HoldUp {

@@ -1,13 +1,13 @@
-/** The workload with due times: each client asks for the lock when its own wall clock says that work is due. */
+/** The clients of a scheduler: each asks for the lock when its own wall clock says that work is due. */
 
 import { mark, receive, sleep } from '#sim'
 import type { Mailbox, Node, Process, World } from '#sim'
 import type { Due } from '#algorithms'
-import { checkedGrant } from './check-returns.ts'
-import { checkedGenerator } from './run-context.ts'
-import { leave, rest } from './stopping.ts'
-import { askForLock, holdLock, opened, retryDelay } from './workload.ts'
-import type { ClientState, OpenClient, Shared } from './workload.ts'
+import { checkedGrant } from '../lock/check-returns.ts'
+import { checkedGenerator } from '../run-context.ts'
+import { leave, rest } from '../stopping.ts'
+import { askForLock, holdLock, opened, retryDelay } from '../lock/lock-client.ts'
+import type { ClientState, OpenClient, Shared } from '../lock/lock-client.ts'
 
 /** What the clients of one run share. */
 export interface Timetable extends Due {
@@ -80,7 +80,7 @@ class DueTimer {
   }
 }
 
-/** A client with its timer, for one life of its process. */
+/** A client with its timer, until its process ends. */
 interface DueClient {
   readonly shared: Shared
   readonly table: Timetable
@@ -124,7 +124,7 @@ function* takeTurn(scheduled: DueClient, dueMs: number): Process {
   }
 }
 
-/** One life of a client's process, from its start to its last due time. */
+/** A client, from the start of its process to its last due time. */
 export function* runScheduledClient(
   shared: Shared,
   table: Timetable,

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest'
 import { algorithms, isLock } from '#algorithms'
 import type { AnyLock } from '#algorithms'
 import type { FactEvent, TraceEvent } from '#sim'
-import { parsePlan } from '../plan/plan.ts'
-import type { Plan, PlanInput } from '../plan/plan.ts'
-import { algorithmNamed } from '../plan/resolve.ts'
-import { planScenario, scenarioNamed } from '../scenarios/index.ts'
-import type { Overrides } from '../scenarios/index.ts'
-import { run } from './run-plan.ts'
+import { parsePlan } from '../../plan/plan.ts'
+import type { Plan, PlanInput } from '../../plan/plan.ts'
+import { algorithmNamed } from '../../plan/resolve.ts'
+import { planScenario, scenarioNamed } from '../../scenarios/index.ts'
+import type { Overrides } from '../../scenarios/index.ts'
+import { run } from '../../run/run-plan.ts'
 
 type Granted = Extract<TraceEvent, { kind: 'server-granted' }>
 

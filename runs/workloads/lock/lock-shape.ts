@@ -1,58 +1,9 @@
 /** The part of a drawn plan that does not depend on its faults: clients, when they start, how long they work, and their network. */
 
-import { isProtocol } from '#algorithms'
 import { pickMs, pickOne } from '#sim'
 import type { Stream } from '#sim'
-import type { PlanInput } from '../plan/plan.ts'
-import type { LockSetup } from '../plan/lock-setup.ts'
-
-/** Clients, their work and their network. */
-export interface Shape {
-  readonly clients: number
-  readonly rounds: number
-  readonly workload: NonNullable<PlanInput['workload']>
-  readonly network: { readonly latencyMs: Latency }
-  readonly services?: NonNullable<PlanInput['services']>
-}
-
-interface Latency {
-  readonly minMs: number
-  readonly maxMs: number
-}
-
-/** Latencies with which every call is answered in time: constant, narrow, wide. */
-const CALM_NETWORKS: readonly Latency[] = [
-  { minMs: 1, maxMs: 1 },
-  { minMs: 0.5, maxMs: 1.5 },
-  { minMs: 0.5, maxMs: 25 },
-]
-
-/** Ranges from which the shape of a plan is drawn. */
-export interface Shapes {
-  readonly networks: readonly Latency[]
-  /** One in `longOneIn` plans has work that takes the whole lease. */
-  readonly longOneIn: number
-  /** One in `laterOneIn` of the others has such work in a later round, which shows what an earlier hold has left behind. */
-  readonly laterOneIn: number
-  /** In one in `spreadOneIn` of the others the clients start at different times within a lease, so that some start after the fault. */
-  readonly spreadOneIn: number
-}
-
-/** For plans with one fault, which must hit the right moment. */
-export const CALM_SHAPES: Shapes = {
-  networks: CALM_NETWORKS,
-  longOneIn: 5,
-  laterOneIn: 10,
-  spreadOneIn: 4,
-}
-
-/** For plans with many faults. On the last network some calls time out, but not so many that nothing works. */
-export const ALL_SHAPES: Shapes = {
-  networks: [...CALM_NETWORKS, { minMs: 5, maxMs: 5 }, { minMs: 0.125, maxMs: 35 }],
-  longOneIn: 12,
-  laterOneIn: 16,
-  spreadOneIn: 8,
-}
+import type { LockSetup } from '../../plan/lock-setup.ts'
+import type { Latency, Shape, Shapes } from '../workload.ts'
 
 /** Many clients that compete, or a few clients with several rounds, so that late messages arrive during a later hold. */
 const TURNOUTS = [
@@ -114,9 +65,6 @@ const drawRetry = (stream: Stream, leaseMs: number, clients: number): number =>
 /** Shortest timeout of a write. After an early timeout the client releases the lock while the write is still in flight. */
 const STORE_MIN_MS = 500
 
-const sharesProcess = ({ algorithm }: LockSetup): boolean =>
-  !isProtocol(algorithm) && algorithm.sharesProcess === true
-
 /** In one in `SHARED_ONE_IN` plans two clients share a process, if this can affect the lock. */
 const SHARED_ONE_IN = 3
 
@@ -124,7 +72,8 @@ const SHARED_ONE_IN = 3
 const hasVotes = ({ groups }: LockSetup): boolean =>
   groups.some(({ definition, nodes }) => nodes.length >= 3 && definition.firstLeader === undefined)
 
-const drawLockShape = (
+/** Draws clients, their work and their network. */
+export const drawLockShape = (
   stream: Stream,
   setup: LockSetup,
   { networks, longOneIn, laterOneIn, spreadOneIn }: Shapes,
@@ -153,34 +102,11 @@ const drawLockShape = (
       careful: stream.pick(2) === 0,
       ...(stream.pick(2) === 0 ? { storeTimeoutMs: Math.max(STORE_MIN_MS, leaseMs / 10) } : {}),
       ...(mayNest && stream.pick(2) === 0 ? { nested: true } : {}),
-      ...(sharesProcess(setup) && stream.pick(SHARED_ONE_IN) === 0 ? { clientsPerProcess: 2 } : {}),
+      ...(algorithm.sharesProcess === true && stream.pick(SHARED_ONE_IN) === 0
+        ? { clientsPerProcess: 2 }
+        : {}),
       ...(isLater ? { roundsWorkMs: drawRoundsWork(stream, setup, latencyMs, rounds) } : {}),
     },
     network: { latencyMs },
   }
 }
-
-const COORDINATORS_MAX = 3
-const TRANSACTIONS_MAX = 3
-
-/** The same for a commit protocol. Most coordinators start one after the other, because competing ones are refused. */
-const drawCommitShape = (stream: Stream, { leaseMs }: LockSetup, { networks }: Shapes): Shape => {
-  const clients = 1 + stream.pick(COORDINATORS_MAX)
-  const spacedMs = pickOne(stream, [0, leaseMs / 50, leaseMs])
-  return {
-    clients,
-    rounds: 1 + stream.pick(TRANSACTIONS_MAX),
-    workload: {
-      startMs: Array.from({ length: clients }, (_, index) => index * spacedMs),
-      thinkMs: pickOne(stream, [leaseMs / 20, leaseMs]),
-    },
-    network: { latencyMs: pickOne(stream, networks) },
-    services: stream.pick(2) === 0 ? {} : { participant: { votesNoOneIn: 2 + stream.pick(4) } },
-  }
-}
-
-/** Draws clients, their work and their network. */
-export const drawShape = (stream: Stream, setup: LockSetup, shapes: Shapes): Shape =>
-  isProtocol(setup.algorithm)
-    ? drawCommitShape(stream, setup, shapes)
-    : drawLockShape(stream, setup, shapes)

@@ -5,10 +5,10 @@ import { defineAlgorithm, redisOwners } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { sleep } from '#sim'
 import type { FactEvent } from '#sim'
-import { lockd, lockdLease } from '../../test/examples/lockd.ts'
-import { sqlLease } from '../../test/examples/sql-lease.ts'
-import { parsePlan } from '../plan/plan.ts'
-import { run } from './run-plan.ts'
+import { lockd, lockdLease } from '../../../test/examples/lockd.ts'
+import { sqlLease } from '../../../test/examples/sql-lease.ts'
+import { parsePlan } from '../../plan/plan.ts'
+import { run } from '../../run/run-plan.ts'
 
 const TTL_MS = 5_000
 

@@ -1,31 +1,32 @@
-/** The workload of a lock: its clients, its jobs, the protected store, and the grants in the data of its servers. */
+/** A lock in one run: its clients, its jobs, the protected store, and the grants in the data of its servers. */
 
 import { services, SimulationError, wordsOf } from '#sim'
-import type { Node, Origin, RevokeCause, Server, ServiceClients, World } from '#sim'
+import type { Node, Origin, Process, RevokeCause, Server, ServiceClients, World } from '#sim'
 import type { AnyLock, Client, Needs } from '#algorithms'
 import { checkedOrigins } from './check-returns.ts'
-import { runScheduledClient } from './due-life.ts'
-import type { Timetable } from './due-life.ts'
-import { firstDueMs } from '../plan/due.ts'
-import type { Plan } from '../plan/plan.ts'
+import type { Plan } from '../../plan/plan.ts'
 import { watchProlonged } from './prolonged-grants.ts'
-import { startOf } from './run-context.ts'
-import type { Workload, RunContext } from './run-context.ts'
-import { STORE } from '../plan/lock-setup.ts'
+import { startOf } from '../run-context.ts'
+import type { ResolvedPlan, RunContext, RunningWorkload } from '../run-context.ts'
+import { STORE } from '../../plan/lock-setup.ts'
 import { watchServers } from './server-grants.ts'
-import type { ResolvedPlan } from '../plan/resolve.ts'
-import { runWorker } from './worker-life.ts'
-import type { WorkerGroup } from './worker-life.ts'
-import { runClient, runJob, LOCK } from './workload.ts'
-import type { Shared, ClientState } from './workload.ts'
+import { runJob, LOCK } from './lock-client.ts'
+import type { Shared, ClientState } from './lock-client.ts'
 
 /** How often to check whether the last messages to the store have arrived, in ms. */
 const DRAIN_MS = 1_000
 
+/** What a client does from the start of its process. `isFirst` is false after a restart. */
+type ClientLoop = (shared: Shared, member: ClientState, isFirst: boolean) => Process
+
 /** Sets up everything that a lock needs besides its servers. */
-export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
+export const startLock = (
+  lock: AnyLock,
+  context: RunContext,
+  loop: ClientLoop,
+): RunningWorkload => {
   const { world, resolved, clients } = context
-  const { plan, parameters, fencing, due } = resolved
+  const { plan, parameters, fencing } = resolved
   const [store] = world.addServers(services.store, 1, { fencing }) as [Server]
   const members = clients.map((node, index) => makeMember(world, node, index, plan))
   const grants = watchGrants(world, lock, resolved, members)
@@ -41,22 +42,6 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
     stream: context.stream,
     acquired: grants.acquired,
   }
-  const group: WorkerGroup | undefined = lock.jobQueue && {
-    roundsLeft: plan.clients * plan.rounds,
-    inboxes: new Map(),
-  }
-  const timetable: Timetable | undefined = due && {
-    ...due,
-    firstMs: firstDueMs(lock, due),
-    done: new Set(),
-    lastMs: new Map(),
-  }
-  const lifeOf = (member: ClientState, first: boolean) => {
-    if (timetable !== undefined) return runScheduledClient(shared, timetable, member)
-    return group === undefined
-      ? runClient(shared, member, first)
-      : runWorker(shared, group, member, first)
-  }
   const drain = (): void => {
     if (store.underWay === 0) world.kernel.halt()
     else world.kernel.at(world.kernel.nowMs + DRAIN_MS, { fire: drain }, 0, undefined)
@@ -66,7 +51,7 @@ export const lockWorkload = (lock: AnyLock, context: RunContext): Workload => {
       for (const member of members) {
         const { name, node } = member
         const begin = (first: boolean): void =>
-          world.start(node, 'client', lifeOf(member, first), outsideHolds(name))
+          world.start(node, 'client', loop(shared, member, first), outsideHolds(name))
         world.onRestart(node, () => begin(false))
         begin(true)
       }

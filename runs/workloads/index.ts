@@ -1,0 +1,32 @@
+/** The registry of workloads: one line per workload. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { Checker } from '#checkers'
+import { InputError } from '../plan/errors.ts'
+import type { WithSettings } from '../plan/workload-settings.ts'
+import { commitWorkload } from './commit/commit-workload.ts'
+import { lockWorkload } from './lock/lock-workload.ts'
+import { queueWorkload } from './queue/queue-workload.ts'
+import { schedulerWorkload } from './scheduler/scheduler-workload.ts'
+import type { Workload, WorkloadDefinition } from './workload.ts'
+
+/** The first one that applies counts. */
+export const workloads: readonly WorkloadDefinition[] = [
+  commitWorkload,
+  queueWorkload,
+  schedulerWorkload,
+  lockWorkload,
+]
+
+/** The workload of an algorithm, with the settings of a plan or a command. */
+export const workloadOf = (algorithm: AnyAlgorithm, asked: WithSettings = {}): Workload => {
+  for (const definition of workloads) {
+    const workload = definition(algorithm, asked)
+    if (workload !== undefined) return workload
+  }
+  throw new InputError(`${algorithm.name} has no function acquire; see defineAlgorithm`)
+}
+
+/** The checkers of an algorithm. */
+export const checkersOf = (algorithm: AnyAlgorithm): readonly Checker[] =>
+  workloadOf(algorithm).checkers

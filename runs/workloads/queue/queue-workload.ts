@@ -1,0 +1,74 @@
+/** The workload of a job queue: its lock is one job, and its clients are workers. */
+
+import { READERS } from '../../endings/hold-readers.ts'
+import type { HoldRecord } from '../../endings/hold-records.ts'
+import { ALMOST_OVER, hasWrongClock } from '../../endings/lost-grant.ts'
+import type { FailedRun, Revoked } from '../../endings/lost-grant.ts'
+import { omitted } from '../../plan/defaults.ts'
+import { withLaterFaults } from '../../plan/plan.ts'
+import { workloadOfLock } from '../lock/lock-workload.ts'
+import { startLock } from '../lock/start-lock.ts'
+import type { WorkloadDefinition } from '../workload.ts'
+import { runWorker } from './run-worker.ts'
+
+/** Other workers must run early: they take a job over only after they have watched it for a while. */
+const START_MS = 1_000
+
+/** Workers may poll at random times, so the first job can come later than it did when it was observed. */
+const TIMES_LATER = 2
+
+/** When the other workers start. The first one has the first job by then, so faults can be aimed at it. */
+export const othersStartMs = (firstJobMs = 0): number =>
+  firstJobMs < START_MS ? START_MS : TIMES_LATER * firstJobMs
+
+/** How much later than with a lock the first hold begins, if that is enough to matter. */
+const startDelayMs = (firstJobMs = 0): number => (firstJobMs < START_MS ? 0 : firstJobMs)
+
+/** Slower than the usual one, because workers may poll without a pause, and each round trip costs events. */
+export const WORKERS_NETWORK = { latencyMs: { minMs: 5, maxMs: 15 } } as const
+
+/** Any worker may end a lease that is over, and one loop sends the requests of all its holds. */
+const interpret = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked => {
+  const { name, client, releasingMs = Infinity, renewedMs = 0 } = hold
+  const { by, atMs } = revoked
+  if (by === undefined) return revoked
+  if (by.client === client && releasingMs <= atMs) {
+    return { ...revoked, by: { client, hold: name, activity: 'releasing' } }
+  }
+  const isOver = atMs - renewedMs >= ALMOST_OVER * run.nature.leaseMs || hasWrongClock(run, atMs)
+  return isOver && by.activity !== 'releasing'
+    ? { ...omitted(revoked, 'by'), cause: 'expired' }
+    : revoked
+}
+
+export const queueWorkload: WorkloadDefinition = (lock, asked) => {
+  if (lock.jobQueue === undefined) return undefined
+  const { takeoverMs, firstJobMs } = lock.jobQueue
+  return {
+    ...workloadOfLock(lock),
+    refusal: asked.due && 'it is a job queue, whose workers have no due times',
+    start(context) {
+      const { clients, rounds } = context.resolved.plan
+      const group = { roundsLeft: clients * rounds, inboxes: new Map() }
+      return startLock(lock, context, (shared, ...client) => runWorker(shared, group, ...client))
+    },
+    ...(Number.isFinite(takeoverMs) && { timeScaleMs: () => takeoverMs }),
+    fitScenario(plan, written) {
+      const delayMs = startDelayMs(firstJobMs)
+      const startMs = plan.workload.startMs.map((ms) =>
+        ms === 0 ? 0 : Math.min(delayMs + ms, othersStartMs(firstJobMs)),
+      )
+      const network = { ...plan.network, ...(written.network === undefined && WORKERS_NETWORK) }
+      return { ...withLaterFaults(plan, delayMs), network, workload: { ...plan.workload, startMs } }
+    },
+    whyNoRequest: 'it is a job queue, whose workers take the job with no particular request',
+    // Workers that poll without a delay would keep the search busy for hours.
+    limitEventsMax: 50_000,
+    readEnding(run, guarantee, witness) {
+      // No worker has the job between the end of its lease and the check for stalled jobs.
+      const whyUnused = (isGrantedLater: boolean) =>
+        isGrantedLater && run.spans.length > 0 ? 'slow-takeover' : 'job-stuck'
+      return READERS[guarantee]?.({ ...run, interpret, whyUnused }, witness)
+    },
+  }
+}

@@ -1,0 +1,103 @@
+/** The workload with due times: that of a scheduler, or of any lock with `--due`. */
+
+import { givesOf, isLock } from '#algorithms'
+import type { Due } from '#algorithms'
+import { namedRepair } from '../../endings/endings.ts'
+import type { Ending, EndingName, WayName } from '../../endings/endings.ts'
+import { spokenDuration } from '../../plan/fault-words.ts'
+import type { LockSetup } from '../../plan/lock-setup.ts'
+import type { Plan } from '../../plan/plan.ts'
+import { parametersOf } from '../../plan/resolve.ts'
+import { ttlOf } from '../../plan/ttl-parameter.ts'
+import { PROBES } from '../lock/lock-probes.ts'
+import { workloadOfLock } from '../lock/lock-workload.ts'
+import { startLock } from '../lock/start-lock.ts'
+import type { Probe, Workload, WorkloadDefinition } from '../workload.ts'
+import { readWithDue } from './due-failures.ts'
+import { drawDuePlan, dueEndMs, firstDueMs, scaledToPeriod, withDueTimes } from './due-plans.ts'
+import { runScheduledClient } from './scheduled-client.ts'
+
+const DUE_PROBES: readonly Probe[] = [
+  ...PROBES,
+  { finds: 'repeated', under: 'client-pause' },
+  { finds: 'repeated', under: 'server-loss' },
+  { finds: 'missed', under: 'lost-reply' },
+]
+
+const LIMIT_OF_DEFECT: { readonly [Name in EndingName]?: WayName } = {
+  'runs-twice': 'repeated',
+  'misses-run': 'missed',
+  'lasts-too-long': 'missed',
+}
+
+/** Timers that fire up to this long after a due time are normal. */
+const USUAL_LATE_MS = 1_000
+
+const causesIn = ({ clients, workload }: Plan): readonly string[] =>
+  workload.startMs
+    .slice(0, clients)
+    .flatMap((ms, index) =>
+      ms <= USUAL_LATE_MS
+        ? []
+        : `client-${index + 1} asked ${spokenDuration(ms)} after each due time`,
+    )
+
+/** A TTL of half the period for a lock that outlasts it; or a lock that is kept after the work. */
+const repairsFor = (ending: Ending, { algorithm, parameters, leaseMs }: LockSetup, due: Due) => {
+  const { keepParameter: name } = algorithm
+  if (ending.way === 'ends-too-soon' && name !== undefined) {
+    const value = Math.floor(Math.min(due.everyMs, leaseMs) / 2)
+    const text = 'keep the lock after the work until all clients have asked'
+    return [{ name, value, text, brief: `${name}=${value}` }]
+  }
+  const ttl = ending.name === 'lasts-too-long' ? ttlOf(algorithm, parameters) : undefined
+  if (ttl === undefined) return []
+  const value = Math.floor(due.everyMs / 2 / ttl.unitMs)
+  const brief = `a TTL of ${spokenDuration(value * ttl.unitMs)}`
+  return [{ name: ttl.name, value, text: namedRepair(ending).text, brief }]
+}
+
+export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {
+  const due = asked.due ?? lock.due
+  if (due === undefined || !isLock(lock)) return undefined
+  // A scheduler that is also an ordinary lock has due times only in half of its drawn plans.
+  const isOptional = asked.due === undefined && lock.worksWithoutDue === true
+  const drawn: Workload = {
+    ...workloadOfLock(lock),
+    probes: DUE_PROBES,
+    drawPlan(choice, setup, draw) {
+      const stream = choice.stream('plan-of-due-times')
+      if (isOptional && stream.pick(2) !== 0) return draw(setup)
+      return drawDuePlan(stream, setup, due, draw)
+    },
+  }
+  if (isOptional) return drawn
+  return {
+    ...drawn,
+    settings: { due },
+    start(context) {
+      const firstMs = firstDueMs(lock, due)
+      const table = { ...due, firstMs, done: new Set<number>(), lastMs: new Map() }
+      return startLock(lock, context, (shared, member) => runScheduledClient(shared, table, member))
+    },
+    scaleScenario: (setup) => scaledToPeriod(setup, due),
+    fitScenario: (plan) => withDueTimes(plan, lock, due),
+    applySettings: (plan) => ({
+      ...plan,
+      workload: { ...plan.workload, due },
+      horizonMs: Math.max(plan.horizonMs, dueEndMs(lock, due, plan.rounds + 1)),
+    }),
+    whyNoLimit:
+      'is a scheduler, and limit needs clients that keep asking for the lock; `fuzz --faults pause` shows what pauses do to it',
+    readEnding(run, ...violation) {
+      const { perDueTime = false } = givesOf(lock, parametersOf(lock, run.plan.parameters))
+      return readWithDue({ ...run, everyMs: due.everyMs, isPerDueTime: perDueTime }, ...violation)
+    },
+    limitOf: (defect, guarantee) =>
+      LIMIT_OF_DEFECT[defect] ?? (guarantee === 'once' ? 'repeated' : undefined),
+    causesIn,
+    repairsFor: (ending, setup) => repairsFor(ending, setup, due),
+    // A holder that keeps the lock for ever also does all due work once.
+    needsDefaultToo: lock.due === undefined,
+  }
+}

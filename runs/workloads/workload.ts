@@ -1,0 +1,120 @@
+/** The contract of a workload: what its clients do, how its plans are made, and how its failures are read. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { Checker, GuaranteeName, Witness } from '#checkers'
+import type { Aim, Choice, FactKind, Stream } from '#sim'
+import type { Ending, EndingName, Repair, WayName } from '../endings/endings.ts'
+import type { FailedRun, LockNature } from '../endings/lost-grant.ts'
+import type { Parameters } from '../plan/fencing.ts'
+import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
+import type { Plan, PlanInput, ScenarioPlan, Skip } from '../plan/plan.ts'
+import type { WithSettings, WorkloadSettings } from '../plan/workload-settings.ts'
+import type { RunContext, RunningWorkload } from './run-context.ts'
+
+/** Clients, their work and their network. */
+export interface Shape {
+  readonly clients: number
+  readonly rounds: number
+  readonly workload: NonNullable<PlanInput['workload']>
+  readonly network: { readonly latencyMs: Latency }
+  readonly services?: NonNullable<PlanInput['services']>
+}
+
+export interface Latency {
+  readonly minMs: number
+  readonly maxMs: number
+}
+
+/** Ranges from which the shape of a plan is drawn. */
+export interface Shapes {
+  readonly networks: readonly Latency[]
+  /** One in `longOneIn` plans has work that takes the whole lease. */
+  readonly longOneIn: number
+  /** One in `laterOneIn` of the others has such work in a later round, which shows what an earlier hold has left behind. */
+  readonly laterOneIn: number
+  /** In one in `spreadOneIn` of the others the clients start at different times within a lease, so that some start after the fault. */
+  readonly spreadOneIn: number
+}
+
+/** The search for one ending under one class of faults. */
+export interface Probe {
+  readonly finds: EndingName
+  readonly under: string
+  /** A plan, or the name of a scenario, that aims the fault at the grant. For a limit, drawn plans of the class follow. */
+  readonly aimed?: string | { readonly name: string; plan(setup: LockSetup): ScenarioPlan | Skip }
+  /** The number of seeds for that plan; 1 by default. */
+  readonly seeds?: number
+  /** Whether a lock of this kind can have the ending; any can if left out. */
+  readonly affects?: (nature: LockNature) => boolean
+}
+
+/** A repair that gives a parameter of the lock another value. */
+export interface ParameterRepair extends Repair {
+  readonly name: string
+  readonly value: number | boolean | string
+}
+
+/** The workload of one algorithm. General code asks it, and never tests which one it is. */
+export interface Workload {
+  /** How traces, stories and pages show its runs, and which scenarios apply. */
+  readonly kind: 'lock' | 'protocol'
+  /** The settings of its runs: those of the user, or else those that the algorithm needs. */
+  readonly settings?: WorkloadSettings
+  /** Why it cannot have the settings of the user; undefined if it can. */
+  readonly refusal?: string | undefined
+  readonly checkers: readonly Checker[]
+  /** The node of the protected store, if it has one. */
+  readonly stores: readonly string[]
+  /** Whether a run goes on after its last client, because servers may still wait. */
+  readonly outlivesClients?: boolean
+  /** Sets up its clients. */
+  readonly start: (context: RunContext) => RunningWorkload
+
+  /** The time by which scenarios and drawn faults scale: the `leaseMs` of a `LockSetup`. */
+  readonly timeScaleMs: (parameters: Parameters) => number
+  /** The facts of a client at which drawn faults begin. */
+  readonly clientAims: readonly FactKind[]
+  /** The facts of a client after which its requests are in flight. */
+  readonly requestAims: readonly FactKind[]
+  /** The events at which a fault does most harm. */
+  readonly aims: (targets: LockWithClients) => readonly Aim[]
+  /** Draws an event for a fault that hits `client`; one of `aims` if left out. */
+  readonly drawAim?: (stream: Stream, targets: LockWithClients, client?: string) => Aim
+  readonly drawShape: (stream: Stream, setup: LockSetup, shapes: Shapes) => Shape
+  /** Adds to the plan that `draw` makes for a scale of times. It must use streams of its own. */
+  readonly drawPlan?: (choice: Choice, setup: LockSetup, draw: (scale: LockSetup) => Plan) => Plan
+  /** The setup for which a scenario is written, and its plan for this workload. */
+  readonly scaleScenario?: (setup: LockSetup) => LockSetup
+  readonly fitScenario?: (plan: Plan, written: ScenarioPlan) => Plan
+  /** Puts its settings into a plan that was made without them. */
+  readonly applySettings?: (plan: Plan) => Plan
+  /** Why no request of a client asks for the lock, if the servers hand it out by themselves. */
+  readonly whyNoRequest?: string
+  /** Why `limit` does not apply, after the name of the lock; or the events that its runs get. */
+  readonly whyNoLimit?: string
+  readonly limitEventsMax?: number
+  /** The fewest servers to which a plan is shrunk, if it does not need a majority of them. */
+  readonly serversMin?: number
+
+  readonly probes: readonly Probe[]
+  /** How the hold ended that violated a guarantee. Left out if it has no holds. */
+  readonly readEnding?: (
+    run: FailedRun,
+    guarantee: GuaranteeName,
+    witness: Witness,
+  ) => Ending | undefined
+  /** The limit that a defect turns out to be, whichever fault it needs. */
+  readonly limitOf?: (defect: EndingName, guarantee: GuaranteeName) => WayName | undefined
+  /** What its clients did in a plan that belongs to the cause of a violation, in words. */
+  readonly causesIn?: (plan: Plan) => readonly string[]
+  /** Repairs to try before the general ones. */
+  readonly repairsFor?: (ending: Ending, setup: LockSetup) => readonly ParameterRepair[]
+  /** Whether a repair must also hold without the settings. */
+  readonly needsDefaultToo?: boolean
+}
+
+/** Gives an algorithm its workload; undefined if that is another one. `asked` are the settings of the user. */
+export type WorkloadDefinition = (
+  algorithm: AnyAlgorithm,
+  asked: WithSettings,
+) => Workload | undefined
