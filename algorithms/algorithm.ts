@@ -131,6 +131,24 @@ export interface JobQueue {
   readonly firstJobMs?: number
 }
 
+/** What the backend and the client libraries of real code add to the answer on it. */
+export interface RealCodeNotes {
+  /** A repair in the terms of the backend, for a way in which a hold ends. */
+  repairFor?(
+    way: string,
+    isOfConnection: boolean,
+    isStillRefused: () => boolean,
+  ): string | undefined
+  /** Whether data can be written on the connection that has the lock. */
+  readonly writesWithLock?: boolean
+  /** Whether its client waits for a dead server without a timeout. */
+  readonly waitsForEver?: boolean
+  /** Hints for errors of its clients that end a process. */
+  readonly errorHints: readonly (readonly [error: RegExp, hint: string])[]
+  /** Why verdicts may be wrong, a sentence each. */
+  readonly warnings: readonly string[]
+}
+
 /** The parameter that is the TTL of a lock. */
 export interface TtlParameter {
   readonly name: string
@@ -188,6 +206,7 @@ export interface Algorithm<
   readonly epochMs?: number
   /** Whether this is real code, not a model. Its runs take longer. */
   readonly isRealCode?: boolean
+  readonly realCode?: RealCodeNotes
   /**
    * Whether clients in one process share its code and memory. Randomly drawn plans then put several clients into
    * one process.

@@ -7,8 +7,8 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { parseArgs } from 'node:util'
 import { RollingHash } from '#sim'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
+import { theRealm } from '../../runs/real/backends/index.ts'
 import { run } from '../../runs/run/run-plan.ts'
-import { theRealm } from '../../runs/node/realm.ts'
 import { copyProject } from './copy.ts'
 import { drawnPlans, LOCK_FOLDERS, MODULES, packageNamed } from './drawn.ts'
 

@@ -1,6 +1,5 @@
 /** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
 
-import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -15,7 +14,6 @@ import { without } from '../shrink/reduction.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { withLengths } from '../shrink/simpler-faults.ts'
 import { workloadOf } from '../workloads/index.ts'
-import { isInDatabase } from './database-repairs.ts'
 import { endingBy, isDefect } from '../endings/endings.ts'
 import type { Ending, WayName } from '../endings/endings.ts'
 import { measureNature } from './lock-nature.ts'
@@ -108,8 +106,8 @@ const limitOfWait = (target: CheckTarget, plan: Plan, fails: Fails): WayName | u
 /** A worker of a queue, or `pg`, waits for a reply without a timeout, and sends nothing that would show that its connection is dead. */
 const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | undefined => {
   if (way === 'job-stuck') return 'waits-for-dead-server'
-  const isOfPg = runsRealCode(algorithm) && isInDatabase(algorithm)
-  return isOfPg && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
+  const { waitsForEver = false } = algorithm.realCode ?? {}
+  return waitsForEver && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
 }
 
 /** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */

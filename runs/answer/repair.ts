@@ -17,11 +17,11 @@ import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { workloadOf } from '../workloads/index.ts'
 import type { ParameterRepair } from '../workloads/workload.ts'
+import { measureNature } from './lock-nature.ts'
 import { endsLike, observe } from './observe-run.ts'
 import { findSharingRepair } from './shared-state.ts'
-import { withDurableServers, withKeepalive } from './sturdier-plans.ts'
+import { durableOptions, withDurableServers, withKeepalive } from './sturdier-plans.ts'
 import type { CheckTarget } from './observe-run.ts'
-import { fitRepair, isInDatabase } from './database-repairs.ts'
 import { searchDefects } from './drawn-defects.ts'
 import { isDefect, namedRepair, SERVER_KEEPALIVE, TOKENS } from '../endings/endings.ts'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
@@ -92,12 +92,12 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
   const { brief } = TOKENS
   if (options === undefined) return [{ ...TOKENS, plan: checked, lock: () => numbered(lock) }]
   const what = plan.store.fencing === 'writes' ? 'the tokens of reads, too' : 'tokens'
-  return [{ brief, plan: checked, text: `let the store check ${what}`, options }]
+  return [{ brief, kind: 'tokens', plan: checked, text: `let the store check ${what}`, options }]
 }
 
-/** A database always does that, whatever a cache beside it does. */
-const disk: Candidates = ({ lock }) =>
-  isInDatabase(lock)
+/** Only if the servers of the lock can choose that: a cache beside them does not count. */
+const disk: Candidates = ({ lock, plan: failing }) =>
+  lock.scales !== undefined && !(lock.scales in durableOptions(lock, failing))
     ? []
     : [
         {
@@ -266,6 +266,27 @@ export const sharingRepairOf = (
   ending: Ending,
 ): Repair | undefined =>
   findSharingRepair(target, plan, ending, () => failingLike(target, plan, SIMILAR))
+
+/** The same repair in the terms of the lock's backend, if that has its own. */
+export const fitRepair = (
+  target: CheckTarget,
+  plan: Plan,
+  { way }: Ending,
+  repair: Repair,
+): Repair => {
+  const { realCode } = target.algorithm
+  const isOfConnection = measureNature(target.algorithm, plan.parameters).carrier === 'connection'
+  const isStillRefused = (): boolean =>
+    observe(target, plan).facts.findLast(({ kind }) => kind === 'denied' || kind === 'released')
+      ?.kind === 'denied'
+  const own = realCode?.repairFor?.(way, isOfConnection, isStillRefused)
+  if (own !== undefined) return { text: own, brief: own }
+  const lacksTokens = repair.kind === 'tokens' && repair.options === undefined
+  if (!lacksTokens || !isOfConnection || realCode?.writesWithLock !== true) return repair
+  // Such writes end with the lock. The store of a run is always another server.
+  const text = `write on the connection that has the lock; for data elsewhere, ${repair.text}`
+  return { ...repair, text, kind: 'own-connection' }
+}
 
 interface RepairOptions {
   /** Leaves out the settings of a lock, which take some hundred runs to try. */

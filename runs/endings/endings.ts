@@ -53,6 +53,8 @@ export interface Repair {
   readonly text: string
   /** The same in a few words, for the table of limits. */
   readonly brief: string
+  /** Set if it protects the data from an old holder: by tokens, or by the lock's own connection. */
+  readonly kind?: 'tokens' | 'own-connection'
   /** The options of `locksim run` that show the effect, if there are any. */
   readonly options?: string
   /** The page of the documentation that explains it, if there is one. */
@@ -73,6 +75,7 @@ interface Way {
 export const TOKENS: Repair = {
   text: 'give fencing tokens, and let the store refuse old ones',
   brief: 'fencing tokens',
+  kind: 'tokens',
   page: 'fencing.md',
 }
 

@@ -4,8 +4,10 @@ import { VERDICTS } from '#checkers'
 import type { GuaranteeName, VerdictName } from '#checkers'
 import type { EndingName } from '../endings/endings.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
+import { given } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
+import type { Remark } from '../run/warnings.ts'
 
 /** A run that violated a guarantee, with its plan as it was drawn. */
 export interface FailingRun {
@@ -24,7 +26,7 @@ export interface NamedRun extends FailingRun {
 }
 
 /** A run in which the lock's own code failed. */
-export interface LockError {
+export interface LockError extends Pick<Remark, 'reason'> {
   /** Its number in the campaign, counted from 0. */
   readonly run: number
   readonly seed: number
@@ -244,7 +246,12 @@ export const addRun = (sum: CampaignSum, run: number, plan: Plan, result: RunRes
   const ended = remarks.find(({ kind }) => kind === 'process-ended')
   if (ended !== undefined) {
     sum.processEnded++
-    sum.firstProcessEnded ??= { run, seed, message: ended.message }
+    sum.firstProcessEnded ??= {
+      run,
+      seed,
+      message: ended.message,
+      ...given({ reason: ended.reason }),
+    }
   }
   let failing: FailingRun | undefined
   for (const { guarantee, verdict } of verdicts) {

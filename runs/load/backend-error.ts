@@ -1,19 +1,17 @@
-/** Explains the failure of real code whose lock is on neither Redis nor PostgreSQL. */
+/** Explains the failure of real code whose lock is on a backend that is not simulated. */
 
 import { dirname } from 'node:path'
 import { installedManifest } from '../files/manifest.ts'
 import { readCode } from '../files/read-text.ts'
 import { InputError } from '../plan/errors.ts'
-import {
-  hasStoreAdvice,
-  backendAdvice,
-  backendOfCall,
-  backendOfPackage,
-} from '../node/other-backends.ts'
+import { backendAdvice, backendOfCall, backendOfPackage } from '../node/other-backends.ts'
 import { packageWith } from '../node/loader/package-file.ts'
+import { backends, theRealm } from '../real/backends/index.ts'
 import { importsOf } from './imports.ts'
 
-const SIMULATED_PACKAGE = /redis|valkey|redlock|^(?:pg|pg-pool|pg-promise|postgres)$/
+const isSimulated = (name: string): boolean =>
+  Object.values(backends).some(({ packages }) => packages.test(name))
+
 /** Code that gets its client as an argument may import no package for it. */
 const REDIS_CODE = /redis|\bNX\b|setnx/i
 const COMMENT = /\/\*[^]*?\*\/|(?<!:)\/\/.*/g
@@ -32,12 +30,12 @@ const packagesBehind = (file: string, packages = importsOf(file).packages): read
 /** Whether one of these packages, which a file imports, is the client of a backend or depends on one. */
 export const hasBackendClient = (file: string, packages: readonly string[]): boolean =>
   packagesBehind(file, packages).some(
-    (name) => SIMULATED_PACKAGE.test(name) || backendOfPackage(name) !== undefined,
+    (name) => isSimulated(name) || backendOfPackage(name) !== undefined,
   )
 
-/** Whether the code of a file may speak the protocol of Redis or PostgreSQL. */
+/** Whether the code of a file may speak the protocol of a simulated backend. */
 export const mayUseSimulatedBackend = (file: string): boolean => {
-  const named = packagesBehind(file).filter((name) => SIMULATED_PACKAGE.test(name))
+  const named = packagesBehind(file).filter(isSimulated)
   // Code on the REST API of Upstash has the words of Redis, too.
   if (named.length > 0) return named.some((name) => backendOfPackage(name) === undefined)
   return importsOf(file).files.some((own) => REDIS_CODE.test(readCode(own).replace(COMMENT, '')))
@@ -54,14 +52,15 @@ const otherBackendIn = (file: string, message: string): string | undefined => {
 }
 
 /**
- * The message for real code that does not run. If it uses another backend and neither of these, no other advice can help, so the
+ * The error for real code that does not run. If it uses another backend and no simulated one, no other advice can help, so the
  * message about that backend replaces the given one.
  *
  * @param path the file as the user wrote it
  */
-export const withBackendAdvice = (path: string, file: string, message: string): string => {
-  const sign = hasStoreAdvice(message) ? undefined : otherBackendIn(file, message)
-  return sign === undefined || mayUseSimulatedBackend(file) ? message : `${path}: ${sign}`
+export const withBackendAdvice = (path: string, file: string, error: InputError): InputError => {
+  const sign = error.code === 'other-backend' ? undefined : otherBackendIn(file, error.message)
+  if (sign === undefined || mayUseSimulatedBackend(file)) return error
+  return new InputError(`${path}: ${sign}`, { code: 'other-backend' })
 }
 
 /** Runs `body`, which loads real code, and does that for its errors. */
@@ -70,11 +69,12 @@ export const explainingBackends = <Result>(
   file: string,
   body: () => Result,
 ): Result => {
+  theRealm().usedOtherBackend = false
   try {
     return body()
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    const message = withBackendAdvice(path, file, error.message)
-    throw message === error.message ? error : new InputError(message)
+    if (theRealm().usedOtherBackend) throw new InputError(error.message, { code: 'other-backend' })
+    throw withBackendAdvice(path, file, error)
   }
 }

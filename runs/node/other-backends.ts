@@ -123,11 +123,10 @@ const modelsOf = (backend: OtherBackend): readonly string[] => {
 }
 
 const MODELS_MAX = 4
-const NOT_SIMULATED = 'are not simulated for real code yet'
 
 /** Says that real code cannot use this backend, and what to try instead. */
 export const backendAdvice = (backend: OtherBackend): string => {
-  const limit = `Locks on ${backend.name} ${NOT_SIMULATED}`
+  const limit = `Locks on ${backend.name} are not simulated for real code yet`
   const models = modelsOf(backend)
   const [first] = models
   if (first === undefined) {
@@ -137,9 +136,6 @@ export const backendAdvice = (backend: OtherBackend): string => {
   const named = `${models.length === 1 ? 'model' : 'models'}: ${models.slice(0, MODELS_MAX).join(', ')}${more}`
   return `${limit}. Built-in ${named}. Try: ${commandLine(['run', first, '--scenario', 'gc-pause'])}`
 }
-
-/** Whether a message has that advice. Errors lose their class when they leave a thread. */
-export const hasStoreAdvice = (message: string): boolean => message.includes(NOT_SIMULATED)
 
 /** The message for a refused call, if the client of a backend made it. `packages` are those on the stack. */
 export const backendRefusal = (call: string, packages: readonly string[]): string | undefined => {

@@ -5,11 +5,8 @@ import { join } from 'node:path'
 import { createContext, Script } from 'node:vm'
 import type { Origin } from '#sim'
 import { PACKAGE_FOLDER } from '../files/version.ts'
-import { endRun, refuse, watchPromises, withoutTraps } from '../traps/traps.ts'
-import { ATTRIBUTION } from './patches/redis-attribution.ts'
-import { CLIENT_CLASSES } from './patches/client-classes.ts'
+import { endRun, refuse, watchPromises } from '../traps/traps.ts'
 import type { Jobs } from './jobs.ts'
-import { patcherOf } from './patches/library-patch.ts'
 import { Links } from './links.ts'
 import { Modules } from './loader/modules.ts'
 import { backendRefusal } from './other-backends.ts'
@@ -23,7 +20,8 @@ import type {
   InsideModule,
   Outside,
 } from './outside.ts'
-import { POSTGRES_ATTRIBUTION } from './patches/postgres-attribution.ts'
+import { Patcher } from './patches/library-patch.ts'
+import type { ClientLibraries } from './patches/library-patch.ts'
 import { lineOfProgram, packagesOnStack } from './source-line.ts'
 import type { SourceLine } from './source-line.ts'
 
@@ -75,12 +73,13 @@ const markReported = (promise: Watched): void => {
 
 const require = createRequire(import.meta.url)
 
-const patchLibrary = patcherOf(ATTRIBUTION, POSTGRES_ATTRIBUTION, CLIENT_CLASSES)
-
 /** Runs all simulated processes of a thread, one at a time. A turn ends when the process has nothing left to do. */
 export class Realm {
   readonly inside: Inside
   readonly modules: Modules
+  readonly patches: Patcher
+  /** Whether code has ended a run by using a backend that is not simulated. */
+  usedOtherBackend = false
   private readonly own: OwnGlobals
   frame: Frame | undefined
   private running: RealmProcess | undefined
@@ -97,7 +96,8 @@ export class Realm {
   private newest: Watched | undefined
   private newestOf: Watched | undefined
 
-  constructor() {
+  constructor(libraries: readonly ClientLibraries[]) {
+    this.patches = new Patcher(libraries)
     const currentProcess = (): RealmProcess => {
       if (this.running === undefined) throw new Error('no simulated process is running')
       return this.running
@@ -133,6 +133,7 @@ export class Realm {
       })
     const shared = {
       context: this.context,
+      libraries,
       builtin,
       alone,
       memory: () => currentProcess().memory(),
@@ -150,7 +151,7 @@ export class Realm {
       globals: GLOBALS,
       valuesOfGlobals: () => this.own.valuesOf(GLOBALS),
       beforeUse: (exports) => this.own.watchLibrary(exports),
-      evaluated: (file, exports) => patchLibrary(file, exports, this),
+      evaluated: (file, exports) => this.patches.apply(file, exports, this),
       loaded: (file) => this.own.loaded(file),
     })
     const parts = new Map<string, object>()
@@ -174,6 +175,7 @@ export class Realm {
       refuse: (name, refusal) => {
         const isLoaded = (file: string): boolean => this.modules.isLoaded(file)
         const message = backendRefusal(name, packagesOnStack(isLoaded))
+        this.usedOtherBackend ||= message !== undefined
         return message === undefined
           ? refuse({ name, ...refusal }, lineOfProgram(isLoaded))
           : endRun(name, message)
@@ -337,8 +339,3 @@ const NULL_PROCESS: RealmProcess = {
 
 /** The same, for loading Node's own modules. */
 const BUILTINS_PROCESS: RealmProcess = { ...NULL_PROCESS }
-
-let realm: Realm | undefined
-
-/** The realm of this thread. */
-export const theRealm = (): Realm => (realm ??= withoutTraps(() => new Realm()))

@@ -84,15 +84,16 @@ const bodyOf = (nodeProcess: NodeProcess, service: Service, asked: HttpRequest):
   },
 })
 
-const withoutService = (request: HttpRequest): string => {
+const withoutService = ({ realm }: NodeProcess, request: HttpRequest): string => {
   const { method, path, host } = request
   const sent = `sent ${method} ${path} to ${host}, but no service answers there`
   const remedy = `add \`export const services = { '${host}': (request) => ({ status: 200 }) }\` to its module`
-  const store = backendOfRequest(request)
+  const backend = backendOfRequest(request)
+  realm.usedOtherBackend ||= backend !== undefined
   // Such a service would grant a lock to everybody.
-  return store === undefined
+  return backend === undefined
     ? `${sent}; ${remedy}`
-    : `${sent}. If the request is not part of the lock, ${remedy}. ${backendAdvice(store)}`
+    : `${sent}. If the request is not part of the lock, ${remedy}. ${backendAdvice(backend)}`
 }
 
 const isLast = ({ headers }: HttpRequest | HttpResponse): boolean =>
@@ -118,7 +119,7 @@ export const connectToServices = (
   const request = (asked: HttpRequest): void => {
     const service = nodeProcess.environment.serviceOf(asked.host)
     if (service === undefined) {
-      nodeProcess.giveUp(withoutService(asked))
+      nodeProcess.giveUp(withoutService(nodeProcess, asked))
       return
     }
     const { origin } = nodeProcess.frameOfRequest()

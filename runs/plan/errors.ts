@@ -3,6 +3,13 @@
 /** Bad input. The message says what was found and what was expected. */
 export class InputError extends Error {
   override readonly name = 'InputError'
+  /** Why a module does not run, for code that decides by it. It survives the way out of a thread. */
+  declare readonly code?: 'other-backend' | 'bad-setup' | 'hangs' | undefined
+
+  constructor(message?: string, options?: ErrorOptions & Pick<InputError, 'code'>) {
+    super(message, options)
+    if (options?.code !== undefined) this.code = options.code
+  }
 }
 
 /** The known name that is most similar to this one, if one is similar enough. */

@@ -5,9 +5,10 @@ import { sleep } from '#sim'
 import type { TraceEvent } from '#sim'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
+import { byService } from './backends/backend.ts'
 import { realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
-import { EndpointSearch } from './backends/endpoints.ts'
+import { EndpointSearch, usualBackend } from './backends/endpoints.ts'
 import type { Endpoints, BackendViews, BackendWatch } from './backends/backend.ts'
 
 /** More servers than any lock uses. */
@@ -40,22 +41,24 @@ export const runCalm = <Watches extends readonly BackendWatch[]>(
   workload: CalmWorkload = {},
 ): CalmResult<Watches> => {
   const { workMs = 100, startMs, seed } = workload
-  const search = new EndpointSearch(lock.endpoints)
+  const search = new EndpointSearch(lock)
+  const { service: usual } = usualBackend(lock)
   const watches = watch()
   const events: TraceEvent[] = []
   const plain = realLock(lock, search.find)
   const watched = {
     ...plain,
-    needs: { ...plain.needs, redis: SERVERS_MAX },
+    needs: { ...plain.needs, [usual]: SERVERS_MAX },
     *release(...given: Parameters<AnyLock['release']>) {
       const outcome = yield* plain.release(...given)
       if (lock.freesLate === true) yield* sleep(LATE_RELEASE_MS)
       return outcome
     },
-    holders: ({ redis = [], sql = [] }: Partial<BackendViews>) => {
+    holders: (used: Partial<BackendViews>) => {
+      const views = { ...byService(lock.backends, () => []), ...used }
       // A full trace also asks about each server alone.
-      if (redis[0]?.node === redis[1]?.node) return []
-      for (const one of watches) one.look({ redis, sql }, events.at(-1)?.atMs ?? 0)
+      if (views[usual][0]?.node === views[usual][1]?.node) return []
+      for (const one of watches) one.look(views, events.at(-1)?.atMs ?? 0)
       return []
     },
   } as unknown as AnyLock
@@ -77,6 +80,6 @@ export const runCalm = <Watches extends readonly BackendWatch[]>(
     },
   })
   if (!search.isOutdated) return { endpoints: search.endpoints, events, watches }
-  const endpoints = { redis: lock.endpoints.redis, sql: search.endpoints.sql }
+  const endpoints = { ...search.endpoints, [usual]: lock.endpoints[usual] }
   return runCalm({ ...lock, endpoints }, watch, workload)
 }

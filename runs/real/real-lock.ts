@@ -1,24 +1,25 @@
 /** A lock from real code: a module that runs unmodified in simulated processes. */
 
 import { basename } from 'node:path'
-import { defineAlgorithm } from '#algorithms'
-import type { AnyLock, JobQueue } from '#algorithms'
+import type { AnyLock, Gives } from '#algorithms'
 import { inMs } from '#checkers'
 import { note } from '#sim'
-import type { Origin, Process } from '#sim'
-import { given } from '../plan/defaults.ts'
-import { acquiringClient } from './acquiring-client.ts'
+import type { Process } from '#sim'
 import { EPOCH_MS } from '../node/node-process.ts'
-import { isQueueModule } from './module.ts'
-import type { RealModule } from './module.ts'
+import type { Realm } from '../node/realm.ts'
+import type { WorkloadSettings } from '../plan/workload-settings.ts'
+import type { Declared, FUNCTIONS, ModuleExports } from './module-exports.ts'
 import { callProgram, messageOf } from './running-module.ts'
-import type { Program, RealClient, RealGrant, RealNeeds } from './running-module.ts'
-import { holdOfStored, grantIdentityOf, grantRecordOf } from './queue-grants.ts'
-import type { StoredGrant } from './queue-grants.ts'
-import { queueWorker } from './queue-worker.ts'
-import { finderOf, REAL_STORES } from './backends/endpoints.ts'
-import type { Endpoints, LockPlace, BackendService, BackendViews } from './backends/backend.ts'
-import { WorkerJobs } from './worker-jobs.ts'
+import type { Program, ProgramSource, RealClient, RealGrant, RealNeeds } from './running-module.ts'
+import { finderOf } from './backends/endpoints.ts'
+import type {
+  Backend,
+  Backends,
+  BackendService,
+  BackendViews,
+  Endpoints,
+  LockPlace,
+} from './backends/backend.ts'
 
 /** What is known of the code, from the settings of its module or by observation. */
 export interface RealLock {
@@ -28,7 +29,10 @@ export interface RealLock {
   /** The export that is the lock, if the module has several. */
   readonly exportName: string | undefined
   /** The functions that the module exports. */
-  readonly functions: RealModule['functions']
+  readonly functions: ReadonlySet<(typeof FUNCTIONS)[number]>
+  readonly form: ModuleForm
+  readonly realm: Realm
+  readonly backends: Backends
   readonly endpoints: Endpoints
   /** SQL that the database has executed before the clients start. */
   readonly tables: string
@@ -45,32 +49,38 @@ export interface RealLock {
   readonly freesLate?: boolean
   readonly claims: AnyLock['claims']
   readonly observedWork?: AnyLock['observedWork']
-  readonly jobQueue?: AnyLock['jobQueue']
-  /** The time between two due times of a scheduler. */
-  readonly periodMs?: number | undefined
-  /** Its due times. Runs that observe it have none, so they are added last. */
-  readonly due?: AnyLock['due']
-  /** Whether each due time has a key or a row of its own, or leaves a mark that never expires. */
-  readonly perDueTime?: boolean
+  /** The settings of its workload. Runs that observe it have none, so they are added last. */
+  readonly settings: WorkloadSettings | undefined
+  /** What its form has observed: further fields of the lock and of `gives`, and the same in words. */
+  readonly ofForm?: {
+    readonly fields?: Partial<AnyLock>
+    readonly gives?: Partial<Gives>
+    readonly steps: readonly string[]
+  }
 }
 
-/** The producer of a queue adds the job so many times in a lease, or after this time if there is none. */
-const ADDS_PER_LEASE = 10
-const ADD_EVERY_MS = 1_000
-
-/** The time after which the producer of a queue adds the job again. */
-export const addEveryMsOf = ({ leaseMs }: RealLock): number =>
-  Number.isFinite(leaseMs) ? Math.ceil(leaseMs / ADDS_PER_LEASE) : ADD_EVERY_MS
-
-const workersText = (lock: RealLock, { takeoverMs }: JobQueue): readonly string[] => [
-  `Each client is a worker. A producer adds the job every ${inMs(addEveryMsOf(lock))}.`,
-  Number.isFinite(takeoverMs)
-    ? `When a worker crashed, another one got the job after ${inMs(takeoverMs)}.`
-    : 'When a worker crashed, no other one got the job.',
-]
+/** A form of module: which functions it exports, how clients call them, and what else to observe. */
+export interface ModuleForm {
+  applies(exports: ModuleExports): boolean
+  /** The functions that it needs, each with an example. */
+  readonly needed: readonly (readonly [name: string, example: string])[]
+  settingsIn?(path: string, exports: ModuleExports): WorkloadSettings
+  /** The functions of the lock that call the module. */
+  client(source: ProgramSource, lock: RealLock): object
+  /** What happened instead of a grant. */
+  whyNoGrant(isDenied: boolean): string
+  /** Whether the servers hand out the lock by themselves, so that a release may end in the next hold. */
+  readonly isHandedOut?: boolean
+  /** Whether it is no mistake if the lock still exists after the release. */
+  mayStay?(lock: RealLock): boolean
+  /** Its own message if the place of the lock is not clear. */
+  whyUnclear?(backend: Backend, names: readonly string[], declared: Declared): string | undefined
+  /** Adds what further runs show. `stays`: the lock still existed after the release. */
+  observe(lock: RealLock, declared: Declared, stays: boolean): RealLock
+}
 
 /** The backends that it uses. That of the lock is first, because scenarios and reports mean the first servers. */
-const servicesOf = ({ place, endpoints }: RealLock): readonly BackendService[] => [
+export const usedServices = ({ place, endpoints }: RealLock): readonly BackendService[] => [
   place.service,
   ...(Object.keys(endpoints) as BackendService[]).filter(
     (service) => service !== place.service && endpoints[service].length > 0,
@@ -81,10 +91,10 @@ const servicesOf = ({ place, endpoints }: RealLock): readonly BackendService[] =
 const serversOf = (lock: RealLock) => {
   const { endpoints, place, tables } = lock
   const each = <Value>(valueOf: (service: BackendService) => Value): Record<string, Value> =>
-    Object.fromEntries(servicesOf(lock).map((service) => [service, valueOf(service)]))
-  const needs = each((service) => REAL_STORES[service].serversFor(endpoints[service]))
+    Object.fromEntries(usedServices(lock).map((service) => [service, valueOf(service)]))
+  const needs = each((service) => lock.backends[service].serversFor(endpoints[service]))
   const options = each((service) => ({
-    ...REAL_STORES[service].options(tables),
+    ...lock.backends[service].options(tables),
     ...(service === place.service ? place.options : {}),
   }))
   return {
@@ -96,27 +106,32 @@ const serversOf = (lock: RealLock) => {
 
 /** Describes the observed lock in sentences. */
 const stepsOf = (lock: RealLock): readonly string[] => {
-  const { endpoints, place, leaseMs, renews, sharesProcess, jobQueue } = lock
-  const processes = sharesProcess ? [] : ['Each client has its own process.']
+  const { endpoints, place, leaseMs, renews, sharesProcess, ofForm } = lock
   return [
-    `It connects to ${servicesOf(lock)
+    `It connects to ${usedServices(lock)
       .flatMap((service) => endpoints[service])
       .join(', ')}.`,
     `The lock is ${place.text}, which ${Number.isFinite(leaseMs) ? `expires after ${inMs(leaseMs)}` : 'never expires'}.`,
     renews ? 'It is renewed while the lock is held.' : 'It is not renewed while the lock is held.',
-    ...(lock.perDueTime === true
-      ? ['It is taken for one due time, and stays after the work.']
-      : []),
     ...(lock.freesLate === true ? ['Its release returns before the lock is free.'] : []),
     ...(lock.reactsToStop === true ? ['It has a handler for SIGTERM.'] : []),
-    ...(jobQueue === undefined ? processes : workersText(lock, jobQueue)),
+    ...(ofForm?.steps ?? []),
+    ...(sharesProcess ? [] : ['Each client has its own process.']),
   ]
 }
 
-type Me = RealClient<{ readonly program: Program }>
+export type ProgramClient = RealClient<{ readonly program: Program }>
+
+/** Returns a function that gives the grant on the servers to the hold of this client, if another one has it. */
+export const claimGrant = (
+  me: ProgramClient,
+  place: LockPlace,
+  views: BackendViews,
+  isHolder: boolean,
+) => me.session.program.nodeProcess.jobs.claim(me.origin(), () => place.writers(views), isHolder)
 
 /** The module's own critical section. */
-function* work(me: Me, { value }: RealGrant): Process {
+function* work(me: ProgramClient, { value }: RealGrant): Process {
   const answer = yield* callProgram(me, me.session.program, (exports) => exports['work']?.(value))
   if (!answer.ok) yield* note(`work threw ${messageOf(answer.value)}`)
 }
@@ -126,13 +141,10 @@ function* work(me: Me, { value }: RealGrant): Process {
  *
  * @param find finds the servers, if their endpoints are not known yet
  */
-export const realLock = (lock: RealLock, find = finderOf(lock.endpoints)): AnyLock => {
-  const { name, file, functions, place, leaseMs, renews, claims, due, perDueTime } = lock
-  const storedOn = (views: BackendViews): readonly StoredGrant[] => place.stored?.(views) ?? []
-  const isQueue = isQueueModule(lock)
-  const source = { file, exportName: lock.exportName, find }
+export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
+  const { name, file, functions, place, leaseMs, renews, claims, exportName, realm } = lock
   const [hasToken, hasValidity] = [functions.has('token'), functions.has('validUntil')]
-  return defineAlgorithm({
+  return {
     name,
     summary: 'real code, run unmodified',
     steps: stepsOf(lock),
@@ -140,41 +152,20 @@ export const realLock = (lock: RealLock, find = finderOf(lock.endpoints)): AnyLo
     claims,
     ...serversOf(lock),
     parameters: {},
-    gives: () => ({ token: hasToken, validity: hasValidity, ...given({ perDueTime }) }),
+    gives: () => ({ token: hasToken, validity: hasValidity, ...lock.ofForm?.gives }),
     leaseMs: () => leaseMs,
     isRealCode: true,
     epochMs: EPOCH_MS,
-    due,
     sharesProcess: lock.sharesProcess,
     observedWork: lock.observedWork,
     ...(lock.reactsToStop === undefined ? {} : { reactsToStop: lock.reactsToStop }),
     ...(renews ? { holdMaxMs: () => Infinity } : {}),
 
-    ...(isQueue
-      ? {
-          ...queueWorker(source, addEveryMsOf(lock)),
-          jobQueue: lock.jobQueue ?? { takeoverMs: Infinity },
-          grantRecord: (views: BackendViews) => grantRecordOf(storedOn(views)),
-        }
-      : acquiringClient(source)),
     ...(functions.has('work') ? { work } : {}),
-
-    holders(views): readonly Origin[] {
-      const writers = place.holders(views)
-      if (!isQueue) return writers
-      return writers.map((writer) => {
-        const stored = storedOn(views).find((one) => one.writer === writer)
-        return stored === undefined ? writer : holdOfStored(stored)
-      })
-    },
-
-    reassign(me: Me, views, isHolder) {
-      const { jobs } = me.session.program.nodeProcess
-      if (jobs instanceof WorkerJobs) {
-        const own = storedOn(views).find(({ writer }) => writer.client === me.name)
-        if (own !== undefined) jobs.grants.set(me.origin().hold, grantIdentityOf(own))
-      }
-      return jobs.claim(me.origin(), () => place.writers(views), isHolder)
-    },
-  }) as unknown as AnyLock
+    holders: (views: BackendViews) => place.holders(views),
+    reassign: (me: ProgramClient, views: BackendViews, isHolder: boolean) =>
+      claimGrant(me, place, views, isHolder),
+    ...lock.form.client({ file, exportName, find, realm }, lock),
+    ...lock.ofForm?.fields,
+  } as unknown as AnyLock
 }

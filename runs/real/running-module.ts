@@ -6,11 +6,11 @@ import { receive, spawn } from '#sim'
 import type { Machine, Mailbox, Process } from '#sim'
 import type { Jobs } from '../node/jobs.ts'
 import { EPOCH_MS, NodeProcess } from '../node/node-process.ts'
-import { namedExports } from './module.ts'
-import { theRealm } from '../node/realm.ts'
+import type { Realm } from '../node/realm.ts'
 import type { Service } from '../node/send-http.ts'
 import type { ServerFinder } from './backends/endpoints.ts'
 import type { BackendService } from './backends/backend.ts'
+import { namedExports } from './module-exports.ts'
 
 type Callable = (...given: readonly unknown[]) => unknown
 
@@ -30,6 +30,7 @@ export interface ProgramSource {
   /** The export that is the lock, if the module has several. */
   readonly exportName: string | undefined
   readonly find: ServerFinder
+  readonly realm: Realm
 }
 
 /** The services of real code, as a type. A run has only those that the code uses. */
@@ -60,11 +61,10 @@ export const grantOf = ({ token, validUntil }: Exports, value: unknown): RealGra
 /** Starts a process, which loads the module. */
 export function* startProgram(
   me: StartingClient,
-  { file, exportName, find }: ProgramSource,
+  { file, exportName, find, realm }: ProgramSource,
   jobs?: Jobs,
 ): Process<Program> {
   const { machine } = me
-  const realm = theRealm()
   const nodeProcess = new NodeProcess(
     realm,
     {

@@ -9,8 +9,9 @@ import { seeds } from '../../test/helpers/seeds.ts'
 import { drawPlan } from '../draw/draw.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
+import { endedText } from '../report/text/fuzz-text.ts'
 import { run } from './run-plan.ts'
-import { reasonOfEnd, remarksOf } from './warnings.ts'
+import { remarksOf } from './warnings.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 
 const NO_LOCK = algorithmNamed('no-lock') as AnyLock
@@ -131,6 +132,10 @@ describe('the short reason why a process has ended itself', () => {
     ['MaxRetriesPerRequestError: Reached the limit', 'MaxRetriesPerRequestError'],
     ['Error: Connection terminated unexpectedly', 'Error: Connection terminated unexpectedly'],
   ])('is for "%s": %s', (reason, brief) => {
-    expect(reasonOfEnd(`the process of client-1 ended itself at 12.5 ms: ${reason}`)).toBe(brief)
+    const first = { message: 'the process ended itself', reason }
+    const result = { algorithm: {}, runs: 1, processEnded: { runs: 1, first } } as never
+    expect(endedText(result, { isBrief: true })).toBe(
+      `its own code ended a process in 1 of 1 run: ${brief}`,
+    )
   })
 })

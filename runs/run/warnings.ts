@@ -10,6 +10,8 @@ export interface Remark {
   readonly atMs: number
   /** Contains the lock's name, the seed, the node and the time. */
   readonly message: string
+  /** Why a process ended, as its code reported it. */
+  readonly reason?: string
 }
 
 /** The end of a run, as far as the warnings need it. */
@@ -93,12 +95,8 @@ const processEnded = (plan: Plan, facts: readonly FactEvent[]): readonly Remark[
   if (first?.kind !== 'crashed') return []
   const { node, atMs, why } = first
   const message = `${plan.algorithm}, seed ${plan.seed}: the process of ${node} ended itself at ${atMs} ms: ${why}`
-  return [{ kind: 'process-ended', node, atMs, message }]
+  return [{ kind: 'process-ended', node, atMs, message, reason: String(why) }]
 }
-
-/** The kind of error in such a warning, such as `MaxRetriesPerRequestError`; the whole reason for a plain `Error`, or if it is none. */
-export const reasonOfEnd = (message: string): string =>
-  message.replace(/^.*? ended itself at [\d.]+ ms: /, '').replace(/^(\w+Error): .*/s, '$1')
 
 /** The warnings about a run, from its facts and its end. */
 export const remarksOf = (

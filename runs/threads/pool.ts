@@ -21,7 +21,10 @@ export interface FatalLockError {
 /** The error for a module that ended its thread while it was loaded. */
 export const loadingError = (reference: string, { kind, message }: FatalLockError): InputError => {
   const hint = kind === 'stalled' ? '; does it contain an endless loop?' : ''
-  return new InputError(`${reference}: its module ${message}${hint}`)
+  return new InputError(
+    `${reference}: its module ${message}${hint}`,
+    kind === 'stalled' ? { code: 'hangs' } : {},
+  )
 }
 
 /** How a task ended. */
@@ -55,10 +58,10 @@ export interface GuardedPool<Task, Answer> {
 /** Memory at which V8 itself ends a thread, as a multiple of its limit. High, because one array that exceeds it ends the whole process. */
 const HARD_LIMIT = 4
 
-const rebuilt = ({ kind, message, stack }: Thrown): Error => {
+const rebuilt = ({ kind, message, stack, code }: Thrown): Error => {
   const error =
     kind === 'input'
-      ? new InputError(message)
+      ? new InputError(message, { code })
       : kind === 'simulation'
         ? new SimulationError(message)
         : new Error(message)

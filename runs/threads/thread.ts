@@ -15,7 +15,7 @@ export interface GuardedTask {
 }
 
 /** An error as it is sent back, because its class would be lost between threads. */
-export interface Thrown {
+export interface Thrown extends Pick<InputError, 'code'> {
   readonly kind: 'input' | 'simulation' | 'other'
   readonly message: string
   readonly stack: string | undefined
@@ -31,6 +31,7 @@ const thrownOf = (error: unknown): Thrown => {
   const kind = kindOf(error)
   return {
     kind,
+    code: error instanceof InputError ? error.code : undefined,
     // Other errors come from the user's code, so their class is part of the text.
     message: kind === 'other' ? wordsOf(error) : (error as Error).message,
     stack: error instanceof Error ? error.stack : undefined,

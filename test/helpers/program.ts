@@ -2,6 +2,8 @@
 
 import type { AnyLock } from '#algorithms'
 import { parsePlan } from '../../runs/plan/plan.ts'
+import { backends, theRealm } from '../../runs/real/backends/index.ts'
+import { lockForm } from '../../runs/real/forms/lock-form.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import type { RunResult } from '../../runs/run/run-plan.ts'
 import '../../runs/load/node-host.ts'
@@ -30,6 +32,10 @@ export const simulate = (
     name: 'program',
     file,
     exportName: undefined,
+    form: lockForm,
+    realm: theRealm(),
+    backends,
+    settings: undefined,
     functions: new Set(['acquire', 'release']),
     endpoints: { redis: REDIS, sql: [] },
     tables: '',

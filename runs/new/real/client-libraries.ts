@@ -4,9 +4,8 @@ import { dirname } from 'node:path'
 import { installedManifest } from '../../files/manifest.ts'
 import { importsOf } from '../../load/imports.ts'
 import { installedVersion } from './installed.ts'
-import type { ClientLibrary, LibraryName } from './text.ts'
 
-const LIBRARIES: readonly LibraryName[] = ['ioredis', 'redis']
+const LIBRARIES: readonly string[] = ['ioredis', 'redis']
 
 /** The lowest major version of `redis` that has promises and `connect()`. */
 const REDIS_WITH_PROMISES = 4
@@ -17,9 +16,9 @@ const majorOf = (range: string): number =>
 
 /** Those of these client libraries that are installed. */
 export const installedLibraries = (
-  libraries: readonly LibraryName[],
+  libraries: readonly string[],
   folder: string,
-): readonly ClientLibrary[] =>
+): readonly string[] =>
   libraries.flatMap((library) => {
     const version = installedVersion(library, folder)
     if (version === undefined) return []
@@ -30,7 +29,7 @@ export const installedLibraries = (
   })
 
 /** The client libraries that a file imports; both if it imports none. */
-export const librariesOfFile = (file: string): readonly LibraryName[] => {
+export const librariesOfFile = (file: string): readonly string[] => {
   const { packages } = importsOf(file)
   const imported = LIBRARIES.filter((library) => packages.includes(library))
   return imported.length > 0 ? imported : LIBRARIES
@@ -46,7 +45,7 @@ export const librariesOfPackage = (
   name: string,
   file: string,
   folder: string,
-): readonly LibraryName[] => {
+): readonly string[] => {
   const { peerDependencies, dependencies, devDependencies } = installedManifest(name, folder) ?? {}
   // A wrapper, for example for a framework, passes the client on to the package with the lock.
   const ofWrapped = Object.keys(dependencies ?? {})

@@ -14,27 +14,23 @@ import {
   mayUseSimulatedBackend,
   withBackendAdvice,
 } from '../../load/backend-error.ts'
-import { hasStoreAdvice } from '../../node/other-backends.ts'
 import { packageNameOf } from '../../node/loader/package-file.ts'
+import { backends } from '../../real/backends/index.ts'
 import { exportsOf } from '../../real/module.ts'
 import { resolveImport } from '../../node/loader/resolve-import.ts'
 import { adapterText, factoryText, parametersIn } from './adapter.ts'
 import { clientsWanted } from './arguments.ts'
 import type { AdapterOptions } from './module-head.ts'
 import { usagesOf } from './usages.ts'
-import { knownPackage, packageText } from './packages.ts'
 import { installedLibraries, librariesOfFile, librariesOfPackage } from './client-libraries.ts'
 import { installedVersion } from './installed.ts'
 import { tablesText } from './lock-tables.ts'
 import { connectionsOf, postgresCodeOf } from './postgres-lock.ts'
 import type { PostgresCode } from './postgres-lock.ts'
-import { knownPostgresPackage } from './postgres-packages.ts'
-import { knownQueue } from './queues.ts'
 import { refuseLocks, refuseBackendClient } from './refuse.ts'
 import { factoryOf, findLock } from './find-lock.ts'
 import type { FoundLock, Source } from './find-lock.ts'
 import { inLanguage, stringLiteral } from './text.ts'
-import type { ClientLibrary, LibraryName } from './text.ts'
 import { writeBest, writeModule } from './try-module.ts'
 import type { TriedModule } from './try-module.ts'
 
@@ -106,7 +102,7 @@ const packageTarget = ({ what, folder = '.', javascript }: RealLockRequest): Tar
 }
 
 /** The first installed client library that the lock can use. */
-const libraryFor = ({ what, folder }: Target, libraries: readonly LibraryName[]): ClientLibrary => {
+const libraryFor = ({ what, folder }: Target, libraries: readonly string[]): string => {
   const [library] = installedLibraries(libraries, folder)
   if (library !== undefined) return library
   throw new InputError(
@@ -132,11 +128,15 @@ export const release = async (held«: unknown») => {
 `
 
 /** @throws InputError if the module cannot import one of these packages */
-const requireInstalled = ({ what, folder }: Target, names: readonly string[]): void => {
+const requireInstalled = (
+  { what, folder }: Target,
+  backend: string,
+  names: readonly string[],
+): void => {
   const missing = names.find((name) => installedVersion(name, folder) === undefined)
   if (missing === undefined) return
   throw new InputError(
-    `${what} needs a PostgreSQL client, and ${missing} is not installed: npm install ${missing}`,
+    `${what} needs a ${backend} client, and ${missing} is not installed: npm install ${missing}`,
   )
 }
 
@@ -148,10 +148,7 @@ const LOCK_NAME = 'my-lock'
 /** One candidate for each client library to try. */
 const onRedis = (target: Target, lock: FoundLock): readonly Candidate[] => {
   const { what, file, from, folder } = target
-  const using = (library: ClientLibrary): Candidate => [
-    lock,
-    { from, lockName: LOCK_NAME, library },
-  ]
+  const using = (library: string): Candidate => [lock, { from, lockName: LOCK_NAME, library }]
   if (clientsWanted(parametersIn(lock)) === 'none') return [using('ioredis')]
   const wanted = isPathReference(what)
     ? librariesOfFile(file)
@@ -169,7 +166,7 @@ const onPostgres = (target: Target, found: FoundLock, code: PostgresCode): reado
   const settings = tablesText({ statements, missing: mayCreate ? [] : missing })
   return connectionsOf({ ...found, start }, code).map(({ lock, library }) => {
     if (clientsWanted(parametersIn(lock)) !== 'none') {
-      requireInstalled(target, library === 'knex' ? ['knex', 'pg'] : ['pg'])
+      requireInstalled(target, backends.sql.name, library === 'knex' ? ['knex', 'pg'] : ['pg'])
     }
     return [lock, { from: target.from, lockName: LOCK_NAME, library, settings }]
   })
@@ -210,17 +207,14 @@ const lockMade = (target: Target, exports: object, path: string): FoundLock | un
 /** Candidates for the text of the module, the most likely first. */
 const textsFor = (target: Target, path: string): readonly string[] => {
   const { what, file, folder } = target
-  const known = knownPackage(what, installedVersion(what, folder) ?? '')
-  if (known !== undefined) return [packageText(known, libraryFor(target, known.libraries))]
-  const onPg = knownPostgresPackage(what)
-  if (onPg !== undefined) {
-    requireInstalled(target, onPg.needs)
-    return [onPg.text]
-  }
-  const queue = knownQueue(what)
-  if (queue !== undefined) {
-    const { libraries, text } = queue
-    return [text(libraries.length === 0 ? 'ioredis' : libraryFor(target, libraries))]
+  const major = Number.parseInt(installedVersion(what, folder) ?? '')
+  for (const { name, templates } of Object.values(backends)) {
+    const known = templates.find(
+      (one) => one.name === what && [undefined, major].includes(one.major),
+    )
+    if (known === undefined) continue
+    requireInstalled(target, name, known.needs ?? [])
+    return [known.text(known.libraries ? libraryFor(target, known.libraries) : '')]
   }
   const exports = exportsOf(what, file)
   const found = findLock(exports)
@@ -248,10 +242,10 @@ const writeFor = async (target: Target, path: string): Promise<TriedModule> => {
   )
   if (tried.problem === undefined || mayUseSimulatedBackend(file)) return tried
   const problem = tried.problem.replace(relativeReference(resolve(path)), what)
-  const message = withBackendAdvice(what, file, problem)
-  if (!hasStoreAdvice(message)) return tried
+  const error = withBackendAdvice(what, file, new InputError(problem, { code: tried.code }))
+  if (error.code !== 'other-backend') return tried
   rmSync(path, { force: true })
-  throw new InputError(message)
+  throw error
 }
 
 const defaultName = ({ what, file }: Target): string => {

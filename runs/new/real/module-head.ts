@@ -1,10 +1,10 @@
 /** The first lines of the module: imports, clients, and the creation of the lock. */
 
+import { backends } from '../../real/backends/index.ts'
 import { argumentsFor, clientsWanted } from './arguments.ts'
 import type { Parameter } from './function-signature.ts'
 import type { Source } from './find-lock.ts'
-import { clientsOf, stringLiteral } from './text.ts'
-import type { ClientLibrary } from './text.ts'
+import { stringLiteral } from './text.ts'
 
 /** Options for the text. */
 export interface AdapterOptions {
@@ -12,7 +12,7 @@ export interface AdapterOptions {
   readonly from: string
   /** The name that is passed to constructors and factories. */
   readonly lockName: string
-  readonly library: ClientLibrary
+  readonly library: string
   /** The lines that export `locksim`, if any. */
   readonly settings?: string
 }
@@ -70,7 +70,9 @@ export const moduleHead = (
   const { kind } = source
   const { from, library } = options
   const wanted = clientsWanted(parameters)
-  const clients = wanted === 'none' ? undefined : clientsOf(library, wanted)
+  const [clients] = Object.values(backends).flatMap(
+    (one) => (wanted !== 'none' && one.clientLines(library, wanted)) || [],
+  )
   const lines = [
     ...(clients === undefined ? [] : ['// Every host is a simulated server.', clients.made]),
     ...(!isPerJob && (kind === 'class' || kind === 'factory')

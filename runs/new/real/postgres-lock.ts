@@ -5,13 +5,16 @@ import { readCode } from '../../files/read-text.ts'
 import { importsOf } from '../../load/imports.ts'
 import { backendOfPackage } from '../../node/other-backends.ts'
 import { packageOf } from '../../node/loader/resolve-import.ts'
+import {
+  DATABASE_URL,
+  DATABASE_VARIABLES,
+} from '../../real/backends/postgres/postgres-templates.ts'
+import type { DatabaseClient } from '../../real/backends/postgres/postgres-templates.ts'
 import { every, OPTIONS, takesName } from './arguments.ts'
 import type { FoundLock } from './find-lock.ts'
 import type { Parameter } from './function-signature.ts'
 import { tablesOf } from './lock-tables.ts'
 import type { LockTables } from './lock-tables.ts'
-import { DATABASE_URL, DATABASE_VARIABLES } from './text.ts'
-import type { DatabaseClient } from './text.ts'
 
 /** The code of a lock on PostgreSQL. */
 export interface PostgresCode {

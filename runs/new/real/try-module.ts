@@ -9,12 +9,12 @@ import { relativeReference } from '../../files/module-path.ts'
 import { writeWhole } from '../../files/text-file.ts'
 import { InputError } from '../../plan/errors.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
+import { theRealm } from '../../real/backends/index.ts'
 import { run } from '../../run/run-plan.ts'
-import { theRealm } from '../../node/realm.ts'
 import { loadUntrusted } from '../../threads/load-untrusted.ts'
 import { UNKNOWN_OPTIONS } from './arguments.ts'
 
-export interface TriedModule {
+export interface TriedModule extends Pick<InputError, 'code'> {
   /** The lock; undefined if it does not work. */
   readonly lock: AnyAlgorithm | undefined
   /** The reason why it does not work. */
@@ -61,16 +61,12 @@ const tried = async (path: string): Promise<TriedModule & { readonly runs: boole
     return { lock: problem === undefined ? lock : undefined, problem, runs: true }
   } catch (error) {
     if (!(error instanceof InputError) && !(error instanceof SimulationError)) throw error
-    return { lock: undefined, problem: error.message, runs: false }
+    const code = error instanceof InputError ? error.code : undefined
+    return { lock: undefined, problem: error.message, code, runs: false }
   }
 }
 
-/** The message of `loadUntrusted` for a module that it stopped. Another text would take as long again. */
-const NEVER_ENDS = /\bloop\b[^?]*\?$/
-
-/** Messages about the clients and the creation of the lock. What is done with the result of `acquire` does not change them. */
-const BAD_SETUP = /error while loading|acquire did not return/
-
+/** The clients and the creation of the lock. What is done with the result of `acquire` cannot repair them. */
 const setupOf = (text: string): string => text.slice(0, text.indexOf('export const acquire'))
 
 /** Writes the first of these texts whose lock works; if none does, the first that runs at all. */
@@ -78,14 +74,15 @@ export const writeBest = async (path: string, texts: readonly string[]): Promise
   const failed: (TriedModule & { readonly runs: boolean; readonly text: string })[] = []
   for (const text of texts) {
     const isHopeless = failed.some(
-      (other) => BAD_SETUP.test(other.problem ?? '') && setupOf(other.text) === setupOf(text),
+      (other) => other.code === 'bad-setup' && setupOf(other.text) === setupOf(text),
     )
     if (isHopeless) continue
     writeModule(path, text.replaceAll(UNKNOWN_OPTIONS, ''))
     const trial = await tried(path)
     if (trial.problem === undefined) return trial
     failed.push({ ...trial, text })
-    if (NEVER_ENDS.test(trial.problem)) break
+    // Another text would take as long again.
+    if (trial.code === 'hangs') break
   }
   const best = failed.find(({ runs }) => runs) ?? failed[0]
   if (best === undefined) throw new Error('there is no text to be tried')

@@ -76,5 +76,5 @@ export const moduleError = (
     return new InputError(`${importer}: cannot find "${name}", which it imports${remedy}`)
   }
   const text = `${path}${placeIn(file, stack)}: error while loading: ${oneLine(message)}`
-  return new InputError(text + adviceFor(text, [...missing]))
+  return new InputError(text + adviceFor(text, [...missing]), { code: 'bad-setup' })
 }

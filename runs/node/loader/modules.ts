@@ -9,12 +9,13 @@ import type { Context } from 'node:vm'
 import { readCode } from '../../files/read-text.ts'
 import { ownWork } from '../../run/heartbeat.ts'
 import { refuse } from '../../traps/traps.ts'
+import type { ClientLibraries } from '../patches/library-patch.ts'
 import { compile } from './compile.ts'
 import type { Compiled } from './compile.ts'
 import { forwardCalls } from './forward-calls.ts'
 import { ProjectView } from './project-view.ts'
 import { packageOf, resolveImport } from './resolve-import.ts'
-import { isStateful, sharingOf } from './shared-libraries.ts'
+import { sharingOf } from './shared-libraries.ts'
 import type { Sharing } from './shared-libraries.ts'
 import { awaitErrors } from './top-level-await.ts'
 
@@ -67,6 +68,7 @@ export interface ModuleEnvironment {
   /** Names of globals that are passed to each module, because looking them up is slow. */
   readonly globals: readonly string[]
   valuesOfGlobals(): readonly unknown[]
+  readonly libraries: readonly ClientLibraries[]
   /** Called with each module after it was evaluated. */
   evaluated(file: string, exports: unknown): void
   /** Called with each file that a process loaded directly, after all its imports were loaded. */
@@ -129,7 +131,7 @@ export class Modules {
   }
 
   /** A loader for one process. */
-  loader(sharing: Sharing = sharingOf, provided?: Provided): Loader {
+  loader(sharing = sharingOf(this.environment.libraries), provided?: Provided): Loader {
     const loaded: Loaded = { view: undefined, cache: {}, namespaces: new Map(), sharing, provided }
     return {
       load: (file) => {
@@ -218,7 +220,9 @@ export class Modules {
       delete loaded.cache[name]
       throw loaded.view?.shownError(error) ?? error
     }
-    if (loaded === this.kept && isStateful(file)) this.separate(file, module)
+    const isStateful = ({ statefulFiles }: ClientLibraries) => statefulFiles?.test(file)
+    if (loaded === this.kept && this.environment.libraries.some(isStateful))
+      this.separate(file, module)
     module.loaded = true
     this.environment.evaluated(file, module.exports)
     return module

@@ -1,30 +1,6 @@
 /** Libraries that are evaluated once for all processes of a thread, because that takes longer than a run. */
 
-/** They keep no state in their modules, or none that a program can see. Whatever they import is shared with them. */
-const STATELESS = [
-  'ioredis',
-  '@ioredis',
-  'redis',
-  '@redis',
-  'redis-parser',
-  'redis-errors',
-  'redis-semaphore',
-  'denque',
-  'cluster-key-slot',
-  'debug',
-  'pg',
-  'pg-connection-string',
-  'pg-pool',
-  'pg-protocol',
-  'pg-types',
-]
-
-/** The exceptions: type parsers, a warning that is given once, and a buffer that older versions leave half written after an error. */
-const STATEFUL_FILE =
-  /[\\/](?:pg-types[\\/]index|pg-connection-string[\\/]index|pg-protocol[\\/]dist[\\/]serializer)\.js$/
-
-/** Whether each process needs its own copy of this file of a shared library. It must export only functions and constants. */
-export const isStateful = (file: string): boolean => STATEFUL_FILE.test(file)
+import type { ClientLibraries } from '../patches/library-patch.ts'
 
 /**
  * Libraries with state, by the package that is known not to use it. Other code gets its own copies: with a shared
@@ -50,11 +26,13 @@ export type Sharing = (
 ) => 'public' | 'private' | undefined
 
 /** The libraries that are shared. `test/searches/same-hash.ts` compares their runs with those of separate copies. */
-export const sharingOf: Sharing = (file, importer) => {
-  const name = packageIn(file)
-  if (STATELESS.includes(name)) return 'public'
-  const user = packageIn(importer)
-  return Object.hasOwn(STATELESS_IN, user) && STATELESS_IN[user]?.includes(name) === true
-    ? 'private'
-    : undefined
-}
+export const sharingOf =
+  (libraries: readonly ClientLibraries[]): Sharing =>
+  (file, importer) => {
+    const name = packageIn(file)
+    if (libraries.some(({ stateless }) => stateless.test(name))) return 'public'
+    const user = packageIn(importer)
+    return Object.hasOwn(STATELESS_IN, user) && STATELESS_IN[user]?.includes(name) === true
+      ? 'private'
+      : undefined
+  }

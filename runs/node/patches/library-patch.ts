@@ -1,5 +1,7 @@
 /** What patches of client libraries have in common. A patch never changes what its library does. */
 
+import { manifestOfProject } from '../../files/manifest.ts'
+import { packageWith } from '../loader/package-file.ts'
 import type { AsJob } from '../outside.ts'
 import type { Frame } from '../realm.ts'
 
@@ -34,6 +36,8 @@ export const inFrame = <Result>(
   }
 }
 
+let replacedMethods = 0
+
 /** Replaces a method, if this version of the library has it. */
 export const replaceMethod = (
   owner: object | undefined,
@@ -42,17 +46,57 @@ export const replaceMethod = (
 ): void => {
   const methods = (owner ?? {}) as Record<string, LibraryMethod | undefined>
   const method = methods[name]
-  if (method !== undefined) methods[name] = by(method)
+  if (method === undefined) return
+  methods[name] = by(method)
+  replacedMethods++
 }
 
-/** Returns a function that patches a file of a library after it was evaluated, if it is one of these. */
-export const patcherOf = (...tables: readonly LibraryPatches[]) => {
-  const patches = tables.flatMap((table) => Object.entries(table))
-  return (file: string, exports: unknown, place: FrameHolder): void => {
+/** The client libraries of a backend. */
+export interface ClientLibraries {
+  /** The packages that need patches, each with the one that gets them instead if it only wraps that. */
+  readonly clients: readonly (readonly [name: string, wrapped?: string])[]
+  readonly patches: LibraryPatches
+  /** The packages that keep no state that a program can see. All processes share them and their imports. */
+  readonly stateless: RegExp
+  /** Their files of which each process needs a copy. These must export only functions and constants. */
+  readonly statefulFiles?: RegExp
+}
+
+/** The folder of the installed package to which a script belongs. */
+const folderOf = (file: string): string | undefined =>
+  /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/.*js$)/.exec(file.replaceAll('\\', '/'))?.[0]
+
+/** Patches libraries, and remembers which ones got a patch. */
+export class Patcher {
+  private readonly libraries: readonly ClientLibraries[]
+  private readonly patches: readonly (readonly [string, LibraryPatches[string]])[]
+  private readonly patched = new Set<string | undefined>()
+
+  constructor(libraries: readonly ClientLibraries[]) {
+    this.libraries = libraries
+    this.patches = libraries.flatMap(({ patches }) => Object.entries(patches))
+  }
+
+  /** Patches a file after it was evaluated, if it has a patch. */
+  apply(file: string, exports: unknown, place: FrameHolder): void {
     const path = file.replaceAll('\\', '/')
-    for (const [end, patch] of patches) {
+    const before = replacedMethods
+    for (const [end, patch] of this.patches) {
       if (path.endsWith(end) && path.at(-end.length - 1) === '/')
         patch(exports as LibraryExports, place)
     }
+    if (replacedMethods > before) this.patched.add(folderOf(file)).add(packageWith(file))
+  }
+
+  /** The client libraries among these files that got none of their patches, e.g. `ioredis 7.0.0`. */
+  missingIn(files: readonly string[]): readonly string[] {
+    const clients = this.libraries.flatMap((one) => one.clients)
+    return [...new Set(files.flatMap((file) => folderOf(file) ?? []))].flatMap((folder) => {
+      // An alias has another folder than its name.
+      const { name, version } = manifestOfProject(folder)
+      const [client, wrapped = folder] = clients.find(([one]) => one === name) ?? []
+      const isPatched = this.patched.has(folder) || this.patched.has(wrapped)
+      return client === undefined || isPatched ? [] : `${name} ${version}`
+    })
   }
 }

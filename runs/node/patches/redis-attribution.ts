@@ -155,7 +155,7 @@ const ofSubscriber = ({ PubSub }: LibraryExports, place: FrameHolder): void => {
 }
 
 /** How to follow commands and callbacks in each client library of Redis. */
-export const ATTRIBUTION: LibraryPatches = {
+export const REDIS_ATTRIBUTION: LibraryPatches = {
   'ioredis/built/Redis.js': ofIoredis,
   'ioredis/built/Command.js': ofCommand,
   'ioredis/built/Pipeline.js': ofPipeline,

@@ -1,7 +1,11 @@
-/** The contract of a backend for real code: how its servers are reached, and where on them a lock can be. */
+/** The contract of a backend for real code: all that locksim knows of its servers and their clients. */
 
+import type { ObservedWork, RealCodeNotes } from '#algorithms'
 import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim'
-import type { StoredGrant } from '../queue-grants.ts'
+import type { ClientLibraries } from '../../node/patches/library-patch.ts'
+import type { StoredGrant } from '../forms/queue-grants.ts'
+import type { Declared } from '../module-exports.ts'
+import type { RealLock } from '../real-lock.ts'
 
 /** The services that real code can use. */
 export type BackendService = 'redis' | 'sql'
@@ -16,8 +20,63 @@ export type Endpoints = Readonly<Record<BackendService, readonly string[]>>
 
 type Options = Readonly<Record<string, string | number>>
 
-/** The servers of a backend. */
+/** The messages if nothing behaves like a lock, or more than one thing. */
+export interface Complaints {
+  readonly none: string
+  stays(name: string): string
+  several(names: readonly string[]): string
+  unknown(key: string, names: readonly string[]): string
+}
+
+/** The lines of a module that create clients, and their import. */
+export interface ClientLines {
+  readonly imported: string
+  readonly made: string
+}
+
+/** The module that `new --real` writes for a known package. Types are enclosed in «…». */
+export interface PackageTemplate {
+  readonly name: string
+  /** Undefined if all versions are used in the same way. */
+  readonly major?: number
+  /** The client libraries of which it needs one beside it, the usual one first. */
+  readonly libraries?: readonly string[]
+  /** The packages that it needs all of. */
+  readonly needs?: readonly string[]
+  readonly text: (library: string) => string
+}
+
+/** The backends, by the service that simulates each and speaks its protocol. */
+export type Backends = Readonly<Record<BackendService, Backend>>
+
+/** A value for each backend. */
+export const byService = <Value>(backends: Backends, valueOf: (service: BackendService) => Value) =>
+  Object.fromEntries(
+    Object.values(backends).map(({ service }) => [service, valueOf(service)]),
+  ) as Record<BackendService, Value>
+
+/** A kind of server on which real code keeps its lock. */
 export interface Backend {
+  readonly name: string
+  readonly service: BackendService
+  /** Matches the packages that speak its protocol. */
+  readonly packages: RegExp
+  /** Recognise a connection by its endpoint, or its first bytes. The first backend gets all others. */
+  ownsEndpoint?(endpoint: string): boolean
+  ownsGreeting?(bytes: Buffer): boolean
+  /** Follows the first run, to find what may be the lock. */
+  watch(lock: RealLock, declared: Declared): CandidateWatch
+  /** Whether it can hand out a lock by itself, as to the workers of a job queue. */
+  readonly handsOut: boolean
+  readonly complaints: Complaints
+  /** What the module lacks, if the replies of a run show that. */
+  missingIn?(events: readonly TraceEvent[]): string | undefined
+  readonly libraries: ClientLibraries
+  readonly advice?: Omit<RealCodeNotes, 'errorHints' | 'warnings'>
+  readonly errorHints?: RealCodeNotes['errorHints']
+  readonly templates: readonly PackageTemplate[]
+  /** Creates clients for one server or for three; undefined for a library of another backend. */
+  clientLines(library: string, how: 'one' | 'several'): ClientLines | undefined
   /** Number of independent servers behind these endpoints. A single one may have replicas. */
   serversFor(endpoints: readonly string[]): number
   /** The options of its service. `tables` is the setting of the module. */
@@ -89,5 +148,5 @@ export interface CandidateWatch extends BackendWatch {
   /** @param endpoints all that the run has connected to */
   candidates(endpoints: Endpoints): readonly PlaceCandidate[]
   /** Whether data besides the lock changed while it was held. */
-  changedBesides(place: LockPlace): boolean
+  changesBesides(place: LockPlace): Partial<ObservedWork>
 }

@@ -2,62 +2,64 @@
 
 import type { Machine } from '#sim'
 import type { Destination } from '../../node/node-process.ts'
-import {
-  isPostgresEndpoint,
-  isPostgresGreeting,
-  postgresStore,
-} from './postgres/postgres-places.ts'
-import type { Endpoints, Backend, BackendService } from './backend.ts'
-import { redisStore } from './redis/redis-places.ts'
-
-/** The backends that real code can use. */
-export const REAL_STORES: Readonly<Record<BackendService, Backend>> = {
-  redis: redisStore,
-  sql: postgresStore,
-}
+import type { RealLock } from '../real-lock.ts'
+import { byService } from './backend.ts'
+import type { Backend, Backends, BackendService } from './backend.ts'
 
 /** Finds the server for a host and port; undefined if there is none. */
 export type ServerFinder = (machine: Machine, host: string, port: number) => Destination | undefined
 
-const serviceAt = ({ sql }: Endpoints, endpoint: string): BackendService =>
-  sql.includes(endpoint) || isPostgresEndpoint(endpoint) ? 'sql' : 'redis'
+/** The backends, and the endpoints of each that are known. */
+type Known = Pick<RealLock, 'backends' | 'endpoints'>
 
-const finderWith =
-  (endpoints: Endpoints, isComplete: boolean): ServerFinder =>
+/** The backend that gets every connection which no other one recognises. */
+export const usualBackend = ({ backends }: Known): Backend => Object.values(backends)[0] as Backend
+
+const ownerOf = ({ backends, endpoints }: Known, endpoint: string): Backend | undefined =>
+  Object.values(backends)
+    .slice(1)
+    .find((one) => endpoints[one.service].includes(endpoint) || one.ownsEndpoint?.(endpoint))
+
+/** @param isComplete whether all endpoints are known */
+export const finderOf =
+  (known: Known, isComplete = true): ServerFinder =>
   (machine, host, port) => {
     const endpoint = `${host}:${port}`
-    const service = serviceAt(endpoints, endpoint)
-    const own = endpoints[service]
+    const backend = ownerOf(known, endpoint) ?? usualBackend(known)
+    const own = known.endpoints[backend.service]
     if (own.length === 0) return undefined
-    const server = REAL_STORES[service].serverAt(machine, host, endpoint, own, isComplete)
-    return server === undefined ? undefined : { service, server }
+    const server = backend.serverAt(machine, host, endpoint, own, isComplete)
+    return server === undefined ? undefined : { service: backend.service, server }
   }
-
-/** The finder for code whose endpoints are known. */
-export const finderOf = (endpoints: Endpoints): ServerFinder => finderWith(endpoints, true)
 
 /** Collects the endpoints to which code connects in one run. */
 export class EndpointSearch {
+  readonly backends: Backends
   readonly endpoints: Record<BackendService, string[]>
-  /** Whether the run has to be repeated: it lacks a database, or has taken one for Redis. */
+  /** Whether the run has to be repeated: it lacks the servers of a backend, or has mistaken one. */
   isOutdated = false
 
-  constructor({ redis, sql }: Endpoints) {
-    this.endpoints = { redis: [...redis], sql: [...sql] }
+  constructor({ backends, endpoints }: Known) {
+    this.backends = backends
+    this.endpoints = byService(backends, (service) => [...endpoints[service]])
   }
 
   readonly find: ServerFinder = (machine, host, port) => {
-    const { endpoints } = this
+    const { backends, endpoints } = this
     const endpoint = `${host}:${port}`
-    const service = serviceAt(endpoints, endpoint)
-    this.isOutdated ||= service === 'sql' && endpoints.sql.length === 0
-    if (!endpoints[service].includes(endpoint)) endpoints[service].push(endpoint)
+    const addTo = ({ service }: Backend): void => {
+      if (!endpoints[service].includes(endpoint)) endpoints[service].push(endpoint)
+    }
+    const owner = ownerOf(this, endpoint)
+    this.isOutdated ||= owner !== undefined && endpoints[owner.service].length === 0
+    addTo(owner ?? usualBackend(this))
     if (this.isOutdated) return undefined
-    const found = finderWith(endpoints, false)(machine, host, port)
-    if (found === undefined || service === 'sql') return found
+    const found = finderOf(this, false)(machine, host, port)
+    if (found === undefined || owner !== undefined) return found
     const accepts = (bytes: Buffer): boolean => {
-      if (!isPostgresGreeting(bytes)) return true
-      if (!endpoints.sql.includes(endpoint)) endpoints.sql.push(endpoint)
+      const other = Object.values(backends).find((one) => one.ownsGreeting?.(bytes))
+      if (other === undefined) return true
+      addTo(other)
       this.isOutdated = true
       return false
     }

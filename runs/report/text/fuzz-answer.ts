@@ -1,8 +1,7 @@
 /** The answer of a campaign in words, which the brief report and the page share. */
 
 import { countOf } from '#checkers'
-import { OWN_CONNECTION_OR_TOKENS } from '../../answer/database-repairs.ts'
-import { isDefect, TOKENS } from '../../endings/endings.ts'
+import { isDefect } from '../../endings/endings.ts'
 import { hasProtectedData, untestedIn } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import { answerText, isAnswered } from './answer-text.ts'
@@ -26,12 +25,9 @@ export const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): read
   }
   // The campaign ended before it could find a defect.
   if (stopped === 'found') return [`${name}: ${what}. This is a limit of its kind.`, sentence]
-  const needsTokens = one.repair.brief === TOKENS.brief
-  const data =
-    one.repair.text === OWN_CONNECTION_OR_TOKENS
-      ? 'data outside its own connection'
-      : 'your data on its own'
-  const risk = needsTokens ? `it does not protect ${data}` : what
+  const { kind } = one.repair
+  const data = kind === 'tokens' ? 'your data on its own' : 'data outside its own connection'
+  const risk = kind === undefined ? what : `it does not protect ${data}`
   return [`${name}: no mistake found, but ${risk}.`, sentence]
 }
 

@@ -9,7 +9,6 @@ import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { withStatedText } from '../../plan/service-options.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
-import { reasonOfEnd } from '../../run/warnings.ts'
 import { adviceOn } from '../../story/advice.ts'
 import type { Advice } from '../../story/advice.ts'
 import type { Story } from '../../story/story.ts'
@@ -162,17 +161,16 @@ const STOPPED = {
 export const runsText = ({ runs, service, coverage: { contended }, stopped }: FuzzResult): string =>
   `${countOf(runs, 'run')}${withStatedText(service)}${STOPPED[stopped]}; clients competed in ${share(contended, runs)} of them`
 
-/** The errors with which `pg` reports that the server has closed a connection. */
-const LOST_BY_PG = /Connection terminated|terminating connection/
-const LISTEN = ' (in pg, listen to `error` on the pool and on each client)'
-
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
-export const endedText = (
-  { processEnded: { first, runs: ended }, runs }: FuzzResult,
-  { isBrief = false } = {},
-): string | undefined =>
-  first &&
-  `its own code ended a process in ${numeral(ended)} of ${countOf(runs, 'run')}: ${isBrief ? reasonOfEnd(first.message) : first.message}${LOST_BY_PG.test(first.message) ? LISTEN : ''}`
+export const endedText = (result: FuzzResult, { isBrief = false } = {}): string | undefined => {
+  const { first, runs } = result.processEnded
+  if (first === undefined) return undefined
+  const { message, reason = message } = first
+  const [, hint] = result.algorithm.realCode?.errorHints.find(([error]) => error.test(reason)) ?? []
+  // The class of an error says enough, unless it is a plain `Error`.
+  const why = isBrief ? reason.replace(/^(\w+Error): .*/s, '$1') : message
+  return `its own code ended a process in ${numeral(runs)} of ${countOf(result.runs, 'run')}: ${why}${hint === undefined ? '' : ` (${hint})`}`
+}
 
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
 export const incompleteTexts = (result: FuzzResult): readonly string[] => {

@@ -1,31 +1,10 @@
-/** PostgreSQL for real code: all endpoints are one database, and the lock is an advisory lock, a locked table or a row. */
+/** Advisory locks and locked tables of PostgreSQL as the places of a lock. */
 
 import type { Origin, ServiceViews } from '#sim'
-import { EPOCH_MS } from '../../../node/node-process.ts'
-import type { LockPlace, Backend, BackendViews } from '../backend.ts'
+import type { LockPlace, BackendViews } from '../backend.ts'
 
 /** The data of one server. */
 export type Database = ServiceViews['sql']
-
-/** Its own port and the next one, PgBouncer's, and Supavisor's; or its Unix socket. */
-const ENDPOINT = /:(?:5432|5433|6432|6543)$|\.s\.PGSQL\./
-
-/** Whether an endpoint such as `db:5432` is PostgreSQL's, whatever is sent to it. */
-export const isPostgresEndpoint = (endpoint: string): boolean => ENDPOINT.test(endpoint)
-
-/** The high half of the number after the length: version 3 of the protocol, or a request for TLS. */
-const GREETINGS = [3, 1234]
-
-/** Whether these first bytes of a connection are in its protocol. Those of Redis never begin with 0. */
-export const isPostgresGreeting = (bytes: Buffer): boolean =>
-  bytes.length >= 8 && bytes[0] === 0 && GREETINGS.includes(bytes.readUInt16BE(4))
-
-/** Every host leads to the current primary, as a virtual address does. */
-export const postgresStore: Backend = {
-  serversFor: () => 1,
-  options: (tables) => ({ flavour: 'postgres', epochMs: EPOCH_MS, tables }),
-  serverAt: (machine) => machine.leaderOf('sql'),
-}
 
 /** A place in the database. `holdersOn` reads one primary. */
 export const databasePlace = (

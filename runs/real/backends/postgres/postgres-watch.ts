@@ -2,7 +2,7 @@
 
 import { runCalm } from '../../calm-run.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
-import type { Declared } from '../../module.ts'
+import type { Declared } from '../../module-exports.ts'
 import type { RealLock } from '../../real-lock.ts'
 import { watchHolds } from './postgres-holds.ts'
 import type { DatabaseState, SeenHold, SeenRow } from './postgres-holds.ts'
@@ -125,9 +125,10 @@ export const watchPostgres = (lock: RealLock, declared: Declared): CandidateWatc
       // A row that is locked may also have been inserted for that purpose.
       return all.filter(({ name }, index) => all.findIndex((one) => one.name === name) === index)
     },
-    changedBesides(place) {
+    changesBesides(place) {
       const [first] = watch.holds
-      return dataBesides(place, first?.granted) !== dataBesides(place, first?.releasing)
+      const isSame = dataBesides(place, first?.granted) === dataBesides(place, first?.releasing)
+      return isSame ? {} : { changesDatabase: true }
     },
   }
 }

@@ -3,9 +3,10 @@
 import { SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
 import { parsePlan, PLAN_FORMAT } from '../../../plan/plan.ts'
+import { roundMsOf } from '../../../plan/work.ts'
 import { run } from '../../../run/run-plan.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
-import { lineFor } from '../../module.ts'
+import { lineFor } from '../../module-exports.ts'
 import { realLock } from '../../real-lock.ts'
 import type { RealLock } from '../../real-lock.ts'
 import { rowPlace } from './postgres-rows.ts'
@@ -54,7 +55,8 @@ const searchAge = (lock: RealLock, grantMs: number, forMs: number): number | und
 }
 
 /** Whether a row of the first hold is taken over at this age because the next due time has come, and not because it has a lease. */
-const isNextDueTime = ({ periodMs }: RealLock, ageMs: number, promptMs: number): boolean => {
+const isNextDueTime = ({ settings = {} }: RealLock, ageMs: number, promptMs: number): boolean => {
+  const periodMs = roundMsOf(settings)
   if (periodMs === undefined) return false
   const nextMs = periodMs - (EPOCH_MS % periodMs)
   return Math.abs(ageMs - nextMs) <= nextMs * (PRECISION - 1) + promptMs

@@ -1,4 +1,4 @@
-/** Redis for real code: each endpoint is a server, and the lock is a key. */
+/** A key of Redis as the place of a lock. */
 
 import { majorityOf, services } from '#sim'
 import type { Origin } from '#sim'
@@ -8,8 +8,7 @@ import {
   quorumOwners,
   writerOf,
 } from '../../../../algorithms/redis-holders.ts'
-import { EPOCH_MS } from '../../../node/node-process.ts'
-import type { LockPlace, Backend, BackendViews } from '../backend.ts'
+import type { LockPlace, BackendViews } from '../backend.ts'
 
 type Servers = BackendViews['redis']
 
@@ -17,23 +16,8 @@ type Servers = BackendViews['redis']
 export const isDirectory = (endpoint: string): boolean =>
   services.redis.wire?.(Number(endpoint.split(':').at(-1))).toDirectory === true
 
-const isSingle = (endpoints: readonly string[]): boolean =>
+export const isSingle = (endpoints: readonly string[]): boolean =>
   endpoints.length <= 1 || endpoints.some(isDirectory)
-
-/** A single endpoint is the current leader, as with a virtual address. With Sentinel, hosts are the names of servers. */
-export const redisStore: Backend = {
-  serversFor: (endpoints) => (isSingle(endpoints) ? 1 : endpoints.length),
-  options: () => ({ epochMs: EPOCH_MS }),
-  serverAt(machine, host, endpoint, endpoints, isComplete) {
-    if (endpoints.some(isDirectory)) {
-      const named = machine.directory('redis').servers.indexOf(host)
-      return isDirectory(endpoint) ? 0 : named < 0 ? undefined : named
-    }
-    if (isComplete && endpoints.length === 1) return machine.leaderOf('redis')
-    const index = endpoints.indexOf(endpoint)
-    return index < 0 ? undefined : index
-  },
-}
 
 /** The names of the keys on any of these servers. */
 export const keysOn = (servers: Servers): readonly string[] => [

@@ -1,5 +1,7 @@
 /** Finds the keys of Redis that may be the lock, in a run without faults. */
 
+import type { Declared } from '../../module-exports.ts'
+import type { RealLock } from '../../real-lock.ts'
 import type { CandidateWatch, Endpoints, FoundPlace, BackendViews } from '../backend.ts'
 import { isDirectory, keyPlace, keysOn } from './redis-places.ts'
 
@@ -9,8 +11,7 @@ interface Lease {
   readonly leaseMs: number
 }
 
-/** @param field the setting of the module */
-export const watchRedis = (field: string | undefined, isQueue: boolean): CandidateWatch => {
+export const watchRedis = ({ form }: RealLock, { field }: Declared): CandidateWatch => {
   /** By key and server. It has the servers that had the key at any time: a majority may grant a lock before the others have replied. */
   const made = new Map<string, Map<number, Lease>>()
   let servers: BackendViews['redis'] = []
@@ -37,7 +38,7 @@ export const watchRedis = (field: string | undefined, isQueue: boolean): Candida
   return {
     look({ redis }, nowMs) {
       servers = redis
-      if (isQueue) {
+      if (form.isHandedOut === true) {
         for (const { name } of held) if (!keysOn(redis).includes(name)) gone.add(name)
       }
       for (const [index, { data }] of redis.entries()) {
@@ -72,6 +73,6 @@ export const watchRedis = (field: string | undefined, isQueue: boolean): Candida
         expires: Number.isFinite(leaseMs),
         choose: () => found(name, leaseMs, endpoints),
       })),
-    changedBesides: (place) => changed.some((name) => name !== place.name),
+    changesBesides: (place) => ({ changesRedis: changed.some((name) => name !== place.name) }),
   }
 }

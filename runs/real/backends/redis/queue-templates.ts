@@ -1,16 +1,7 @@
 /** The modules for known job queues. Each adds one job again and again, and registers the handler of locksim. */
 
-import { clientsOf } from './text.ts'
-import type { ClientLibrary, LibraryName } from './text.ts'
-
-/** The use of a job queue. */
-interface KnownQueue {
-  readonly name: string
-  /** The client libraries of which it needs one beside it; none if it brings its own. */
-  readonly libraries: readonly LibraryName[]
-  /** The module. Types are enclosed in «…». */
-  readonly text: (library: ClientLibrary) => string
-}
+import type { PackageTemplate } from '../backend.ts'
+import { redisClients } from './redis-templates.ts'
 
 const ADD = `// A producer calls this again and again. locksim checks that no two handlers run at once,`
 
@@ -23,7 +14,7 @@ export const add = (name«: string») =>`
 
 const ONCE = `{ jobId: name, removeOnComplete: true, removeOnFail: true }`
 
-const queues: readonly KnownQueue[] = [
+export const QUEUE_TEMPLATES: readonly PackageTemplate[] = [
   {
     name: 'bullmq',
     libraries: ['ioredis'],
@@ -42,7 +33,6 @@ ${REGISTER}
   },
   {
     name: 'bull',
-    libraries: [],
     text: () => `import Queue from 'bull'
 
 // Every host is a simulated server.
@@ -58,7 +48,7 @@ ${REGISTER} queue.process(handler)
     name: 'groupmq',
     libraries: ['ioredis'],
     text(library) {
-      const { imported, made } = clientsOf(library, 'one')
+      const { imported, made } = redisClients(library, 'one')
       return `import { Queue, Worker } from 'groupmq'
 ${imported}
 
@@ -79,7 +69,6 @@ ${REGISTER}
   },
   {
     name: 'kue',
-    libraries: [],
     text: () => `import { promisify } from 'node:util'
 import kue from 'kue'
 
@@ -107,7 +96,3 @@ ${REGISTER}
 `,
   },
 ]
-
-/** The use of a job queue; undefined for any other package. */
-export const knownQueue = (name: string): KnownQueue | undefined =>
-  queues.find((queue) => queue.name === name)

@@ -3,14 +3,14 @@
 import type { ReleaseOutcome } from '#algorithms'
 import { note, race, receive, sleep } from '#sim'
 import type { Mailbox, Process } from '#sim'
-import { callProgram, grantOf, messageOf, startProgram, watchLosses } from './running-module.ts'
+import { callProgram, grantOf, messageOf, startProgram, watchLosses } from '../running-module.ts'
 import type {
   Program,
   ProgramSource,
   RealClient,
   RealGrant,
   StartingClient,
-} from './running-module.ts'
+} from '../running-module.ts'
 import { WorkerJobs } from './worker-jobs.ts'
 
 /** The node that adds the job. */

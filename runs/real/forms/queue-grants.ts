@@ -1,7 +1,7 @@
 /** What the servers of a job queue store of a grant, and to which hold it belongs. */
 
 import type { Origin, ServerView, ServiceViews } from '#sim'
-import { holdAfter } from '../workloads/lock/lock-client.ts'
+import { holdAfter } from '../../workloads/lock/lock-client.ts'
 
 type Entry = NonNullable<ReturnType<ServerView<ServiceViews['redis']>['data']['granted']>>
 

@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
-import { realModule } from '../../test/helpers/real-module.ts'
-import type { Plan } from '../plan/plan.ts'
-import { outcomeOf } from '../run/outcome.ts'
-import { run } from '../run/run-plan.ts'
-import { planScenario, scenarioNamed } from '../scenarios/index.ts'
-import { loadAlgorithms } from '../load/load-locks.ts'
+import { realModule } from '../../../test/helpers/real-module.ts'
+import type { Plan } from '../../plan/plan.ts'
+import { outcomeOf } from '../../run/outcome.ts'
+import { run } from '../../run/run-plan.ts'
+import { planScenario, scenarioNamed } from '../../scenarios/index.ts'
+import { loadAlgorithms } from '../../load/load-locks.ts'
 
 const QUEUE = readFileSync('test/answers/locks/polling-queue.sim.mjs', 'utf8')
 

@@ -1,19 +1,41 @@
 /** Known npm packages, each used as its documentation shows. */
 
-import { clientsOf } from './text.ts'
-import type { ClientLibrary, LibraryName } from './text.ts'
+import type { ClientLines, PackageTemplate } from '../backend.ts'
 
-/** The use of a package, or of one major version of it. */
-interface KnownPackage {
-  readonly name: string
-  /** Undefined if all versions are used in the same way. */
-  readonly major?: number
+/** The hosts of a lock on a majority. */
+const THREE = `['redis-1', 'redis-2', 'redis-3']`
+
+/** Clients for one simulated server or for three. `ioredis 4` has another import, and `redis 3` connects by itself. */
+export const redisClients = (library: string, how: 'one' | 'several'): ClientLines => {
+  if (library === 'ioredis' || library === 'ioredis 4') {
+    return {
+      imported: `import ${library === 'ioredis' ? '{ Redis }' : 'Redis'} from 'ioredis'`,
+      made:
+        how === 'one'
+          ? `const redis = new Redis('redis://redis')`
+          : `const clients = ${THREE}.map((host) => new Redis({ host }))`,
+    }
+  }
+  const isOld = library === 'redis 3'
+  return {
+    imported: `import { createClient } from 'redis'`,
+    made:
+      how === 'one'
+        ? `const redis = createClient({ url: 'redis://redis' })
+redis.on('error', console.error)${isOld ? '' : '\nvoid redis.connect()'}`
+        : `const clients = ${THREE}.map((host) => createClient({ url: \`redis://\${host}\` }))
+for (const client of clients) {
+  client.on('error', console.error)${isOld ? '' : '\n  void client.connect()'}
+}`,
+  }
+}
+
+/** A template that begins with its clients. */
+interface KnownPackage extends Omit<PackageTemplate, 'text'> {
   readonly clients: 'one' | 'several'
-  /** Client libraries that it supports, the usual one first. */
-  readonly libraries: readonly LibraryName[]
   /** The import of the package. */
   readonly imported: string
-  /** The text after the clients. Types are enclosed in «…». */
+  /** The text after the clients. */
   readonly text: string
 }
 
@@ -184,22 +206,10 @@ export const release = (leave«: () => Promise<void>») => leave()
   },
 ]
 
-/** The use of this version of a package; undefined for an unknown package. */
-export const knownPackage = (name: string, version: string): KnownPackage | undefined => {
-  const major = Number(/\d+/.exec(version)?.[0])
-  return known.find((one) => one.name === name && (one.major ?? major) === major)
-}
-
-/** The module that runs a package. Types are enclosed in «…». */
-export const packageText = (
-  { imported, clients, text }: KnownPackage,
-  library: ClientLibrary,
-): string => {
-  const made = clientsOf(library, clients)
-  return `${made.imported}
-${imported}
-
-// Every host is a simulated server.
-${made.made}
-${text}`
-}
+export const LOCK_TEMPLATES = known.map((one): PackageTemplate => ({
+  ...one,
+  text(library) {
+    const { imported, made } = redisClients(library, one.clients)
+    return `${imported}\n${one.imported}\n\n// Every host is a simulated server.\n${made}\n${one.text}`
+  },
+}))

@@ -1,9 +1,9 @@
 /** Decides to which hold the requests of a queue's worker belong. One loop sends them all, so the time decides, and not the caller. */
 
 import type { Origin } from '#sim'
-import { Jobs } from '../node/jobs.ts'
+import { Jobs } from '../../node/jobs.ts'
 import { releasedGrants } from './queue-grants.ts'
-import type { Frame } from '../node/realm.ts'
+import type { Frame } from '../../node/realm.ts'
 
 /** Requests with which a worker waits for its next job. */
 const WAITING = new Set<unknown>(['blpop', 'blmove', 'bzpopmin'])

@@ -4,23 +4,23 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import type { FactEvent } from '#sim'
-import { realModule } from '../../test/helpers/real-module.ts'
-import { effectOfPause, queuePausePlan } from '../../test/real/queue-pause.ts'
-import { diagnose } from '../answer/diagnose.ts'
-import { drawPlan } from '../draw/draw.ts'
-import { answerPause } from '../limit/answer-pause.ts'
-import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import type { Plan, PlanInput } from '../plan/plan.ts'
-import { run } from '../run/run-plan.ts'
-import { planScenario, scenarioNamed } from '../scenarios/index.ts'
-import { isRealCode } from '../load/real-code.ts'
-import '../load/node-host.ts'
-import { loadRealLock } from '../load/load-real-lock.ts'
+import { realModule } from '../../../test/helpers/real-module.ts'
+import { effectOfPause, queuePausePlan } from '../../../test/real/queue-pause.ts'
+import { diagnose } from '../../answer/diagnose.ts'
+import { drawPlan } from '../../draw/draw.ts'
+import { answerPause } from '../../limit/answer-pause.ts'
+import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
+import type { Plan, PlanInput } from '../../plan/plan.ts'
+import { run } from '../../run/run-plan.ts'
+import { planScenario, scenarioNamed } from '../../scenarios/index.ts'
+import { isRealCode } from '../../load/real-code.ts'
+import '../../load/node-host.ts'
+import { loadRealLock } from '../../load/load-real-lock.ts'
 
 const load = (file: string): AnyLock => loadRealLock(file, file).lock
 const lockOf = (source: string): AnyLock => load(realModule({ 'queue.sim.mjs': source }))
 const packaged = (name: string): AnyLock =>
-  load(join(import.meta.dirname, `../../test/packages/queues/${name}.sim.ts`))
+  load(join(import.meta.dirname, `../../../test/packages/queues/${name}.sim.ts`))
 
 const planOf = ({ name }: AnyLock, input: Partial<PlanInput>): Plan =>
   parsePlan({ format: PLAN_FORMAT, algorithm: name, ...input })

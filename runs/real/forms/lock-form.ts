@@ -1,11 +1,13 @@
-/** Runs several clients in one process without faults, to find out how to follow their requests and their key. */
+/** The form of a lock: a module with `acquire` and `release`, observed with several clients in one process. */
 
 import { SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
-import { parsePlan } from '../plan/plan.ts'
-import { run } from '../run/run-plan.ts'
-import { realLock } from './real-lock.ts'
-import type { RealLock } from './real-lock.ts'
+import { parsePlan } from '../../plan/plan.ts'
+import { run } from '../../run/run-plan.ts'
+import type { Declared } from '../module-exports.ts'
+import { realLock } from '../real-lock.ts'
+import type { ModuleForm, RealLock } from '../real-lock.ts'
+import { acquiringClient } from './acquiring-client.ts'
 
 const CLIENTS = 3
 const WORK_MS = 2
@@ -89,4 +91,24 @@ export const observeShared = (
     if (!(error instanceof SimulationError)) throw error
   }
   return watch.end()
+}
+
+/** Adds what a run with several clients shows. */
+const withSharing = (lock: RealLock, declared: Declared): RealLock => {
+  const { isQueued, isSeen } = observeShared(lock)
+  const place = isSeen ? undefined : lock.place.widened?.()
+  if (place !== undefined) return withSharing({ ...lock, place }, declared)
+  return { ...lock, sharesProcess: declared.sharesProcess ?? !isQueued }
+}
+
+export const lockForm: ModuleForm = {
+  applies: () => true,
+  needed: [
+    ['acquire', '(name) => lock.acquire(name)'],
+    ['release', '(held) => lock.release(held)'],
+  ],
+  client: acquiringClient,
+  whyNoGrant: (isDenied) =>
+    isDenied ? 'acquire did not get the lock, which was free,' : 'acquire did not return',
+  observe: withSharing,
 }

@@ -10,7 +10,7 @@ import {
   programOn,
   startProgram,
   watchLosses,
-} from './running-module.ts'
+} from '../running-module.ts'
 import type {
   Program,
   ProgramSource,
@@ -18,7 +18,7 @@ import type {
   RealGrant,
   ReportLoss,
   StartingClient,
-} from './running-module.ts'
+} from '../running-module.ts'
 
 /** One client of a program. */
 interface ClientSession {

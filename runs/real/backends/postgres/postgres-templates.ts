@@ -1,20 +1,43 @@
 /** Known npm packages with a lock on PostgreSQL, each used as its documentation shows. */
 
-import { clientsOf, DATABASE_URL } from './text.ts'
+import type { ClientLines, PackageTemplate } from '../backend.ts'
 
-interface PostgresPackage {
-  /** The packages that the project has to install beside it. */
-  readonly needs: readonly string[]
-  /** The whole module. Types are enclosed in «…». */
-  readonly text: string
+/** What a lock on PostgreSQL gets, with the name of its variable. The lock connects a new client itself. */
+export const DATABASE_VARIABLES = {
+  'pg pool': 'pool',
+  'pg client': 'client',
+  'pg new client': 'client',
+  knex: 'db',
+} as const
+
+export type DatabaseClient = keyof typeof DATABASE_VARIABLES
+
+export const DATABASE_URL = `'postgres://app@postgres/app'`
+
+const PG = `import pg from 'pg'`
+const PG_CLIENT = `// A Client does not reconnect: its error ends the process, which is started again.
+const client = new pg.Client(${DATABASE_URL})`
+
+export const DATABASE_CLIENTS: Readonly<Record<DatabaseClient, ClientLines>> = {
+  'pg pool': {
+    imported: PG,
+    made: `const pool = new pg.Pool({ connectionString: ${DATABASE_URL} })
+pool.on('error', console.error)`,
+  },
+  'pg client': { imported: PG, made: `${PG_CLIENT}\nvoid client.connect()` },
+  'pg new client': { imported: PG, made: PG_CLIENT },
+  knex: {
+    imported: `import knex from 'knex'`,
+    made: `const db = knex({ client: 'pg', connection: ${DATABASE_URL} })`,
+  },
 }
 
-const KNEX = clientsOf('knex', 'one')
+const KNEX = DATABASE_CLIENTS.knex
 
-const known: Readonly<Record<string, PostgresPackage>> = {
-  'advisory-lock': {
-    needs: [],
-    text: `import advisoryLock from 'advisory-lock'
+export const POSTGRES_TEMPLATES: readonly PackageTemplate[] = [
+  {
+    name: 'advisory-lock',
+    text: () => `import advisoryLock from 'advisory-lock'
 
 // Every host is a simulated server. In an ES module, the import is the whole package.
 const mutexOf = (advisoryLock.default ?? advisoryLock)(${DATABASE_URL})
@@ -23,9 +46,10 @@ export const acquire = (name«: string») => mutexOf(name).lock()
 export const release = (unlock«: () => Promise<unknown>») => unlock()
 `,
   },
-  '@medusajs/locking-postgres': {
+  {
+    name: '@medusajs/locking-postgres',
     needs: ['knex', 'pg'],
-    text: `${KNEX.imported}
+    text: () => `${KNEX.imported}
 import { PostgresAdvisoryLockProvider } from '@medusajs/locking-postgres/dist/services/advisory-lock.js'
 
 // Every host is a simulated server.
@@ -54,9 +78,10 @@ export const release = ({ name, ownerId }«: { name: string; ownerId: string }»
   locks.release(name, { ownerId })
 `,
   },
-  knex: {
+  {
+    name: 'knex',
     needs: ['pg'],
-    text: `${KNEX.imported}
+    text: () => `${KNEX.imported}
 
 // Every host is a simulated server.
 ${KNEX.made}
@@ -96,8 +121,4 @@ export const acquire = () =>
 export const release = (leave«: () => Promise<unknown>») => leave()
 `,
   },
-}
-
-/** The use of a package; undefined for an unknown one. */
-export const knownPostgresPackage = (name: string): PostgresPackage | undefined =>
-  Object.hasOwn(known, name) ? known[name] : undefined
+]

@@ -1,0 +1,106 @@
+/** PostgreSQL for real code: all endpoints are one database, and the lock is an advisory lock, a locked table or a row. */
+
+import type { TraceEvent } from '#sim'
+import type { WayName } from '../../../endings/endings.ts'
+import { EPOCH_MS } from '../../../node/node-process.ts'
+import { POSTGRES_ATTRIBUTION } from '../../../node/patches/postgres-attribution.ts'
+import { keyLine, lineFor } from '../../module-exports.ts'
+import type { Backend, Complaints } from '../backend.ts'
+import { DATABASE_CLIENTS, POSTGRES_TEMPLATES } from './postgres-templates.ts'
+import type { DatabaseClient } from './postgres-templates.ts'
+import { watchPostgres } from './postgres-watch.ts'
+
+const ONE_STATEMENT =
+  'check and take the lock in one statement, such as UPDATE … WHERE it is free, and go on only if that succeeds'
+
+/** For a lock that is a committed row. */
+const ROW_FIXES: { readonly [Way in WayName]?: string } = {
+  // A client that sets a flag which is set already changes nothing, so it seems to have no grant.
+  'never-had-it': `${ONE_STATEMENT}: count an error or a timeout as a refusal`,
+  'taken-early': `${ONE_STATEMENT}; a row is free only if it has no owner or its lease is over`,
+  'no-lease':
+    'let acquire take over a row whose expiry date has passed (add such a column if there is none), or use an advisory lock',
+  'still-counted':
+    'wait for the statement that frees the row, check its result, and repeat it until it succeeds',
+}
+
+/** For a free lock that is refused again and again. */
+const LEFT_ROW =
+  'look for a row that an earlier attempt has left; if clients create the row of the lock, give it a unique key, so that two cannot both insert it'
+
+/** Its own port and the next one, PgBouncer's, and Supavisor's; or its Unix socket. */
+const ENDPOINT = /:(?:5432|5433|6432|6543)$|\.s\.PGSQL\./
+
+/** The high half of the number after the length: version 3 of the protocol, or a request for TLS. */
+const GREETINGS = [3, 1234]
+
+const NAMES_MAX = 8
+
+const listed = (names: readonly string[]): string =>
+  names.slice(0, NAMES_MAX).join('; ') +
+  (names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '')
+
+const complaints: Complaints = {
+  none: 'when acquire returned, the database had no advisory lock, no locked row or table, and no row that it had written. Is an `await` missing? FOR UPDATE and pg_advisory_xact_lock need an open transaction: send BEGIN first, on the same client of the pool',
+  stays: (name) =>
+    `acquire took ${name}, but release did not free it; does release use the same connection, or the same owner value? To test the lock as it is, add ${keyLine(name)}`,
+  several: (names) =>
+    `it is not clear which of these is the lock: ${listed(names)}. Name it, for example with ${keyLine(names[0] as string)}`,
+  unknown: (key, names) =>
+    `acquire did not take ${key}, which the export \`locksim\` names; it took ${listed(names) || 'nothing'}`,
+}
+
+const MISSING_TABLE = /relation \\"(.*?)\\" does not exist/
+
+/** The advice if the database has answered that a table is missing. */
+const missingTableIn = (events: readonly TraceEvent[]): string | undefined => {
+  const replies = events.flatMap((event) => (event.kind === 'reply-sent' ? [event.body] : []))
+  const [, table] = MISSING_TABLE.exec(JSON.stringify(replies)) ?? []
+  return (
+    table &&
+    `the table ${table} does not exist; create it with ${lineFor(`tables: 'CREATE TABLE ${table} (…)'`)}`
+  )
+}
+
+/** Type parsers, a warning that is given once, and a buffer that older versions leave half written after an error. */
+const STATEFUL_FILE =
+  /[\\/](?:pg-types[\\/]index|pg-connection-string[\\/]index|pg-protocol[\\/]dist[\\/]serializer)\.js$/
+
+/** The errors with which `pg` reports that the server has closed a connection. */
+const LOST_BY_PG = /Connection terminated|terminating connection/
+
+/** Every host leads to the current primary, as a virtual address does. */
+export const postgresBackend: Backend = {
+  name: 'PostgreSQL',
+  service: 'sql',
+  packages: /^(?:pg|pg-pool|pg-promise|postgres)$/,
+  ownsEndpoint: (endpoint) => ENDPOINT.test(endpoint),
+  // The first byte for Redis is never 0.
+  ownsGreeting: (bytes) =>
+    bytes.length >= 8 && bytes[0] === 0 && GREETINGS.includes(bytes.readUInt16BE(4)),
+  watch: watchPostgres,
+  handsOut: false,
+  complaints,
+  missingIn: missingTableIn,
+  libraries: {
+    clients: [['pg'], ['pg-pool']],
+    patches: POSTGRES_ATTRIBUTION,
+    stateless: /^pg(?:-connection-string|-pool|-protocol|-types)?$/,
+    statefulFiles: STATEFUL_FILE,
+  },
+  advice: {
+    repairFor(way, isOfConnection, isStillRefused) {
+      // Clients that wait for a notification need other advice than those that keep asking.
+      if (way === 'nobody-gets-it') return isStillRefused() ? LEFT_ROW : undefined
+      return isOfConnection ? undefined : ROW_FIXES[way as WayName]
+    },
+    writesWithLock: true,
+    waitsForEver: true,
+  },
+  errorHints: [[LOST_BY_PG, 'in pg, listen to `error` on the pool and on each client']],
+  templates: POSTGRES_TEMPLATES,
+  clientLines: (library) => DATABASE_CLIENTS[library as DatabaseClient],
+  serversFor: () => 1,
+  options: (tables) => ({ flavour: 'postgres', epochMs: EPOCH_MS, tables }),
+  serverAt: (machine) => machine.leaderOf('sql'),
+}

@@ -1,0 +1,51 @@
+/** Redis for real code: each endpoint is a server, and the lock is a key. */
+
+import { EPOCH_MS } from '../../../node/node-process.ts'
+import { CLIENT_CLASSES } from '../../../node/patches/client-classes.ts'
+import { REDIS_ATTRIBUTION } from '../../../node/patches/redis-attribution.ts'
+import { ANY_KEY, keyLine } from '../../module-exports.ts'
+import type { Backend, Complaints } from '../backend.ts'
+import { QUEUE_TEMPLATES } from './queue-templates.ts'
+import { isDirectory, isSingle } from './redis-places.ts'
+import { LOCK_TEMPLATES, redisClients } from './redis-templates.ts'
+import { watchRedis } from './redis-watch.ts'
+
+const complaints: Complaints = {
+  none: `acquire left no key on the servers; is an \`await\` missing? If not, add ${ANY_KEY}`,
+  stays: (name) =>
+    `acquire created the key ${name}, but release did not delete it; does release get what it needs, such as the token? If the key is meant to stay, add ${keyLine(name)}`,
+  several: (names) =>
+    `acquire created the keys ${names.join(', ')}, and it is not clear which one is the lock; add ${ANY_KEY}`,
+  unknown: (key, names) =>
+    `acquire did not create the key ${key}, which the export \`locksim\` names; it created ${names.join(', ') || 'none'}`,
+}
+
+/** A single endpoint is the current leader, as with a virtual address. With Sentinel, hosts are the names of servers. */
+export const redisBackend: Backend = {
+  name: 'Redis',
+  service: 'redis',
+  packages: /redis|valkey|redlock/,
+  watch: watchRedis,
+  handsOut: true,
+  complaints,
+  libraries: {
+    clients: [['ioredis'], ['iovalkey'], ['@redis/client'], ['redis', '@redis/client']],
+    patches: { ...REDIS_ATTRIBUTION, ...CLIENT_CLASSES },
+    stateless:
+      /^(?:@?(?:io)?redis|redis-(?:parser|errors|semaphore)|denque|cluster-key-slot|debug)$/,
+  },
+  templates: [...LOCK_TEMPLATES, ...QUEUE_TEMPLATES],
+  clientLines: (library, how) =>
+    library.includes('redis') ? redisClients(library, how) : undefined,
+  serversFor: (endpoints) => (isSingle(endpoints) ? 1 : endpoints.length),
+  options: () => ({ epochMs: EPOCH_MS }),
+  serverAt(machine, host, endpoint, endpoints, isComplete) {
+    if (endpoints.some(isDirectory)) {
+      const named = machine.directory('redis').servers.indexOf(host)
+      return isDirectory(endpoint) ? 0 : named < 0 ? undefined : named
+    }
+    if (isComplete && endpoints.length === 1) return machine.leaderOf('redis')
+    const index = endpoints.indexOf(endpoint)
+    return index < 0 ? undefined : index
+  },
+}
