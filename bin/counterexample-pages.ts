@@ -2,6 +2,7 @@
 
 import { basename, dirname, join, relative } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
+import type { AnswerOptions } from '../runs/answer/run-answer.ts'
 import { causeNameOf } from '../runs/campaign/fuzz-outcome.ts'
 import type { FoundDifference } from '../runs/diff/diff-jobs.ts'
 import type { FuzzResult } from '../runs/campaign/fuzz-request.ts'
@@ -26,6 +27,7 @@ interface PlanToShow {
   readonly plan: Plan
   readonly algorithm: AnyAlgorithm
   readonly guarantee: string
+  readonly known: AnswerOptions['known']
   readonly repeat?: string | undefined
 }
 
@@ -33,11 +35,11 @@ interface PlanToShow {
 const writePage = (
   folder: string,
   name: string,
-  { plan, algorithm, guarantee, repeat }: PlanToShow,
+  { plan, algorithm, guarantee, known, repeat }: PlanToShow,
 ): string => {
   const { result, events } = recordRun(plan, algorithm)
   const options = { events, guarantee, ...(repeat === undefined ? {} : { repeat }) }
-  return writeHtmlReport(folder, name, result, options)
+  return writeHtmlReport(folder, name, result, options, known)
 }
 
 /** Writes a page for each counterexample beside the index, named as its file would be. Returns the result with their paths, and the picture of the first. */
@@ -50,7 +52,7 @@ export const withPages = (
     const { counterexample, guarantee } = one
     const name = basename(fileNameOf(counterexample, causeNameOf(one, result.found)), '.json')
     const { result: run, events } = recordRun(parsePlan(counterexample.plan), result.algorithm)
-    const page = pageDataOf(run, { events, guarantee })
+    const page = pageDataOf(run, { events, guarantee }, one)
     const html = join(dirname(index), `${name}.html`)
     writeWhole(html, pageText({ ...page, index: basename(index) }))
     picture ??= page.picture
@@ -78,7 +80,8 @@ export const checkPages = ({ folder, locks }: CheckResult, pages: string): Pages
         if (plan === undefined || guarantee === undefined) return []
         const algorithm = algorithmNamed(lock.algorithm)
         const name = nameOf(folder, lock, difference)
-        return [[difference, writePage(pages, name, { plan, algorithm, guarantee })] as const]
+        const shown = { plan, algorithm, guarantee, known: difference }
+        return [[difference, writePage(pages, name, shown)] as const]
       }),
     ),
   )
@@ -104,6 +107,7 @@ export const diffPages = (
       const lock = references[failing] ?? algorithm.name
       const plan = parsePlan({ ...counterexample.plan, algorithm: lock })
       const show = showCommand(difference, references) ?? repeat
-      return [difference, writePage(folder, name, { plan, algorithm, guarantee, repeat: show })]
+      const shown = { plan, algorithm, guarantee, known: difference, repeat: show }
+      return [difference, writePage(folder, name, shown)]
     }),
   )

@@ -11,8 +11,8 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import type { AnyAlgorithm } from '#algorithms'
-import { closestRunFrom, closestRunOf } from '../runs/explore/closest-run.ts'
+import type { WithAnswer } from '../runs/answer/run-answer.ts'
+import { closestRunFrom } from '../runs/explore/closest-run.ts'
 import { runPageOf } from '../runs/explore/run-page.ts'
 import type { ClosestRun } from '../runs/explore/run-page.ts'
 import { fileNamesOf } from '../runs/files/counterexample-file.ts'
@@ -24,7 +24,7 @@ import { openInBrowser } from './browser.ts'
 import { EVENTS_SHOWN_MAX } from './events-shown.ts'
 import { withLines } from '../runs/story/rerun.ts'
 import type { PictureInput } from '../runs/story/picture/picture.ts'
-import { runSimilarInThread } from './similar-in-thread.ts'
+import { searchSimilar } from './search-similar.ts'
 
 export interface HtmlOptions {
   readonly html?: string
@@ -85,31 +85,28 @@ export const htmlTarget = (
 }
 
 /** The closest run that did not fail, or why there is none. */
-const closestOr = async (
-  input: PictureInput,
-  algorithm: AnyAlgorithm | undefined,
-): Promise<ClosestRun | string> => {
+const closestOr = async (input: WithAnswer<PictureInput>): Promise<ClosestRun | string> => {
+  const { algorithm, plan, answer } = input
   if (algorithm === undefined) return 'not compared: a similar run did not end'
-  const similar = await runSimilarInThread({ ...input, algorithm }, 'closest')
-  if (similar !== undefined && 'lockError' in similar) {
-    return `not compared: in a similar run, the code of the lock ${similar.lockError}`
+  const [main] = answer.findings
+  const ended = main && (await searchSimilar(algorithm, 'closest', plan, main.guarantee))
+  if (ended !== undefined && 'lockError' in ended) {
+    return `not compared: in a similar run, the code of the lock ${ended.lockError.message}`
   }
-  const closest =
-    similar === undefined
-      ? closestRunOf(input, algorithm)
-      : similar.closest && closestRunFrom(input, similar.closest, algorithm)
-  return closest ?? 'no similar run to compare with'
+  return ended?.answer
+    ? closestRunFrom(input, ended.answer, algorithm)
+    : 'no similar run to compare with'
 }
 
 /** Writes the page of a run, opens it if requested, and returns the line that says where it is. */
 export const writeHtml = async (
-  input: PictureInput,
+  input: WithAnswer<PictureInput>,
   repeat: string,
   { path, open, compare }: HtmlTarget,
 ): Promise<string> => {
   const events = input.events.slice(0, EVENTS_SHOWN_MAX)
   const shown = withLines({ ...input, events })
-  const closest = compare ? await closestOr(shown, input.algorithm) : undefined
+  const closest = compare ? await closestOr(shown) : undefined
   const whyNone = typeof closest === 'string' ? [closest] : []
   const text = pageText(
     runPageOf(shown, { repeat, closest: typeof closest === 'string' ? undefined : closest }),

@@ -1,4 +1,4 @@
-/** One run from its plan to its report, shared by `run` and `replay`. */
+/** One run from its plan to its report, shared by `run`, `replay` and `show`. */
 
 import type { TraceEvent } from '#sim'
 import { guaranteeIn } from '../runs/files/plan-file.ts'
@@ -15,8 +15,8 @@ import { runBrief } from '../runs/report/text/run-brief.ts'
 import { runReport } from '../runs/report/text/run-report.ts'
 import { runTimeline } from '../runs/report/text/timeline.ts'
 import { pageOf } from '../runs/report/text/style.ts'
+import type { TimelineInput } from '../runs/report/text/timeline.ts'
 import { statement } from '../runs/report/verdict-signs.ts'
-import { outcomeOf } from '../runs/run/outcome.ts'
 import type { ExitCode } from '../runs/run/outcome.ts'
 import { resolvePlan } from '../runs/run/resolve-plan.ts'
 import { run } from '../runs/run/run-plan.ts'
@@ -30,7 +30,7 @@ import type { HtmlOptions, HtmlTarget } from './html.ts'
 import { writeJson } from './io.ts'
 import type { Io } from './io.ts'
 import { styleOf, writePage } from './paint.ts'
-import { runSimilarInThread, withDefects } from './similar-in-thread.ts'
+import { answerSafely } from './search-similar.ts'
 
 /** How a run can be shown as text. */
 export const FORMATS = ['story', 'timeline', 'events'] as const
@@ -38,7 +38,7 @@ export const FORMATS = ['story', 'timeline', 'events'] as const
 /** How to show the run. */
 export interface OutputOptions {
   readonly json: boolean
-  readonly format: (typeof FORMATS)[number]
+  readonly format: (typeof FORMATS)[number] | 'json'
   /** Whether to show every event and all evidence. */
   readonly full: boolean
   /** The guarantee that the user named, if any. */
@@ -95,7 +95,7 @@ export const runAndRecord = async (
 }
 
 /** The description of the published sequence of a plan. The sequences are loaded only for a plan that came from one. */
-export const sequenceTextOf = async (plan: Plan): Promise<string | undefined> => {
+const sequenceTextOf = async (plan: Plan): Promise<string | undefined> => {
   if (plan.sequence === undefined) return undefined
   const { sequenceText } = await import('../runs/scenarios/published/index.ts')
   return sequenceText(plan)
@@ -127,50 +127,52 @@ const outdatedText = (file: string, { verdicts, algorithm }: RunResult): string 
   return `${file} no longer violates ${saved} (now: ${verdict}). ${changed} has changed since it was saved. A similar plan may still violate it; \`check\` tries those.`
 }
 
-/** Writes the report and returns the exit code. */
+/** Writes the answer on a run or a saved trace in the format that was asked for. `value` is its JSON. */
+export const writeRun = async (
+  run: Omit<TimelineInput, 'story' | 'repeat' | 'docs'>,
+  value: () => object,
+  { json, format, full, repeat, html }: OutputOptions,
+  io: Io,
+  warning?: string,
+): Promise<void> => {
+  // Before any output, so that an error is the only one.
+  const place = html && (await (await import('./html.ts')).writeHtml(run, repeat, html))
+  if (warning !== undefined && !json)
+    writePage(pageOf(statement('failed', warning, styleOf(io))), io)
+  if (json) writeJson(value(), io)
+  else if (format === 'events') writePage(eventList(run.events, styleOf(io)), io)
+  else {
+    const sequence = await sequenceTextOf(run.plan)
+    const show = format === 'timeline' ? runTimeline : full ? runReport : runBrief
+    writePage(show({ ...run, story: storyOf(run), repeat, sequence, docs: DOCS }, styleOf(io)), io)
+  }
+  // With --json, standard output has one JSON value and nothing else.
+  if (place !== undefined) (json ? io.err : io.out)(place)
+}
+
+/** Finds the answer on a run, writes it, and returns the exit code. */
 export const report = async (
   ran: RunResult,
   events: readonly TraceEvent[],
-  { json, format, full, asked, repeat, html, file }: OutputOptions,
+  options: OutputOptions,
   io: Io,
 ): Promise<ExitCode> => {
+  const { json, format, asked, html, file } = options
   if (events.length === EVENTS_SHOWN_MAX) {
     io.err(
       `locksim: only the first ${EVENTS_SHOWN_MAX} events are shown; --trace saves all of them\n`,
     )
   }
-  const result = await withDefects(ran, asked)
   // Each similar run would take as long again.
-  const isTooLong = result.why === 'event-budget' && oversizedText(result.plan) !== undefined
-  const isExplained = !isTooLong && (html !== undefined || (!json && format !== 'events'))
-  const similar = isExplained ? await runSimilarInThread({ ...result, asked }, 'faults') : undefined
-  const { algorithm, ...ended } = result
-  const isSafe = similar === undefined || !('lockError' in similar)
-  // Without the lock, a report runs no other plans.
-  const shown = { ...ended, ...(isSafe && !isTooLong ? { algorithm } : {}), events, asked }
-  if (!isSafe) {
-    const why = printable(similar.lockError)
-    io.err(`locksim: ${algorithm.name}: in a similar run, its code ${why}\n`)
-  }
-  // Before any output, so that an error is the only one.
-  const place =
-    html === undefined
-      ? undefined
-      : await (await import('./html.ts')).writeHtml(shown, repeat, html)
+  let mayRun = ran.why !== 'event-budget' || oversizedText(ran.plan) === undefined
+  const effort =
+    mayRun && (json || html !== undefined || format !== 'events') ? 'repair' : 'defects'
+  const result = await answerSafely({ ...ran, asked }, effort, (why) => {
+    mayRun = false
+    io.err(`locksim: ${ran.algorithm.name}: in a similar run, its code ${printable(why)}\n`)
+  })
   const outdated = file === undefined ? undefined : outdatedText(file, result)
-  if (outdated !== undefined && !json) {
-    writePage(pageOf(statement('failed', outdated, styleOf(io))), io)
-  }
-  if (json) writeJson(runJson(result, asked, outdated === undefined ? [] : [outdated]), io)
-  else if (format === 'events') writePage(eventList(events, styleOf(io)), io)
-  else {
-    const story = storyOf(shown)
-    const sequence = await sequenceTextOf(result.plan)
-    const input = { ...shown, story, repeat, sequence, docs: DOCS }
-    const show = format === 'timeline' ? runTimeline : full ? runReport : runBrief
-    writePage(show(input, styleOf(io)), io)
-  }
-  // With --json, standard output has one JSON value and nothing else.
-  if (place !== undefined) (json ? io.err : io.out)(place)
-  return outcomeOf(result.algorithm, result, asked).exitCode
+  const shown = { ...result, events, algorithm: mayRun ? ran.algorithm : undefined }
+  await writeRun(shown, () => runJson(result, outdated ? [outdated] : []), options, io, outdated)
+  return result.answer.exitCode
 }

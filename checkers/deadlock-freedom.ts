@@ -167,7 +167,6 @@ export const deadlockFreedom = defineChecker({
   summary: 'once faults are over, a free lock is granted in time if a client asks for it',
   source:
     'Herlihy and Shavit, The Art of Multiprocessor Programming, chapter 2: deadlock-freedom; redis.io, "Distributed Locks with Redis": liveness property A',
-  remedy: 'check that each release ends the lock, and let the lock of a dead holder expire',
   sees: ['denied', ...WAIT_KINDS],
   start: checkProgress,
 })

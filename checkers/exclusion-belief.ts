@@ -13,8 +13,6 @@ export const exclusionBelief = defineChecker({
   kind: 'safety',
   summary: 'no two clients believe at the same time that they hold the lock',
   source: 'etcd, learning/why.md, on what a lock with a lease can guarantee; Hazelcast, FencedLock',
-  remedy:
-    'let the store check fencing tokens: a paused client cannot notice that its lease expired',
   fencingHelps: true,
   sees: BELIEF_KINDS,
   start: (_header, history) =>

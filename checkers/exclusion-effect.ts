@@ -168,7 +168,6 @@ export const exclusionEffect = defineChecker({
     'holds do not interfere at the store: the result is as if they had run one after the other',
   source:
     'Bernstein, Hadzilacos, Goodman, Concurrency Control and Recovery in Database Systems (1987), chapter 2: conflict-serializability; Martin Kleppmann, How to do distributed locking (2016)',
-  remedy: 'let the store check fencing tokens',
   fencingHelps: true,
   sees: ['store-read', 'store-written', 'store-refused'],
   start: (_header, history) => checkEffect(history),

@@ -154,7 +154,6 @@ export const exclusionService = defineChecker({
   summary: 'the servers grant the lock to one client at a time, even after they have lost data',
   source:
     'redis.io, "Distributed Locks with Redis": why failover-based implementations are not enough',
-  remedy: 'keep the lock on servers that cannot lose it: a majority, each with its disk',
   sees: [
     'granted',
     'releasing',

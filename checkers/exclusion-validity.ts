@@ -15,7 +15,6 @@ export const exclusionValidity = defineChecker({
   summary:
     'no two clients hold the lock at the same time within the validity that each computed by its own clock',
   source: 'redis.io, "Distributed Locks with Redis": the lock validity time, safety arguments',
-  remedy: 'measure leases with monotonic clocks, on clients and servers, and allow for drift',
   sees: BELIEF_KINDS,
   start: (header, history) =>
     header.offersValidity

@@ -93,7 +93,6 @@ export const lostUpdate = defineChecker({
   kind: 'safety',
   summary: 'the protected counter ends with as many increments as were acknowledged',
   source: 'Jepsen, the analysis of etcd 3.4.3 (2020), on updates protected by a lock',
-  remedy: 'let the store check fencing tokens',
   fencingHelps: true,
   sees: ['store-written', 'write-acknowledged', 'write-unknown'],
   start: (_header, history) => checkLostUpdate(history),

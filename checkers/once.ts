@@ -297,7 +297,6 @@ export const once = defineChecker({
   summary: 'work that is due is not done twice, and not missed while a client could do it',
   source:
     'Beyer et al., Site Reliability Engineering (2016), chapter 24: skipped launches and double launches of a cron job',
-  remedy: 'take the due time itself in one step, and store it with the result of the work',
   sees: [],
   start: (header, { facts }) => ({
     see() {},

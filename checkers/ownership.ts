@@ -254,8 +254,6 @@ export const ownership = defineChecker({
     'no client ends or renews a hold that is not its own, by a release or from a background task',
   source:
     'redis.io, "Distributed Locks with Redis": why a client must not remove a lock created by another; Jepsen OwnerAwareMutex',
-  remedy:
-    'release with the token of the same acquire, not a shared one; compare and delete or renew in one step',
   sees: [
     'acquiring',
     'granted',

@@ -5,6 +5,8 @@ import type { AnyAlgorithm } from '#algorithms'
 import { checkers } from '#checkers'
 import type { Checker, GuaranteeName } from '#checkers'
 import * as campaigns from './campaign/fuzz-campaign.ts'
+import { withAnswer } from './answer/run-answer.ts'
+import type { RunToAnswer } from './answer/run-answer.ts'
 import type { FuzzRequest, FuzzResult } from './campaign/fuzz-request.ts'
 import * as checks from './check/check-folder.ts'
 import type { CheckRequest, CheckResult } from './check/check-folder.ts'
@@ -239,7 +241,9 @@ export const runCampaign: RunCampaign = (
 
 /** The value that `run --json` prints for a run. `asked` is the guarantee that the user named, if any. */
 export const runJson = (run: json.RunJsonInput, asked?: string): json.RunJson =>
-  withOldFields(json.runJson(run, asked))
+  withOldFields(
+    json.runJson(withAnswer({ ...(run as typeof run & RunToAnswer), asked }, { effort: 'none' })),
+  )
 
 /** Names of types that have others now. */
 export type { GuaranteeName as PromiseName } from '#checkers'

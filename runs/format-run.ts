@@ -1,21 +1,18 @@
 /** A run as text, as the command line prints it: for programs that use locksim as a library. */
 
 import type { TraceEvent } from '#sim'
+import { withAnswer } from './answer/run-answer.ts'
+import { repeatPlan } from './load/defined-at.ts'
 import { InputError } from './plan/errors.ts'
-import { commandNameOf } from './load/defined-at.ts'
+import { INSTALLED_DOCS } from './report/text/answer-text.ts'
 import type { RunResult } from './run/run-plan.ts'
-import { commandLine } from './plan/repeat.ts'
 import { runBrief } from './report/text/run-brief.ts'
 import { runReport } from './report/text/run-report.ts'
 import { runTimeline } from './report/text/timeline.ts'
 import { sequenceText } from './scenarios/published/index.ts'
 import { asciiGlyphs, plainPaint, unicodeGlyphs } from './report/text/style.ts'
-import { sparsePlan } from './plan/sparse.ts'
 import { runForEvents } from './story/rerun.ts'
 import { storyOf } from './story/story.ts'
-
-/** Where the documentation is in the project of a user. */
-export const INSTALLED_DOCS = 'node_modules/locksim/docs/'
 
 /** How to print a run. */
 export interface FormatOptions {
@@ -29,15 +26,6 @@ export interface FormatOptions {
   readonly timeline?: boolean
   /** Whether to use only ASCII characters. */
   readonly ascii?: boolean
-}
-
-/** How to repeat this plan: a command, or a line of code for a lock that no command can load. */
-export const repeatPlan = ({ plan, algorithm }: Pick<RunResult<string>, 'plan' | 'algorithm'>) => {
-  const written = JSON.stringify(sparsePlan(plan))
-  const name = commandNameOf(algorithm)
-  return name === undefined
-    ? `run(parsePlan(${written}), { algorithm })`
-    : commandLine(['run', name, '--plan', written])
 }
 
 export const withEvents = (result: RunResult<string>, events = runForEvents(result)) => {
@@ -60,8 +48,7 @@ export const formatRun = (
 ): string => {
   const run = withEvents(result, events)
   const input = {
-    ...result,
-    events: run.events,
+    ...withAnswer(run),
     story: storyOf(run),
     repeat: repeatPlan(result),
     sequence: sequenceText(result.plan),

@@ -2,11 +2,14 @@
 
 import { join } from 'node:path'
 import type { TraceEvent } from '#sim'
+import { withAnswer } from './answer/run-answer.ts'
+import type { AnswerOptions } from './answer/run-answer.ts'
 import { closestRunOf } from './explore/closest-run.ts'
 import { runPageOf } from './explore/run-page.ts'
 import type { RunPage } from './explore/run-page.ts'
 import { writeWhole } from './files/text-file.ts'
-import { repeatPlan, withEvents } from './format-run.ts'
+import { withEvents } from './format-run.ts'
+import { repeatPlan } from './load/defined-at.ts'
 import { pageText } from './report/html/page-text.ts'
 import type { RunResult } from './run/run-plan.ts'
 import { withLines } from './story/rerun.ts'
@@ -23,12 +26,13 @@ export interface HtmlReportOptions {
   readonly repeat?: string
 }
 
-/** The data of the page of a run. */
+/** The data of the page of a run. `known` is the finding of a campaign that it shows. */
 export const pageDataOf = (
   result: RunResult<string>,
   { events, guarantee: explained, compare = false, repeat = repeatPlan(result) }: HtmlReportOptions,
+  known?: AnswerOptions['known'],
 ): RunPage => {
-  const input = { ...withLines(withEvents(result, events)), explained }
+  const input = withAnswer({ ...withLines(withEvents(result, events)), explained }, { known })
   const closest = compare ? closestRunOf(input, result.algorithm) : undefined
   return runPageOf(input, { repeat, closest })
 }
@@ -50,10 +54,9 @@ export const htmlReport = (result: RunResult<string>, options: HtmlReportOptions
 export const writeHtmlReport = (
   folder: string,
   name: string,
-  result: RunResult<string>,
-  options: HtmlReportOptions,
+  ...run: Parameters<typeof pageDataOf>
 ): string => {
   const path = join(folder, `${name}.html`)
-  writeWhole(path, htmlReport(result, options))
+  writeWhole(path, pageText(pageDataOf(...run)))
   return path
 }

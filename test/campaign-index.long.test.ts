@@ -8,12 +8,12 @@ import type { BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { openIndex } from '../bin/campaign-index.ts'
 import { withPages } from '../bin/counterexample-pages.ts'
+import { prepareReport } from '../bin/fuzz-input.ts'
 import type { Io } from '../bin/io.ts'
 import { fuzzHere } from '../runs/campaign/fuzz-campaign.ts'
+import { answered } from '../runs/campaign/fuzz-outcome.ts'
 import type { FuzzResult } from '../runs/campaign/fuzz-request.ts'
-import { parsePlan } from '../runs/plan/plan.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
-import { runForStory } from '../runs/story/rerun.ts'
 import { locksim } from './helpers/on-a-page.ts'
 import { barriersIn, chartTexts, collisionsIn } from './helpers/page-checks.ts'
 import { describePages } from './helpers/pages.ts'
@@ -83,17 +83,7 @@ describePages('the index of a campaign', (pages) => {
 
   /** Writes the index of a result that was changed by hand. */
   const write = async (folder: string, result: FuzzResult): Promise<void> => {
-    const { algorithm } = result
-    const input = {
-      result,
-      reference: algorithm.name,
-      options: [],
-      storyOf: ({ counterexample }: FuzzResult['found'][number]) =>
-        runForStory(parsePlan(counterexample.plan), algorithm),
-      docs: 'docs/',
-      failedPlan: undefined,
-      stuckPlan: undefined,
-    }
+    const input = prepareReport(answered(result), { seed: result.seed, runs: result.runs })
     const campaigns = [{ input, picture: withPages(join(root, folder), result).picture }]
     const index = await openIndex(join(root, folder))
     index.write({ campaigns, unreached: [], skipped: [], everyLock: false, again: undefined })

@@ -6,12 +6,12 @@ import { describe, expect, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import type { FactEvent } from '#sim'
 import { diagnose } from '../runs/answer/diagnose.ts'
+import { answerRun } from '../runs/answer/run-answer.ts'
 import { readPlan } from '../runs/files/plan-file.ts'
 import type { Plan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
 import { loadAlgorithms } from '../runs/load/load-locks.ts'
 import { planScenario, scenarioNamed } from '../runs/scenarios/index.ts'
-import { triedAdvice } from '../runs/story/advice.ts'
 import { findings, holdersIn } from './real/findings.ts'
 import type { Outcome } from './real/findings.ts'
 import { postgresFindings } from './real/postgres-findings.ts'
@@ -64,6 +64,6 @@ it.each([
 ])('the advice on %s names its cause', async (name, words) => {
   const plan = readPlan(join(ROOT, 'test/packages/plans', `${name}.json`))
   await loadAlgorithms([plan.algorithm])
-  const advice = triedAdvice('deadlock-freedom', { ...run(plan), violated: ['deadlock-freedom'] })
+  const advice = answerRun({ ...run(plan), asked: 'deadlock-freedom' }).findings[0]?.repair
   expect(advice?.text).toContain(words)
 })

@@ -49,6 +49,15 @@ const LAYERS = [
   'bin',
 ] as const
 
+/** What only prints an answer. */
+const REPORTS = [
+  'runs/report/',
+  'runs/story/picture/',
+  'runs/view/report.tsx',
+  'runs/view/campaign/',
+  'runs/vitest/failure-texts.ts',
+]
+
 /** Further forbidden imports. */
 const FORBIDDEN: readonly (readonly [from: string, to: string, why: string])[] = [
   ['checkers', 'algorithms', 'a checker that knows the lock would forgive it'],
@@ -114,16 +123,20 @@ describe('the layers', () => {
     expect(found.map(described)).toEqual([])
   })
 
-  it('keep reports from running simulations and drawing plans', () => {
-    const values = imports.filter(({ isType }) => !isType)
-    const engines = ['runs/run/run-plan.ts', 'runs/draw/draw.ts']
-    const users = values.filter(({ target }) => engines.includes(target)).map(({ file }) => file)
-    const running = new Set([...engines, ...users])
-    const found = values.filter(
-      ({ file, target }) => file.startsWith('runs/report/') && running.has(target),
-    )
-    expect(running.size).toBeGreaterThan(10)
-    expect(found.map(described)).toEqual([])
+  it('keep reports from running simulations and drawing plans, through any chain of imports', () => {
+    /** Each file that can reach an engine, with the way there. */
+    const ways = new Map(['runs/run/run-plan.ts', 'runs/draw/draw.ts'].map((one) => [one, one]))
+    for (const [reached, way] of ways) {
+      for (const { file, target, isType } of imports) {
+        if (target === reached && !isType && !ways.has(file)) ways.set(file, `${file} → ${way}`)
+      }
+    }
+    expect(ways.has('bin/main.ts')).toBe(true)
+    for (const report of REPORTS) {
+      const own = files.filter((file) => file.startsWith(report))
+      expect(own).not.toEqual([])
+      expect(own.flatMap((file) => ways.get(file) ?? [])).toEqual([])
+    }
   })
 
   it('let checkers import only types from the simulator', () => {

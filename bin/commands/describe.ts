@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os'
 import { runMatrix } from '../../runs/campaign/matrix-campaigns.ts'
-import { usualClassesOf } from '../../runs/draw/classes/index.ts'
+import { usualClassesOf } from '../../runs/draw/kinds.ts'
 import type { MatrixRow } from '../../runs/explore/cells.ts'
 import { describeLock } from '../../runs/explore/description.ts'
 import { recordedRow } from '../../runs/files/recorded-table.ts'

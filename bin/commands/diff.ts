@@ -2,6 +2,7 @@
 
 import { availableParallelism } from 'node:os'
 import { countOf } from '#checkers'
+import { withRemedy } from '../../runs/answer/answer.ts'
 import { campaignWords } from '../../runs/campaign/campaign-options.ts'
 import { diff } from '../../runs/diff/diff-versions.ts'
 import type { DiffRequest, DiffResult } from '../../runs/diff/diff-versions.ts'
@@ -90,19 +91,21 @@ const withoutLoading = (request: DiffRequest, beganMs: number): DiffRequest =>
     : { ...request, timeMs: Math.max(1, request.timeMs - (performance.now() - beganMs)) }
 
 /** The parts of the reports that depend on the result. */
-const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => ({
-  result: {
-    ...result,
-    ...withNames({ sums: result.sums, found: result.found, changes: result.changes }, opened),
-  },
-  names,
+const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => {
+  const { sums, found, changes, versions } = result
+  const named = withNames({ sums, found: found.map(withRemedy), changes }, opened)
+  const stories = new Map(
+    [...named.found, ...named.changes].map((one) => [
+      one,
+      runForStory(parsePlan(one.counterexample.plan), versions[one.failing]),
+    ]),
+  )
   // An old version from Git has another path here.
-  references: Object.fromEntries(
+  const references = Object.fromEntries(
     SIDES.flatMap((side) => (opened.isTemporary(side) ? [] : [[side, names[side]]])),
-  ),
-  storyOf: ({ failing, counterexample }: FoundDifference) =>
-    runForStory(parsePlan(counterexample.plan), result.versions[failing]),
-})
+  )
+  return { result: { ...result, ...named }, names, references, stories }
+}
 
 /** Writes the reports that the options ask for. */
 const print = async (input: DiffReportInput, options: DiffOptions, io: Io): Promise<void> => {

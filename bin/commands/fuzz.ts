@@ -1,28 +1,19 @@
 /** `fuzz`: runs a lock with many random plans, and shows its defects and the limits of its kind, each with a repair. */
 
-import { fuzzExitCode, hasOwnTrouble } from '../../runs/campaign/fuzz-outcome.ts'
-import type {
-  FuzzRequest,
-  FuzzResult,
-  ViolatedGuarantee,
-} from '../../runs/campaign/fuzz-request.ts'
+import { answered } from '../../runs/campaign/fuzz-outcome.ts'
+import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
-import { sourceOf } from '../../runs/campaign/campaign-options.ts'
-import { planOfRun } from '../../runs/explore/campaign.ts'
 import { isTrusted, referenceOf } from '../../runs/plan/loaded.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
 import { commandLine } from '../../runs/plan/repeat.ts'
 import { fuzzJson } from '../../runs/report/json/fuzz-json.ts'
 import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
 import { fuzzFound, fuzzLine, fuzzReport, indexLines } from '../../runs/report/text/fuzz-text.ts'
-import type { FuzzReportInput } from '../../runs/report/text/fuzz-text.ts'
 import { EXIT, worstOf } from '../../runs/run/outcome.ts'
 import { printable } from '../../runs/plan/printable.ts'
-import { runForStory } from '../../runs/story/rerun.ts'
-import type { Story } from '../../runs/story/story.ts'
 import { askFuzz, fuzzOptions } from '../ask-fuzz.ts'
 import type { FuzzOptions } from '../ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
+import { prepareReport } from '../fuzz-input.ts'
 import { writeJson } from '../io.ts'
 import { fuzzActivity } from '../fuzz-activity.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../fuzz-budget.ts'
@@ -31,31 +22,9 @@ import { DUE_FLAG, FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
 import { duration, wholeNumber } from '../option-values.ts'
 import { SERVICE } from '../service-flag.ts'
 import { TRUST } from '../trust.ts'
-import { DOCS } from '../docs.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign, startProgress } from '../progress.ts'
 import { skippedText, withTokens } from '../with-tokens.ts'
-
-/** The input for the report: the result, the stories of its counterexamples, and the plans of failed runs. */
-const pageOf = (result: FuzzResult, request: FuzzRequest): FuzzReportInput => {
-  const { algorithm, mishaps, neverReleased } = result
-  const stories = new Map<ViolatedGuarantee, Story>()
-  const planOf = (failed: { readonly run: number } | undefined) =>
-    failed === undefined ? undefined : planOfRun(algorithm, sourceOf(request), failed.run - 1)
-  return {
-    result,
-    reference: referenceOf(algorithm),
-    options: fuzzOptions(request),
-    storyOf(one) {
-      const story = stories.get(one) ?? runForStory(parsePlan(one.counterexample.plan), algorithm)
-      stories.set(one, story)
-      return story
-    },
-    docs: DOCS,
-    failedPlan: planOf(mishaps[0]),
-    stuckPlan: planOf(neverReleased.first),
-  }
-}
 
 export const command = defineCommand<FuzzOptions>({
   example:
@@ -119,19 +88,20 @@ export const command = defineCommand<FuzzOptions>({
     const index =
       html === undefined ? undefined : await (await import('../campaign-index.ts')).openIndex(html)
     const finished = (result: FuzzResult): void => {
-      if (isTable) writePage(fuzzLine(result, style), io)
+      if (isTable) writePage(fuzzLine(answered(result), style), io)
     }
     if (request.until === 'found' && locks.length === 1 && locks.every(isTrusted)) delayOptimizer()
     const isBrief = [options.full, options.json, html, request.folder].every(
       (one) => one === undefined,
     )
-    let results = await fuzzEach(locks, request, {
+    const ended = await fuzzEach(locks, request, {
       isBrief,
       begun: (lock, status) => follow(() => fuzzActivity(lock, status(), request, isBrief)),
       finished,
       notice: (text) => io.err(`locksim: ${printable(text)}\n`),
     }).finally(clear)
     follow(() => ({ phase: 'writing the report' }))
+    let results = ended.map(answered)
     const words = ['--runs', String(request.runs), '--seed', String(request.seed)]
     // With a time limit, each lock has its own number of runs.
     const again =
@@ -141,9 +111,9 @@ export const command = defineCommand<FuzzOptions>({
     if (index !== undefined) {
       const { withPages } = await import('../counterexample-pages.ts')
       const written = results.map((result) => withPages(index.path, result))
-      results = written.map(({ result }) => result)
+      results = written.map(({ result }) => answered(result))
       const campaigns = written.map(({ result, picture }) => ({
-        input: pageOf(result, request),
+        input: prepareReport(answered(result), request),
         picture,
       }))
       const unreached = locks.filter((lock) => !results.some(({ algorithm }) => algorithm === lock))
@@ -151,7 +121,8 @@ export const command = defineCommand<FuzzOptions>({
     }
     // If every lock was run, those that are wrong on purpose do not count.
     const counted = results.filter(({ algorithm }) => !everyLock || algorithm.canary !== true)
-    const worst = results.length === 0 ? EXIT.inconclusive : worstOf(counted.map(fuzzExitCode))
+    const codes = counted.map(({ answer }) => answer.exitCode)
+    const worst = results.length === 0 ? EXIT.inconclusive : worstOf(codes)
     const note = skippedText(skipped, style)
     if (options.json === true) {
       io.err(note)
@@ -167,9 +138,9 @@ export const command = defineCommand<FuzzOptions>({
       if (results.length === 0 && index !== undefined)
         io.out(`${indexLines(index.path, style).join('')}\n`)
       for (const result of results) {
-        const input = { ...pageOf(result, request), index: index?.path }
+        const input = { ...prepareReport(result, request), index: index?.path }
         // Errors in the lock's own code need the full report.
-        const isFull = options.full === true || hasOwnTrouble(result)
+        const isFull = options.full === true || result.answer.hasOwnTrouble
         writePage((isFull ? fuzzReport : fuzzBrief)(input, style), io)
       }
     }

@@ -1,23 +1,16 @@
 /** `show`: shows a saved trace without running anything. */
 
 import { Option } from 'commander'
+import { withAnswer } from '../../runs/answer/run-answer.ts'
 import { oneOfWords } from '../../runs/draw/request.ts'
 import { judgeTrace } from '../../runs/files/judge-trace.ts'
 import { readFirstLine, readTrace } from '../../runs/files/trace-file.ts'
 import { commandLine } from '../../runs/plan/repeat.ts'
 import { runJson } from '../../runs/report/json/run-json.ts'
-import { eventList } from '../../runs/report/text/event-lines.ts'
-import { runBrief } from '../../runs/report/text/run-brief.ts'
-import { runReport } from '../../runs/report/text/run-report.ts'
-import { runTimeline } from '../../runs/report/text/timeline.ts'
 import { setupIn } from '../../runs/run/setup.ts'
 import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
-import { storyOf } from '../../runs/story/story.ts'
 import { defineCommand } from '../command.ts'
-import { writeJson } from '../io.ts'
-import { DOCS } from '../docs.ts'
-import { FORMATS, htmlWanted, sequenceTextOf } from '../show-run.ts'
-import { styleOf, writePage } from '../paint.ts'
+import { FORMATS, htmlWanted, writeRun } from '../show-run.ts'
 import { TRUST } from '../trust.ts'
 
 const SHOWN_FORMATS = [...FORMATS, 'json'] as const
@@ -48,29 +41,12 @@ export const command = defineCommand<{
     if (needsLock) await loadUntrusted([saved.algorithm], { trust })
     const trace = readTrace(path)
     const { plan, events, end, lock } = trace
-    const result = { ...end, ...judgeTrace(trace), plan, setup: setupIn(trace) }
+    const result = withAnswer({ ...end, ...judgeTrace(trace), plan, setup: setupIn(trace) })
     const repeat = commandLine(['replay', path])
     const html = await htmlWanted(page, lock.name)
-    const place =
-      html === undefined
-        ? undefined
-        : await (await import('../html.ts')).writeHtml({ ...result, events }, repeat, html)
-    switch (wanted) {
-      case 'events':
-        writePage(eventList(events, styleOf(io)), io)
-        break
-      case 'json':
-        writeJson({ ...runJson(result), trace: events }, io)
-        break
-      default: {
-        const story = storyOf({ ...result, events })
-        const sequence = await sequenceTextOf(plan)
-        const input = { ...result, events, story, repeat, sequence, docs: DOCS }
-        const show = wanted === 'timeline' ? runTimeline : full === true ? runReport : runBrief
-        writePage(show(input, styleOf(io)), io)
-      }
-    }
-    if (place !== undefined) (wanted === 'json' ? io.err : io.out)(place)
+    const output = { json: wanted === 'json', format: wanted, full: full === true, repeat, html }
+    const value = () => ({ ...runJson(result), trace: events })
+    await writeRun({ ...result, events, isSaved: true }, value, output, io)
     return 0
   },
 })

@@ -1,29 +1,30 @@
 /** `shrink`: reduces a plan that fails to a smallest one that still fails. */
 
-import { LocksimBug } from '#sim'
+import { LocksimBug, SimulationError } from '#sim'
 import { guaranteeIn, writePlan } from '../../runs/files/plan-file.ts'
 import { planOf } from '../../runs/files/replay-file.ts'
+import { given } from '../../runs/plan/defaults.ts'
 import { InputError } from '../../runs/plan/errors.ts'
 import { commandLine } from '../../runs/plan/repeat.ts'
 import { sparsePlan } from '../../runs/plan/sparse.ts'
 import { errorJson } from '../../runs/report/json/error-json.ts'
+import { runJson } from '../../runs/report/json/run-json.ts'
 import { shrinkJson, shrinkReport } from '../../runs/report/text/shrink-report.ts'
 import type { ShrinkReportInput } from '../../runs/report/text/shrink-report.ts'
 import { printable } from '../../runs/report/text/style.ts'
-import { EXIT, outcomeOf } from '../../runs/run/outcome.ts'
+import { EXIT } from '../../runs/run/outcome.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { loadPredicate, guaranteeOf } from '../../runs/load/question.ts'
 import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { causeOf } from '../../runs/shrink/cause.ts'
 import { necessaryFaults } from '../../runs/shrink/necessary.ts'
-import { breaks, failsWhere, shrink } from '../../runs/shrink/shrink-plan.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { withPlan } from '../failure.ts'
 import { wholeNumber } from '../option-values.ts'
+import { answerSafely, searchSimilar } from '../search-similar.ts'
 import { dryRunIfUntrusted, report, runAndRecord } from '../show-run.ts'
 import { styleOf, writePage } from '../paint.ts'
-import { shrinkInThread, withDefects } from '../similar-in-thread.ts'
 import { TRUST, trustWords } from '../trust.ts'
 
 interface ShrinkOptions {
@@ -83,18 +84,13 @@ export const command = defineCommand<ShrinkOptions>({
       return EXIT.inconclusive
     }
 
-    const fails =
-      predicate === undefined
-        ? breaks(algorithm, guarantee ?? '')
-        : failsWhere(algorithm, predicate)
-    const limits = tries === undefined ? {} : { triesMax: tries }
-    const shrunk =
-      (await shrinkInThread(
-        algorithm,
-        plan,
-        module === undefined ? { guarantee: guarantee ?? '' } : { predicate: module },
-        limits,
-      )) ?? shrink(algorithm, plan, fails, limits)
+    const goal = module === undefined ? { guarantee: guarantee ?? '' } : { predicate: module }
+    const ended = await searchSimilar(algorithm, 'smallest', plan, goal, given({ triesMax: tries }))
+    if ('lockError' in ended) {
+      const why = ended.lockError.message
+      throw new SimulationError(`${plan.algorithm}: under a smaller plan, its code ${why}`)
+    }
+    const shrunk = ended.answer
     const smallest = shrunk.plan
     if (save !== undefined) writePlan(save, sparsePlan(smallest))
     const { result: after, events } = await runAndRecord(smallest, undefined, json !== true)
@@ -108,9 +104,9 @@ export const command = defineCommand<ShrinkOptions>({
       cause: guarantee === undefined ? undefined : causeOf(algorithm, smallest, guarantee),
     }
     if (json === true) {
-      const judged = await withDefects(after, asked)
-      writeJson(shrinkJson({ ...input, after: judged }), io)
-      return outcomeOf(algorithm, judged, asked).exitCode
+      const judged = await answerSafely({ ...after, asked }, 'defects')
+      writeJson(shrinkJson(input, runJson(judged)), io)
+      return judged.answer.exitCode
     }
     writePage(`${shrinkReport(input, styleOf(io))}\n`, io)
     const options = asked === undefined ? [] : ['--guarantee', asked]

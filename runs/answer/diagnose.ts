@@ -147,13 +147,6 @@ const confirmed = (
   return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
 }
 
-const HOLDS_MAX = 100
-const FAULTS_MAX = 8
-
-/** Whether a plan is so small that the report of a single run may repeat it to find out how its hold ended. */
-export const isQuickToDiagnose = ({ clients, rounds, faults }: Plan): boolean =>
-  clients * rounds <= HOLDS_MAX && faults.length <= FAULTS_MAX
-
 /** Names the violation of a plan; undefined if there is none, or if it is not about a hold. It takes a few runs per fault. */
 export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
   const { ending, landed } = observe(target, plan)

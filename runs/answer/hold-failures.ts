@@ -77,14 +77,6 @@ export const confirmFailure = <One extends HoldFailure>(
     : { ...failure, ending }
 }
 
-/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless does not count. */
-export const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly GuaranteeName[] =>
-  runForFailures(algorithm, plan)
-    .failures.filter(
-      (one) => one.isDefectOnly !== true && isDefect(confirmFailure(algorithm, one)?.ending),
-    )
-    .map(({ guarantee }) => guarantee)
-
 /** Failures that look like the same defect and are examined. Most of those that need a limit as well are like their neighbours. */
 export const EXAMINED_MAX = 6
 

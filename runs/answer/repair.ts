@@ -259,21 +259,8 @@ const isNoRepair = (failed: FailingPlan, candidate: Candidate): boolean =>
   (workloadOf(failed.lock, failed.plan.workload).needsDefaultToo === true &&
     leavesDefect({ ...failed, plan: withoutSettings(failed.plan) }, candidate))
 
-/** The repair for a defect that needs jobs which share a process; undefined for any other ending. */
-export const sharingRepairOf = (
-  target: CheckTarget,
-  plan: Plan,
-  ending: Ending,
-): Repair | undefined =>
-  findSharingRepair(target, plan, ending, () => failingLike(target, plan, SIMILAR))
-
 /** The same repair in the terms of the lock's backend, if that has its own. */
-export const fitRepair = (
-  target: CheckTarget,
-  plan: Plan,
-  { way }: Ending,
-  repair: Repair,
-): Repair => {
+const fitRepair = (target: CheckTarget, plan: Plan, { way }: Ending, repair: Repair): Repair => {
   const { realCode } = target.algorithm
   const isOfConnection = measureNature(target.algorithm, plan.parameters).carrier === 'connection'
   const isStillRefused = (): boolean =>
@@ -304,7 +291,9 @@ export const findRepair = (
 ): Repair => {
   const { algorithm: lock } = target
   if (!isLock(lock)) return namedRepair(ending)
-  const ofSharing = sharingRepairOf(target, plan, ending)
+  const ofSharing = findSharingRepair(target, plan, ending, () =>
+    failingLike(target, plan, SIMILAR),
+  )
   if (ofSharing !== undefined) return ofSharing
   const failed = { lock, plan, ending, guarantee: target.guarantee }
   const similar = isQuick ? FEW_SIMILAR : SIMILAR

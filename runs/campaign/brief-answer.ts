@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { HARMFUL } from '../endings/hold-readers.ts'
 import type { Violation } from '../explore/smallest.ts'
 import { decides } from '../run/outcome.ts'
-import { hasOwnTrouble } from './fuzz-outcome.ts'
+import { campaignAnswer } from './fuzz-outcome.ts'
 import type { FuzzResult } from './fuzz-request.ts'
 import type { FuzzState, ShrunkViolation } from './fuzz-state.ts'
 
@@ -19,7 +19,7 @@ const isAside = (algorithm: AnyAlgorithm, { ending, guarantee, asked }: Violatio
 const isEnough = (result: FuzzResult): boolean => {
   const [top] = result.found
   // Without a defect or a limit at the top, and after errors of the lock, a report may show them all.
-  if (top?.repair === undefined || hasOwnTrouble(result)) return false
+  if (top?.repair === undefined || campaignAnswer(result).hasOwnTrouble) return false
   // The table of several locks shows the first one that decides.
   return top.isRough !== true && result.found.find((one) => one.decides)?.isRough !== true
 }

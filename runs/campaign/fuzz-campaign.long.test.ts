@@ -8,7 +8,7 @@ import { parsePlan } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
-import { causeNameOf, fuzzExitCode, untestedIn } from './fuzz-outcome.ts'
+import { campaignAnswer, causeNameOf } from './fuzz-outcome.ts'
 import { toHold } from '../vitest/to-hold.ts'
 import type { FuzzRequest } from './fuzz-request.ts'
 import { PART_RUNS, RUNS_MIN } from '../explore/campaign.ts'
@@ -135,7 +135,7 @@ describe('a campaign of a lock that keeps state between runs', () => {
           /^forgetful, seed \d+: violated exclusion\/belief in run \d+, but not every time .*\nlikely cause: the module keeps/,
         ),
       ])
-      expect(fuzzExitCode(result)).toBe(2)
+      expect(campaignAnswer(result).exitCode).toBe(2)
     }
   })
 
@@ -148,13 +148,13 @@ describe('a campaign of a lock that keeps state between runs', () => {
 
 describe('the outcome of a campaign', () => {
   it('is 1 where a guarantee that decides was violated, and 4 where none was tested', () => {
-    expect(fuzzExitCode(result)).toBe(1)
+    expect(campaignAnswer(result).exitCode).toBe(1)
     const calm = fuzzHere(algorithmNamed('zk-sequential'), { runs: 60, seed: 1, faults: [] })
     expect(calm.found).toEqual([])
-    expect(fuzzExitCode(calm)).toBe(0)
-    expect(untestedIn(calm)).not.toContain('exclusion/effect')
-    expect(fuzzExitCode({ ...calm, runs: 0 })).toBe(4)
-    expect(fuzzExitCode({ ...calm, mishapCount: 1 })).toBe(2)
+    expect(campaignAnswer(calm).exitCode).toBe(0)
+    expect(campaignAnswer(calm).untested).not.toContain('exclusion/effect')
+    expect(campaignAnswer({ ...calm, runs: 0 }).exitCode).toBe(4)
+    expect(campaignAnswer({ ...calm, mishapCount: 1 }).exitCode).toBe(2)
   })
 
   it('begins with the paused client, names the other limits, and ends with the other guarantees', () => {

@@ -9,7 +9,7 @@ import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { COUNTEREXAMPLE_FORMAT } from '../shrink/counterexample.ts'
-import { byReportOrder, causeNameOf, fuzzExitCode, untestedIn } from './fuzz-outcome.ts'
+import { byReportOrder, campaignAnswer, causeNameOf } from './fuzz-outcome.ts'
 import type { Coverage, FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
 
 const algorithm = algorithmNamed('redlock')
@@ -49,39 +49,39 @@ describe('the exit code of a campaign', () => {
   const violated = { 'exclusion/effect': { held: 4, violated: 1 } }
 
   it('is 0 if all held, 1 for a violation, 4 if what decides was never tested or nothing was run', () => {
-    expect(fuzzExitCode(campaign({}))).toBe(0)
-    expect(fuzzExitCode(campaign(violated))).toBe(1)
-    expect(fuzzExitCode(campaign({ 'exclusion/effect': { untested: 5 } }))).toBe(4)
-    expect(fuzzExitCode(campaign({}, { runs: 0 }))).toBe(4)
+    expect(campaignAnswer(campaign({})).exitCode).toBe(0)
+    expect(campaignAnswer(campaign(violated)).exitCode).toBe(1)
+    expect(campaignAnswer(campaign({ 'exclusion/effect': { untested: 5 } })).exitCode).toBe(4)
+    expect(campaignAnswer(campaign({}, { runs: 0 })).exitCode).toBe(4)
   })
 
   it('is 2 if the code of the lock failed, or the same plan was not the same run, whatever was found', () => {
-    expect(fuzzExitCode(campaign({}, { mishapCount: 1 }))).toBe(2)
+    expect(campaignAnswer(campaign({}, { mishapCount: 1 })).exitCode).toBe(2)
     const nondeterminism = ['redlock, seed 7: another run']
-    expect(fuzzExitCode(campaign({}, { nondeterminism }))).toBe(2)
-    expect(fuzzExitCode(campaign(violated, { nondeterminism }))).toBe(2)
+    expect(campaignAnswer(campaign({}, { nondeterminism })).exitCode).toBe(2)
+    expect(campaignAnswer(campaign(violated, { nondeterminism })).exitCode).toBe(2)
   })
 
   it('is 4 if no time was left for the probes, unless something was found', () => {
     const unfinished = ['late'] as const
-    expect(fuzzExitCode(campaign({}, { unfinished }))).toBe(4)
-    expect(fuzzExitCode(campaign(violated, { unfinished }))).toBe(1)
+    expect(campaignAnswer(campaign({}, { unfinished })).exitCode).toBe(4)
+    expect(campaignAnswer(campaign(violated, { unfinished })).exitCode).toBe(1)
   })
 
   it('is 1 if only a probe violated a guarantee', () => {
-    expect(fuzzExitCode(campaign({}, { found: [found({}, { runs: 0 })] }))).toBe(1)
+    expect(campaignAnswer(campaign({}, { found: [found({}, { runs: 0 })] })).exitCode).toBe(1)
   })
 
   it('follows the guarantee that was asked for', () => {
     const fairness = { fairness: { violated: 1 } }
-    expect(fuzzExitCode(campaign(fairness))).toBe(0)
-    expect(fuzzExitCode(campaign(fairness, { guarantee: 'fairness' }))).toBe(1)
+    expect(campaignAnswer(campaign(fairness)).exitCode).toBe(0)
+    expect(campaignAnswer(campaign(fairness, { guarantee: 'fairness' })).exitCode).toBe(1)
   })
 })
 
 describe('the guarantees that a campaign never tested', () => {
   const isUntested = (counts: Coverage['verdicts'][GuaranteeName]): boolean =>
-    untestedIn(campaign({ fairness: counts ?? {} })).includes('fairness')
+    campaignAnswer(campaign({ fairness: counts ?? {} })).untested.includes('fairness')
 
   it('are those that the lock offers and of which no run said anything', () => {
     expect(isUntested({ untested: 5 })).toBe(true)

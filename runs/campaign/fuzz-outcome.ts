@@ -1,34 +1,27 @@
-/** The outcome of a campaign: its exit code, and the guarantees that it did not test. */
+/** The answer of a campaign: its findings in order, what it did not test, and its exit code. */
 
 import type { GuaranteeName } from '#checkers'
+import { withRemedy } from '../answer/answer.ts'
+import type { Answer } from '../answer/answer.ts'
 import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
 import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import { campaignOutcome } from '../explore/campaign-outcome.ts'
 import type { CampaignOutcome } from '../explore/campaign-outcome.ts'
 import { EXIT } from '../run/outcome.ts'
-import type { ExitCode } from '../run/outcome.ts'
-import { workWarnings } from '../run/unjudged-work.ts'
 import { parsePlan } from '../plan/plan.ts'
+import { warningsOn } from '../run/unjudged-work.ts'
 import { signatureOf } from '../shrink/signature.ts'
 import type { FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
 
-/** Guarantees that no run tested, although the lock offers them. */
-export const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
+const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
   (Object.keys(coverage.verdicts) as GuaranteeName[]).filter((guarantee) => {
     const counts = coverage.verdicts[guarantee] ?? {}
     const isOffered = (counts.untested ?? 0) + (counts.inconclusive ?? 0) > 0
     return isOffered && (counts.held ?? 0) + (counts.violated ?? 0) === 0
   })
 
-/** What the verdicts of the campaign do not cover, a sentence each. */
-export const warningsIn = (result: FuzzResult): readonly string[] => {
-  const guarantee = 'exclusion/effect'
-  if (result.coverage.verdicts[guarantee] === undefined) return []
-  return workWarnings(result.algorithm, untestedIn(result).includes(guarantee))
-}
-
-/** The outcome of the runs. */
-export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
+/** Exit code 1 for a defect or if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
+const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const {
     algorithm,
     coverage,
@@ -65,31 +58,50 @@ export const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   }
 }
 
-/** 1 for a defect or if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
-export const fuzzExitCode = (result: FuzzResult): ExitCode => fuzzOutcome(result).exitCode
-
-/** Whether errors in the lock's own code come before the answer. Any client without a timeout hangs at a server that is down for good, so that must not hide the answer. */
-export const hasOwnTrouble = ({
-  mishapCount,
-  nondeterminism,
-  neverReleased,
-  found,
-}: FuzzResult): boolean =>
-  mishapCount + nondeterminism.length > 0 || (neverReleased.runs > 0 && found.length === 0)
-
-/** Whether a campaign has run to its end, has tested the data in the store, and has found nothing that does harm. */
-export const hasProtectedData = (result: FuzzResult): boolean => {
-  const { found, coverage, stopped } = result
-  const isHarmless = ({ guarantee, repair }: ViolatedGuarantee): boolean =>
-    repair === undefined && !HARMFUL.includes(explainedBy(guarantee))
-  return (
-    (coverage.verdicts['exclusion/effect']?.held ?? 0) > 0 &&
-    (stopped === 'runs' || stopped === 'time') &&
-    fuzzExitCode(result) === EXIT.held &&
-    warningsIn(result).length === 0 &&
-    found.every(isHarmless)
-  )
+export interface CampaignAnswer extends Answer<ViolatedGuarantee> {
+  /** Guarantees that no run tested, although the lock offers them. */
+  readonly untested: readonly GuaranteeName[]
+  /** Whether errors in the lock's own code come before the findings. */
+  readonly hasOwnTrouble: boolean
+  /** Whether it has run to its end, has tested the data in the store, and has found nothing that does harm. */
+  readonly hasProtectedData: boolean
 }
+
+/** A campaign as reports take it: its answer, and the numbers of its runs. */
+export type AnsweredCampaign = Omit<FuzzResult, 'found' | 'service'> & {
+  readonly answer: CampaignAnswer
+}
+
+const isHarmless = ({ guarantee, repair }: ViolatedGuarantee): boolean =>
+  repair === undefined && !HARMFUL.includes(explainedBy(guarantee))
+
+export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
+  const { found, service, coverage, stopped, mishapCount, nondeterminism, neverReleased } = result
+  const outcome = fuzzOutcome(result)
+  const untested = untestedIn(result).filter((guarantee) => guarantee !== 'contention')
+  const effect = coverage.verdicts['exclusion/effect']
+  const warnings = warningsOn(result.algorithm, effect && untested.includes('exclusion/effect'))
+  const isWhole = (stopped === 'runs' || stopped === 'time') && warnings.length === 0
+  return {
+    ...outcome,
+    // The remedy of a checker may not fit the cause, so it is only the last resort.
+    findings: found.map((one, index) => (index === 0 ? withRemedy(one) : one)),
+    assumed: { service },
+    warnings,
+    untested,
+    // Any client without a timeout hangs at a server that is down for good, so that hides no finding.
+    hasOwnTrouble:
+      mishapCount + nondeterminism.length > 0 || (neverReleased.runs > 0 && found.length === 0),
+    hasProtectedData:
+      isWhole &&
+      (effect?.held ?? 0) > 0 &&
+      outcome.exitCode === EXIT.held &&
+      found.every(isHarmless),
+  }
+}
+
+/** The result with its answer. */
+export const answered = (result: FuzzResult) => ({ ...result, answer: campaignAnswer(result) })
 
 type Caused = Pick<ViolatedGuarantee, 'guarantee' | 'counterexample' | 'anyLease' | 'ending'>
 

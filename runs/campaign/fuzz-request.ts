@@ -2,7 +2,8 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import type { Ending, EndingName, Repair } from '../endings/endings.ts'
+import type { Finding } from '../answer/answer.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
@@ -47,7 +48,7 @@ export interface FuzzRequest extends CampaignOptions {
 }
 
 /** A violated guarantee, with a counterexample of one cause. */
-export interface ViolatedGuarantee {
+export interface ViolatedGuarantee extends Finding {
   readonly guarantee: GuaranteeName
   /** Whether it decides the exit code. */
   readonly decides: boolean
@@ -55,10 +56,6 @@ export interface ViolatedGuarantee {
   readonly firstAtRun: number
   /** Number of runs that violated it. */
   readonly runs: number
-  /** How the hold ended: the name of a defect of this lock, or of a limit of its kind. Left out if the violation is not about a hold. */
-  readonly ending?: Ending
-  /** What to change. Given for the one counterexample of each defect and limit. */
-  readonly repair?: Repair
   /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   readonly anyLease: boolean
   /** The smallest drawn plan with this cause, or the plan of a probe. */

@@ -12,6 +12,7 @@ import { inOrder } from '../campaign/schedule.ts'
 import { openWorkers } from '../campaign/workers.ts'
 import { checkJob, failedCheck } from './check-lock.ts'
 import type { LockCheck, LockTask } from './check-lock.ts'
+import { FRESH_RUNS } from './differences.ts'
 import type { Budget } from './differences.ts'
 import { loadLocks, readFolder } from './folder.ts'
 import type { RecordedLock } from './folder.ts'
@@ -51,9 +52,6 @@ export interface CheckResult {
   /** Whether the check was interrupted before all locks were checked. Then nothing was written. */
   readonly interrupted: boolean
 }
-
-/** Fresh runs for each lock without recorded results. For all built-in locks they take a few seconds. */
-export const FRESH_RUNS = 200
 
 /** The requested locks. */
 const chosen = (

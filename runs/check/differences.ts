@@ -19,6 +19,9 @@ export interface Budget {
   readonly service: StatedOptions
 }
 
+/** Fresh runs for each lock without recorded results. For all built-in locks they take a few seconds. */
+export const FRESH_RUNS = 200
+
 /** Kinds of differences. */
 export const DIFFERENCES = [
   /** A guarantee is violated that should hold. */

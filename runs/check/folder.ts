@@ -1,7 +1,8 @@
 /** Reads a folder of counterexamples and recorded verdicts completely, before any run. */
 
 import { readdirSync, statSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { join, relative } from 'node:path'
+import { slashed } from '../files/module-path.ts'
 import { InputError } from '../plan/errors.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { fileError } from '../files/text-file.ts'
@@ -32,9 +33,6 @@ export interface RecordedLock {
 }
 
 const MISTAKES_SHOWN = 10
-
-/** A path with forward slashes, for reports. */
-export const slashed = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))
 
 /** Files that may be counterexamples, sorted by name. Hidden files are ignored. */
 const listed = (folder: string): readonly string[] => {

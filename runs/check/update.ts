@@ -4,6 +4,7 @@ import { existsSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { countOf } from '#checkers'
+import { slashed } from '../files/module-path.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import {
   fileNamesOf,
@@ -27,7 +28,7 @@ import { fileError } from '../files/text-file.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { withStatedText } from '../plan/service-options.ts'
 import type { LockCheck } from './check-lock.ts'
-import { readFolder, slashed } from './folder.ts'
+import { readFolder } from './folder.ts'
 
 /** One thing that was recorded, added, rewritten or removed. */
 export interface Change {

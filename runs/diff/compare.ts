@@ -1,6 +1,5 @@
 /** Runs two versions of a lock with the same plans, and collects those with which only one of them violates a guarantee. */
 
-import { givesOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { faults as faultKinds, seedOfRun, SimulationError } from '#sim'
@@ -20,12 +19,13 @@ import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { withoutSettings } from '../plan/workload-settings.ts'
 import { beginRun } from '../run/heartbeat.ts'
-import { decides, isClaimed } from '../run/outcome.ts'
+import { isClaimed } from '../run/outcome.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { signatureOf } from '../shrink/signature.ts'
 import { checkersOf, workloadOf } from '../workloads/index.ts'
+import { comparedGuarantees } from './diff-outcome.ts'
 import { planIndexOf } from './plan-order.ts'
 import { preparedPlans } from './prepared.ts'
 import { fencingFor } from './tokens.ts'
@@ -46,24 +46,6 @@ export interface Versions {
 export type Side = keyof Versions
 /** Both, the new one first, because its defects matter more. */
 export const SIDES = ['after', 'before'] as const
-
-/** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
-const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
-  algorithm.claims.length === 0 && givesOf(algorithm, parametersOf(algorithm, {})).token
-
-const isCompared = (algorithm: AnyAlgorithm, guarantee: GuaranteeName): boolean =>
-  decides(algorithm, guarantee) || (guarantee === 'fencing' && hasOwnTokens(algorithm))
-
-/** The guarantees to compare: those that decide for one of the versions, and fencing if it gives tokens. */
-export const comparedGuarantees = (
-  { before, after }: Versions,
-  asked?: GuaranteeName,
-): readonly GuaranteeName[] =>
-  asked === undefined
-    ? checkersOf(after)
-        .map(({ guarantee }) => guarantee)
-        .filter((guarantee) => isCompared(before, guarantee) || isCompared(after, guarantee))
-    : [asked]
 
 /**
  * Those of them for which any violation by only one version counts. The others are compared by the names of defects and limits: a lock that

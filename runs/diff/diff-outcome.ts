@@ -1,14 +1,35 @@
 /** The outcome of a comparison: whether the new version is worse, and whether the runs say enough. */
 
+import { givesOf } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { isRegression } from '../endings/endings.ts'
-import { comparedGuarantees } from './compare.ts'
-import type { Side } from './compare.ts'
+import { parametersOf } from '../plan/resolve.ts'
+import { checkersOf } from '../workloads/index.ts'
+import type { Side, Versions } from './compare.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
-import { EXIT, isDoubtful } from '../run/outcome.ts'
+import { decides, EXIT, isDoubtful } from '../run/outcome.ts'
 import type { ExitCode } from '../run/outcome.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import type { DiffResult } from './diff-versions.ts'
+
+/** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
+const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
+  algorithm.claims.length === 0 && givesOf(algorithm, parametersOf(algorithm, {})).token
+
+const isCompared = (algorithm: AnyAlgorithm, guarantee: GuaranteeName): boolean =>
+  decides(algorithm, guarantee) || (guarantee === 'fencing' && hasOwnTokens(algorithm))
+
+/** The guarantees to compare: those that decide for one of the versions, and fencing if it gives tokens. */
+export const comparedGuarantees = (
+  { before, after }: Versions,
+  asked?: GuaranteeName,
+): readonly GuaranteeName[] =>
+  asked === undefined
+    ? checkersOf(after)
+        .map(({ guarantee }) => guarantee)
+        .filter((guarantee) => isCompared(before, guarantee) || isCompared(after, guarantee))
+    : [asked]
 
 /** The differences in which this version is the one that fails. */
 export const failuresOf = ({ found }: DiffResult, side: Side): readonly FoundDifference[] =>

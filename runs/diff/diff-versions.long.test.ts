@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import { repaired, original, throwing } from '../../test/helpers/edited-locks.ts'
-import { comparedGuarantees } from './compare.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
-import { diffOutcome, sortedDifferences } from './diff-outcome.ts'
+import { comparedGuarantees, diffOutcome, sortedDifferences } from './diff-outcome.ts'
 import { diff } from './diff-versions.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 

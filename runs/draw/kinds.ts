@@ -5,6 +5,8 @@ import { faults } from '#sim'
 import type { AnyFaultPlan, FaultPlan } from '#sim'
 import { entryNamed } from '../plan/names.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
+import type { FaultClass } from './classes/fault-class.ts'
+import { allFaultClasses, faultClasses } from './classes/index.ts'
 
 export type FaultKindName = AnyFaultPlan['kind']
 
@@ -39,3 +41,11 @@ export const isForGood = (fault: AnyFaultPlan): boolean => {
 /** Whether this part of a plan may be wrong from the start, if only these kinds of faults may be drawn. */
 export const mayBeWrong = (part: 'clocks' | 'services', kinds: readonly FaultKindName[]): boolean =>
   kinds.some((kind) => faults[kind].alsoIn === part)
+
+/** The columns for these locks: those of the table, and the classes of faults that are usual for one of them. */
+export const usualClassesOf = (locks: readonly AnyAlgorithm[]): readonly FaultClass[] => {
+  const usual = locks.flatMap(usualKindsOf)
+  return allFaultClasses.filter(
+    (one) => faultClasses.includes(one) || one.kinds.some((kind) => usual.includes(kind)),
+  )
+}

@@ -406,3 +406,6 @@ export const namedRepair = ({ way }: Ending): Repair => {
   const { fix } = WAYS[way]
   return typeof fix === 'string' ? { text: fix, brief: fix } : fix
 }
+
+/** A repair as pages show it. */
+export type Advice = Omit<Repair, 'brief'>

@@ -14,6 +14,8 @@ export interface SignedText {
 export interface ListedViolation extends SignedText {
   /** What happened in the counterexample. */
   readonly cause: string
+  /** Whether it is a defect or a limit. Otherwise a headline on it states its cause. */
+  readonly hasEnding: boolean
   /** The guarantee of a defect or limit, or else how often the guarantee was violated. */
   readonly note: string
   readonly fix: string | undefined

@@ -1,12 +1,13 @@
 /** The closest run that did not fail, as it is shown below the run that did. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { withAnswer } from '../answer/run-answer.ts'
 import { closestHeld } from '../shrink/closest.ts'
 import type { Closest } from '../shrink/closest.ts'
 import { firstDifferenceMs } from '../story/first-difference.ts'
-import { pictureOf, violationIn } from '../story/picture/picture.ts'
 import type { PictureInput } from '../story/picture/picture.ts'
 import { recordRun } from '../story/rerun.ts'
+import { pictureOf } from './run-page.ts'
 import type { ClosestRun } from './run-page.ts'
 
 /** The closest run, once it is found. */
@@ -31,7 +32,7 @@ export const closestRunOf = (
   input: PictureInput,
   algorithm: AnyAlgorithm,
 ): ClosestRun | undefined => {
-  const violated = violationIn(input)
+  const [violated] = withAnswer(input, { effort: 'none' }).answer.findings
   if (violated === undefined) return undefined
   const closest = closestHeld(algorithm, input.plan, violated.guarantee)
   return closest && closestRunFrom(input, closest, algorithm)

@@ -2,9 +2,9 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { usualClassesOf } from '../draw/classes/index.ts'
 import type { FaultClass } from '../draw/classes/index.ts'
 import { drawPlan } from '../draw/draw.ts'
+import { usualClassesOf } from '../draw/kinds.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { commandLine } from '../plan/repeat.ts'

@@ -1,15 +1,18 @@
 /** Everything that the page of one run shows, as plain data: for reports on disk and for the playground. */
 
 import { algorithms } from '#algorithms'
+import { withAnswer } from '../answer/run-answer.ts'
+import type { WithAnswer } from '../answer/run-answer.ts'
 import { isPathReference } from '../plan/reference.ts'
 import { commandLine } from '../plan/repeat.ts'
 import { sparsePlan } from '../plan/sparse.ts'
 import { decides } from '../run/outcome.ts'
 import { mermaidOf } from '../story/mermaid.ts'
 import { printableJson } from '../plan/printable.ts'
-import { pictureOf, violationIn } from '../story/picture/picture.ts'
+import { drawPicture } from '../story/picture/picture.ts'
 import type { Picture, PictureInput } from '../story/picture/picture.ts'
 import { storyOf } from '../story/story.ts'
+import type { Story } from '../story/story.ts'
 import { testOf } from '../story/test-source.ts'
 
 /** A text that readers can copy. */
@@ -46,7 +49,7 @@ export interface RunPageOptions {
 }
 
 /** The guarantee for a test of this run: the violated one, or one that held. None for a lock that a test could not find. */
-const guaranteeFor = (input: PictureInput): string | undefined => {
+const guaranteeFor = (input: WithAnswer<PictureInput>): string | undefined => {
   const { plan, setup, verdicts, asked } = input
   const isKnown =
     isPathReference(plan.algorithm) || algorithms.some(({ name }) => name === plan.algorithm)
@@ -54,18 +57,20 @@ const guaranteeFor = (input: PictureInput): string | undefined => {
   const held = verdicts.find(
     ({ guarantee, verdict }) => verdict === 'held' && decides(setup.lock, guarantee, asked),
   )
-  return (violationIn(input) ?? held)?.guarantee
+  return (input.answer.findings[0] ?? held)?.guarantee
 }
 
+/** The picture of a run. With its lock, similar plans are run to find its cause and its repair. */
+export const pictureOf = (run: PictureInput, story?: Story): Picture =>
+  drawPicture(withAnswer(run), story)
+
 /** The page of a run. */
-export const runPageOf = (
-  input: PictureInput,
-  { repeat, closest }: RunPageOptions = {},
-): RunPage => {
+export const runPageOf = (run: PictureInput, { repeat, closest }: RunPageOptions = {}): RunPage => {
+  const input = withAnswer(run)
   const plan = sparsePlan(input.plan)
   const story = storyOf(input)
   const guarantee = guaranteeFor(input)
-  const picture = pictureOf(input, story)
+  const picture = drawPicture(input, story)
   const withPlan = commandLine(['run', plan.algorithm, '--plan', printableJson(plan)])
   const options = picture.advice?.options
   // Other commands, such as `replay`, do not take these options.
@@ -76,7 +81,7 @@ export const runPageOf = (
       { name: 'Command', text: repeat ?? withPlan },
       { name: 'Plan', text: `${printableJson(plan, 2)}\n` },
       ...(guarantee === undefined ? [] : [{ name: 'Test', text: testOf(input.plan, guarantee) }]),
-      { name: 'Mermaid diagram', text: mermaidOf(story, violationIn(input)?.guarantee) },
+      { name: 'Mermaid diagram', text: mermaidOf(story, input.answer.findings[0]?.guarantee) },
     ],
     ...(closest === undefined ? {} : { closest }),
     ...(options === undefined ? {} : { advised: `${changeable} ${options}` }),

@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
+import type { Finding } from '../answer/answer.ts'
 import { diagnose } from '../answer/diagnose.ts'
 import { isDefect, namedRepair } from '../endings/endings.ts'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
@@ -65,11 +66,8 @@ export interface Unrepeatable {
 }
 
 /** A counterexample, and how its hold ended if the violation is about a hold. */
-export interface Explained {
+export interface Explained extends Omit<Finding, 'guarantee'> {
   readonly counterexample: Counterexample
-  readonly ending?: Ending
-  /** Given only for counterexamples that are part of the answer. */
-  readonly repair?: Repair
   /** Set if its plan was shrunk only far enough to try the repair. */
   readonly isRough?: true
 }

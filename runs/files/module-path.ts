@@ -1,6 +1,6 @@
 /** Converts module paths between folders. */
 
-import { isAbsolute, relative, resolve } from 'node:path'
+import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { cwd } from 'node:process'
 import { isPathReference, splitReference } from '../plan/reference.ts'
 
@@ -54,3 +54,6 @@ export const asWrittenIn = <Document extends Naming>(folder: string, document: D
 /** Converts a document that was read from a file in this folder: module paths become relative to the current folder. */
 export const asReadFrom = <Document extends Naming>(folder: string, document: Document) =>
   rebased(document, resolve(folder), cwd())
+
+/** A path with forward slashes, for reports. */
+export const slashed = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))

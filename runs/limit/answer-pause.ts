@@ -6,7 +6,7 @@ import { fencingOf } from '../plan/fencing.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { ttlOf } from '../plan/ttl-parameter.ts'
-import { workWarnings } from '../run/unjudged-work.ts'
+import { warningsOn } from '../run/unjudged-work.ts'
 import { calculatedTtl } from './calculated-ttl.ts'
 import { neededTtl } from './needed-ttl.ts'
 import type { SearchWith } from './needed-ttl.ts'
@@ -77,6 +77,6 @@ export const answerPause = (algorithm: AnyAlgorithm, question: PauseQuestion): P
     finding,
     ttl,
     runs: runs.count + otherRuns,
-    warnings: [...workWarnings(lock, finding.untested !== undefined), ...carefulWarnings(setup)],
+    warnings: [...warningsOn(lock, finding.untested !== undefined), ...carefulWarnings(setup)],
   }
 }

@@ -21,6 +21,9 @@ import type {
 import { withClaimNames } from '../plan/old-names.ts'
 import type { OldClaim } from '../plan/old-names.ts'
 import { isLoaded, referenceOf } from '../plan/loaded.ts'
+import { commandLine } from '../plan/repeat.ts'
+import { sparsePlan } from '../plan/sparse.ts'
+import type { RunResult } from '../run/run-plan.ts'
 
 // Errors format their stack only when it is read.
 const places = new WeakMap<object, Error>()
@@ -85,4 +88,13 @@ export const commandNameOf = (algorithm: AnyAlgorithm): string | undefined => {
   if (file === undefined || TEST_FILE.test(file)) return undefined
   const path = relative(cwd(), file).replaceAll('\\', '/')
   return path.startsWith('../') ? path : `./${path}`
+}
+
+/** How to repeat this plan: a command, or a line of code for a lock that no command can load. */
+export const repeatPlan = ({ plan, algorithm }: Pick<RunResult<string>, 'plan' | 'algorithm'>) => {
+  const written = JSON.stringify(sparsePlan(plan))
+  const name = commandNameOf(algorithm)
+  return name === undefined
+    ? `run(parsePlan(${written}), { algorithm })`
+    : commandLine(['run', name, '--plan', written])
 }

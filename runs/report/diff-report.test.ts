@@ -76,8 +76,12 @@ const inputOf = (
     names: { before: 'main', after: './my-lock.ts' },
     references: { after: './my-lock.ts' },
     isUnchanged: false,
-    storyOf: ({ failing, counterexample }) =>
-      runForStory(parsePlan(counterexample.plan), versions[failing]),
+    stories: new Map(
+      result.found.map((one) => [
+        one,
+        runForStory(parsePlan(one.counterexample.plan), versions[one.failing]),
+      ]),
+    ),
     repeat: 'npx locksim diff main ./my-lock.ts',
     ...more,
   }

@@ -2,6 +2,7 @@
 
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
+import { isAnswered } from '../answer/answer.ts'
 import { isDefect, isOfAnyLease } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { FoundDifference } from '../diff/diff-jobs.ts'
@@ -13,7 +14,7 @@ import { commandLine } from '../plan/repeat.ts'
 import { EXIT } from '../run/outcome.ts'
 import type { ExitCode } from '../run/outcome.ts'
 import type { Story } from '../story/story.ts'
-import { answerText, isAnswered } from './text/answer-text.ts'
+import { answerText } from './text/answer-text.ts'
 import { signOf, signOfViolated } from './verdict-signs.ts'
 import type { Sign } from './verdict-signs.ts'
 
@@ -25,8 +26,8 @@ export interface DiffReportInput {
   readonly references: Readonly<Partial<Record<Side, string>>>
   /** Whether both versions are the same code, so that nothing was run. */
   readonly isUnchanged: boolean
-  /** The story of a difference. */
-  readonly storyOf: (difference: FoundDifference) => Story
+  /** The story of each difference. */
+  readonly stories: ReadonlyMap<FoundDifference, Story>
   /** The path of the page of a difference, if one was written. */
   readonly htmlOf?: (difference: FoundDifference) => string | undefined
   /** The command that repeats the comparison. */

@@ -1,7 +1,7 @@
 /** The outcome of a run: which guarantees it violated, which it did not test, and the exit code. */
 
 import { checkers, countOf, inMs } from '#checkers'
-import type { RunEnd, Verdict, VerdictName } from '#checkers'
+import type { GuaranteeName, RunEnd, Verdict, VerdictName } from '#checkers'
 import { faults } from '#sim'
 import { DEFAULTS } from '../plan/defaults.ts'
 import { roundMsOf, totalWorkMs } from '../plan/work.ts'
@@ -43,7 +43,7 @@ export interface Claims {
 }
 
 /** Guarantees that every user of a lock or of a commit protocol needs. */
-const NEEDED_BY_ALL: readonly string[] = ['once', 'exclusion/effect', 'agreement']
+export const NEEDED_BY_ALL: readonly GuaranteeName[] = ['once', 'exclusion/effect', 'agreement']
 
 /** Further guarantees that decide if the lock documents none. Most locks of users document none. */
 const NEEDED_WITHOUT_CLAIMS: readonly string[] = ['ownership', 'deadlock-freedom']
@@ -64,7 +64,7 @@ export const decides = (
 ): boolean =>
   guarantee === asked ||
   defective.includes(guarantee) ||
-  NEEDED_BY_ALL.includes(guarantee) ||
+  NEEDED_BY_ALL.some((name) => name === guarantee) ||
   isClaimed(lock, guarantee) ||
   (lock.claims.length === 0 && NEEDED_WITHOUT_CLAIMS.includes(guarantee))
 

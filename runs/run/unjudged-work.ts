@@ -1,11 +1,11 @@
-/** The warning that `exclusion/effect` does not cover what the `work` of real code does. */
+/** Warnings that the verdicts on real code do not cover all that it does. */
 
 import type { AnyAlgorithm } from '#algorithms'
 
 const LIMIT = 'locksim judges only requests with fetch or http; leave work out to use its own store'
 
 /** The warning, if there is one. `isUntested` says whether the runs left `exclusion/effect` untested. */
-export const workWarnings = (
+const workWarnings = (
   algorithm: AnyAlgorithm | undefined,
   isUntested: boolean,
 ): readonly string[] => {
@@ -26,14 +26,11 @@ export const workWarnings = (
   return [`work makes no successful write; ${LIMIT}`]
 }
 
-/** The same for one run. */
-export const workWarningsOfRun = (ended: {
-  readonly algorithm?: AnyAlgorithm | undefined
-  readonly verdicts: readonly { readonly guarantee: string; readonly verdict: string }[]
-}): readonly string[] =>
-  workWarnings(
-    ended.algorithm,
-    ended.verdicts.some(
-      ({ guarantee, verdict }) => guarantee === 'exclusion/effect' && verdict === 'untested',
-    ),
-  )
+/** All warnings on a lock. `isUntested` is left out if `exclusion/effect` was not checked. */
+export const warningsOn = (
+  algorithm: AnyAlgorithm | undefined,
+  isUntested?: boolean,
+): readonly string[] => [
+  ...(algorithm?.realCode?.warnings ?? []),
+  ...(isUntested === undefined ? [] : workWarnings(algorithm, isUntested)),
+]

@@ -12,6 +12,7 @@ import { isClient } from '../plan/lock-setup.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { sharingWords } from '../plan/shared-process.ts'
 import { briefFaultWords, faultWords, spokenDuration } from '../plan/fault-words.ts'
+import type { RunResult } from '../run/run-plan.ts'
 import { workloadOf } from '../workloads/index.ts'
 import { runForVerdict, weighFaults } from './necessary.ts'
 
@@ -154,7 +155,7 @@ const withSharing = (
   return { wrong: [...sharing, ...(isCalm ? ['there was no fault'] : wrong)], harm }
 }
 
-const sentenceOf = ({ wrong, harm }: CauseAndHarm): string => {
+export const causeSentence = ({ wrong, harm }: CauseAndHarm): string => {
   const last = wrong.at(-1)
   if (last === undefined) return `without any fault, ${harm}`
   const [subject = ''] = last.split(' ')
@@ -181,7 +182,7 @@ export const causeOf = (
   if (verdict.verdict !== 'violated') return `this plan does not violate ${guarantee}`
   const faults = everyFault ? plan.faults : faultsNeeded(algorithm, plan, guarantee)
   const clauses = clausesOf(plan, limitsOf(algorithm, plan), faults, verdict)
-  return sentenceOf(withSharing(clauses, plan, algorithm))
+  return causeSentence(withSharing(clauses, plan, algorithm))
 }
 
 /** With more faults than this, a plan is not run again without each of them. */
@@ -194,34 +195,23 @@ const rankOfEffect = ({ kind }: AnyFaultPlan): number =>
   ['harm', 'repair', 'cut'].indexOf(faultKinds[kind].effect ?? 'harm')
 
 /** The faults that a violation needs, found by running similar plans; undefined if there are too many faults for that. */
-export const faultsToName = (
+export const findNeededFaults = (
   algorithm: AnyAlgorithm,
   plan: Plan,
   guarantee: string,
 ): readonly AnyFaultPlan[] | undefined =>
   plan.faults.length <= WEIGHED_MAX ? faultsNeeded(algorithm, plan, guarantee) : undefined
 
-/** A run that violated a guarantee. */
-export interface ViolatingRun {
-  readonly plan: Plan
-  /** The faults that took effect, by their index in the plan. */
-  readonly landed: readonly number[]
-  readonly verdict: Verdict<string>
-  /** How long a client may be away before others get its lock; endless if it never loses it. */
-  readonly leaseMs: number
-  /** The lock, if its plan may be run again to find out which faults the violation takes. */
-  readonly algorithm?: AnyAlgorithm
-}
-
-/** The same for a run that has ended, as two clauses. Without its lock it names every fault that took effect. */
-export const causeAndHarmOf = ({
-  plan,
-  landed,
-  verdict,
-  leaseMs,
-  algorithm,
-}: ViolatingRun): CauseAndHarm => {
-  const needed = algorithm && faultsToName(algorithm, plan, verdict.guarantee)
+/** The cause and the harm in a run that has ended. Without `needed` it names every fault that took effect. */
+export const causeAndHarmOf = (
+  run: Pick<RunResult, 'plan' | 'landed' | 'setup'> & {
+    readonly algorithm?: AnyAlgorithm | undefined
+  },
+  verdict: Verdict<string>,
+  needed?: readonly AnyFaultPlan[],
+): CauseAndHarm => {
+  const { plan, landed, algorithm } = run
+  const leaseMs = run.setup.lock.leaseMs ?? Infinity
   const faults = needed ?? plan.faults.filter((_fault, index) => landed.includes(index))
   // If there are many, name those that do harm themselves. Partitions and failovers are in the story.
   const harmful = faults
@@ -234,6 +224,3 @@ export const causeAndHarmOf = ({
   const clauses = clausesOf({ ...plan, services: {} }, limits, named, verdict, briefFaultWords)
   return withSharing(clauses, plan, algorithm)
 }
-
-/** The same as one sentence. */
-export const headlineOf = (violation: ViolatingRun): string => sentenceOf(causeAndHarmOf(violation))

@@ -25,7 +25,7 @@ export const withLines = <
     readonly plan: Plan
     readonly hash: string
     readonly events: readonly TraceEvent[]
-    readonly algorithm?: AnyAlgorithm
+    readonly algorithm?: AnyAlgorithm | undefined
   },
 >(
   run: Run,

@@ -7,7 +7,7 @@ import type { Plan } from '../plan/plan.ts'
 import { openPlansPool } from './plans-pool.ts'
 import type { PlansPool } from './plans-pool.ts'
 import { loadingError } from './pool.ts'
-import type { PlanToShrink, SimilarFound, SimilarPlans } from './similar-runs.ts'
+import type { SimilarSearch } from './similar-runs.ts'
 import type { Limits } from './watch.ts'
 
 /** The thread in which modules were loaded last. It stays open for their runs, and ends with the process. */
@@ -80,26 +80,14 @@ export const dryRun = async (
   }
 }
 
-/** How similar plans ended. */
-export type SimilarEnded =
-  | SimilarFound
-  /** Completes "the lock …": why they cannot be run in this thread. */
-  | { readonly lockError: string }
-
 /**
  * Runs plans that are similar to one that violated a guarantee in a guarded thread: the lock may hang in them, although it did not before.
  */
-export const dryRunSimilar = async (
-  reference: string,
-  similar: SimilarPlans | PlanToShrink,
-  limits: Limits = {},
-): Promise<SimilarEnded> => {
-  const pool = poolForRuns(limits)
+export const runSimilarInThread = async (reference: string, similar: SimilarSearch) => {
+  const pool = poolForRuns({})
   try {
     const ended = await pool.run({ reference, plans: [], traced: [], similar })
-    return 'lockError' in ended
-      ? { lockError: ended.lockError.message }
-      : (ended.answer.similar ?? {})
+    return 'lockError' in ended ? ended : { answer: ended.answer.similar }
   } finally {
     if (pool !== stage) await pool.close()
   }

@@ -8,7 +8,7 @@ import { beginRun } from '../run/heartbeat.ts'
 import { lockOf } from './load-in-thread.ts'
 import { withReadOnlyViews } from './read-only.ts'
 import { runSimilar } from './similar-runs.ts'
-import type { PlanToShrink, SimilarFound, SimilarPlans } from './similar-runs.ts'
+import type { SimilarSearch } from './similar-runs.ts'
 
 /** What to run. */
 export interface PlansTask {
@@ -17,8 +17,8 @@ export interface PlansTask {
   readonly plans: readonly Plan[]
   /** Indices of the plans whose full trace is wanted. */
   readonly traced: readonly number[]
-  /** Also runs plans that are similar to this one. */
-  readonly similar?: SimilarPlans | PlanToShrink
+  /** Also runs plans that are similar to one that failed. */
+  readonly similar?: SimilarSearch
 }
 
 /** How one run ended. */
@@ -34,7 +34,7 @@ export interface PlansResult {
   readonly lock: string
   readonly runs: readonly PlanRun[]
   /** What came of the similar plans. */
-  readonly similar?: SimilarFound | undefined
+  readonly similar?: unknown
   /** Trapped functions that the module called while it was loaded, with the calling lines. */
   readonly loadCalls: ReadonlyMap<string, string>
 }

@@ -1,35 +1,28 @@
 /** The messages of failed matchers: the result, its story, and how to repeat it. Text of 80 columns, without colours. */
 
-import { env } from 'node:process'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { GuaranteeName, Verdict } from '#checkers'
+import { isAnswered } from '../answer/answer.ts'
+import type { Finding } from '../answer/answer.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { FoundDifference } from '../diff/diff-jobs.ts'
 import type { DiffResult } from '../diff/diff-versions.ts'
 import type { FuzzRequest, FuzzResult, ViolatedGuarantee } from '../campaign/fuzz-request.ts'
-import { sourceOf } from '../campaign/campaign-options.ts'
-import { planOfRun } from '../explore/campaign.ts'
 import type { Explained } from '../explore/smallest.ts'
 import type { LockError } from '../explore/sum.ts'
-import { fileNamesOf } from '../files/counterexample-file.ts'
-import { writeHtmlReport } from '../html-report.ts'
-import { parsePlan } from '../plan/plan.ts'
+import { repeatPlan } from '../load/defined-at.ts'
 import type { Plan } from '../plan/plan.ts'
 import { whyWorse } from '../report/diff-report.ts'
 import { isInWorkflow, withoutCommands } from '../report/ci/workflow-commands.ts'
-import { answerText, fixLines, isAnswered } from '../report/text/answer-text.ts'
-import type { AnsweredViolation } from '../report/text/answer-text.ts'
+import { answerText, fixLines, INSTALLED_DOCS } from '../report/text/answer-text.ts'
 import { storyText } from '../report/text/story-text.ts'
 import { plainStyle, printable, wrap } from '../report/text/style.ts'
-import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
-import { runForEvents } from '../story/rerun.ts'
 import { highlightsOf } from '../story/highlights.ts'
 import { printableLines } from '../plan/printable.ts'
-import { storyOf } from '../story/story.ts'
-import { INSTALLED_DOCS, repeatPlan } from '../format-run.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
+import type { ShownRun } from './shown-run.ts'
 
 /** The test runner puts "Error: " before the first line. */
 const HEAD_COLUMNS = plainStyle.columns - 7
@@ -55,15 +48,14 @@ const page = (...parts: readonly string[]): string =>
       .join('\n\n'),
   )
 
-const again = (result: RunResult<string>): string => `again: ${repeatPlan(result)}`
-
-/** The events that explain one verdict. Empty if the plan does not repeat the run. */
-const explained = (result: RunResult<string>, verdict: Verdict<string>): string => {
-  const events = runForEvents(result)
-  if (events === undefined) return ''
-  const story = storyOf({ ...result, events, verdicts: [verdict] })
-  return storyText(highlightsOf(story), plainStyle)
-}
+/** The events that explain a verdict, further paragraphs, and how to see the run again. */
+const shownText = ({ story, html, repeat }: ShownRun, ...between: readonly string[]): string =>
+  page(
+    story === undefined ? '' : storyText(highlightsOf(story), plainStyle),
+    ...between,
+    html === undefined ? '' : `html: ${html}`,
+    `again: ${repeat}`,
+  )
 
 const neededText = ({ necessary, minimal }: Counterexample): string => {
   const [only] = necessary
@@ -72,27 +64,6 @@ const neededText = ({ necessary, minimal }: Counterexample): string => {
     necessary.length === 1 ? 'Fault:' : `Faults${minimal ? '' : ' (perhaps not all are needed)'}:`
   const lines = necessary.map(({ fault, without }) => bullet(`${fault}; without it: ${without}`))
   return [head, ...lines].join('\n')
-}
-
-/** The folder for pages, so that CI can keep them. */
-const FOLDER = 'LOCKSIM_HTML'
-
-/** So many digits of the hash distinguish the runs of one lock. */
-const HASH_DIGITS = 8
-
-/** Writes the run as a page if the user wants that, and says where it is. */
-const pageLine = (result: RunResult<string>, guarantee: string): string => {
-  const folder = env[FOLDER]
-  const events = folder === undefined || folder === '' ? undefined : runForEvents(result)
-  if (folder === undefined || events === undefined) return ''
-  const { lock, guarantee: about } = fileNamesOf({ algorithm: result.algorithm.name, guarantee })
-  const name = [lock, about, result.hash.slice(0, HASH_DIGITS)].join('.')
-  try {
-    return `html: ${writeHtmlReport(folder, name, result, { events, guarantee })}`
-  } catch (error) {
-    // The message is about the lock, so this must not replace it.
-    return `html: ${error instanceof Error ? error.message : String(error)}`
-  }
 }
 
 /** The conditions of the runs. */
@@ -117,27 +88,19 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
 }
 
 /** Whether it is a mistake or a limit, and its repair. */
-const repairText = (algorithm: AnyAlgorithm, found: AnsweredViolation): string => {
+const repairText = (algorithm: AnyAlgorithm, found: Required<Finding>): string => {
   const kind = isDefect(found.ending.name) ? 'A mistake of this lock' : 'A limit of its kind'
   const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
   return [said, ...fixLines(found.repair, INSTALLED_DOCS, plainStyle)].join('\n')
 }
 
 /** The smallest run that violates a guarantee: its cause, its events, its faults, and how to repeat it. */
-const counterexampleText = (
-  algorithm: AnyAlgorithm,
-  found: Explained & { readonly guarantee: string },
-): string => {
-  const { guarantee, counterexample } = found
-  const smallest = run(parsePlan(counterexample.plan), { algorithm })
-  const verdict = smallest.verdicts.find((one) => one.guarantee === guarantee)
+const counterexampleText = (algorithm: AnyAlgorithm, found: Explained & Finding & ShownRun) => {
+  const { counterexample } = found
+  const repair = isAnswered(found) ? repairText(algorithm, found) : ''
   return page(
     paragraph(printable(counterexample.sentence)),
-    verdict === undefined ? '' : explained(smallest, verdict),
-    neededText(counterexample),
-    isAnswered(found) ? repairText(algorithm, found) : '',
-    pageLine(smallest, guarantee),
-    again(smallest),
+    shownText(found, neededText(counterexample), repair),
   )
 }
 
@@ -145,7 +108,7 @@ const counterexampleText = (
 export const brokenText = (
   request: FuzzRequest,
   { algorithm, runs }: FuzzResult,
-  found: ViolatedGuarantee,
+  found: ViolatedGuarantee & ShownRun,
 ): string => {
   const often =
     found.runs === 0
@@ -182,10 +145,10 @@ export const untestedText = (
   guarantee: GuaranteeName,
   request: FuzzRequest,
   result: FuzzResult,
+  first: RunResult,
 ): string => {
   const { algorithm, runs, coverage } = result
   const { held = 0, 'not offered': notOffered = 0 } = coverage.verdicts[guarantee] ?? {}
-  const first = run(planOfRun(algorithm, sourceOf(request), 0), { algorithm })
   const evidence = first.verdicts.find((verdict) => verdict.guarantee === guarantee)?.evidence
   const neverLanded = request.faults === undefined ? [] : coverage.neverLanded
   return page(
@@ -224,7 +187,10 @@ export const errorText = (
   )
 
 /** The new version of a lock has a defect or a limit that the old one does not have, or violates a guarantee that it holds. */
-export const worseText = ({ versions: { after } }: DiffResult, worse: FoundDifference): string => {
+export const worseText = (
+  { versions: { after } }: DiffResult,
+  worse: FoundDifference & ShownRun,
+): string => {
   const { guarantee, similar, byName, ending } = worse
   const what = byName ? `violates ${guarantee} (${ending?.name})` : `violates ${guarantee}`
   return page(
@@ -257,9 +223,9 @@ export const noWorseText = (
   )
 
 /** The result of one run is not as expected. */
-export const runText = (result: RunResult<string>, verdict: Verdict<string>): string => {
+export const runText = (lock: string, verdict: Verdict<string>, shown: ShownRun): string => {
   const { guarantee, verdict: word, evidence } = verdict
-  const name = printable(result.algorithm.name)
+  const name = printable(lock)
   const found = {
     held: `${name} held ${guarantee} in this run`,
     violated: `${name} violated ${guarantee} in this run`,
@@ -267,10 +233,5 @@ export const runText = (result: RunResult<string>, verdict: Verdict<string>): st
     inconclusive: `this run ended too early to say whether ${name} holds ${guarantee}`,
     'not offered': `${name} does not offer ${guarantee}`,
   }[word]
-  return page(
-    heading(`${found}: ${printable(evidence)}.`),
-    explained(result, verdict),
-    pageLine(result, guarantee),
-    again(result),
-  )
+  return page(heading(`${found}: ${printable(evidence)}.`), shownText(shown))
 }

@@ -6,6 +6,7 @@ import { comparedPlans } from '../diff/compare.ts'
 import { planForVersion } from '../diff/version-plan.ts'
 import { EXIT } from '../run/outcome.ts'
 import { errorText, lostTokensText, noWorseText, worseText } from './failure-texts.ts'
+import { runCounterexample } from './shown-run.ts'
 import { lockIn, requestOf } from './to-hold.ts'
 import type { MatcherResult, HoldOptions } from './to-hold.ts'
 
@@ -26,7 +27,10 @@ export const toBeNoWorseThan = (
   const request = requestOf(NAME, versions.after, options)
   const result = worseHere(versions, request)
   const [worse] = result.found
-  if (worse !== undefined) return { pass: false, message: () => worseText(result, worse) }
+  if (worse !== undefined) {
+    const message = () => worseText(result, runCounterexample(versions.after, worse))
+    return { pass: false, message }
+  }
   if (hasLostTokens(result)) return { pass: false, message: () => lostTokensText(result) }
   const { exitCode, whyInconclusive } = diffOutcome(result)
   const [error] = result.sums.after.firstErrors

@@ -4,6 +4,7 @@ import { InputError } from '../plan/errors.ts'
 import { oneOfWords } from '../draw/request.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { runText } from './failure-texts.ts'
+import { rerunToShow } from './shown-run.ts'
 import type { MatcherResult } from './to-hold.ts'
 
 const isResult = (received: unknown): received is RunResult<string> =>
@@ -23,7 +24,8 @@ export const toHaveHeld = (received: unknown, guarantee: string): MatcherResult 
   const asked = oneOfWords('toHaveHeld', guarantee, guarantees)
   const verdict = received.verdicts.find((one) => one.guarantee === asked)
   if (verdict === undefined) throw new InputError(`no checker covers ${asked}`)
-  const message = (): string => runText(received, verdict)
+  const message = (): string =>
+    runText(received.algorithm.name, verdict, rerunToShow(received, verdict))
   if (verdict.verdict !== 'held' && verdict.verdict !== 'violated') throw new Error(message())
   return { pass: verdict.verdict === 'held', message }
 }

@@ -20,8 +20,10 @@ import { oneOfWords } from '../draw/request.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { checkStated } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import { run } from '../run/run-plan.ts'
 import { checkersOf } from '../workloads/index.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
+import { runCounterexample } from './shown-run.ts'
 
 /** The runs of the lock, and their faults. All options have defaults. */
 export interface HoldOptions extends WorkloadSettings {
@@ -146,10 +148,12 @@ export const toHold = (
     throw new Error(unrepeatable.split('\n').map(printable).join('\n'))
   const [violated] = found
   if (violated !== undefined) {
-    return { pass: false, message: () => brokenText(request, result, violated) }
+    const message = () => brokenText(request, result, runCounterexample(algorithm, violated))
+    return { pass: false, message }
   }
   if ((coverage.verdicts[asked]?.held ?? 0) === 0 || !tookEffect(result, request)) {
-    throw new Error(untestedText(asked, request, result))
+    const first = run(planOfRun(algorithm, sourceOf(request), 0), { algorithm })
+    throw new Error(untestedText(asked, request, result, first))
   }
   return { pass: true, message: () => unbrokenText(asked, request, result) }
 }

@@ -2,15 +2,15 @@
 
 import { join } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
+import { prepareReport } from '../../bin/fuzz-input.ts'
+import { isAnswered } from '../../runs/answer/answer.ts'
+import { answered } from '../../runs/campaign/fuzz-outcome.ts'
 import { isDefect } from '../../runs/endings/endings.ts'
 import { fuzzHere } from '../../runs/campaign/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { isAnswered } from '../../runs/report/text/answer-text.ts'
 import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
 import { plainStyle } from '../../runs/report/text/style.ts'
 import { loadAlgorithms } from '../../runs/load/load-locks.ts'
-import { runForStory } from '../../runs/story/rerun.ts'
 
 /** The name of a built-in lock, or the path of a module in `locks/`. */
 export const referenceIn = (lock: string): string =>
@@ -23,24 +23,20 @@ export const lockNamed = async (lock: string): Promise<AnyAlgorithm> =>
 /** The defects and limits in the result of a campaign, and its screen. */
 export const answerIn = (result: FuzzResult) => {
   const { algorithm } = result
-  const answered = result.found.filter(isAnswered)
+  const named = result.found.filter(isAnswered)
   const screen = fuzzBrief(
     {
-      result,
+      ...prepareReport(answered(result), { seed: result.seed, runs: result.runs }),
       reference: algorithm.name,
-      options: [],
-      storyOf: ({ counterexample }) => runForStory(parsePlan(counterexample.plan), algorithm),
       docs: 'docs/',
-      failedPlan: undefined,
-      stuckPlan: undefined,
     },
     plainStyle,
   )
   return {
     result,
     screen,
-    defects: answered.filter(({ ending }) => isDefect(ending.name)),
-    limits: answered.filter(({ ending }) => !isDefect(ending.name)),
+    defects: named.filter(({ ending }) => isDefect(ending.name)),
+    limits: named.filter(({ ending }) => !isDefect(ending.name)),
   }
 }
 

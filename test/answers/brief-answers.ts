@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { runsRealCode } from '#algorithms'
 import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
-import { fuzzExitCode } from '../../runs/campaign/fuzz-outcome.ts'
+import { campaignAnswer } from '../../runs/campaign/fuzz-outcome.ts'
 import type { FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { answerIn, lockNamed } from './answer-of.ts'
 import type { SchedulerTruth } from './scheduler-truth.ts'
@@ -12,7 +12,7 @@ const RUNS = 200
 const RUNS_OF_REAL_CODE = 40
 
 const findingsOf = (result: FuzzResult) => ({
-  exitCode: fuzzExitCode(result),
+  exitCode: campaignAnswer(result).exitCode,
   found: result.found
     .filter(({ repair, decides }) => decides || repair !== undefined)
     .map(({ guarantee, ending, repair, decides }) => [

@@ -3,12 +3,12 @@
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { TraceEvent } from '#sim'
+import { pictureOf } from '../../runs/explore/run-page.ts'
 import type { Plan } from '../../runs/plan/plan.ts'
 import { outcomeOf } from '../../runs/run/outcome.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import type { RunResult } from '../../runs/run/run-plan.ts'
 import { planScenario, scenarios } from '../../runs/scenarios/index.ts'
-import { pictureOf } from '../../runs/story/picture/picture.ts'
 import type { Picture } from '../../runs/story/picture/picture.ts'
 
 /** A run with its picture. */

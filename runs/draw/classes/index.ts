@@ -1,8 +1,6 @@
 /** The registry of fault classes: one line per class, in the order of the table's columns. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { entryNamed } from '../../plan/names.ts'
-import { usualKindsOf } from '../kinds.ts'
 import { clientCrash, clientPause, clientStop, clientSuspend, none } from './clients.ts'
 import { clientClockSkew, clockDrift, clockJump } from './clocks.ts'
 import type { FaultClass } from './fault-class.ts'
@@ -30,14 +28,6 @@ export const faultClasses: readonly FaultClass[] = [
 
 /** The same, and those that are drawn only if they or their faults are asked for by name. */
 export const allFaultClasses: readonly FaultClass[] = [...faultClasses, serverDisk, clientStop]
-
-/** The columns for these locks: those of the table, and the classes of faults that are usual for one of them. */
-export const usualClassesOf = (locks: readonly AnyAlgorithm[]): readonly FaultClass[] => {
-  const usual = locks.flatMap(usualKindsOf)
-  return allFaultClasses.filter(
-    (one) => faultClasses.includes(one) || one.kinds.some((kind) => usual.includes(kind)),
-  )
-}
 
 /**
  * The fault class of this name.

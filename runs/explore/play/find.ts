@@ -6,7 +6,7 @@ import { parsePlan } from '../../plan/plan.ts'
 import type { PlanInput } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 import { settingsIn } from '../../plan/workload-settings.ts'
-import { decides } from '../../run/outcome.ts'
+import { decides, NEEDED_BY_ALL } from '../../run/outcome.ts'
 import { checkersOf } from '../../workloads/index.ts'
 import { runCampaign } from '../campaign.ts'
 import type { PlanSource } from '../campaign.ts'
@@ -51,13 +51,11 @@ const STEP_RUNS = 20
 /** Tries between two reports. */
 const STEP_TRIES = 20
 
-const WORST: readonly GuaranteeName[] = ['once', 'exclusion/effect']
-
 const worstIn = (algorithm: AnyAlgorithm, { guarantees }: CampaignSum) => {
   const violated = checkersOf(algorithm)
     .map(({ guarantee }) => guarantee)
     .filter((name) => decides(algorithm, name) && guarantees[name]?.smallest !== undefined)
-  const guarantee = WORST.find((name) => violated.includes(name)) ?? violated[0]
+  const guarantee = NEEDED_BY_ALL.find((name) => violated.includes(name)) ?? violated[0]
   const run = guarantee && guarantees[guarantee]?.smallest?.run
   return guarantee === undefined || run === undefined ? undefined : { guarantee, run }
 }

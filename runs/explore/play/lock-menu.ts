@@ -1,8 +1,8 @@
 /** What a page offers for a lock: the scenarios and the classes of random faults that apply to it. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { usualClassesOf } from '../../draw/classes/index.ts'
 import { drawPlan } from '../../draw/draw.ts'
+import { usualClassesOf } from '../../draw/kinds.ts'
 import { referenceOf } from '../../plan/loaded.ts'
 import { planScenario, scenarios } from '../../scenarios/index.ts'
 import { workloadOf } from '../../workloads/index.ts'

@@ -2,6 +2,7 @@
 
 import { isPathReference } from '../../plan/reference.ts'
 import { EXIT } from '../../run/outcome.ts'
+import type { Story } from '../../story/story.ts'
 import { aboutDifference, diffSummary, similarText } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
 import { eventLines } from './finding.ts'
@@ -10,7 +11,7 @@ import { annotationLines } from './workflow-commands.ts'
 
 /** An error for each thing that makes the new version worse, or for the reason why the versions could not be compared. */
 export const diffGithub = (input: DiffReportInput): string => {
-  const { names, references, result, storyOf } = input
+  const { names, references, result, stories } = input
   const { after: reference } = references
   if (reference === undefined || !isPathReference(reference)) return ''
   const { worse, exitCode, conclusion } = diffSummary(input)
@@ -22,7 +23,7 @@ export const diffGithub = (input: DiffReportInput): string => {
   return annotationLines(
     worse.map((difference) => {
       const { guarantee, counterexample } = difference
-      const story = storyOf(difference)
+      const story = stories.get(difference) as Story
       const similar = `${similarText(difference, names)}.`
       return {
         place: guiltyLine(story, guarantee, reference) ?? start,

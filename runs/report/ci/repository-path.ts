@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { cwd, env } from 'node:process'
-import { slashed } from '../../check/folder.ts'
+import { slashed } from '../../files/module-path.ts'
 
 /**
  * The root of the repository that contains the current folder. GitHub's checkout has no `.git` if Git is not installed, and

@@ -2,12 +2,11 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf } from '#checkers'
-import { fuzzOutcome } from '../../campaign/fuzz-outcome.ts'
-import type { FuzzResult } from '../../campaign/fuzz-request.ts'
+import { isMistake } from '../../answer/answer.ts'
+import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { CampaignPage } from '../../explore/campaign-page.ts'
 import { EXIT } from '../../run/outcome.ts'
 import type { Picture } from '../../story/picture/picture.ts'
-import { isMistake } from '../text/fuzz-answer.ts'
 import type { FuzzReportInput } from '../text/fuzz-text.ts'
 import { lockSection, untestedSection, withSign } from './lock-section.ts'
 
@@ -43,10 +42,10 @@ const STANDINGS = {
 
 type Standing = keyof typeof STANDINGS
 
-const standingOf = (result: FuzzResult, everyLock: boolean): Standing => {
+const standingOf = (result: AnsweredCampaign, everyLock: boolean): Standing => {
   if (everyLock && result.algorithm.canary === true) return 'canary'
-  if (result.found.some(isMistake)) return 'mistake'
-  const { exitCode, undocumented } = fuzzOutcome(result)
+  if (result.answer.findings.some(isMistake)) return 'mistake'
+  const { exitCode, undocumented } = result.answer
   if (exitCode === EXIT.broken) return 'violated'
   if (exitCode === EXIT.input || exitCode === EXIT.bug) return 'failed'
   if (exitCode === EXIT.inconclusive || result.stopped === 'interrupted') return 'inconclusive'

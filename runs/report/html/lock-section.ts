@@ -1,18 +1,16 @@
 /** The result of one lock for the page of a campaign, in the words of the terminal. */
 
 import { basename } from 'node:path'
-import { fuzzOutcome, hasOwnTrouble } from '../../campaign/fuzz-outcome.ts'
+import { isAnswered, isMistake } from '../../answer/answer.ts'
 import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import type { ListedViolation, LockSection, SignedText } from '../../explore/campaign-page.ts'
 import { EXIT } from '../../run/outcome.ts'
-import { adviceText } from '../../story/advice.ts'
 import type { Picture } from '../../story/picture/picture.ts'
 import { capitalised } from '../../story/wording.ts'
-import { answerText, isAnswered } from '../text/answer-text.ts'
+import { adviceText, answerText } from '../text/answer-text.ts'
 import { conclusionText } from '../text/conclusion.ts'
-import { headlineOf, isMistake, reassuranceOf } from '../text/fuzz-answer.ts'
+import { headlineOf, reassuranceOf } from '../text/fuzz-answer.ts'
 import {
-  adviceFor,
   againLine,
   concluded,
   coverageTexts,
@@ -34,9 +32,8 @@ export const withSign = (sign: Sign, text: string): SignedText => ({
 })
 
 const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): ListedViolation => {
-  const { algorithm, runs, found } = input.result
-  // As in the terminal: the usual advice on a guarantee may not fit its cause, so it is only the last resort.
-  const advice = one === found[0] ? adviceFor(input, one) : one.repair
+  const { algorithm, runs } = input.result
+  const { repair: advice } = one
   const isUntried = advice?.triedIn === undefined
   const aside = one.decides ? '' : `; ${algorithm.name} does not document it`
   return {
@@ -44,6 +41,7 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
       signOfFound(one),
       isAnswered(one) ? capitalised(answerText(algorithm, one)) : one.guarantee,
     ),
+    hasEnding: isAnswered(one),
     cause: one.counterexample.sentence,
     // Runs are counted by guarantee, so a number would be the same for all causes.
     note: isAnswered(one)
@@ -82,7 +80,7 @@ const caveatsOf = (input: FuzzReportInput): readonly SignedText[] => {
       ? []
       : [withSign('unsure', `edited during the campaign: ${edited.join(', ')}`)]),
     ...(ended === undefined ? [] : [withSign('failed', ended)]),
-    ...(hasOwnTrouble(input.result) ? troublesOf(input) : []).map(({ text }) =>
+    ...(input.result.answer.hasOwnTrouble ? troublesOf(input) : []).map(({ text }) =>
       withSign('failed', text),
     ),
   ]
@@ -90,21 +88,17 @@ const caveatsOf = (input: FuzzReportInput): readonly SignedText[] => {
 
 /** The section of a lock. `picture` is that of its first counterexample. */
 export const lockSection = (input: FuzzReportInput, picture: Picture | undefined): LockSection => {
-  const { algorithm, found } = input.result
+  const { algorithm, answer } = input.result
   const { name } = algorithm
-  const [top] = found
+  const [top] = answer.findings
   const conclusion = conclusionOf(input)
   const reassurance = reassuranceOf(input.result)
-  const isConcluded =
-    top === undefined || (top.decides && fuzzOutcome(input.result).exitCode === EXIT.broken)
+  const isConcluded = top === undefined || (top.decides && answer.exitCode === EXIT.broken)
+  // The conclusion on a lock whose own code failed has its name.
+  const isNamed = answer.exitCode === EXIT.input
   const headline =
     top === undefined
-      ? {
-          ...conclusion,
-          text: conclusion.text.startsWith(`the code of ${name}`)
-            ? conclusion.text
-            : `${name}: ${conclusion.text}`,
-        }
+      ? { ...conclusion, text: `${isNamed ? '' : `${name}: `}${conclusion.text}` }
       : withSign(signOfFound(top), headlineOf(input, top)[0] ?? '')
   return {
     name,
@@ -114,11 +108,11 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
     picture: reassurance === undefined ? picture : undefined,
     groups: GROUPS.map(([title, belongs]) => ({
       title,
-      violations: found.filter(belongs).map((one) => listedViolation(input, one)),
+      violations: answer.findings.filter(belongs).map((one) => listedViolation(input, one)),
     })).filter(({ violations }) => violations.length > 0),
     coverage: [
       ...coverageTexts(input.result),
-      ...(hasOwnTrouble(input.result) ? [] : troublesOf(input).map(({ text }) => text)),
+      ...(input.result.answer.hasOwnTrouble ? [] : troublesOf(input).map(({ text }) => text)),
     ],
     again: againLine(input),
   }

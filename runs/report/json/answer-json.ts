@@ -1,10 +1,10 @@
-/** The defect or limit of a violation and its repair, as fields in the JSON of `fuzz` and `diff`. */
+/** The defect or limit of a violation and its repair, as fields in the JSON of `run`, `fuzz` and `diff`. */
 
 import * as v from 'valibot'
 import type { AnyAlgorithm } from '#algorithms'
+import type { Finding } from '../../answer/answer.ts'
 import { endingText } from '../../endings/ending-text.ts'
 import { ENDING_NAMES, isDefect } from '../../endings/endings.ts'
-import type { Explained } from '../../explore/smallest.ts'
 
 /** The schemas of the fields. */
 export const ANSWER_FIELDS = {
@@ -33,16 +33,13 @@ export const ANSWER_FIELDS = {
 }
 
 /** The fields for one violation. */
-export const answerJson = (
-  algorithm: AnyAlgorithm,
-  { ending, repair }: Omit<Explained, 'counterexample'>,
-) => ({
+export const answerJson = (algorithm: AnyAlgorithm, { ending, repair }: Finding) => ({
   ending:
     ending === undefined
       ? null
       : { name: ending.name, isDefect: isDefect(ending.name), text: endingText(algorithm, ending) },
   fix:
-    repair === undefined
+    repair === undefined || ending === undefined
       ? null
       : { text: repair.text, options: repair.options ?? null, triedIn: repair.triedIn ?? 0 },
 })

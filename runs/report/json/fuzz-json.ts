@@ -1,8 +1,8 @@
 /** A campaign as one JSON value: the output of `fuzz --json`. */
 
 import * as v from 'valibot'
-import { fuzzExitCode, warningsIn } from '../../campaign/fuzz-outcome.ts'
-import type { FuzzRequest, FuzzResult } from '../../campaign/fuzz-request.ts'
+import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
+import type { FuzzRequest } from '../../campaign/fuzz-request.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema, statedSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
@@ -108,9 +108,9 @@ export const fuzzJsonSchema = v.object({
 
 type FuzzJson = ReadonlyDeep<v.InferInput<typeof fuzzJsonSchema>>
 
-const coverageJson = (result: FuzzResult): FuzzJson['coverage'][number] => {
+const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] => {
   const { algorithm, coverage: seen, neverReleased, processEnded, stopped } = result
-  const warnings = warningsIn(result)
+  const warnings = result.answer.warnings
   const faults = Object.entries(seen.landed)
   return {
     algorithm: algorithm.name,
@@ -130,15 +130,15 @@ const coverageJson = (result: FuzzResult): FuzzJson['coverage'][number] => {
     edited: result.edited,
     unprobed: result.unprobed,
     unfinished: result.unfinished,
-    service: result.service,
+    service: result.answer.assumed.service,
     ...(warnings.length === 0 ? {} : { warnings }),
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
-    exitCode: fuzzExitCode(result),
+    exitCode: result.answer.exitCode,
   }
 }
 
 export const fuzzJson = (
-  results: readonly FuzzResult[],
+  results: readonly AnsweredCampaign[],
   { seed }: Pick<FuzzRequest, 'seed'>,
   code: ExitCode,
   html: string | undefined,
@@ -147,35 +147,23 @@ export const fuzzJson = (
   runs: results.reduce((sum, { runs }) => sum + runs, 0),
   seed,
   exitCode: code,
-  found: results.flatMap(({ algorithm, found: broken }) =>
-    broken.map(
-      ({
-        guarantee,
-        decides,
-        anyLease,
-        firstAtRun,
-        runs,
-        counterexample,
-        file,
-        plan,
-        ...answer
-      }) => ({
-        algorithm: algorithm.name,
-        guarantee,
-        decides,
-        ...answerJson(algorithm, answer),
-        anyLease,
-        firstAtRun,
-        runs,
-        sentence: counterexample.sentence,
-        necessary: counterexample.necessary,
-        minimal: counterexample.minimal,
-        hash: counterexample.hash,
-        plan: counterexample.plan,
-        asDrawn: plan,
-        file: file ?? null,
-      }),
-    ),
+  found: results.flatMap(({ algorithm, answer }) =>
+    answer.findings.map(({ counterexample, ...one }) => ({
+      algorithm: algorithm.name,
+      guarantee: one.guarantee,
+      decides: one.decides,
+      ...answerJson(algorithm, one),
+      anyLease: one.anyLease,
+      firstAtRun: one.firstAtRun,
+      runs: one.runs,
+      sentence: counterexample.sentence,
+      necessary: counterexample.necessary,
+      minimal: counterexample.minimal,
+      hash: counterexample.hash,
+      plan: counterexample.plan,
+      asDrawn: one.plan,
+      file: one.file ?? null,
+    })),
   ),
   coverage: results.map(coverageJson),
   html: html ?? null,

@@ -5,13 +5,14 @@ import type { OrphanPhantom, Tally } from '#checkers'
 import type { Costs } from '#sim'
 import * as v from 'valibot'
 import { VERDICTS } from '#checkers'
+import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
-import { decidesWith, isClaimed, outcomeOf } from '../../run/outcome.ts'
+import { decidesWith, isClaimed } from '../../run/outcome.ts'
 import type { EndedRun } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { factEvent } from '../../run/trace.ts'
-import { workWarningsOfRun } from '../../run/unjudged-work.ts'
+import { ANSWER_FIELDS, answerJson } from './answer-json.ts'
 import { error, exitCode } from './error-json.ts'
 
 const text = v.string()
@@ -71,6 +72,10 @@ export const runJsonSchema = v.object({
       measures: v.record(text, v.number()),
     }),
   ),
+  /** How the hold ended in the violation that decides; left out unless a repair was found. */
+  ending: v.exactOptional(ANSWER_FIELDS.ending),
+  /** That repair. Only `run` and `replay` of one lock look for it. */
+  fix: v.exactOptional(ANSWER_FIELDS.fix),
   /** What the verdicts do not cover, and that a counterexample no longer violates its guarantee, a sentence each; left out if there is nothing. */
   warnings: v.exactOptional(v.array(text)),
   /** How long the servers and the clients disagreed about who had the lock. */
@@ -157,52 +162,39 @@ export interface RunJsonInput extends EndedRun {
   readonly costs?: Costs
 }
 
-const warningsJson = (warnings: readonly string[]) => (warnings.length === 0 ? {} : { warnings })
-
-/** The JSON value of a run. `asked` is the guarantee that the user named, if any. */
+/** The JSON value of a run. `notes` are further warnings. */
 export const runJson = (
-  {
-    plan,
-    setup: { lock },
-    algorithm,
+  run: WithAnswer<RunJsonInput & Pick<RunToAnswer, 'asked'>>,
+  notes: readonly string[] = [],
+): RunJson => {
+  const { plan, setup, algorithm, hash, events, endedAtMs, why, answer, asked } = run
+  const [main] = answer.findings
+  const warnings = [...notes, ...answer.warnings]
+  return {
+    format: 'locksim-run/1',
+    algorithm: setup.lock.name,
+    scenario: plan.scenario ?? null,
+    seed: plan.seed,
     hash,
     events,
     endedAtMs,
     why,
-    landed,
-    remarks = [],
-    verdicts,
-    measures,
-    tally,
-    costs: counted,
-    defective,
-  }: RunJsonInput,
-  asked?: string,
-  warnings: readonly string[] = [],
-): RunJson => ({
-  format: 'locksim-run/1',
-  algorithm: lock.name,
-  scenario: plan.scenario ?? null,
-  seed: plan.seed,
-  hash,
-  events,
-  endedAtMs,
-  why,
-  exitCode: outcomeOf(lock, { plan, verdicts, landed, remarks, why, endedAtMs, defective }, asked)
-    .exitCode,
-  tookEffect: landed,
-  plan,
-  verdicts: verdicts.map(({ guarantee, verdict, evidence, witness, measures: measured }) => ({
-    guarantee,
-    verdict,
-    claimed: isClaimed(lock, guarantee),
-    decides: decidesWith(lock, { guarantee, verdict }, asked, defective),
-    evidence,
-    witness: witness ?? null,
-    measures: measured,
-  })),
-  ...warningsJson([...warnings, ...workWarningsOfRun({ algorithm, verdicts })]),
-  measures,
-  tally,
-  costs: counted ?? null,
-})
+    exitCode: answer.exitCode,
+    tookEffect: run.landed,
+    plan,
+    verdicts: run.verdicts.map(({ guarantee, verdict, evidence, witness, measures }) => ({
+      guarantee,
+      verdict,
+      claimed: isClaimed(setup.lock, guarantee),
+      decides: decidesWith(setup.lock, { guarantee, verdict }, asked, answer.defective),
+      evidence,
+      witness: witness ?? null,
+      measures,
+    })),
+    ...(algorithm && main?.ending && answerJson(algorithm, main)),
+    ...(warnings.length > 0 && { warnings }),
+    measures: run.measures,
+    tally: run.tally,
+    costs: run.costs ?? null,
+  }
+}

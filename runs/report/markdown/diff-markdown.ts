@@ -1,9 +1,9 @@
 /** A comparison as Markdown: a comment for a pull request, in which GitHub draws the runs as diagrams. */
 
 import type { FoundDifference } from '../../diff/diff-jobs.ts'
-import { adviceText } from '../../story/advice.ts'
 import { mermaidOf } from '../../story/mermaid.ts'
 import { printable } from '../../plan/printable.ts'
+import type { Story } from '../../story/story.ts'
 import {
   aboutDifference,
   changeTexts,
@@ -12,6 +12,7 @@ import {
   similarText,
 } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
+import { adviceText } from '../text/answer-text.ts'
 import { plansText } from '../text/diff-text.ts'
 import { signed } from '../verdict-signs.ts'
 import { plainStyle } from '../text/style.ts'
@@ -51,7 +52,7 @@ const details = (summary: string, ...parts: readonly string[]): string =>
 const storyText = (difference: FoundDifference, input: DiffReportInput): readonly string[] => {
   const show = showCommand(difference, input.references)
   return [
-    block('mermaid', mermaidOf(input.storyOf(difference), difference.guarantee)),
+    block('mermaid', mermaidOf(input.stories.get(difference) as Story, difference.guarantee)),
     ...(difference.repair === undefined
       ? []
       : [escaped(`Fix: ${adviceText(difference.repair, 'docs/')}.`)]),

@@ -2,27 +2,14 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
+import type { Finding } from '../../answer/answer.ts'
 import { isDefect } from '../../endings/endings.ts'
-import type { Ending, Repair } from '../../endings/endings.ts'
+import type { Advice } from '../../endings/endings.ts'
 import { endingText } from '../../endings/ending-text.ts'
-import { adviceText } from '../../story/advice.ts'
-import type { Advice } from '../../story/advice.ts'
 import { signed, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { hanging, indented, printable } from './style.ts'
 import type { Style } from './style.ts'
-
-/** A defect or a limit, as the violation of a guarantee. */
-export interface AnsweredViolation {
-  readonly guarantee: string
-  readonly ending: Ending
-  readonly repair: Repair
-}
-
-/** Whether a violation has an ending and a repair. */
-export const isAnswered = <One extends Partial<AnsweredViolation>>(
-  one: One,
-): one is One & AnsweredViolation => one.ending !== undefined && one.repair !== undefined
 
 /** The harm of a limit. */
 const harmOf = (guarantee: string): string => {
@@ -33,12 +20,31 @@ const harmOf = (guarantee: string): string => {
 /** What happens, with the harm if it is a limit: "two clients get in when a clock jumps". */
 export const answerText = (
   algorithm: AnyAlgorithm,
-  { guarantee, ending }: Omit<AnsweredViolation, 'repair'>,
+  { guarantee, ending }: Omit<Required<Finding>, 'repair'>,
 ): string => {
   const what = endingText(algorithm, ending)
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
   return namesHarm ? what : `${harmOf(guarantee)} when ${what}`
 }
+
+/** Where the documentation is in the project of a user. */
+export const INSTALLED_DOCS = 'node_modules/locksim/docs/'
+
+const triedText = (runs: number, isBrief: boolean): string =>
+  isBrief ? ' (tried)' : ` (tried on this run and ${runs - 1} similar ones)`
+
+/** The advice in one line. `docs` is the folder of the documentation, e.g. `docs/`. */
+export const adviceText = (
+  { text, options, page, triedIn }: Advice,
+  docs: string,
+  { isBrief = false } = {},
+): string =>
+  [
+    text,
+    ...(options === undefined ? [] : [`: ${options}`]),
+    ...(page === undefined ? [] : [`, see ${docs}${page}`]),
+    ...(triedIn === undefined ? [] : [triedText(triedIn, isBrief)]),
+  ].join('')
 
 /** The line with a repair. `docs` is the folder of the documentation. */
 export const fixLines = (
@@ -58,7 +64,7 @@ const GAP = 2
 /** Limits in one line each, with their repairs in a column. On a narrow page a repair has its own line. */
 export const limitLines = (
   algorithm: AnyAlgorithm,
-  limits: readonly (AnsweredViolation & { readonly sign: Sign })[],
+  limits: readonly (Required<Finding> & { readonly sign: Sign })[],
   style: Style,
 ): readonly string[] => {
   const rows = limits.map(({ ending, repair: { brief, triedIn }, sign }) => ({

@@ -2,9 +2,9 @@
 
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
-import { FRESH_RUNS } from '../../check/check-folder.ts'
 import type { CheckResult } from '../../check/check-folder.ts'
 import type { LockCheck } from '../../check/check-lock.ts'
+import { FRESH_RUNS } from '../../check/differences.ts'
 import type { CheckDifference, Rechecked } from '../../check/differences.ts'
 import { parsePlan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'

@@ -3,8 +3,8 @@
 import { countOf } from '#checkers'
 import type { FoundDifference } from '../../diff/diff-jobs.ts'
 import type { DiffResult } from '../../diff/diff-versions.ts'
-import { adviceOn } from '../../story/advice.ts'
 import { highlightsOf } from '../../story/highlights.ts'
+import type { Story } from '../../story/story.ts'
 import {
   aboutDifference,
   changeTexts,
@@ -46,7 +46,7 @@ const showLines = (
 /** A difference with the events that explain it. */
 const storyLines = (
   difference: FoundDifference,
-  { result, storyOf }: DiffTextInput,
+  { result, stories }: DiffTextInput,
   style: Style,
   rows?: number,
 ): readonly string[] => {
@@ -61,7 +61,7 @@ const storyLines = (
     ...(byName ? indented(2, counterexample.sentence, style) : []),
     '',
     (rows === undefined ? storyText : eventTable)(
-      highlightsOf(storyOf(difference), guarantee, rows),
+      highlightsOf(stories.get(difference) as Story, guarantee, rows),
       style,
     ),
   ]
@@ -99,18 +99,6 @@ const STOPPED = {
 export const plansText = ({ runs, stopped, preparedLeftOut }: DiffResult): string =>
   `${countOf(runs, 'plan')} with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'prepared plan')} left out`}`
 
-const adviceLines = (
-  difference: FoundDifference,
-  { result, storyOf, docs }: DiffTextInput,
-  style: Style,
-): readonly string[] => {
-  const { setup, clashes } = storyOf(difference)
-  const violated = clashes.map(({ guarantee }) => guarantee)
-  const algorithm = result.versions[difference.failing]
-  const advice = difference.repair ?? adviceOn(difference.guarantee, { setup, violated, algorithm })
-  return fixLines(advice, docs, style)
-}
-
 /** The rows of a story without its legend, if the usual story does not fit the screen. */
 const FEWER_ROWS = [7, 6, 5] as const
 
@@ -145,7 +133,7 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
     ...indented(0, counts, style, dim),
     // The full report is long, so its answer is repeated where the reader is.
     ...(full ? answer : []),
-    ...(top === undefined ? [] : adviceLines(top, input, style)),
+    ...fixLines(top?.repair, input.docs, style),
     ...(full || top === undefined ? [] : showLines(top, input, style)),
     ...(full || worse.length + better.length + changes.length === 0
       ? []

@@ -1,14 +1,16 @@
 /** A campaign on one screen: is the lock safe, what is the worst that happens, and what should change. Each further defect adds its story. */
 
-import type { FuzzResult, ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
+import { isAnswered, isMistake } from '../../answer/answer.ts'
+import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
+import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import { settingsIn } from '../../plan/workload-settings.ts'
 import { highlightsOf } from '../../story/highlights.ts'
+import type { Story } from '../../story/story.ts'
 import { statement } from '../verdict-signs.ts'
-import { fixLines, isAnswered, limitLines } from './answer-text.ts'
+import { fixLines, limitLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
-import { coverageText, headlineOf, isMistake, reassuranceOf } from './fuzz-answer.ts'
+import { coverageText, headlineOf, reassuranceOf } from './fuzz-answer.ts'
 import {
-  adviceFor,
   againLine,
   concluded,
   endedText,
@@ -60,20 +62,20 @@ const storyLines = (
 ): readonly string[] => {
   const { rows, hasLegend } = room
   const [headline = '', cause] = headlineOf(input, one)
-  const story = highlightsOf(input.storyOf(one), one.guarantee, rows)
+  const story = highlightsOf(input.stories.get(one) as Story, one.guarantee, rows)
   return [
     ...statement(signOfFound(one), headline, style),
     ...(cause === undefined ? [] : indented(2, cause, style)),
     '',
     (hasLegend ? storyText : eventTable)(story, style),
-    ...fixLines(adviceFor(input, one), input.docs, style, { isBrief: isWithout(room, 'details') }),
+    ...fixLines(one.repair, input.docs, style, { isBrief: isWithout(room, 'details') }),
     '',
   ]
 }
 
 /** The limits that have no story here, and the guarantees that decide and that no ending explains. */
 const otherLines = (
-  { algorithm }: FuzzResult,
+  { algorithm }: AnsweredCampaign,
   others: readonly ViolatedGuarantee[],
   { isAfterLimit, room }: { readonly isAfterLimit: boolean; readonly room: Room },
   style: Style,
@@ -121,7 +123,7 @@ const isOverwriteAfterPause = ({ guarantee, counterexample }: ViolatedGuarantee)
 /** The lines that lead to more: the page, the next option, and the command itself. */
 const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): readonly string[] => {
   const { dim } = style.paint
-  const [top] = input.result.found
+  const [top] = input.result.answer.findings
   const isCutShort =
     top !== undefined && isAnswered(top) && input.result.stopped === 'found' && !isMistake(top)
   const more = isCutShort
@@ -138,7 +140,7 @@ const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): rea
 
 const footerLines = (input: FuzzReportInput, room: Room, style: Style): readonly string[] => {
   const { result, reference, index } = input
-  const [top] = result.found
+  const [top] = result.answer.findings
   const isAnswer = top !== undefined && isAnswered(top)
   const hasHints = !isWithout(room, 'hints')
   // The command with a whole plan takes several lines, and the page leads to the same run.
@@ -159,7 +161,7 @@ const reassuringPage = (input: FuzzReportInput, headline: string, style: Style):
     ...statement('good', headline, style),
     '',
     conclusion(concluded(input.result), style).trimEnd(),
-    ...input.result.found.flatMap(({ guarantee, counterexample }) =>
+    ...input.result.answer.findings.flatMap(({ guarantee, counterexample }) =>
       hanging(`  ${guarantee.padEnd(GUARANTEE_COLUMNS)}`, counterexample.sentence, style),
     ),
     ...coverageLines(input, SMALL, style),
@@ -168,7 +170,7 @@ const reassuringPage = (input: FuzzReportInput, headline: string, style: Style):
 
 /** The brief report of one lock. */
 export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
-  const [top, ...rest] = input.result.found
+  const [top, ...rest] = input.result.answer.findings
   if (top === undefined) return pageOf(footerLines(input, SMALL, style))
   const reassurance = reassuranceOf(input.result)
   if (reassurance !== undefined) return reassuringPage(input, reassurance, style)

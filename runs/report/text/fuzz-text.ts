@@ -2,15 +2,15 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
+import { isAnswered } from '../../answer/answer.ts'
+import type { Finding } from '../../answer/answer.ts'
+import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import { isDefect } from '../../endings/endings.ts'
-import { fuzzOutcome, untestedIn, warningsIn } from '../../campaign/fuzz-outcome.ts'
-import type { ViolatedGuarantee, FuzzResult } from '../../campaign/fuzz-request.ts'
+import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { withStatedText } from '../../plan/service-options.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
-import { adviceOn } from '../../story/advice.ts'
-import type { Advice } from '../../story/advice.ts'
 import type { Story } from '../../story/story.ts'
 import {
   aboutOf,
@@ -22,7 +22,7 @@ import {
   statement,
 } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { answerText, fixLines, isAnswered } from './answer-text.ts'
+import { answerText, fixLines } from './answer-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
 import type { ConclusionInput } from './conclusion.ts'
 import { highlightsOf } from '../../story/highlights.ts'
@@ -32,13 +32,13 @@ import type { Style } from './style.ts'
 import { isMiss } from '../../endings/endings.ts'
 
 export interface FuzzReportInput {
-  readonly result: FuzzResult
+  readonly result: AnsweredCampaign
   /** The lock as the user named it. */
   readonly reference: string
   /** Options of the command that affect the runs, e.g. `['--faults', 'pause']`. */
   readonly options: readonly string[]
-  /** The story of a counterexample. */
-  readonly storyOf: (found: ViolatedGuarantee) => Story
+  /** The stories of the first finding, and of each further defect. */
+  readonly stories: ReadonlyMap<Finding, Story>
   /** The folder of the documentation, e.g. `docs/`. */
   readonly docs: string
   /** The plans of the first run in which the code of the lock failed, and of the first whose release never returned. */
@@ -77,17 +77,6 @@ const showLines = (one: ViolatedGuarantee, reference: string): readonly string[]
   ...(one.html === undefined ? [] : [`    ${one.html}`]),
 ]
 
-/** The repair of a violation: that of its ending, or else the usual one for its guarantee. */
-export const adviceFor = (
-  { result: { algorithm }, storyOf }: FuzzReportInput,
-  one: ViolatedGuarantee,
-): Advice | undefined => {
-  if (one.ending !== undefined) return one.repair
-  const { clashes, setup } = storyOf(one)
-  const violated = clashes.map(({ guarantee }) => guarantee)
-  return adviceOn(one.guarantee, { violated, setup, algorithm })
-}
-
 const kindText = ({ ending }: ViolatedGuarantee): string =>
   isDefect(ending?.name) ? 'a mistake' : 'a limit of its kind'
 
@@ -121,15 +110,17 @@ const groupOf = (one: ViolatedGuarantee): string => {
 
 /** Everything that was violated: the defects, the limits, and other guarantees. */
 const allFoundText = (input: FuzzReportInput, style: Style): string[] => {
-  const { found } = input.result
-  return [...new Set(found.map(groupOf))].flatMap((group) => [
+  const { answer } = input.result
+  return [...new Set(answer.findings.map(groupOf))].flatMap((group) => [
     '',
     style.paint.strong(group),
-    ...found.filter((one) => groupOf(one) === group).flatMap((one) => foundText(one, input, style)),
+    ...answer.findings
+      .filter((one) => groupOf(one) === group)
+      .flatMap((one) => foundText(one, input, style)),
   ])
 }
 
-const strikesText = ({ coverage }: FuzzResult): string => {
+const strikesText = ({ coverage }: AnsweredCampaign): string => {
   const tookEffect = Object.entries(coverage.landed).filter(([, { landed }]) => landed > 0)
   const each = tookEffect.map(
     ([kind, { planned, landed }]) => `${kind} ${numeral(landed)} of ${numeral(planned)}`,
@@ -137,7 +128,7 @@ const strikesText = ({ coverage }: FuzzResult): string => {
   return each.length === 0 ? 'no fault took effect' : `faults that took effect: ${listed(each)}`
 }
 
-const heldText = ({ coverage }: FuzzResult): readonly string[] => {
+const heldText = ({ coverage }: AnsweredCampaign): readonly string[] => {
   const held = Object.entries(coverage.verdicts).flatMap(
     ([guarantee, { held: runs = 0, violated = 0 }]) =>
       guarantee === 'contention' || violated > 0 || runs === 0
@@ -158,11 +149,14 @@ const STOPPED = {
 } as const
 
 /** How many runs there were, why they ended, and in how many of them clients competed. */
-export const runsText = ({ runs, service, coverage: { contended }, stopped }: FuzzResult): string =>
-  `${countOf(runs, 'run')}${withStatedText(service)}${STOPPED[stopped]}; clients competed in ${share(contended, runs)} of them`
+export const runsText = ({ runs, answer, coverage, stopped }: AnsweredCampaign): string =>
+  `${countOf(runs, 'run')}${withStatedText(answer.assumed.service)}${STOPPED[stopped]}; clients competed in ${share(coverage.contended, runs)} of them`
 
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
-export const endedText = (result: FuzzResult, { isBrief = false } = {}): string | undefined => {
+export const endedText = (
+  result: AnsweredCampaign,
+  { isBrief = false } = {},
+): string | undefined => {
   const { first, runs } = result.processEnded
   if (first === undefined) return undefined
   const { message, reason = message } = first
@@ -173,11 +167,13 @@ export const endedText = (result: FuzzResult, { isBrief = false } = {}): string 
 }
 
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
-export const incompleteTexts = (result: FuzzResult): readonly string[] => {
-  const { unprobed, unfinished, found } = result
-  const unshrunk = found.filter((one) => !one.counterexample.minimal && one.isRough !== true).length
+export const incompleteTexts = (result: AnsweredCampaign): readonly string[] => {
+  const { unprobed, unfinished, answer } = result
+  const unshrunk = answer.findings.filter(
+    (one) => !one.counterexample.minimal && one.isRough !== true,
+  ).length
   return [
-    ...warningsIn(result),
+    ...result.answer.warnings,
     ...(unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]),
     ...(unfinished.length === 0 ? [] : [`no time was left to probe for ${listed(unfinished)}`]),
     ...(unshrunk === 0 ? [] : [`not fully shrunk: ${countOf(unshrunk, 'counterexample')}`]),
@@ -185,11 +181,11 @@ export const incompleteTexts = (result: FuzzResult): readonly string[] => {
 }
 
 /** The coverage of the campaign. */
-export const coverageTexts = (result: FuzzResult): readonly string[] => {
+export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
   const { coverage, cutOff } = result
   const ended = endedText(result)
   const { neverLanded } = coverage
-  const untested = untestedIn(result).filter((guarantee) => guarantee !== 'contention')
+  const { untested } = result.answer
   return [
     runsText(result),
     ...(cutOff === 0 ? [] : [`stopped at the limit of events: ${countOf(cutOff, 'run')}`]),
@@ -242,9 +238,9 @@ const failureTexts = (input: FuzzReportInput, style: Style): string[] =>
   ])
 
 /** The input for the conclusion of a campaign. */
-export const concluded = (result: FuzzResult): ConclusionInput => {
+export const concluded = (result: AnsweredCampaign): ConclusionInput => {
   const { algorithm, guarantee } = result
-  return { name: algorithm.name, outcome: fuzzOutcome(result), many: true, guarantee }
+  return { name: algorithm.name, outcome: result.answer, many: true, guarantee }
 }
 
 /** The command that repeats the campaign. It contains the number of runs, even if a time limit ended the campaign. */
@@ -266,11 +262,13 @@ export const indexLines = (index: string | undefined, { paint }: Style): readonl
 
 /** The full report on one lock. */
 export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
-  const { result, storyOf } = input
-  const { algorithm, found, runs, seed, nondeterminism } = result
+  const { result, stories } = input
+  const { algorithm, answer, runs, seed, nondeterminism } = result
   const { paint } = style
-  const [top] = found
-  const legend = signLegend(found.map(signOfFound), style, { about: aboutOf(found) })
+  const [top] = answer.findings
+  const legend = signLegend(answer.findings.map(signOfFound), style, {
+    about: aboutOf(answer.findings),
+  })
   return pageOf([
     paint.strong(`${algorithm.name}, ${countOf(runs, 'run')} from seed ${seed}`),
     ...(nondeterminism.length === 0
@@ -289,7 +287,7 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
       : [
           paint.strong(`how ${top.guarantee} is violated`),
           '',
-          storyText(highlightsOf(storyOf(top), top.guarantee), style),
+          storyText(highlightsOf(stories.get(top) as Story, top.guarantee), style),
         ]),
     paint.strong('coverage'),
     ...coverageTexts(result).flatMap((text) => indented(2, text, style, paint.dim)),
@@ -303,9 +301,9 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
 const NAME_COLUMNS = 30
 
 /** The line of one lock in a campaign over several. */
-export const fuzzLine = (result: FuzzResult, style: Style): string => {
+export const fuzzLine = (result: AnsweredCampaign, style: Style): string => {
   const { algorithm, runs, mishapCount, mishaps, nondeterminism } = result
-  const outcome = fuzzOutcome(result)
+  const outcome = result.answer
   const sign = signOfOutcome(outcome)
   const [failed] = mishaps
   const said = [
@@ -325,12 +323,12 @@ export const fuzzLine = (result: FuzzResult, style: Style): string => {
 
 /** The violations of several locks that decide the exit code, each with the command that shows its story. */
 export const fuzzFound = (
-  results: readonly FuzzResult[],
+  results: readonly AnsweredCampaign[],
   referenceOf: (algorithm: AnyAlgorithm) => string,
   style: Style,
 ): string => {
-  const lines = results.flatMap(({ algorithm, found }) => {
-    const main = found.find(({ decides }) => decides)
+  const lines = results.flatMap(({ algorithm, answer }) => {
+    const main = answer.findings.find(({ decides }) => decides)
     if (main === undefined) return []
     return [
       `${signed(signOfFound(main), style)} ${style.paint.strong(algorithm.name)} ${main.guarantee}`,

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { TraceEvent } from '#sim'
+import { withAnswer } from '../../answer/run-answer.ts'
 import { planFor } from '../../draw/request.ts'
 import { repeatLine } from '../../plan/repeat.ts'
 import type { RunRequest } from '../../plan/repeat.ts'
@@ -41,7 +42,7 @@ const violations = pairs.flatMap(({ algorithm, scenario }) => {
   const result = runOf(algorithm, { scenario })
   if (result === undefined || result.story.clashes.length === 0) return []
   const repeat = repeatLine(result.plan, { scenario })
-  const text = runBrief({ ...result, repeat, docs: 'docs/' }, plainStyle)
+  const text = runBrief({ ...withAnswer(result), repeat, docs: 'docs/' }, plainStyle)
   return [{ what: `${algorithm.name} under ${scenario}`, scenario, result, text }]
 })
 
@@ -103,7 +104,7 @@ describe('the advice on a store that checks the tokens of writes', () => {
   const adviceOf = (lock: string, request: RunRequest) => {
     const result = runOf(algorithmNamed(lock), { ...request, fencing: 'writes' })
     if (result === undefined) throw new Error(`${lock} does not take part`)
-    const text = runBrief({ ...result, repeat: '', docs: 'docs/' }, plainStyle)
+    const text = runBrief({ ...withAnswer(result), repeat: '', docs: 'docs/' }, plainStyle)
     return /^fix: +(.*)$/m.exec(text)?.[1]
   }
 

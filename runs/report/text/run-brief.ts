@@ -1,15 +1,8 @@
 /** One run on one screen: a sentence on what happened, the events that explain it, the verdicts, advice, and how to repeat it. */
 
-import { sharingWords } from '../../plan/shared-process.ts'
-import { workWarningsOfRun } from '../../run/unjudged-work.ts'
-import { headlineOf } from '../../shrink/cause.ts'
-import { triedAdvice } from '../../story/advice.ts'
-import type { Advised } from '../../story/advice.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { nearMissText } from '../../story/near-miss.ts'
 import type { Story } from '../../story/story.ts'
-import { mainViolation, outcomeOf } from '../../run/outcome.ts'
-import type { Outcome } from '../../run/outcome.ts'
 import { signOfOutcome, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
@@ -19,22 +12,16 @@ import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
-/** What the brief report needs beside the run. */
-export interface RunBriefInput extends RunReportInput, Omit<Advised, 'violated'> {
-  /** The folder of the documentation, e.g. `docs/`. */
-  readonly docs: string
-}
-
 const ROWS_MAX = 9
 /** Fewer rows explain nothing: a narrow terminal has to scroll. */
 const ROWS_MIN = 5
 
 /** The verdicts in one line for each sign. Those that decide are last, where people look first. */
 const verdictLines = (
-  { setup, verdicts }: RunBriefInput,
-  { broken, undocumented, whyInconclusive }: Outcome,
+  { setup, verdicts, answer }: RunReportInput,
   style: Style,
 ): readonly string[] => {
+  const { broken, undocumented, whyInconclusive } = answer
   const held = verdicts.filter(
     ({ guarantee, verdict }) => verdict === 'held' && guarantee !== 'contention',
   )
@@ -63,47 +50,33 @@ export interface BriefContent {
 
 /** One screen about a run: a sentence on what happened, this content, the verdicts, advice, and how to repeat it. */
 export const briefPage = (
-  input: RunBriefInput,
+  input: RunReportInput,
   { show, optional = 0, more }: BriefContent,
   style: Style,
 ): string => {
-  const { setup, plan, landed, algorithm, asked, repeat, story, remarks = [] } = input
+  const { setup, answer, repeat, story, remarks = [] } = input
   const { name } = setup.lock
-  const outcome = outcomeOf(setup.lock, input, asked)
-  const main = mainViolation(outcome, asked)
-  const headline =
-    main === undefined
-      ? conclusionText({ name, outcome })
-      : headlineOf({
-          plan,
-          landed,
-          verdict: main,
-          leaseMs: setup.lock.leaseMs ?? Infinity,
-          ...(algorithm === undefined ? {} : { algorithm }),
-        })
-  const cutOff = outcome.cutOff === undefined ? '' : `, ${outcome.cutOff}`
-  const violated = [...outcome.broken, ...outcome.undocumented].map(({ guarantee }) => guarantee)
-  const isHarmful = main !== undefined && outcome.broken.length > 0
-  const advice = isHarmful ? triedAdvice(main.guarantee, { ...input, violated }) : undefined
+  const [main] = answer.findings
+  const headline = main?.sentence ?? conclusionText({ name, outcome: answer })
+  const cutOff = answer.cutOff === undefined ? '' : `, ${answer.cutOff}`
+  const { processes = [] } = answer.assumed
   const { dim } = style.paint
   const page = (rowsMax: number, leftOut: number): string =>
     pageOf([
-      ...statement(signOfOutcome(outcome), `${name}${cutOff}: ${headline}`, style),
+      ...statement(signOfOutcome(answer), `${name}${cutOff}: ${headline}`, style),
       ...(main === undefined && story.nearMiss !== undefined
         ? statement('aside', nearMissText(story.nearMiss), style)
         : []),
       // The headline of a violation has said it.
-      ...(main === undefined ? sharingWords(plan, algorithm) : []).flatMap((text) =>
-        indented(2, text, style),
-      ),
+      ...(main === undefined ? processes : []).flatMap((text) => indented(2, text, style)),
       '',
       show(highlightsOf(story, main?.guarantee, rowsMax), leftOut),
-      ...verdictLines(input, outcome, style),
-      ...workWarningsOfRun(input).flatMap((text) => statement('unsure', text, style)),
+      ...verdictLines(input, style),
+      ...answer.warnings.flatMap((text) => statement('unsure', text, style)),
       ...remarks.flatMap(({ kind, message }) =>
         kind === 'process-ended' ? statement('failed', message, style) : [],
       ),
-      ...fixLines(advice, input.docs, style, { isBrief: true }),
+      ...fixLines(main?.repair, input.docs, style, { isBrief: true }),
       ...(more === undefined ? [] : hanging(dim('more:  '), more, style)),
       `${dim('again:')} ${repeat}`,
     ])
@@ -118,12 +91,15 @@ export const briefPage = (
 }
 
 /** The brief report. */
-export const runBrief = (input: RunBriefInput, style: Style): string =>
+export const runBrief = (input: RunReportInput, style: Style): string =>
   briefPage(
     input,
     {
       show: (highlights) => storyText(highlights, style),
-      more: '--full shows every event, and the evidence for each verdict',
+      more:
+        input.isSaved === true && input.answer.broken.length > 0
+          ? '--full shows every event; `replay` runs the lock to find a repair'
+          : '--full shows every event, and the evidence for each verdict',
     },
     style,
   )

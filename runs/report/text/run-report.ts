@@ -1,18 +1,15 @@
 /** The full report on one run: the setup, its story, the verdicts with their proofs, measurements, and the command that repeats it. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral, withNumerals } from '#checkers'
 import type { OrphanPhantom } from '#checkers'
 import { faults } from '#sim'
+import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
 import { withStatedText } from '../../plan/service-options.ts'
-import { sharingWords } from '../../plan/shared-process.ts'
-import { outcomeOf } from '../../run/outcome.ts'
-import type { EndedRun, Outcome } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
-import { workWarningsOfRun } from '../../run/unjudged-work.ts'
 import { scenarios } from '../../scenarios/index.ts'
 import type { Story } from '../../story/story.ts'
 import { statement } from '../verdict-signs.ts'
+import { fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
 import { storyText } from './story-text.ts'
 import { indented, pageOf, printable } from './style.ts'
@@ -20,19 +17,18 @@ import type { Style } from './style.ts'
 import { proofs, verdictTable } from './verdict-lines.ts'
 
 /** The input for a report: a run, or a saved trace. */
-export interface RunReportInput extends EndedRun {
-  readonly setup: RunSetup
-  /** The lock, where it was loaded: a saved trace is shown without it. */
-  readonly algorithm?: AnyAlgorithm | undefined
+export interface RunReportInput extends WithAnswer<RunToAnswer> {
   readonly story: Story
   readonly measures: OrphanPhantom
   readonly hash: string
   readonly endedAtMs: number
   readonly why: 'finished' | 'horizon' | 'event-budget'
-  /** The guarantee that the user named, if any. It decides the exit code even if the lock does not document it. */
-  readonly asked?: string | undefined
   /** The command that repeats the run. */
   readonly repeat: string
+  /** The folder of the documentation, e.g. `docs/`. */
+  readonly docs: string
+  /** Whether it is a saved trace, which is shown without its lock. */
+  readonly isSaved?: boolean
   /** The description of the published sequence that the plan came from, if any. */
   readonly sequence?: string | undefined
 }
@@ -53,11 +49,12 @@ const castText = ({ lock, nodes: { clients, servers: groups }, fencing }: RunSet
 }
 
 /** The lock, its setup and its faults. */
-const runTitle = (
-  { plan, setup, landed, sequence, algorithm }: RunReportInput,
-  { cutOff }: Outcome,
-  style: Style,
-): string => {
+const runTitle = (input: RunReportInput, style: Style): string => {
+  const { plan, setup, landed, sequence } = input
+  const {
+    cutOff,
+    assumed: { service, processes = [] },
+  } = input.answer
   const { paint } = style
   const scenario = scenarios.find(({ name }) => name === plan.scenario)
   const under = [
@@ -71,8 +68,8 @@ const runTitle = (
   const faultTexts = faultLines.length === 0 ? ['no faults'] : faultLines
   const notes = [
     castText(setup),
-    ...(plan.statedOptions === undefined ? [] : [`servers${withStatedText(plan.statedOptions)}`]),
-    ...sharingWords(plan, algorithm),
+    ...(Object.keys(service).length === 0 ? [] : [`servers${withStatedText(service)}`]),
+    ...processes,
     ...(scenario === undefined ? [] : [scenario.summary]),
     ...(sequence === undefined ? [] : [sequence]),
     ...(scenario === undefined ? faultTexts : []),
@@ -111,19 +108,21 @@ const measured = (input: RunReportInput, style: Style): string => {
 
 /** The whole report. */
 export const runReport = (input: RunReportInput, style: Style): string => {
-  const { setup, verdicts, asked, defective, story, repeat } = input
+  const { setup, verdicts, asked, answer, story, repeat } = input
   const { lock: algorithm } = setup
-  const outcome = outcomeOf(algorithm, input, asked)
-  const { broken, undocumented } = outcome
+  const { broken, undocumented, defective, findings } = answer
+  const fix = fixLines(findings[0]?.repair, input.docs, style)
+    .map((line) => `${line}\n`)
+    .join('')
   const marked = (broken.length > 0 ? broken : undocumented).map(({ guarantee }) => guarantee)
   const proof = proofs({ algorithm, verdicts, asked, defective }, style)
   return [
-    runTitle(input, outcome, style),
+    runTitle(input, style),
     storyText(story, style, marked),
     verdictTable({ algorithm, verdicts, asked, defective }, style),
-    ...workWarningsOfRun(input).map((text) => pageOf(statement('unsure', text, style))),
+    ...answer.warnings.map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),
     measured(input, style),
-    `${conclusion({ name: algorithm.name, outcome }, style)}${style.paint.dim('again:')} ${repeat}\n`,
+    `${conclusion({ name: algorithm.name, outcome: answer }, style)}${fix}${style.paint.dim('again:')} ${repeat}\n`,
   ].join('\n')
 }

@@ -8,7 +8,6 @@ import type { Shrunk } from '../../shrink/shrink-plan.ts'
 import { SIZES, sizeOf } from '../../shrink/sizes.ts'
 import type { Size } from '../../shrink/sizes.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
-import { runJson } from '../json/run-json.ts'
 import type { RunJson } from '../json/run-json.ts'
 import { indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -43,7 +42,7 @@ export interface ShrinkJson {
 }
 
 /** The JSON value of the result. */
-export const shrinkJson = (input: ShrinkReportInput): ShrinkJson => {
+export const shrinkJson = (input: ShrinkReportInput, run: RunJson): ShrinkJson => {
   const { guarantee, predicate, before, after, shrunk, necessary, cause } = input
   const { minimal, tries, weaker } = shrunk
   return {
@@ -60,7 +59,7 @@ export const shrinkJson = (input: ShrinkReportInput): ShrinkJson => {
     cause: cause ?? null,
     plan: sparsePlan(after.plan),
     hash: after.hash,
-    run: runJson(after),
+    run,
   }
 }
 

@@ -4,15 +4,16 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { algorithms, isProtocol } from '#algorithms'
 import type { TraceEvent } from '#sim'
+import { withAnswer } from '../../answer/run-answer.ts'
 import { drawPlan } from '../../draw/draw.ts'
 import { planFor } from '../../draw/request.ts'
+import { pictureOf } from '../../explore/run-page.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { repeatLine } from '../../plan/repeat.ts'
 import type { RunRequest } from '../../plan/repeat.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 import { run } from '../../run/run-plan.ts'
 import { scenarios } from '../../scenarios/index.ts'
-import { pictureOf } from '../../story/picture/picture.ts'
 import { storyOf } from '../../story/story.ts'
 import { asciiGlyphs, plainStyle, unicodeGlyphs } from './style.ts'
 import type { Style } from './style.ts'
@@ -46,7 +47,10 @@ const runs = pairs.flatMap(({ algorithm, scenario }) => {
 })
 
 const timelines = (style: Style) =>
-  runs.map(({ what, input }) => ({ what, lines: runTimeline(input, style).trimEnd().split('\n') }))
+  runs.map(({ what, input }) => ({
+    what,
+    lines: runTimeline(withAnswer(input), style).trimEnd().split('\n'),
+  }))
 
 const usual = timelines(plainStyle)
 
@@ -102,7 +106,7 @@ describe('the timeline of a run', () => {
     const plan = planFor(algorithmNamed('redlock'), request)
     if ('skip' in plan) throw new Error(plan.skip)
     const input = { ...recorded(plan), repeat: repeatLine(plan, request), docs: 'docs/' }
-    expect(runTimeline(input, plainStyle)).toMatchInlineSnapshot(`
+    expect(runTimeline(withAnswer(input), plainStyle)).toMatchInlineSnapshot(`
       "✗ redlock: client-1 was paused for 15 s, longer than its lease; then it
         overwrote the value that client-2 had written
 

@@ -2,12 +2,12 @@
 
 import { numeral } from '#checkers'
 import type { TraceEvent } from '#sim'
-import { pictureOf } from '../../story/picture/picture.ts'
+import { drawPicture } from '../../story/picture/picture.ts'
 import type { Picture } from '../../story/picture/picture.ts'
 import { nodesShown, serversShown } from '../../story/picture/shown-nodes.ts'
 import type { Story } from '../../story/story.ts'
 import { briefPage } from './run-brief.ts'
-import type { RunBriefInput } from './run-brief.ts'
+import type { RunReportInput } from './run-report.ts'
 import { clashSign, clockText, rowLines } from './story-text.ts'
 import { pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -95,15 +95,13 @@ const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string =>
 }
 
 /** What a timeline is made of. */
-export interface TimelineInput extends RunBriefInput {
+export interface TimelineInput extends RunReportInput {
   readonly events: readonly TraceEvent[]
 }
 
 /** The timeline of a run, on one screen. */
 export const runTimeline = (input: TimelineInput, style: Style): string => {
-  // The picture needs the lock only for its headline, and the page has one.
-  const { algorithm: _algorithm, ...recorded } = input
-  const picture = pictureOf(recorded)
+  const picture = drawPicture(input, input.story)
   const show = (highlights: Story, leftOut: number): string => {
     const lanes = lanesText(picture, highlights, leftOut, style)
     return `${lanes}${leftOut < 2 ? '\n' : ''}${sentencesText(highlights, style)}`

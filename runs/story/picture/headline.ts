@@ -1,13 +1,9 @@
 /** The headline of a picture: what went wrong, or how much it means that nothing did. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { checkers, numeral } from '#checkers'
-import type { Checker, Verdict } from '#checkers'
-import type { Plan } from '../../plan/plan.ts'
+import type { Checker } from '#checkers'
+import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
 import { weigh } from '../../run/outcome.ts'
-import type { Outcome } from '../../run/outcome.ts'
-import type { RunSetup } from '../../run/setup.ts'
-import { causeAndHarmOf } from '../../shrink/cause.ts'
 import type { NearMiss } from '../near-miss.ts'
 import { capitalised } from '../wording.ts'
 import type { Operation } from './operations.ts'
@@ -27,50 +23,33 @@ export interface Headline {
   readonly isOfGuarantee?: true
 }
 
-/** What the headline depends on. */
-export interface HeadlineInput {
-  readonly plan: Plan
-  readonly setup: RunSetup
-  readonly landed: readonly number[]
-  readonly outcome: Outcome
-  /** The violation to explain, if there is one. */
-  readonly verdict: Verdict<string> | undefined
-  /** The lock, if the plan may be run again to find out which faults matter. */
-  readonly algorithm?: AnyAlgorithm | undefined
-  readonly untested: readonly Verdict<string>[]
-  /** The guarantee that the user named, if any. */
-  readonly asked: string | undefined
-  /** The guarantee of the counterexample, if the run is one. */
-  readonly explained?: string | undefined
-  readonly nearMiss: NearMiss | undefined
-  /** The first operation that the store refused. */
-  readonly refused: Operation | undefined
-}
+type HeadlineInput = WithAnswer<RunToAnswer>
 
 /** Why a run is inconclusive. If no two clients wanted the lock at the same time, that explains every untested guarantee. */
-const reasonsOf = ({ setup, outcome, untested, asked }: HeadlineInput): readonly string[] => {
-  if (!untested.some(({ guarantee }) => guarantee === 'contention')) return outcome.whyInconclusive
+const reasonsOf = ({ setup, answer, verdicts, asked }: HeadlineInput): readonly string[] => {
+  const untested = verdicts.filter(({ verdict }) => verdict === 'untested')
+  if (!untested.some(({ guarantee }) => guarantee === 'contention')) return answer.whyInconclusive
   const explained = weigh(setup.lock, untested, asked).whyInconclusive
   return [
     'no two clients competed for the lock',
-    ...outcome.whyInconclusive.filter((one) => !explained.includes(one)),
+    ...answer.whyInconclusive.filter((one) => !explained.includes(one)),
   ]
 }
 
 /** The headline of a run. */
-export const pictureHeadline = (input: HeadlineInput): Headline => {
-  const { plan, setup, landed, outcome, verdict, algorithm, nearMiss, refused } = input
-  const cutOff = outcome.cutOff === undefined ? [] : [`this run was ${outcome.cutOff}`]
-  if (verdict !== undefined) {
-    const { wrong, harm } = causeAndHarmOf({
-      plan,
-      landed,
-      verdict,
-      leaseMs: setup.lock.leaseMs ?? Infinity,
-      ...(algorithm === undefined ? {} : { algorithm }),
-    })
-    const isHarmful = outcome.broken.length > 0
-    const isOfGuarantee = verdict.guarantee === input.explained
+export const pictureHeadline = (
+  input: HeadlineInput,
+  nearMiss: NearMiss | undefined,
+  operations: readonly Operation[],
+): Headline => {
+  const { answer } = input
+  const [main] = answer.findings
+  const cutOff = answer.cutOff === undefined ? [] : [`this run was ${answer.cutOff}`]
+  if (main !== undefined) {
+    const { wrong, harm } = main.cause
+    const refused = operations.find(({ kind }) => kind === 'refused')
+    const isHarmful = answer.broken.length > 0
+    const isOfGuarantee = main.guarantee === input.explained
     // Without the store there would have been harm.
     const isPrevented = !isHarmful && !isOfGuarantee && refused !== undefined
     const causes = wrong.length === 0 ? ['without any fault'] : wrong
@@ -80,7 +59,7 @@ export const pictureHeadline = (input: HeadlineInput): Headline => {
         ? `The store refused a stale operation of ${refused.client}`
         : capitalised(harm),
       detail: capitalised([...causes, ...cutOff].join('; ')),
-      kind: checkers.find(({ guarantee }) => guarantee === verdict.guarantee)?.kind ?? 'safety',
+      kind: checkers.find(({ guarantee }) => guarantee === main.guarantee)?.kind ?? 'safety',
       ...(isOfGuarantee ? { isOfGuarantee } : {}),
     }
   }
@@ -95,10 +74,10 @@ export const pictureHeadline = (input: HeadlineInput): Headline => {
       ].join('; '),
     }
   }
-  return outcome.whyInconclusive.length > 0
+  return answer.whyInconclusive.length > 0
     ? {
         tone: 'unclear',
-        text: `No violation, but this run ${outcome.cutOff === undefined ? 'is inconclusive' : `was ${outcome.cutOff}`}`,
+        text: `No violation, but this run ${answer.cutOff === undefined ? 'is inconclusive' : `was ${answer.cutOff}`}`,
         detail: capitalised(reasonsOf(input).join('; ')),
       }
     : {

@@ -1,16 +1,14 @@
 /** The picture of a run as plain data: what each client believed, next to what was true. For the page and the timeline. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { checkers } from '#checkers'
-import type { Checker, RunEnd, Verdict, VerdictName } from '#checkers'
+import type { Checker, VerdictName } from '#checkers'
 import type { TraceEvent } from '#sim'
-import type { Plan, PlanInput } from '../../plan/plan.ts'
+import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
+import type { Advice } from '../../endings/endings.ts'
+import type { PlanInput } from '../../plan/plan.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
-import { decidesWith, isClaimed, mainViolation, outcomeOf } from '../../run/outcome.ts'
+import { decidesWith, isClaimed } from '../../run/outcome.ts'
 import type { RunSetup } from '../../run/setup.ts'
-import type { Remark } from '../../run/warnings.ts'
-import { quickAdvice } from '../advice.ts'
-import type { Advice } from '../advice.ts'
 import { highlightsOf } from '../highlights.ts'
 import { printableData } from '../../plan/printable.ts'
 import type { Row } from '../rows.ts'
@@ -79,41 +77,20 @@ export interface Picture extends Holds, Transactions {
 }
 
 /** What a picture is made of: a run and its events, or a saved trace. */
-export interface PictureInput {
-  readonly plan: Plan
-  readonly setup: RunSetup
+export interface PictureInput extends RunToAnswer {
   readonly events: readonly TraceEvent[]
-  readonly verdicts: readonly Verdict<string>[]
-  readonly landed: readonly number[]
-  readonly remarks?: readonly Remark[]
-  readonly why?: RunEnd['why']
   readonly endedAtMs: number
   readonly hash: string
-  /** The guarantee that the user named, if any. */
-  readonly asked?: string | undefined
-  /** Guarantees that a defect of the lock has violated. */
-  readonly defective?: readonly string[] | undefined
-  /** The guarantee whose violation the picture explains; the worst one if left out. */
-  readonly explained?: string | undefined
-  /** The lock, if the plan may be run again to find out which faults matter. */
-  readonly algorithm?: AnyAlgorithm
 }
 
 /** How many sentences explain a run. */
 const KEY_MOMENTS_MAX = 8
 
-/** The violation that the picture explains, if there is one. */
-export const violationIn = (input: PictureInput): Verdict<string> | undefined => {
-  const { setup, asked, explained = asked } = input
-  return mainViolation(outcomeOf(setup.lock, input, asked), explained)
-}
-
 /** The picture of a run. */
-export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture => {
-  const { plan, setup, events, verdicts, asked, algorithm, hash } = input
+export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(input)): Picture => {
+  const { plan, setup, events, verdicts, asked, answer, hash } = input
   const endMs = events.reduce((latest, { atMs }) => Math.max(latest, atMs), input.endedAtMs)
-  const outcome = outcomeOf(setup.lock, input, asked)
-  const main = violationIn(input)
+  const [main] = answer.findings
   const key = new Set(
     highlightsOf(story, main?.guarantee, KEY_MOMENTS_MAX).rows.map(({ events: [first] }) => first),
   )
@@ -126,38 +103,21 @@ export const pictureOf = (input: PictureInput, story = storyOf(input)): Picture 
   const mainClash = clashOf(main?.guarantee)
   const holds = holdsOf(events, endMs, setup.lock.leaseMs)
   const operations = operationsOf(events, holds.grants)
-  const violated = [...outcome.broken, ...outcome.undocumented].map(({ guarantee }) => guarantee)
-  const advice =
-    main !== undefined && outcome.broken.length > 0
-      ? quickAdvice(main.guarantee, { setup, violated, algorithm, plan })
-      : undefined
   return printableData({
     about: story.about,
     plan: sparsePlan(plan),
     setup,
     hash,
     endMs,
-    headline: pictureHeadline({
-      plan,
-      setup,
-      landed: input.landed,
-      outcome,
-      verdict: main,
-      algorithm,
-      untested: verdicts.filter(({ verdict }) => verdict === 'untested'),
-      asked,
-      explained: input.explained,
-      nearMiss: story.nearMiss,
-      refused: operations.find(({ kind }) => kind === 'refused'),
-    }),
-    ...(advice === undefined ? {} : { advice }),
+    headline: pictureHeadline(input, story.nearMiss, operations),
+    ...(main?.repair && { advice: main.repair }),
     verdicts: verdicts.map(({ guarantee, verdict, evidence, witness }) => ({
       guarantee,
       verdict,
       evidence,
       kind: checkers.find((checker) => checker.guarantee === guarantee)?.kind ?? 'safety',
       isDocumented: isClaimed(setup.lock, guarantee),
-      decides: decidesWith(setup.lock, { guarantee, verdict }, asked, input.defective),
+      decides: decidesWith(setup.lock, { guarantee, verdict }, asked, answer.defective),
       proof: witness?.proof ?? [],
       clash: clashOf(guarantee),
     })),

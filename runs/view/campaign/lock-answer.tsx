@@ -72,9 +72,7 @@ export const LockAnswer = ({
       </Title>
       {worst !== undefined && (
         <>
-          {!headline.text.endsWith(worst.cause) && (
-            <p class="detail">{pageSentence(worst.cause)}.</p>
-          )}
+          {worst.hasEnding && <p class="detail">{pageSentence(worst.cause)}.</p>}
           <Fix of={worst} />
         </>
       )}

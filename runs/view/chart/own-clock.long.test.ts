@@ -4,8 +4,8 @@ import { expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import type { TraceEvent } from '#sim'
 import { drawPlan } from '../../draw/draw.ts'
+import { pictureOf } from '../../explore/run-page.ts'
 import { run } from '../../run/run-plan.ts'
-import { pictureOf } from '../../story/picture/picture.ts'
 import { wallClockAt } from './own-clock.tsx'
 
 const CLASSES = ['clock-jump', 'clock-drift', 'client-clock-skew'] as const

@@ -58,7 +58,7 @@ const textOf = async (stream: ReadableStream<Uint8Array>): Promise<string> => {
     count += value.length
     if (count > PLAN_MAX_BYTES) {
       await reader.cancel()
-      throw new Error('the plan in this address is too large')
+      throw new RangeError('the plan in this address is too large')
     }
     text += decoder.decode(value, { stream: true })
   }
@@ -81,7 +81,7 @@ const unpackedPlan = async (packed: string): Promise<unknown> => {
       ? new Blob([bytes]).text()
       : textOf(through(bytes, new DecompressionStream('deflate'))))
   } catch (error) {
-    if (error instanceof Error && error.message.includes('too large')) throw error
+    if (error instanceof RangeError) throw error
     throw new Error('the plan in this address is damaged; perhaps the link was cut off')
   }
   try {

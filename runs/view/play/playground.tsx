@@ -170,7 +170,7 @@ export const Playground = ({
   }
   const drag = (one: FaultDrag): void =>
     edit((plan) => draggedFault(plan, roundedDrag(one)), !one.isOver)
-  const needed = run.controls.fencing?.parameters
+  const needed = run.picture.advice?.kind && run.controls.fencing?.parameters
   const copies = [...run.copies, { name: 'Link', text: link }]
   return (
     <>

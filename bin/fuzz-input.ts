@@ -1,0 +1,32 @@
+/** Prepares the result of a campaign for its reports, which run nothing themselves. */
+
+import { isMistake } from '../runs/answer/answer.ts'
+import { sourceOf } from '../runs/campaign/campaign-options.ts'
+import type { AnsweredCampaign } from '../runs/campaign/fuzz-outcome.ts'
+import type { FuzzRequest } from '../runs/campaign/fuzz-request.ts'
+import { planOfRun } from '../runs/explore/campaign.ts'
+import { referenceOf } from '../runs/plan/loaded.ts'
+import { parsePlan } from '../runs/plan/plan.ts'
+import type { FuzzReportInput } from '../runs/report/text/fuzz-text.ts'
+import { runForStory } from '../runs/story/rerun.ts'
+import { fuzzOptions } from './ask-fuzz.ts'
+import { DOCS } from './docs.ts'
+
+/** The input for the report: the result, the stories of its counterexamples, and the plans of failed runs. */
+export const prepareReport = (result: AnsweredCampaign, request: FuzzRequest): FuzzReportInput => {
+  const { algorithm, mishaps, neverReleased } = result
+  const told = result.answer.findings.filter((one, index) => index === 0 || isMistake(one))
+  const planOf = (failed: { readonly run: number } | undefined) =>
+    failed === undefined ? undefined : planOfRun(algorithm, sourceOf(request), failed.run - 1)
+  return {
+    result,
+    reference: referenceOf(algorithm),
+    options: fuzzOptions(request),
+    stories: new Map(
+      told.map((one) => [one, runForStory(parsePlan(one.counterexample.plan), algorithm)]),
+    ),
+    docs: DOCS,
+    failedPlan: planOf(mishaps[0]),
+    stuckPlan: planOf(neverReleased.first),
+  }
+}

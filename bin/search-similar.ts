@@ -1,0 +1,45 @@
+/** Runs plans that are similar to one that failed, for reports and `shrink`. A user's lock may hang in these runs only. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { mayHideDefect, withAnswer } from '../runs/answer/run-answer.ts'
+import type { AnswerOptions, RunToAnswer, WithAnswer } from '../runs/answer/run-answer.ts'
+import { isTrusted, referenceOf } from '../runs/plan/loaded.ts'
+import type { RunResult } from '../runs/run/run-plan.ts'
+import type { TaskEnd } from '../runs/threads/pool.ts'
+import type { SEARCHES, SearchInput, SearchName } from '../runs/threads/similar-runs.ts'
+
+/** Makes a search: for a user's lock, in a thread that may be lost. */
+export const searchSimilar = async <Name extends SearchName>(
+  algorithm: AnyAlgorithm,
+  ...search: [Name, ...SearchInput<Name>]
+) => {
+  // Loaded only here, because loading threads takes as long as a run.
+  const ended = isTrusted(algorithm)
+    ? {
+        answer: await (
+          await import('../runs/threads/similar-runs.ts')
+        ).runSimilar(algorithm, search),
+      }
+    : await (
+        await import('../runs/threads/dry-run.ts')
+      ).runSimilarInThread(referenceOf(algorithm), search)
+  return ended as TaskEnd<Awaited<ReturnType<(typeof SEARCHES)[Name]>>>
+}
+
+/** A run with its answer. If its lock fails in a similar run, `failed` gets the reason, and the answer says less. */
+export const answerSafely = async <Run extends RunResult & RunToAnswer>(
+  run: Run,
+  effort: NonNullable<AnswerOptions['effort']>,
+  failed?: (why: string) => void,
+): Promise<WithAnswer<Run>> => {
+  const { algorithm, ...data } = run
+  if (isTrusted(algorithm) || effort === 'none') return withAnswer(run, { effort })
+  const plain = withAnswer(run, { effort: 'none' })
+  const isOpen =
+    effort === 'repair' ? plain.answer.findings.length > 0 : mayHideDefect(plain.answer)
+  if (!isOpen) return plain
+  const ended = await searchSimilar(algorithm, 'answer', data, { effort })
+  if ('answer' in ended) return { ...run, answer: ended.answer }
+  failed?.(ended.lockError.message)
+  return effort === 'repair' ? answerSafely(run, 'defects') : plain
+}

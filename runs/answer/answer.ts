@@ -1,0 +1,41 @@
+/** The answer on a run or a campaign, as plain data. Every output prints it, and decides nothing itself. */
+
+import { checkers } from '#checkers'
+import { isDefect } from '../endings/endings.ts'
+import type { Ending, Repair } from '../endings/endings.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
+import type { ExitCode, WeighedVerdicts } from '../run/outcome.ts'
+
+/** A violated guarantee. Its evidence is the cause in one run, or the counterexample of a campaign. */
+export interface Finding {
+  readonly guarantee: string
+  /** How the hold ended: a defect of this lock, or a limit of its kind. Left out if the violation is not about a hold. */
+  readonly ending?: Ending
+  /** What to change. In the result of a campaign, one counterexample of each defect and limit has it. */
+  readonly repair?: Repair
+}
+
+export interface Answer<One extends Finding> extends WeighedVerdicts {
+  /** The most important first. */
+  readonly findings: readonly One[]
+  /** The answer holds only for such servers, and for clients that share these processes. */
+  readonly assumed: { readonly service: StatedOptions; readonly processes?: readonly string[] }
+  /** What the verdicts do not cover, a sentence each. */
+  readonly warnings: readonly string[]
+  readonly exitCode: ExitCode
+}
+
+/** Gives a finding that is not about a hold the repair that its checker names. */
+export const withRemedy = <One extends Finding>(one: One): One => {
+  const text = checkers.find(({ guarantee }) => guarantee === one.guarantee)?.remedy
+  return text === undefined || one.ending !== undefined
+    ? one
+    : { ...one, repair: { text, brief: text } }
+}
+
+/** Whether a finding is a defect or a limit, with its repair. */
+export const isAnswered = <One extends Finding>(one: One): one is One & Required<Finding> =>
+  one.ending !== undefined && one.repair !== undefined
+
+/** Whether it is a defect of this lock. */
+export const isMistake = (one: Finding): boolean => isAnswered(one) && isDefect(one.ending.name)

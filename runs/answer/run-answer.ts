@@ -1,0 +1,107 @@
+/** The answer on one run. With its lock, similar plans are run to find the cause, the ending and the repair. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { isDefect } from '../endings/endings.ts'
+import { HARMFUL } from '../endings/hold-readers.ts'
+import { given } from '../plan/defaults.ts'
+import type { Plan } from '../plan/plan.ts'
+import { sharingWords } from '../plan/shared-process.ts'
+import { mainViolation, outcomeOf } from '../run/outcome.ts'
+import type { EndedRun, Outcome } from '../run/outcome.ts'
+import type { RunSetup } from '../run/setup.ts'
+import { warningsOn } from '../run/unjudged-work.ts'
+import { causeAndHarmOf, causeSentence, findNeededFaults } from '../shrink/cause.ts'
+import type { CauseAndHarm } from '../shrink/cause.ts'
+import { withRemedy } from './answer.ts'
+import type { Answer, Finding } from './answer.ts'
+import { diagnose } from './diagnose.ts'
+import { confirmFailure, runForFailures } from './hold-failures.ts'
+import { findRepair } from './repair.ts'
+
+/** A run that has ended, or a saved trace. */
+export interface RunToAnswer extends EndedRun {
+  readonly setup: RunSetup
+  /** The lock, if the plan may be run again. Without it, the answer has no ending and no repair. */
+  readonly algorithm?: AnyAlgorithm | undefined
+  /** The guarantee that the user named, if any. */
+  readonly asked?: string | undefined
+  /** The guarantee whose violation is explained; the worst one if left out. */
+  readonly explained?: string | undefined
+}
+
+/** Its one finding is the violation that is explained. The outcome lists the others. */
+export type RunAnswer = Outcome &
+  Answer<Finding & { readonly cause: CauseAndHarm; readonly sentence: string }> &
+  Pick<EndedRun, 'defective'>
+
+/** A run with its answer, as every report takes it. */
+export type WithAnswer<Run> = Run & { readonly answer: RunAnswer }
+
+/** How much is looked for: defects that change the exit code, also cause and repair, or nothing. */
+export interface AnswerOptions {
+  readonly effort?: 'none' | 'defects' | 'repair'
+  /** The finding of a campaign that this run shows. Its repair was tried in more runs, and stays. */
+  readonly known?: Omit<Finding, 'guarantee'> | undefined
+}
+
+const HOLDS_MAX = 100
+const FAULTS_MAX = 8
+
+/** Whether a plan is so small that the report of a single run may repeat it to find out how its hold ended. */
+const isQuickToDiagnose = ({ clients, rounds, faults }: Plan): boolean =>
+  clients * rounds <= HOLDS_MAX && faults.length <= FAULTS_MAX
+
+/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless does not count. */
+const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly GuaranteeName[] =>
+  runForFailures(algorithm, plan)
+    .failures.filter(
+      (one) => one.isDefectOnly !== true && isDefect(confirmFailure(algorithm, one)?.ending),
+    )
+    .map(({ guarantee }) => guarantee)
+
+/** Whether only a defect would make the exit code 1. */
+export const mayHideDefect = ({ broken, undocumented }: Outcome): boolean =>
+  broken.length === 0 && undocumented.some((one) => HARMFUL.some((name) => name === one.guarantee))
+
+const examine = (algorithm: AnyAlgorithm, plan: Plan, guarantee: GuaranteeName): Finding => {
+  const found = diagnose({ algorithm, guarantee }, plan)
+  if (found === undefined) return withRemedy({ guarantee })
+  const { ending } = found
+  const repair = findRepair({ algorithm, guarantee }, found.plan, ending, { isQuick: true })
+  return { guarantee, ending, repair }
+}
+
+export const answerRun = (
+  run: RunToAnswer,
+  { effort = 'repair', known }: AnswerOptions = {},
+): RunAnswer => {
+  const { plan, setup, verdicts, algorithm, asked, explained = asked } = run
+  const lock = effort !== 'none' && isQuickToDiagnose(plan) ? algorithm : undefined
+  const isSuspect = lock !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked))
+  const defective = isSuspect ? findDefective(lock, plan) : run.defective
+  const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
+  const findings = [mainViolation(outcome, explained) ?? []].flat().map((verdict) => {
+    const guarantee = verdict.guarantee as GuaranteeName
+    const needed =
+      algorithm && effort === 'repair' ? findNeededFaults(algorithm, plan, guarantee) : undefined
+    const cause = causeAndHarmOf(run, verdict, needed)
+    const isWanted = lock !== undefined && effort === 'repair' && outcome.broken.length > 0
+    const { ending, repair } = known?.repair
+      ? known
+      : isWanted
+        ? examine(lock, plan, guarantee)
+        : {}
+    return { guarantee, cause, sentence: causeSentence(cause), ...given({ ending, repair }) }
+  })
+  const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
+  const assumed = { service: plan.statedOptions ?? {}, processes: sharingWords(plan, algorithm) }
+  const warnings = warningsOn(algorithm, effect && effect.verdict === 'untested')
+  return { ...outcome, findings, assumed, warnings, ...given({ defective }) }
+}
+
+/** Adds the answer to a run, unless it has one. */
+export const withAnswer = <Run extends RunToAnswer>(
+  run: Run & { readonly answer?: RunAnswer },
+  options?: AnswerOptions,
+): WithAnswer<Run> => ({ ...run, answer: run.answer ?? answerRun(run, options) })
