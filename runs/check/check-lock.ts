@@ -22,13 +22,7 @@ import { checkersOf } from '../workloads/index.ts'
 import { differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
 import { findEndingCases } from './ending-cases.ts'
-import { harmlessChange } from './harmless-changes.ts'
-import {
-  compareNames,
-  differenceOfAdded,
-  namesToRecord,
-  notesOfNames,
-} from './named-differences.ts'
+import { compareWithRecord, differenceOfAdded, namesToRecord } from './named-differences.ts'
 import type { EndingCase } from './named-differences.ts'
 import type { RecordedLock } from './folder.ts'
 import { coverageNote, withOrigin } from './since-record.ts'
@@ -219,14 +213,12 @@ const compared = (
   cases: readonly Case[],
   endings: readonly EndingCase[],
 ): Pick<LockCheck, 'differences' | 'notes'> => {
-  const names = compareNames(record?.endings, endings)
-  const changes = cases.map(
-    (one) => harmlessChange(one, endings, names) ?? (since && coverageNote(one, since)),
-  )
+  const { harmless, tokens, ...names } = compareWithRecord(record, cases, endings)
+  const changes = cases.map((one, index) => harmless[index] ?? (since && coverageNote(one, since)))
   const added = names.added.flatMap((one) => differenceOfAdded(algorithm, one))
   const ofGuarantees = cases
     .filter((_one, index) => changes[index] === undefined)
-    .flatMap((one) => differencesOf(one, { record, budget }))
+    .flatMap((one) => differencesOf(one, { record, budget, tokens }))
     .filter(
       ({ kind, file, guarantee }) =>
         kind !== 'broken' ||
@@ -235,7 +227,7 @@ const compared = (
     )
   return {
     differences: [...added, ...ofGuarantees].map((one) => (since ? withOrigin(one, since) : one)),
-    notes: [...notesOfNames(names), ...changes.filter((text) => text !== undefined)],
+    notes: [...names.notes, ...changes.filter((text) => text !== undefined)],
   }
 }
 

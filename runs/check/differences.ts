@@ -1,6 +1,8 @@
 /** Differences between the current results of a lock and the recorded ones. */
 
 import type { GuaranteeName, VerdictName } from '#checkers'
+import { hasLostTokens } from '../answer/compare-answers.ts'
+import type { TokenChange } from '../answer/compare-answers.ts'
 import { isSame } from '../plan/defaults.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
@@ -85,6 +87,7 @@ export interface Case {
 export interface CheckBasis {
   readonly record: LockRecord | undefined
   readonly budget: Budget
+  readonly tokens: TokenChange | undefined
 }
 
 /** Whether the fresh runs are the same as in the record. */
@@ -165,15 +168,9 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
 
 /** The differences for one guarantee. */
 export const differencesOf = (one: Case, context: CheckBasis): readonly CheckDifference[] => {
-  const { guarantee, recorded = 'not offered', now } = one
-  if (guarantee === 'fencing' && now === 'not offered' && recorded !== now) {
-    return [
-      difference(
-        'broken',
-        guarantee,
-        `fencing is recorded as ${recorded}, but the lock no longer gives tokens`,
-      ),
-    ]
+  if (one.guarantee === 'fencing' && hasLostTokens(context)) {
+    const message = `fencing is recorded as ${one.recorded}, but the lock no longer gives tokens`
+    return [difference('broken', 'fencing', message)]
   }
   const ofFiles = one.files.flatMap((file) => ofFile(one, file, context))
   return ofFiles.length > 0 ? ofFiles : ofVerdict(one, context)

@@ -1,11 +1,15 @@
-/** Compares the defects of a lock with the recorded ones, by name. */
+/** Compares the answer on a lock with the recorded one. */
 
+import { compareAnswers, comparedName } from '../answer/compare-answers.ts'
+import type { OwnFinding } from '../answer/compare-answers.ts'
 import { endingText } from '../endings/ending-text.ts'
 import type { AnyAlgorithm } from '#algorithms'
 import { isDefect, isRegression } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
+import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
-import type { CheckDifference } from './differences.ts'
+import type { LockRecord } from '../files/record-file.ts'
+import type { Case, CheckDifference } from './differences.ts'
 
 /** A defect or a limit that the lock has now. */
 export interface EndingCase {
@@ -22,33 +26,74 @@ export interface EndingCase {
 export const namesToRecord = (cases: readonly EndingCase[]): readonly EndingName[] =>
   cases.map(({ name }) => name).filter(isRegression)
 
-/** The result of comparing names. */
-export interface NamedDifferences {
-  /** Recorded defects that are gone. */
-  readonly repaired: readonly string[]
-  /** Defects that did no harm before such a repair. */
-  readonly uncovered: readonly EndingName[]
-  /** Defects, and limits that make the lock worse, that are not recorded. */
-  readonly added: readonly EndingCase[]
+/** The endings with which a guarantee is violated now; none if one of them is not known. */
+const endingsOf = (
+  { guarantee, smallest }: Case,
+  endings: readonly EndingCase[],
+): readonly EndingName[] => {
+  const about = explainedBy(guarantee)
+  if (HARMFUL.includes(about)) {
+    return endings.flatMap(({ name, guarantees }) => (guarantees.includes(about) ? [name] : []))
+  }
+  const made = smallest?.()
+  return made === undefined || 'unrepeatable' in made || made.ending === undefined
+    ? []
+    : [made.ending.name]
 }
 
-/** Compares names. Records of earlier versions of locksim have none, so nothing differs from them. */
-export const compareNames = (
-  recorded: readonly string[] | undefined,
-  cases: readonly EndingCase[],
-): NamedDifferences => {
-  if (recorded === undefined) return { repaired: [], uncovered: [], added: [] }
-  const repaired = recorded.filter(
-    (name) => isDefect(name as EndingName) && cases.every((one) => one.name !== name),
-  )
-  const added = cases.filter(({ name }) => isRegression(name) && !recorded.includes(name))
+/** A guarantee that is violated now and was not before, once for each of its endings. */
+const newViolations = (one: Case, endings: readonly EndingCase[]): readonly OwnFinding[] => {
+  const { guarantee, recorded = 'violated', now, isClaimed } = one
+  if (now !== 'violated' || recorded === now) return []
+  const names = isClaimed ? [] : endingsOf(one, endings)
+  if (names.length === 0) return [{ guarantee, byName: false }]
+  return names.map((name) => ({ guarantee, ending: { name }, byName: true }))
+}
+
+const named = (name: EndingName): OwnFinding => ({ ending: { name }, byName: true })
+
+/** The endings that make the lock worse, and the changes that do not, a sentence each. */
+export const compareWithRecord = (
+  record: LockRecord | undefined,
+  cases: readonly Case[],
+  endings: readonly EndingCase[],
+) => {
+  const now = namesToRecord(endings)
+  // Records of earlier versions of locksim have no names, so nothing differs from them.
+  const recorded = (record?.endings ?? now) as readonly EndingName[]
+  const gone = recorded.filter((name) => isDefect(name) && !now.includes(name))
+  const added = now.filter((name) => !recorded.includes(name))
   // While nobody could take over the lock, a lease that was not renewed did no harm.
-  const isUncovered = ({ name }: EndingCase): boolean =>
-    name === 'not-renewed' && repaired.includes('never-expires')
+  const hidden = added.filter((name) => name === 'not-renewed' && gone.includes('never-expires'))
+  const findings = [
+    ...added.map(named),
+    ...cases.flatMap((one) => newViolations(one, endings)),
+  ].map((one): OwnFinding => ({
+    ...one,
+    wasHidden: hidden.some((name) => name === one.ending?.name),
+  }))
+  const fencing = cases.find(({ guarantee }) => guarantee === 'fencing')
+  const tokensBy = (verdict = fencing?.now) => ({ gives: verdict !== 'not offered' })
+  const { worse, changes, tokens } = compareAnswers(
+    { findings: gone.map(named), tokens: tokensBy(fencing?.recorded) },
+    { findings, tokens: tokensBy() },
+    { failsIfLimitHarmsStore: true },
+  )
+  const worseNames = worse.filter(({ guarantee }) => guarantee === undefined).map(comparedName)
   return {
-    repaired,
-    uncovered: added.filter(isUncovered).map(({ name }) => name),
-    added: added.filter((one) => !isUncovered(one)),
+    tokens,
+    added: endings.filter(({ name }) => worseNames.includes(name)),
+    notes: [
+      ...gone.map((name) => `the mistake ${name} is no longer found`),
+      ...hidden.map((name) => `the mistake ${name} was hidden before`),
+    ],
+    harmless: cases.map(({ guarantee, ...verdict }) => {
+      if (guarantee === 'fencing' && tokens === 'new')
+        return `new: it gives fencing tokens${verdict.now === 'violated' ? '; in some runs they did not increase' : ''}`
+      const names = changes.filter((one) => one.guarantee === guarantee).map(comparedName)
+      if (names.length === 0 || worse.some((one) => one.guarantee === guarantee)) return undefined
+      return `${guarantee} is recorded as ${verdict.recorded}, and is now violated by ${names.join(', ')}`
+    }),
   }
 }
 
@@ -69,9 +114,3 @@ export const differenceOfAdded = (
     { ...common, kind: 'broken', guarantee, message, counterexample, ...(repair && { repair }) },
   ]
 }
-
-/** What has changed by name without making the lock worse, a sentence each. */
-export const notesOfNames = ({ repaired, uncovered }: NamedDifferences): readonly string[] => [
-  ...repaired.map((name) => `the mistake ${name} is no longer found`),
-  ...uncovered.map((name) => `the mistake ${name} was hidden before`),
-]

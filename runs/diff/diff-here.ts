@@ -4,11 +4,9 @@ import { probe } from '../answer/probes.ts'
 import { comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { Side, Versions } from './compare.ts'
+import { sortedDifferences } from './diff-outcome.ts'
 import { preparedAmong } from './plan-order.ts'
-import { tokenChangeOf } from './tokens.ts'
 import { explainJob } from './diff-jobs.ts'
-import type { FoundDifference } from './diff-jobs.ts'
-import { isWorse } from './diff-outcome.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
 import { probingOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
@@ -28,15 +26,14 @@ export const worseHere = (
     return probing === undefined ? [] : probe(versions[side], probing).failures
   }
   const probed = { before: probedIn('before'), after: probedIn('after') }
-  const found: FoundDifference[] = []
+  let sorted = sortedDifferences([], versions, options)
   for (const group of suspectGroupsOf(versions, options, { ...comparison, probed })) {
     const { failing, ending } = group
-    if (found.length > 0 || failing === 'before') break
+    if (sorted.found.length > 0 || failing === 'before') break
     if (ending !== undefined && !isRegression(ending)) continue
     const difference = explainJob.work(after, { ...group, options, timeMs: undefined }, [before])
-    if (difference !== undefined && isWorse(difference)) found.push(difference)
+    if (difference !== undefined) sorted = sortedDifferences([difference], versions, options)
   }
-  const tokens = tokenChangeOf([before, after], options)
   const { prepared } = comparedPlans(versions, options)
   return {
     versions,
@@ -45,9 +42,7 @@ export const worseHere = (
     runs,
     preparedLeftOut: prepared - preparedAmong(runs, prepared),
     sums,
-    found,
-    changes: [],
-    tokens,
+    ...sorted,
     undecided: [],
     stopped: 'runs',
   }

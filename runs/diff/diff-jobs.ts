@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import type { OwnFinding } from '../answer/compare-answers.ts'
 import { diagnose } from '../answer/diagnose.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { Ending } from '../endings/endings.ts'
@@ -23,15 +24,11 @@ import type { SuspectGroup } from './diff-suspects.ts'
 import type { Job } from '../campaign/workers.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
-export interface FoundDifference extends Explained {
+export interface FoundDifference extends Explained, Pick<OwnFinding, 'byName' | 'wasHidden'> {
   /** The version that has it. */
   readonly failing: Side
   readonly guarantee: GuaranteeName
   readonly similar: VersionDifference['similar']
-  /** Whether the versions were compared by the name of the ending. Otherwise the other version did not violate the guarantee at all. */
-  readonly byName: boolean
-  /** Whether the other version makes the same mistake, which another defect hides. */
-  readonly wasHidden?: boolean
 }
 
 /** Some runs of both versions. */

@@ -3,8 +3,10 @@
 import { givesOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { isRegression } from '../endings/endings.ts'
+import { compareAnswers, comparedName, hasLostTokens } from '../answer/compare-answers.ts'
+import { fencingOf } from '../plan/fencing.ts'
 import { parametersOf } from '../plan/resolve.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
 import { checkersOf } from '../workloads/index.ts'
 import type { Side, Versions } from './compare.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
@@ -12,6 +14,7 @@ import { decides, EXIT, isDoubtful } from '../run/outcome.ts'
 import type { ExitCode } from '../run/outcome.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import type { DiffResult } from './diff-versions.ts'
+import { fencingFor } from './version-plan.ts'
 
 /** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
 const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
@@ -35,43 +38,34 @@ export const comparedGuarantees = (
 export const failuresOf = ({ found }: DiffResult, side: Side): readonly FoundDifference[] =>
   found.filter(({ failing }) => failing === side)
 
-/** Whether a version is worse for having this. A guarantee that was compared as a whole is one that is documented or was asked for. */
-export const isWorse = ({ byName, ending, wasHidden = false }: FoundDifference): boolean =>
-  !byName || (ending !== undefined && isRegression(ending.name) && !wasHidden)
-
-const nameOf = ({ ending, guarantee }: FoundDifference): string => ending?.name ?? guarantee
+const withoutRepeats = (some: readonly FoundDifference[]): readonly FoundDifference[] =>
+  some.filter(
+    (one) =>
+      some.find(
+        (other) =>
+          comparedName(other) === comparedName(one) ||
+          (!one.byName && other.guarantee === one.guarantee),
+      ) === one,
+  )
 
 /** Separates regressions and repairs from other changes, and removes duplicates. */
 export const sortedDifferences = (
   all: readonly FoundDifference[],
-): Pick<DiffResult, 'found' | 'changes'> => {
-  const worse = all.filter((one) => one.failing === 'after' && isWorse(one))
-  const changes = all.filter((one) => one.failing === 'after' && !isWorse(one))
-  // Each version can have the same fault with plans on which the other one holds. That is no improvement.
-  const isShared = (one: FoundDifference): boolean =>
-    [...worse, ...changes].some((other) =>
-      one.byName ? nameOf(other) === nameOf(one) : other.guarantee === one.guarantee,
-    )
-  const better = all.filter(
-    (one) => one.failing === 'before' && one.wasHidden !== true && !isShared(one),
-  )
-  const once = (some: readonly FoundDifference[]) =>
-    some.filter(
-      (one) =>
-        some.find(
-          (other) =>
-            nameOf(other) === nameOf(one) || (!one.byName && other.guarantee === one.guarantee),
-        ) === one,
-    )
-  return {
-    found: [...once(worse), ...once(better)],
-    changes: changes.filter((one) => worse.every((other) => nameOf(other) !== nameOf(one))),
+  versions: Versions,
+  options: ClassOverrides = {},
+): Pick<DiffResult, 'found' | 'changes' | 'tokens'> => {
+  const answerOn = (side: Side) => {
+    const lock = versions[side]
+    const parameters = parametersOf(lock, options.parameters ?? {})
+    const checks = fencingOf(lock, parameters, fencingFor(lock, options)) !== 'off'
+    const findings = all.filter(({ failing }) => failing === side)
+    return { findings, tokens: { gives: givesOf(lock, parameters).token, checks } }
   }
+  const rules = { failsIfLimitHarmsStore: false }
+  const { worse, better, ...rest } = compareAnswers(answerOn('before'), answerOn('after'), rules)
+  const changes = rest.changes.filter((one) => !worse.map(comparedName).includes(comparedName(one)))
+  return { ...rest, found: [worse, better].flatMap(withoutRepeats), changes }
 }
-
-/** Whether the new version has lost the protection of its tokens. */
-export const hasLostTokens = ({ tokens }: DiffResult): boolean =>
-  tokens !== undefined && tokens !== 'new'
 
 /** Compared guarantees that both versions violate. */
 export const violatedByBoth = ({

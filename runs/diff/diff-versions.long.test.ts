@@ -87,7 +87,12 @@ describe('diff', () => {
       { failing: 'before', guarantee: 'ownership' },
       { failing: 'before', guarantee: 'fencing' },
     ] as FoundDifference[]
-    expect(sortedDifferences(found).found).toEqual([found[0], found[2]])
+    expect(
+      sortedDifferences(found, {
+        before: algorithmNamed('redlock'),
+        after: algorithmNamed('redlock'),
+      }).found,
+    ).toEqual([found[0], found[2]])
   })
 
   it('refuses a parameter that one of the versions does not have', async () => {

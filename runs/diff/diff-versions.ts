@@ -3,14 +3,13 @@
 import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import type { TokenChange } from '../answer/compare-answers.ts'
 import type { ProbeOptions } from '../answer/probes.ts'
 import { partsOf } from '../explore/campaign.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedPlans, runOfBeat, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import { preparedAmong } from './plan-order.ts'
-import { fencingFor, tokenChangeOf } from './tokens.ts'
-import type { TokenChange } from './tokens.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum, LockError } from '../explore/sum.ts'
 import { given } from '../plan/defaults.ts'
@@ -23,6 +22,7 @@ import { suspectGroupsOf } from './diff-suspects.ts'
 import { inOrder, LOST_MAX, probedBy, sumOfLost } from '../campaign/schedule.ts'
 import { openWorkers } from '../campaign/workers.ts'
 import type { Workers } from '../campaign/workers.ts'
+import { fencingFor } from './version-plan.ts'
 
 /** The progress of a comparison. */
 interface DiffProgress {
@@ -246,8 +246,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     runs: state.runs,
     preparedLeftOut: prepared - preparedAmong(state.runs, prepared),
     sums,
-    ...sortedDifferences(found),
-    tokens: tokenChangeOf([before, after], options),
+    ...sortedDifferences(found, versions, options),
     undecided,
     stopped,
   }

@@ -1,11 +1,13 @@
 /** The plan of a comparison as one version runs it. */
 
 import type { AnyAlgorithm, Fencing } from '#algorithms'
+import { whyNoFencing } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
+import { parametersOf } from '../plan/resolve.ts'
 import { statedFor } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import type { ClassOverrides } from '../scenarios/index.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
-import { fencingFor } from './tokens.ts'
 
 /** What the user has asked for both versions. */
 export interface ForBothVersions {
@@ -28,4 +30,14 @@ export const planForVersion = (
   return fencing === undefined
     ? plan
     : { ...plan, store: { fencing: fencingFor(algorithm, { ...plan, fencing }) } }
+}
+
+/** What the store checks for this version, if the user asked for this: nothing if the version gives no tokens. */
+export const fencingFor = (
+  algorithm: AnyAlgorithm,
+  { parameters = {}, fencing }: ClassOverrides,
+): Fencing | undefined => {
+  if (fencing === undefined) return undefined
+  const why = whyNoFencing(algorithm, parametersOf(algorithm, parameters), fencing)
+  return why === undefined ? fencing : 'off'
 }

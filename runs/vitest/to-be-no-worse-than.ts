@@ -1,7 +1,8 @@
 /** `toBeNoWorseThan`: a new version of a lock has no defect that the old one does not have, and keeps its tokens and its guarantees. */
 
+import { hasLostTokens } from '../answer/compare-answers.ts'
 import { worseHere } from '../diff/diff-here.ts'
-import { diffOutcome, hasLostTokens } from '../diff/diff-outcome.ts'
+import { diffOutcome } from '../diff/diff-outcome.ts'
 import { comparedPlans } from '../diff/compare.ts'
 import { planForVersion } from '../diff/version-plan.ts'
 import { EXIT } from '../run/outcome.ts'

@@ -1,10 +1,10 @@
 /** A comparison as one JSON value: the output of `diff --json`. */
 
 import * as v from 'valibot'
+import { TOKEN_CHANGES } from '../../answer/compare-answers.ts'
 import type { FoundDifference } from '../../diff/diff-jobs.ts'
 import { diffOutcome } from '../../diff/diff-outcome.ts'
 import type { Side } from '../../diff/compare.ts'
-import { TOKEN_CHANGES } from '../../diff/tokens.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
