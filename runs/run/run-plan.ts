@@ -135,6 +135,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
       },
       changed: (server, cause, by, isStated) => workload.changed?.(server, cause, by, isStated),
       changing: (server, cause, by) => workload.changing?.(server, cause, by),
+      requested: (by) => workload.requested?.(by),
       handling: (server, by) => workload.handling?.(server, by),
       prolonged: (server, by, without) => workload.prolonged?.(server, by, without),
       handled: (server) => workload.handled?.(server),

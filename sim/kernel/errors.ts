@@ -33,6 +33,11 @@ export class LocksimBug extends Error {
   override readonly name = 'LocksimBug'
 }
 
+/** States a rule whose violation would become a wrong verdict. It is checked in every run. */
+export const assert = (holds: boolean, rule: string, subject: string): void => {
+  if (!holds) throw new LocksimBug(`assertion failed for ${subject}: ${rule}`)
+}
+
 /** The message of a thrown value. Any value can be thrown, even one that cannot be converted to a string. */
 export const wordsOf = (thrown: unknown): string => {
   try {

@@ -1,7 +1,7 @@
 /** Calls: the request, the wait for its reply, and everything that can happen to both. */
 
 import type { Origin, Reply, Target, Traffic, Waiter } from '../kernel/index.ts'
-import { CONNECTION_RESET, ok, refused, TIMEOUT } from '../kernel/index.ts'
+import { assert, CONNECTION_RESET, ok, refused, TIMEOUT } from '../kernel/index.ts'
 import type { RequestInput } from '../services/index.ts'
 import type { ClientConnection } from './connection.ts'
 import { mixBody, operationOf } from './digest.ts'
@@ -90,6 +90,8 @@ export class Call implements Target, RequestInput<unknown> {
   send(): void {
     const { connection } = this
     const { node, server } = connection
+    assert(node.up, 'a node that is down sends nothing', node.name)
+    this.world.config.observer.requested?.(this.origin)
     this.recordSent('request-sent', this.asker(), server.node, this.body)
     if (connection.broken) {
       this.settled = true

@@ -1,6 +1,6 @@
 /** A server: a node that runs one service, passes inputs to it and sends its outputs. */
 
-import { LocksimBug, quantise, SimulationError, wordsOf } from '../kernel/index.ts'
+import { assert, LocksimBug, quantise, SimulationError, wordsOf } from '../kernel/index.ts'
 import type {
   Choice,
   CommitFact,
@@ -245,11 +245,13 @@ export class Server implements Outbox {
     if (this.isOwn && !isReply(reply)) {
       throw this.misuse('out.reply takes ok(value) or refused(code) as the answer')
     }
+    this.assertUp()
     request.answer(reply)
   }
 
   push(connection: Connection, channel: string, body: unknown, isLast = false): void {
     const to = connection as ClientConnection
+    this.assertUp()
     this.world.costs.wakeUps++
     const deliver = (message: unknown): void => {
       if (this.world.kernel.recording) {
@@ -267,6 +269,7 @@ export class Server implements Outbox {
   peer(to: number, body: unknown): void {
     const other = this.group[to]
     if (other === undefined) throw this.misuse(`out.peer: there is no server ${to}`)
+    this.assertUp()
     this.world.costs.peerMessages++
     const deliver = (message: unknown): void => {
       if (this.world.kernel.recording) {
@@ -288,6 +291,10 @@ export class Server implements Outbox {
 
   ping(client: string): void {
     new Ping(this.world, this, client).send()
+  }
+
+  private assertUp(): void {
+    assert(this.node.up, 'a node that is down sends nothing', this.node.name)
   }
 
   private misuse(what: string): Error {

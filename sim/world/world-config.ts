@@ -23,6 +23,8 @@ export interface Observer {
   changed(server: Server, cause: RevokeCause, by: Origin | undefined, isStated: boolean): void
   /** A server's data changed, and the same input goes on to change them. `changed` follows. No fact may be stated before that. */
   changing?(server: Server, cause: RevokeCause, by: Origin | undefined): void
+  /** A client or a job sends a request. */
+  requested?(by: Origin): void
   /** A server whose lease ends are compared is about to handle a request. The function that this returns is called afterwards. */
   handling?(server: Server, by: Origin): (() => void) | undefined
   /** A request gave more time to data of other clients; `without` is the server's view without them. */

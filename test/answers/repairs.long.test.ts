@@ -5,7 +5,6 @@ import type { EndingName } from '../../runs/endings/endings.ts'
 import { worseHere } from '../../runs/diff/diff-here.ts'
 import { explainJob } from '../../runs/diff/diff-jobs.ts'
 import { sortedDifferences } from '../../runs/diff/diff-outcome.ts'
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
 import { lockNamed } from './answer-of.ts'
 import { PAIRS, savedRepairs } from './repair-pairs.ts'
 import { restoredPlan } from './saved-file.ts'
@@ -27,12 +26,9 @@ describe.each(PAIRS)('$published and its repair', ({ published, repaired, defect
         ]) ?? []
       )
     })
-    expect(
-      sortedDifferences(differences, {
-        before: algorithmNamed('redlock'),
-        after: algorithmNamed('redlock'),
-      }).found,
-    ).toMatchObject([{ ending: { name: defect } }])
+    expect(sortedDifferences(differences, { before, after }).found).toMatchObject([
+      { ending: { name: defect } },
+    ])
   })
 
   it('is no worse with the repair in the first plans', async () => {

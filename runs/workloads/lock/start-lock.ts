@@ -5,6 +5,7 @@ import type { Node, Origin, Process, RevokeCause, Server, ServiceClients, World 
 import type { AnyLock, Client, Needs } from '#algorithms'
 import { checkedOrigins } from './check-returns.ts'
 import type { Plan } from '../../plan/plan.ts'
+import { assertHolds } from './hold-assertions.ts'
 import { watchProlonged } from './prolonged-grants.ts'
 import { startOf } from '../run-context.ts'
 import type { ResolvedPlan, RunContext, RunningWorkload } from '../run-context.ts'
@@ -62,6 +63,7 @@ export const startLock = (
     ...watchProlonged(world, lock, resolved, members, grants.holders),
     handled: watchServers(world, lock, resolved),
     deserted: drain,
+    ...assertHolds([...resolved.clients, ...resolved.jobs]),
   }
 }
 
