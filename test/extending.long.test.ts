@@ -1,10 +1,12 @@
-/** Defines a fault, a lock and a checker, and registers each as one more entry. Everything else must follow from the definition. */
+/** Defines a fault, a lock, a checker and a workload, and registers each as one more entry. Everything else must follow from the definition. */
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { afterAll, describe, expect, it } from 'vitest'
+import { isLock } from '#algorithms'
+import { mark, sleep } from '#sim'
 import type { FactEvent, Process } from '#sim'
 import { algorithms } from '../algorithms/index.ts'
 import { defineAlgorithm } from '../algorithms/algorithm.ts'
@@ -13,7 +15,10 @@ import { ownersOf } from '../algorithms/redis-holders.ts'
 import { checkers, lockCheckers } from '../checkers/index.ts'
 import { defineChecker } from '../checkers/checker.ts'
 import { held, untested, violated } from '../checkers/verdict.ts'
+import { endingBy } from '../runs/endings/endings.ts'
 import type { Counterexample } from '../runs/shrink/counterexample.ts'
+import type { ClientState, Shared } from '../runs/workloads/lock/lock-client.ts'
+import type { WorkloadDefinition } from '../runs/workloads/workload.ts'
 import {
   anyNode,
   common,
@@ -125,14 +130,61 @@ const brevity = defineChecker({
   },
 })
 
+/** A lock for start-up tasks, which no client waits for. */
+const startupLock = { ...hastyLock, name: 'startup-lock', claims: [] }
+
+/** Asks once, and gives up after a refusal. */
+function* askOnce(shared: Shared, member: ClientState): Process {
+  yield* sleep(member.startMs)
+  const client = yield* opened(shared, member)
+  const hold = yield* askForLock(member)
+  const grant = yield* shared.algorithm.acquire(client.me, shared.parameters)
+  if (grant === undefined) yield* mark({ kind: 'denied', hold })
+  else yield* holdLock(shared, client, hold, grant)
+  yield* leave(member.node, true)
+}
+
+/** Seven clients start at once in a drawn plan. Only its probe has one that starts after the lease. */
+const startup: WorkloadDefinition = (algorithm) => {
+  if (algorithm.name !== startupLock.name || !isLock(algorithm)) return undefined
+  const workload = { startMs: [0, 1_500], workMs: 100 }
+  const pause = { kind: 'pause', node: 'client-1', at: 50, forMs: 3_000 } as const
+  return {
+    ...workloadOfLock(algorithm),
+    start: (context) => startLock(algorithm, context, askOnce),
+    drawShape: () => ({
+      clients: 7,
+      rounds: 1,
+      workload: { workMs: 10 },
+      network: { latencyMs: { minMs: 1, maxMs: 1 } },
+    }),
+    probes: [
+      {
+        finds: 'repeated',
+        under: 'client-pause',
+        aimed: { name: 'late-start', plan: () => ({ workload, faults: [pause] }) },
+      },
+    ],
+    readEnding: (_run, guarantee) =>
+      guarantee === 'exclusion/effect' ? endingBy('repeated') : undefined,
+  }
+}
+
 Object.assign(faultKinds, { congestion })
 const register = (registry: readonly object[], entry: object) => (registry as object[]).push(entry)
 register(algorithms, hastyLock)
+register(algorithms, startupLock)
 register(checkers, brevity)
 register(lockCheckers, brevity)
 
 // Loaded only now, to see the new entries. Commands use one thread, because others would not have them.
 const { locksim } = await import('./helpers/on-a-page.ts')
+const { workloads } = await import('../runs/workloads/index.ts')
+const { askForLock, holdLock, opened } = await import('../runs/workloads/lock/lock-client.ts')
+const { workloadOfLock } = await import('../runs/workloads/lock/lock-workload.ts')
+const { startLock } = await import('../runs/workloads/lock/start-lock.ts')
+const { leave } = await import('../runs/workloads/stopping.ts')
+Object.assign(workloads, [startup, ...workloads])
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-extending-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -239,5 +291,28 @@ describe('a new checker', () => {
     const { code, err } = await locksim('fuzz redlock --guarantee brevty')
     expect(code).toBe(2)
     expect(err).toContain('brevity')
+  })
+})
+
+describe('a new workload', () => {
+  it('draws the plans, and runs its own clients', async () => {
+    const { plan, tally } = JSON.parse((await locksim('run startup-lock --under none --json')).out)
+    expect(plan.clients).toBe(7)
+    expect(tally).toMatchObject({ attempts: 7, grants: 1, denials: 6 })
+  })
+
+  it('runs the scenarios', async () => {
+    const { out } = await locksim('run startup-lock --scenario calm --clients 4 --json')
+    expect(JSON.parse(out).tally).toMatchObject({ attempts: 4, grants: 1 })
+  })
+
+  it('is probed and shrunk, and its reader names the ending, which decides the repair', async () => {
+    const { out } = await locksim('fuzz startup-lock --runs 1 --faults pause --workers 1 --json')
+    expect(JSON.parse(out).found[0]).toMatchObject({
+      runs: 0,
+      minimal: true,
+      ending: { name: 'repeated' },
+      fix: { text: expect.stringContaining('idempotent') },
+    })
   })
 })

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest'
+import type { Plan } from '../plan/plan.ts'
+import { algorithmNamed } from '../plan/resolve.ts'
+import { run } from '../run/run-plan.ts'
+import { planScenario, scenarioNamed } from '../scenarios/index.ts'
+import { answerRun } from './run-answer.ts'
+
+const service = { persistence: 'none' }
+const result = run(
+  planScenario(scenarioNamed('gc-pause'), algorithmNamed('redlock'), 42, { service }) as Plan,
+)
+
+describe('the answer on a run', () => {
+  const answer = answerRun(result)
+
+  it('has the finding with its ending, evidence and repair, what was assumed, and the exit code', () => {
+    expect(answer).toMatchObject({
+      findings: [
+        {
+          ending: { name: 'late' },
+          sentence: expect.stringContaining('was paused'),
+          repair: { kind: 'tokens' },
+        },
+      ],
+      assumed: { service },
+      exitCode: 1,
+    })
+  })
+
+  it('is plain data', () => {
+    expect(JSON.parse(JSON.stringify(answer))).toEqual(answer)
+  })
+
+  it('says less without the lock, and nothing different', () => {
+    const less = answerRun({ ...result, algorithm: undefined })
+    expect(answer).toMatchObject(less)
+    expect(less.findings[0]).not.toHaveProperty('repair')
+  })
+})

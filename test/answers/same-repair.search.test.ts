@@ -1,0 +1,4 @@
+import { algorithms } from '#algorithms'
+import { testSameRepair } from './same-repair.ts'
+
+testSameRepair(algorithms)

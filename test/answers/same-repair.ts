@@ -1,0 +1,127 @@
+/** Every output prints the same answer: a run or a campaign has one repair, in all formats. */
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import type { AnyAlgorithm } from '#algorithms'
+import type { RunPage } from '../../runs/explore/run-page.ts'
+import { playRun } from '../../runs/explore/play/play-run.ts'
+import { formatRun } from '../../runs/format-run.ts'
+import { run } from '../../runs/run/run-plan.ts'
+import { planScenario, scenarios } from '../../runs/scenarios/index.ts'
+import { commandIn } from '../helpers/command-in.ts'
+import { locksim } from '../helpers/on-a-page.ts'
+
+const FILES = {
+  'leaky.sim.mjs': `import { Redis } from 'ioredis'
+const redis = new Redis()
+export const acquire = (name) => redis.set(name, '1', 'PX', 10_000, 'NX')
+export const release = () => redis.del('lock')`,
+}
+
+/** A repair with its options, as the terminal writes it. */
+const lineOf = (repair?: { text: string; options?: string | null } | null) =>
+  repair ? [repair.text, repair.options].filter(Boolean).join(': ') : undefined
+
+const inText = (text: string) =>
+  /^fix: +(.*(?:\n {7}.*)*)/m
+    .exec(text)?.[1]
+    ?.replaceAll(/\s+/g, ' ')
+    .replace(/(?:, see \S+)?(?: \(tried.*\))?$/, '')
+
+const pictureIn = (path: string) => {
+  const [, data = ''] = /id="data">([^<]*)/.exec(readFileSync(path, 'utf8')) ?? []
+  return (JSON.parse(data) as RunPage).picture
+}
+
+interface Project {
+  readonly folder: string
+  readonly locksim: typeof locksim | ReturnType<typeof commandIn>['locksim']
+}
+
+/** Checks all outputs of one run, and returns its repair. */
+const repairOf = async ({ folder, locksim: command }: Project, words: readonly string[]) => {
+  const [html, trace] = [join(folder, 'run.html'), join(folder, 'run.jsonl')]
+  const brief = await command([...words, '--html', html, '--trace', trace])
+  const repair = inText(brief.out)
+  const what = words.join(' ')
+  expect(lineOf(pictureIn(html).advice), what).toBe(repair)
+  for (const format of [['--full'], ['--format', 'timeline']]) {
+    const { code, out } = await command([...words, ...format])
+    expect([code, inText(out)], what).toEqual([brief.code, repair])
+  }
+  // The JSON has only the repairs of defects and limits, and `show` has no lock to run.
+  const json = JSON.parse((await command([...words, '--json'])).out)
+  expect([json.exitCode, lineOf(json.fix)], what).toEqual([brief.code, json.ending && repair])
+  const shown = await command(['show', trace, '--html', html])
+  expect([shown.code, inText(shown.out), pictureIn(html).advice], what).toEqual([
+    0,
+    undefined,
+    undefined,
+  ])
+  return repair
+}
+
+/** Defines the tests, with every scenario of these locks. */
+export const testSameRepair = (locks: readonly AnyAlgorithm[]): void => {
+  describe('one run', () => {
+    it.each(locks)(
+      'of $name has the same repair in every output, under each scenario',
+      async (lock) => {
+        const project = { ...commandIn({}), locksim }
+        for (const scenario of scenarios) {
+          const plan = planScenario(scenario, lock, 0)
+          if ('skip' in plan) continue
+          const repair = await repairOf(project, ['run', lock.name, '--scenario', scenario.name])
+          const result = run(plan)
+          expect(inText(formatRun(result)), scenario.name).toBe(repair)
+          if (result.events > 40_000) continue
+          expect(lineOf(playRun({ plan }).picture.advice), scenario.name).toBe(repair)
+        }
+      },
+    )
+
+    it.each([
+      ['redis-set-px', 'crash-restart', 'appendfsync always'],
+      ['postgres-advisory', 'crash-restart', 'fencing tokens'],
+      ['redlock', 'clock-jump', '--fencing all'],
+      ['./leaky.sim.mjs', 'crash-restart', 'appendfsync always'],
+    ])('of %s under %s has the repair that was tried: %s', async (lock, scenario, words) => {
+      expect(await repairOf(commandIn(FILES), ['run', lock, '--scenario', scenario])).toContain(
+        words,
+      )
+    })
+
+    it('gives programs its repair, too', async () => {
+      const { out } = await locksim('run redis-set-px --scenario crash-restart --json')
+      expect(JSON.parse(out)).toMatchObject({
+        ending: { name: 'forgets' },
+        fix: { options: '--service persistence=always' },
+      })
+    })
+  })
+
+  describe('a campaign', () => {
+    it.each(['redlock', 'shedlock', './leaky.sim.mjs'])(
+      'of %s has the same repairs in text, JSON and pages',
+      (lock) => {
+        const { folder, locksim: inProject } = commandIn(FILES)
+        const pages = join(folder, 'pages')
+        const words = ['fuzz', lock, '--runs', '60']
+        const { found } = JSON.parse(inProject([...words, '--json', '--html', pages]).out)
+        const { text } = inProject([...words, '--full'])
+        const pictures = readdirSync(pages).flatMap((name) =>
+          name === 'index.html' ? [] : pictureIn(join(pages, name)),
+        )
+        const repaired = found.filter((one: { fix: unknown }) => one.fix !== null)
+        expect(repaired.length).toBeGreaterThan(1)
+        expect(inText(inProject(words).out)).toBe(lineOf(found[0].fix))
+        for (const { fix, hash } of repaired) {
+          expect(text).toContain(lineOf(fix))
+          const own = pictures.filter((one) => one.hash === hash)
+          expect(own.map(({ advice }) => lineOf(advice))).toContain(lineOf(fix))
+        }
+      },
+    )
+  })
+}
