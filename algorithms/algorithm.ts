@@ -298,8 +298,6 @@ export type AnyAlgorithm = AnyLock | (AnyProtocol & Undeclared)
 export const isProtocol = (algorithm: AnyAlgorithm): algorithm is AnyProtocol =>
   'coordinate' in algorithm
 
-export const runsRealCode = ({ isRealCode }: AnyAlgorithm): boolean => isRealCode === true
-
 export const isLock = (algorithm: AnyAlgorithm): algorithm is AnyLock => 'acquire' in algorithm
 
 /** What its grants contain; nothing if it gives no grants. */

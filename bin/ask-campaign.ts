@@ -10,19 +10,17 @@ import { settingsIn } from '../runs/plan/workload-settings.ts'
 import type { WorkloadSettings } from '../runs/plan/workload-settings.ts'
 import { workloadOf } from '../runs/workloads/index.ts'
 import { askFencing } from './lock-flags.ts'
+import type { LockFlags } from './lock-flags.ts'
 import { askService } from './service-flag.ts'
 
 /** The options of `fuzz` and `diff` as they were typed. */
-export interface CampaignFlags extends WorkloadSettings {
+export interface CampaignFlags extends LockFlags, WorkloadSettings {
   readonly runs?: number
   readonly time?: number
   readonly seed?: number
   readonly workers?: number
   readonly faults?: string
   readonly guarantee?: string
-  readonly fencing?: string
-  readonly set?: readonly string[]
-  readonly service?: readonly string[]
   readonly full?: boolean
   readonly html?: string
   readonly json?: boolean

@@ -4,7 +4,7 @@ import { oneOfWords } from '../runs/draw/request.ts'
 import type { DiffRequest } from '../runs/diff/diff-versions.ts'
 import type { Versions } from '../runs/diff/compare.ts'
 import { given } from '../runs/plan/defaults.ts'
-import { checkersOf } from '../runs/workloads/index.ts'
+import { guaranteesOf } from '../runs/workloads/index.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
 import { RUNS_MAX } from './fuzz-budget.ts'
@@ -24,7 +24,7 @@ const USUAL_BUDGET = { timeMs: 30_000, randomRunsMin: 150 }
  */
 export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest => {
   const { guarantee, runs, time: timeMs } = options
-  const guarantees = checkersOf(versions.after).map((checker) => checker.guarantee)
+  const guarantees = guaranteesOf(versions.after)
   return {
     seed: options.seed ?? 0,
     runs: runs ?? RUNS_MAX,

@@ -1,9 +1,32 @@
-/** The options that change one lock and its store, as the arguments that declare them. */
+/** The options that several commands have, as the arguments that declare them. */
 
 import { oneOfWords } from '../runs/draw/request.ts'
 import { readDue } from '../runs/plan/workload-settings.ts'
 import { FENCING } from '../runs/plan/plan.ts'
-import { collected, durationOrMs } from './option-values.ts'
+import { collected, durationOrMs, wholeNumber } from './option-values.ts'
+
+/** The values of the options that change a lock, its servers and its store. */
+export interface LockFlags {
+  readonly fencing?: string
+  readonly set?: readonly string[]
+  readonly service?: readonly string[]
+}
+
+export const WORKERS_FLAG = [
+  '--workers <n>',
+  'number of threads; does not affect the results',
+  wholeNumber(1, 256),
+] as const
+
+export const FAULTS_FLAG = [
+  '--faults <kinds>',
+  'only these faults, e.g. pause,clock (see `npx locksim list faults`)',
+] as const
+
+export const LOCKS_ARGUMENT = [
+  '[algorithm...]',
+  'names of locks (see `npx locksim list`) or paths to your own; default: every lock',
+] as const
 
 export const TTL_FLAG = [
   '--ttl <time>',

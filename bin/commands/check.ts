@@ -18,6 +18,7 @@ import { withoutDownload } from '../../runs/plan/repeat.ts'
 import { DOCS } from '../docs.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
+import { WORKERS_FLAG } from '../lock-flags.ts'
 import { collected, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
@@ -71,11 +72,7 @@ export const command = defineCommand<CheckOptions>({
         'fresh runs of each lock (default: as recorded, or 200)',
         wholeNumber(1, 100_000_000),
       )
-      .option(
-        '--workers <n>',
-        'number of threads; does not affect the results',
-        wholeNumber(1, 256),
-      )
+      .option(...WORKERS_FLAG)
       .option(...SERVICE)
       .option('--update', 'record the current results, and list what changed')
       .option('--junit <file>', 'also write JUnit XML')

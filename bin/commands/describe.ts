@@ -13,6 +13,7 @@ import { EXIT } from '../../runs/run/outcome.ts'
 import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
+import { WORKERS_FLAG } from '../lock-flags.ts'
 import { wholeNumber } from '../option-values.ts'
 import { dryRunIfUntrusted } from '../show-run.ts'
 import { styleOf, writePage } from '../paint.ts'
@@ -37,11 +38,7 @@ export const command = defineCommand<{
         `measure again, with this number of runs per fault class (default: show the saved table; for your own lock ${SEEDS_BY_DEFAULT})`,
         wholeNumber(1, 1_000_000),
       )
-      .option(
-        '--workers <n>',
-        'number of threads; does not affect the results',
-        wholeNumber(1, 256),
-      )
+      .option(...WORKERS_FLAG)
       .option('--json', 'print the result as JSON')
   },
   async run([name = ''], { seeds, workers, json }, io) {

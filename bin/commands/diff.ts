@@ -32,7 +32,7 @@ import type { DiffOptions } from '../ask-diff.ts'
 import { defineCommand } from '../command.ts'
 import { DOCS } from '../docs.ts'
 import { RUNS_MAX } from '../fuzz-budget.ts'
-import { DUE_FLAG, FENCING_FLAG } from '../lock-flags.ts'
+import { DUE_FLAG, FAULTS_FLAG, FENCING_FLAG, WORKERS_FLAG } from '../lock-flags.ts'
 import { collected, duration, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { INTERRUPTED, writeJson } from '../io.ts'
@@ -137,15 +137,8 @@ export const command = defineCommand<DiffOptions>({
       .option('--time <time>', 'time limit (default: 30s, none with --runs)', duration)
       .option('--runs <n>', 'number of plans, prepared and random', wholeNumber(1, RUNS_MAX))
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
-      .option(
-        '--workers <n>',
-        'number of threads; does not affect the results',
-        wholeNumber(1, 256),
-      )
-      .option(
-        '--faults <kinds>',
-        'only these faults, e.g. pause,clock (see `npx locksim list faults`)',
-      )
+      .option(...WORKERS_FLAG)
+      .option(...FAULTS_FLAG)
       .option('--guarantee <name>', 'compare this guarantee only')
       .option(...FENCING_FLAG)
       .option('--set <name=value>', 'a parameter of both versions; repeatable', collected)

@@ -18,7 +18,14 @@ import { writeJson } from '../io.ts'
 import { fuzzActivity } from '../fuzz-activity.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../fuzz-budget.ts'
 import { delayOptimizer } from '../late-optimizer.ts'
-import { DUE_FLAG, FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
+import {
+  DUE_FLAG,
+  FAULTS_FLAG,
+  FENCING_FLAG,
+  LOCKS_ARGUMENT,
+  SET_FLAG,
+  WORKERS_FLAG,
+} from '../lock-flags.ts'
 import { duration, wholeNumber } from '../option-values.ts'
 import { SERVICE } from '../service-flag.ts'
 import { TRUST } from '../trust.ts'
@@ -31,10 +38,7 @@ export const command = defineCommand<FuzzOptions>({
     'npx locksim fuzz redlock --runs 2000 --seed 1\nnpx locksim fuzz redlock --faults pause,clock --until found\nnpx locksim fuzz redisson-lock --time 30s --out found',
   declare(command) {
     command
-      .argument(
-        '[algorithm...]',
-        'names of locks (see `npx locksim list`) or paths to your own; default: every lock',
-      )
+      .argument(...LOCKS_ARGUMENT)
       .option(
         '--runs <n>',
         `runs for each lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
@@ -42,15 +46,8 @@ export const command = defineCommand<FuzzOptions>({
       )
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
-      .option(
-        '--workers <n>',
-        'number of threads; does not affect the results',
-        wholeNumber(1, 256),
-      )
-      .option(
-        '--faults <kinds>',
-        'only these faults, e.g. pause,clock (see `npx locksim list faults`)',
-      )
+      .option(...WORKERS_FLAG)
+      .option(...FAULTS_FLAG)
       .option(
         '--until <end>',
         'when to stop: found (first violation), defect (first mistake of the lock), time (with --time) or runs',

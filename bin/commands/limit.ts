@@ -11,21 +11,19 @@ import { askLimit } from '../../runs/threads/ask-limit.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import { askFencing, FENCING_FLAG, SET_FLAG, TTL_FLAG } from '../lock-flags.ts'
+import type { LockFlags } from '../lock-flags.ts'
 import { duration } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { startProgress } from '../progress.ts'
 import { askService, SERVICE } from '../service-flag.ts'
 
-interface LimitOptions {
+interface LimitOptions extends LockFlags {
   readonly pause?: number
   readonly work?: number
   readonly careful?: boolean
   readonly longest?: number
   readonly of?: string
   readonly ttl?: number
-  readonly fencing?: string
-  readonly set?: readonly string[]
-  readonly service?: readonly string[]
   readonly json?: boolean
 }
 

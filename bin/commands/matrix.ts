@@ -26,21 +26,19 @@ import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
 import { askPlanOptions } from '../ask-campaign.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
-import { DUE_FLAG, FENCING_FLAG, SET_FLAG } from '../lock-flags.ts'
+import { DUE_FLAG, FENCING_FLAG, LOCKS_ARGUMENT, SET_FLAG, WORKERS_FLAG } from '../lock-flags.ts'
+import type { LockFlags } from '../lock-flags.ts'
 import { collected, wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
 import { SERVICE } from '../service-flag.ts'
 import { skippedText, withTokens } from '../with-tokens.ts'
 
-interface MatrixOptions extends WorkloadSettings {
+interface MatrixOptions extends LockFlags, WorkloadSettings {
   readonly seeds?: number
   readonly seed?: number
   readonly under?: readonly string[]
   readonly workers?: number
-  readonly fencing?: string
-  readonly set?: readonly string[]
-  readonly service?: readonly string[]
   readonly format?: string
   readonly json?: boolean
 }
@@ -53,10 +51,7 @@ export const command = defineCommand<MatrixOptions>({
     'npx locksim matrix redlock --seeds 300\nnpx locksim matrix zk-sequential --fencing all --under client-pause --under failover',
   declare(command) {
     command
-      .argument(
-        '[algorithm...]',
-        'names of locks (see `npx locksim list`) or paths to your own; default: every lock',
-      )
+      .argument(...LOCKS_ARGUMENT)
       .option(
         '--seeds <n>',
         `runs for each lock and fault class (default: ${SEEDS_BY_DEFAULT})`,
@@ -68,11 +63,7 @@ export const command = defineCommand<MatrixOptions>({
         'only this fault class, e.g. pause; repeatable (see `npx locksim list classes`)',
         collected,
       )
-      .option(
-        '--workers <n>',
-        'number of threads; does not affect the results',
-        wholeNumber(1, 256),
-      )
+      .option(...WORKERS_FLAG)
       .option(...FENCING_FLAG)
       .option(...SET_FLAG)
       .option(...SERVICE)

@@ -7,8 +7,7 @@ import { isForGood } from '../draw/kinds.ts'
 import { omitted } from '../plan/defaults.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
-import { parametersOf } from '../plan/resolve.ts'
-import { lockSetupOf } from '../run/resolve-plan.ts'
+import { lockSetupWith } from '../run/resolve-plan.ts'
 import { ensembleOf } from '../scenarios/scenario.ts'
 import { without } from '../shrink/reduction.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
@@ -68,7 +67,7 @@ const SHORT_OUTAGE = 0.1
 /** Whether a plan fails only if its faults last long. A fault among servers that elect a leader lasts until they have one again. */
 const needsLongOutage = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boolean => {
   if (plan.faults.length === 0) return false
-  const setup = lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters), plan.servers)
+  const setup = lockSetupWith(algorithm, plan.parameters, plan.servers)
   const isAmongServers = (fault: AnyFaultPlan): boolean =>
     !faultKinds[fault.kind].nodes(fault).some(isClient)
   if (ensembleOf(setup) !== undefined && plan.faults.some(isAmongServers)) return true

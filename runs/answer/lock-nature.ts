@@ -2,40 +2,28 @@
 
 import { leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { SimulationError } from '#sim'
+import type { FactEvent } from '#sim'
 import type { LockNature } from '../endings/lost-grant.ts'
-import { referenceOf } from '../plan/loaded.ts'
-import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import type { Plan } from '../plan/plan.ts'
+import type { Plan, PlanInput } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
-import { run } from '../run/run-plan.ts'
+import { tryTrial } from '../run/trial.ts'
 
 /** The second client only keeps the run going. */
 const RETRY_MS = 20_000
 
 /** Whether the lock ends with the connection of its holder, seen in one run in which the holder crashes. */
 const endsWithConnection = (algorithm: AnyAlgorithm, parameters: Plan['parameters']): boolean => {
-  const plan = parsePlan({
-    format: PLAN_FORMAT,
-    algorithm: referenceOf(algorithm),
+  const plan: Partial<PlanInput> = {
     parameters,
     workload: { startMs: [0, RETRY_MS], retryMs: RETRY_MS },
     faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
-  })
-  let isEnded = false
-  try {
-    run(plan, {
-      algorithm,
-      checkers: [],
-      fact(event) {
-        isEnded ||= event.kind === 'service-revoked' && event.cause === 'session-ended'
-      },
-    })
-  } catch (error) {
-    // The campaign reports errors of the lock's own code.
-    if (!(error instanceof SimulationError)) throw error
   }
+  let isEnded = false
+  const fact = (event: FactEvent): void => {
+    isEnded ||= event.kind === 'service-revoked' && event.cause === 'session-ended'
+  }
+  tryTrial(algorithm, plan, { fact })
   return isEnded
 }
 
@@ -46,11 +34,8 @@ const natureWith = (lock: AnyAlgorithm, given: Plan['parameters']): LockNature =
   if (leaseMs !== Infinity) {
     return { ...common, renews: lock.holdMaxMs?.(parameters) === Infinity, carrier: 'lease' }
   }
-  return {
-    ...common,
-    renews: false,
-    carrier: endsWithConnection(lock, given) ? 'connection' : 'nothing',
-  }
+  const carrier = endsWithConnection(lock, given) ? 'connection' : 'nothing'
+  return { ...common, renews: false, carrier }
 }
 
 const known = new WeakMap<AnyAlgorithm, Map<string, LockNature>>()

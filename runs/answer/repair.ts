@@ -12,7 +12,7 @@ import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { withoutSettings } from '../plan/workload-settings.ts'
-import { lockSetupOf } from '../run/resolve-plan.ts'
+import { lockSetupWith } from '../run/resolve-plan.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { workloadOf } from '../workloads/index.ts'
@@ -121,7 +121,7 @@ const withParameter = ({ name, value, ...repair }: ParameterRepair): Candidate =
 })
 
 const ofWorkload: Candidates = ({ lock, plan, ending }) => {
-  const setup = lockSetupOf(lock, parametersOf(lock, plan.parameters))
+  const setup = lockSetupWith(lock, plan.parameters)
   return workloadOf(lock, plan.workload).repairsFor?.(ending, setup).map(withParameter) ?? []
 }
 

@@ -2,19 +2,17 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../plan/plan.ts'
-import { parametersOf } from '../plan/resolve.ts'
-import { lockSetupOf } from '../run/resolve-plan.ts'
+import { lockSetupWith } from '../run/resolve-plan.ts'
 import { durable, ensembleOf } from '../scenarios/scenario.ts'
 import type { WayName } from '../endings/endings.ts'
 
 /** The options that make the servers of a lock write to disk before they answer. */
 export const durableOptions = (algorithm: AnyAlgorithm, plan: Plan) =>
-  durable(lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters)))
+  durable(lockSetupWith(algorithm, plan.parameters))
 
 /** The way in which the servers of a lock lose data. Those that elect a leader replicate before they answer, so they need another repair. */
 export const forgettingOf = (algorithm: AnyAlgorithm, plan: Plan): WayName =>
-  ensembleOf(lockSetupOf(algorithm, parametersOf(algorithm, plan.parameters), plan.servers)) ===
-  undefined
+  ensembleOf(lockSetupWith(algorithm, plan.parameters, plan.servers)) === undefined
     ? 'forgets'
     : 'member-forgets'
 

@@ -14,7 +14,7 @@ import { parametersOf } from '../plan/resolve.ts'
 import { auditDeterminism } from '../threads/audit.ts'
 import type { PlansPool } from '../threads/plans-pool.ts'
 import { takeLoadedThread } from '../threads/dry-run.ts'
-import { checkersOf } from '../workloads/index.ts'
+import { guaranteesOf } from '../workloads/index.ts'
 import { briefResult } from './brief-answer.ts'
 import type { Explain } from './brief-answer.ts'
 import { watchCode } from './code.ts'
@@ -50,7 +50,7 @@ const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
     throw new InputError('until "time" needs a time limit (--time)')
   }
   const { guarantee } = request
-  const guarantees = checkersOf(algorithm).map((checker) => checker.guarantee)
+  const guarantees = guaranteesOf(algorithm)
   if (guarantee !== undefined && !guarantees.includes(guarantee)) {
     throw new InputError(
       `no checker covers "${guarantee}" for ${algorithm.name}; expected one of ${guarantees.join(', ')}`,

@@ -5,15 +5,14 @@ import type { AnyAlgorithm } from '#algorithms'
 import { inMs } from '#checkers'
 import type { Verdict } from '#checkers'
 import { describeMoment, SimulationError } from '#sim'
-import type { FactEvent } from '#sim'
 import { InputError } from '../plan/errors.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
-import { run } from '../run/run-plan.ts'
-import type { RunResult } from '../run/run-plan.ts'
 import { algorithmNamed, parametersOf } from '../plan/resolve.ts'
 import { statedFor, withStatedText } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import { runWithFacts } from '../run/recall.ts'
+import type { RunWithFacts } from '../run/recall.ts'
 import { hasFailover, onStatedServers, whyNoFailover } from '../scenarios/stated-servers.ts'
 import { breaks } from '../shrink/shrink-plan.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
@@ -42,9 +41,7 @@ export type Recheck =
   /** Something that the counterexample needs did not happen. */
   | { readonly outcome: 'does not apply'; readonly message: string }
 
-interface Attempt {
-  readonly result: RunResult
-  readonly facts: readonly FactEvent[]
+interface Attempt extends RunWithFacts {
   readonly verdict: Verdict | undefined
 }
 
@@ -54,9 +51,8 @@ const attempt = (
   plan: Plan,
   guarantee: string,
 ): Attempt | { readonly failure: string } => {
-  const facts: FactEvent[] = []
   try {
-    const result = run(plan, { algorithm, fact: (event) => facts.push(event) })
+    const { result, facts } = runWithFacts(plan, { algorithm })
     return { result, facts, verdict: result.verdicts.find((one) => one.guarantee === guarantee) }
   } catch (error) {
     // A node or a parameter was removed, or the edit has introduced an error.

@@ -3,7 +3,6 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { faults as faultKinds, seedOfRun, SimulationError } from '#sim'
-import type { FactEvent } from '#sim'
 import { isRegression } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import { answeringGuarantees } from '../answer/hold-failures.ts'
@@ -21,7 +20,7 @@ import { withoutSettings } from '../plan/workload-settings.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { isClaimed } from '../run/outcome.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
-import { run } from '../run/run-plan.ts'
+import { runWithFacts } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { signatureOf } from '../shrink/signature.ts'
 import { checkersOf, workloadOf } from '../workloads/index.ts'
@@ -194,10 +193,9 @@ export const compareRuns = (
     const algorithm = versions[side]
     const plan = planForVersion(algorithm, common, options)
     const checkers = plan.drawn ? ofDrawn : ofPrepared
-    const facts: FactEvent[] = []
     beginRun(beatOf(number, side))
     try {
-      const result = run(plan, { algorithm, checkers, fact: (event) => facts.push(event) })
+      const { result, facts } = runWithFacts(plan, { algorithm, checkers })
       addRun(sums[side], number, plan, result)
       const isNamed =
         asked === undefined && (!plan.workload.nested || result.setup.lock.gives.reentry)

@@ -7,7 +7,7 @@ import { compareAnswers, comparedName, hasLostTokens } from '../answer/compare-a
 import { fencingOf } from '../plan/fencing.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import type { ClassOverrides } from '../scenarios/index.ts'
-import { checkersOf } from '../workloads/index.ts'
+import { guaranteesOf } from '../workloads/index.ts'
 import type { Side, Versions } from './compare.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
 import { decides, EXIT, isDoubtful } from '../run/outcome.ts'
@@ -29,9 +29,9 @@ export const comparedGuarantees = (
   asked?: GuaranteeName,
 ): readonly GuaranteeName[] =>
   asked === undefined
-    ? checkersOf(after)
-        .map(({ guarantee }) => guarantee)
-        .filter((guarantee) => isCompared(before, guarantee) || isCompared(after, guarantee))
+    ? guaranteesOf(after).filter(
+        (guarantee) => isCompared(before, guarantee) || isCompared(after, guarantee),
+      )
     : [asked]
 
 /** The differences in which this version is the one that fails. */

@@ -1,6 +1,5 @@
 /** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
 
-import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TokenChange } from '../answer/compare-answers.ts'
@@ -189,7 +188,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
   const { seed, runs, guarantee, signal } = request
   const options = campaignOptionsOf(request)
   const { prepared } = comparedPlans(versions, options)
-  const isSlow = [before, after].some(runsRealCode)
+  const isSlow = [before, after].some((one) => one.isRealCode)
   const state = new DiffState(request, prepared)
   const workers = openWorkers([after, before], request.workers ?? 1)
   const found: FoundDifference[] = []

@@ -1,6 +1,5 @@
 /** A difference between two versions of a lock: a plan with which only one of them violates a guarantee, and not by chance. */
 
-import { runsRealCode } from '#algorithms'
 import type { Plan } from '../plan/plan.ts'
 import { shrink } from '../shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions, Shrunk } from '../shrink/shrink-plan.ts'
@@ -39,7 +38,7 @@ export interface VersionDifference extends Pick<Shrunk, 'plan' | 'minimal'> {
 
 /** How many similar plans are tried for these versions. */
 export const effortOf = ({ failing, other }: Contrast): Effort =>
-  [failing, other].some(runsRealCode) ? EFFORT_OF_REAL_CODE : EFFORT
+  [failing, other].some((one) => one.isRealCode) ? EFFORT_OF_REAL_CODE : EFFORT
 
 /** The limits for making a plan smaller. A store that the user asked for stays. */
 export const shrinkOptionsOf = ({ fencing }: Contrast): ShrinkOptions => ({

@@ -3,11 +3,10 @@
 // One random choice more or less, here or in a fault class, gives other plans for the same seeds. Then the table of locks and its
 // counterexamples have to be made again: `npm run table`, then `npm run corpus`.
 
-import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { pickOne, randomChoice } from '#sim'
 import type { Stream } from '#sim'
-import { lockSetupOf, withClients } from '../run/resolve-plan.ts'
+import { lockSetupOf, lockSetupWith, withClients } from '../run/resolve-plan.ts'
 import type { ClassOverrides } from '../scenarios/index.ts'
 import { workloadOf } from '../workloads/index.ts'
 import type { Shape } from '../workloads/workload.ts'
@@ -21,7 +20,6 @@ import { filledPlan } from '../plan/defaults.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan, Skip } from '../plan/plan.ts'
-import { parametersOf } from '../plan/resolve.ts'
 import { statedFor } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
@@ -72,7 +70,7 @@ const EVENTS_OF_REAL_CODE = 4
 
 const drawLimits = (stream: Stream, setup: LockSetup, { workload }: Shape) => {
   const progressWithinMs = progressOf(setup, workload.retryMs ?? 0)
-  const times = runsRealCode(setup.algorithm) ? EVENTS_OF_REAL_CODE : 1
+  const times = setup.algorithm.isRealCode === true ? EVENTS_OF_REAL_CODE : 1
   return stream.pick(LONG_ONE_IN) === 0
     ? {
         progressWithinMs,
@@ -129,7 +127,7 @@ export const planDrawer = (
   options: DrawOptions = {},
 ): ((seed: number) => Plan) | Skip => {
   const { parameters = {}, fencing } = options
-  const usual = lockSetupOf(algorithm, parametersOf(algorithm, parameters))
+  const usual = lockSetupWith(algorithm, parameters)
   const stated = statedFor(algorithm, options.service)
   const menu = menuOf(usual, options, stated)
   if ('skip' in menu) return menu

@@ -4,7 +4,7 @@ import type { GuaranteeName, VerdictName } from '#checkers'
 import type { AnyAlgorithm } from '#algorithms'
 import { decidesWith } from '../run/outcome.ts'
 import type { FaultClass } from '../draw/classes/index.ts'
-import { checkersOf } from '../workloads/index.ts'
+import { guaranteesOf } from '../workloads/index.ts'
 import type { Example } from './examples.ts'
 import type { CampaignSum, FailingRun, VerdictCounts } from './sum.ts'
 
@@ -50,9 +50,7 @@ export interface Cell {
 
 /** Contention is not a guarantee of the lock, but says whether the others were tested. */
 export const matrixGuarantees = (algorithm: AnyAlgorithm): readonly GuaranteeName[] =>
-  checkersOf(algorithm)
-    .map(({ guarantee }) => guarantee)
-    .filter((guarantee) => guarantee !== 'contention')
+  guaranteesOf(algorithm).filter((guarantee) => guarantee !== 'contention')
 
 /** The verdict on several runs: the worst of them, and held only if at least one run tested the guarantee. */
 export const verdictOfRuns = (counts: VerdictCounts): VerdictName =>

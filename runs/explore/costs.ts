@@ -1,15 +1,13 @@
 /** The costs of a lock: with one client, with ten, and after a crash of its holder, each measured in its own run. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { FactEvent } from '#sim'
-import { referenceOf } from '../plan/loaded.ts'
-import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
+import { given } from '../plan/defaults.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { leaseOf } from '../run/resolve-plan.ts'
-import { run } from '../run/run-plan.ts'
-import type { RunResult } from '../run/run-plan.ts'
+import type { RunOptions, RunResult } from '../run/run-plan.ts'
 import { groupsOf } from '../plan/lock-setup.ts'
-import { workloadOf } from '../workloads/index.ts'
+import { runTrial } from '../run/trial.ts'
+import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { dueEndMs, OTHERS_LATE_MS } from '../workloads/scheduler/due-plans.ts'
 
 /** Measured costs of a lock, with one-way latencies of 1 ms. */
@@ -48,20 +46,12 @@ const onceEach = (algorithm: AnyAlgorithm, input: Input): Input => {
   return { ...input, workload: { ...input.workload, due: { everyMs } }, horizonMs }
 }
 
-const runOf = (
-  algorithm: AnyAlgorithm,
-  input: Input,
-  fact: (event: FactEvent) => void = () => undefined,
-): RunResult =>
-  run(
-    parsePlan({
-      format: PLAN_FORMAT,
-      algorithm: referenceOf(algorithm),
-      network: { latencyMs: { minMs: 1, maxMs: 1 } },
-      ...onceEach(algorithm, input),
-    }),
-    { algorithm, fact },
-  )
+const NETWORK = { latencyMs: { minMs: 1, maxMs: 1 } }
+
+const runOf = (algorithm: AnyAlgorithm, input: Input, fact?: RunOptions['fact']): RunResult => {
+  const options = { checkers: checkersOf(algorithm), ...given({ fact }) }
+  return runTrial(algorithm, { network: NETWORK, ...onceEach(algorithm, input) }, options)
+}
 
 const per = (amount: number, count: number): number =>
   count === 0 ? 0 : Math.round((10 * amount) / count) / 10

@@ -10,6 +10,7 @@ import { verdictOfRuns } from '../explore/cells.ts'
 import type { Campaign, MatrixRow } from '../explore/cells.ts'
 import { emptySum } from '../explore/sum.ts'
 import type { CampaignSum, FailingRun, VerdictCounts } from '../explore/sum.ts'
+import type { Skip } from '../plan/plan.ts'
 import { outlined } from './record-file.ts'
 import { writeWhole } from './text-file.ts'
 import { PACKAGE_FOLDER } from './version.ts'
@@ -25,7 +26,7 @@ interface RecordedGuarantee {
 
 /** The sums of a campaign, or the reason why its fault class does not apply to the lock. */
 type RecordedCampaign =
-  | { readonly skip: string }
+  | Skip
   | (Pick<CampaignSum, 'runs' | 'landed' | 'contended' | 'errors'> & {
       readonly guarantees: Readonly<Record<string, RecordedGuarantee>>
     })

@@ -1,10 +1,9 @@
 /** The condition that must stay true while a plan is shrunk: a violated guarantee, or a predicate from a user's module. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { didYouMean, InputError } from '../plan/errors.ts'
-import { checkersOf } from '../workloads/index.ts'
+import { guaranteesOf } from '../workloads/index.ts'
 import { importModule } from './import.ts'
 import { decides } from '../run/outcome.ts'
 import type { RunResult } from '../run/run-plan.ts'
@@ -38,9 +37,6 @@ export const guaranteeOf = (result: RunResult, asked: string | undefined): strin
   }
   return broken.find((guarantee) => guarantee === asked)
 }
-
-const guaranteesOf = (algorithm: AnyAlgorithm): readonly string[] =>
-  checkersOf(algorithm).map(({ guarantee }) => guarantee)
 
 const messageOf = (error: unknown): string =>
   error instanceof Error ? error.message : String(error)

@@ -1,6 +1,5 @@
 /** The parameter that is the TTL of a lock, and its value for a time. */
 
-import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm, TtlParameter } from '#algorithms'
 import { inMs } from '#checkers'
 import { InputError } from './errors.ts'
@@ -62,9 +61,10 @@ export const ttlSetting = (lock: AnyAlgorithm, ms: number, given: Parameters): P
   if (usual !== undefined) return { [usual]: ms }
   const ttl = ttlOf(lock, given)
   if (ttl === undefined) {
-    const hint = runsRealCode(lock)
-      ? 'it is real code: change the TTL there'
-      : `its parameters are: ${namesOf(lock)}`
+    const hint =
+      lock.isRealCode === true
+        ? 'it is real code: change the TTL there'
+        : `its parameters are: ${namesOf(lock)}`
     throw new InputError(`${lock.name} has no TTL to set; ${hint}`)
   }
   const { name, unitMs } = ttl

@@ -3,8 +3,8 @@
 import type { AnyLock } from '#algorithms'
 import { sleep } from '#sim'
 import type { TraceEvent } from '#sim'
-import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import { run } from '../run/run-plan.ts'
+import type { PlanInput } from '../plan/plan.ts'
+import { runTrial } from '../run/trial.ts'
 import { byService } from './backends/backend.ts'
 import { realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
@@ -23,7 +23,7 @@ const LATE_RELEASE_MS = 20
 interface CalmWorkload {
   readonly workMs?: number
   /** When each client starts; by default there is one. */
-  readonly startMs?: readonly number[]
+  readonly startMs?: number[]
   readonly seed?: number
 }
 
@@ -62,17 +62,13 @@ export const runCalm = <Watches extends readonly BackendWatch[]>(
       return []
     },
   } as unknown as AnyLock
-  const plan = parsePlan({
-    format: PLAN_FORMAT,
-    algorithm: lock.name,
+  const plan: Partial<PlanInput> = {
     clients: startMs?.length ?? 1,
-    ...(seed === undefined ? {} : { seed }),
-    workload: { workMs, retryMs: RETRY_MS, ...(startMs === undefined ? {} : { startMs }) },
+    seed,
+    workload: { workMs, retryMs: RETRY_MS, startMs },
     horizonMs: HORIZON_MS + workMs + (startMs?.at(-1) ?? 0),
-  })
-  run(plan, {
-    algorithm: watched,
-    checkers: [],
+  }
+  runTrial(watched, plan, {
     until: () => search.isOutdated,
     record(event) {
       events.push(event)

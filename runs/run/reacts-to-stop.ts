@@ -6,12 +6,10 @@ import { SimulationError } from '#sim'
 import { DEFAULTS } from '../plan/defaults.ts'
 import { InputError } from '../plan/errors.ts'
 import { wordsOfParameter } from '../plan/fencing.ts'
-import { isTrusted, referenceOf } from '../plan/loaded.ts'
-import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import type { Plan } from '../plan/plan.ts'
-import { parametersOf } from '../plan/resolve.ts'
-import { lockSetupOf } from './resolve-plan.ts'
-import { run } from './run-plan.ts'
+import { isTrusted } from '../plan/loaded.ts'
+import type { Plan, PlanInput } from '../plan/plan.ts'
+import { lockSetupWith } from './resolve-plan.ts'
+import { runTrial } from './trial.ts'
 
 const EVENTS_MAX = 5_000
 
@@ -19,10 +17,8 @@ const EVENTS_MAX = 5_000
 const notices = (lock: AnyAlgorithm, parameters: Plan['parameters']): boolean => {
   let isNoticed = false
   try {
-    const { leaseMs } = lockSetupOf(lock, parametersOf(lock, parameters))
-    const plan = parsePlan({
-      format: PLAN_FORMAT,
-      algorithm: referenceOf(lock),
+    const { leaseMs } = lockSetupWith(lock, parameters)
+    const plan: Partial<PlanInput> = {
       parameters,
       workload: { startMs: [0, leaseMs / 10], workMs: leaseMs * 1.5, retryMs: leaseMs / 10 },
       // Either may be first, if the lock refuses until it is connected. Its work may add a handler, too.
@@ -35,10 +31,8 @@ const notices = (lock: AnyAlgorithm, parameters: Plan['parameters']): boolean =>
       // The signal needs a grant, which may come after many leases.
       horizonMs: DEFAULTS.horizonMs + leaseMs * 4,
       eventsMax: EVENTS_MAX,
-    })
-    run(plan, {
-      algorithm: lock,
-      checkers: [],
+    }
+    runTrial(lock, plan, {
       stopNoticed: () => (isNoticed = true),
       until: ({ kind }) => isNoticed || kind === 'crashed',
     })

@@ -36,6 +36,10 @@ export const lockSetupOf = (
   }
 }
 
+/** The setup of a lock with the parameters of a plan, and defaults for the others. */
+export const lockSetupWith = (lock: AnyAlgorithm, given: Plan['parameters'], servers?: number) =>
+  lockSetupOf(lock, parametersOf(lock, given), servers)
+
 /** Adds clients to a lock, with its jobs and the store that it protects. */
 export const withClients = (setup: LockSetup, clients: number): LockWithClients => {
   const { algorithm, leaseMs } = setup
@@ -52,7 +56,7 @@ export const withClients = (setup: LockSetup, clients: number): LockWithClients 
 
 /** The lease of a lock with these parameters, as in its `LockSetup`. */
 export const leaseOf = (algorithm: AnyAlgorithm, given: Plan['parameters']): number =>
-  lockSetupOf(algorithm, parametersOf(algorithm, given)).leaseMs
+  lockSetupWith(algorithm, given).leaseMs
 
 /**
  * Looks up all names in a plan.

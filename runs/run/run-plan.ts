@@ -23,7 +23,6 @@ import type {
   StopReason,
   TraceEvent,
 } from '#sim'
-import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { heartbeat } from './heartbeat.ts'
@@ -236,7 +235,7 @@ const lineFinder = (
   ofBuiltIn: boolean,
 ): (() => string | undefined) | undefined => {
   const module = moduleOf(algorithm)
-  if (runsRealCode(algorithm) || (module === undefined && !ofBuiltIn)) return undefined
+  if (algorithm.isRealCode === true || (module === undefined && !ofBuiltIn)) return undefined
   const { lineIn } = currentHost()
   return () => lineIn(module)
 }

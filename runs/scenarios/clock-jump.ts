@@ -1,11 +1,11 @@
 /** `clock-jump`: the wall clock of one server jumps ahead while the lock is held on a bare majority. */
 
-import type { ScenarioPlan } from '../plan/plan.ts'
+import type { ScenarioPlan, Skip } from '../plan/plan.ts'
 import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 
-const jump = (setup: LockSetup): ScenarioPlan | { readonly skip: string } => {
+const jump = (setup: LockSetup): ScenarioPlan | Skip => {
   const { leaseMs, servers } = setup
   if (servers.length === 0) return { skip: 'it has no servers' }
   // A queue needs its usual time to notice that the lease is gone.

@@ -1,16 +1,12 @@
 /** `failover`: the leader crashes before it has replicated the grant, and a replica is promoted. */
 
-import type { ScenarioPlan } from '../plan/plan.ts'
+import type { ScenarioPlan, Skip } from '../plan/plan.ts'
 import { withSlowWork } from './own-work.ts'
 import { defineScenario, ensembleOf, isQuorum, nodesOf } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import { whyNoFailover } from './stated-servers.ts'
 
-const replicated = (
-  setup: LockSetup,
-  service: string,
-  nodeName: string,
-): ScenarioPlan | { readonly skip: string } => {
+const replicated = (setup: LockSetup, service: string, nodeName: string): ScenarioPlan | Skip => {
   const { leaseMs } = setup
   return withSlowWork(setup, 'client-1', {
     clients: 2,

@@ -3,15 +3,14 @@
 import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { settingsIn } from '../plan/workload-settings.ts'
 import type { WorkloadSettings } from '../plan/workload-settings.ts'
-import { lockSetupOf } from '../run/resolve-plan.ts'
 import { given, withMoreWork } from '../plan/defaults.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { entryNamed } from '../plan/names.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import type { Plan, ScenarioPlan } from '../plan/plan.ts'
-import { parametersOf } from '../plan/resolve.ts'
+import type { Plan, ScenarioPlan, Skip } from '../plan/plan.ts'
 import { statedFor } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import { lockSetupWith } from '../run/resolve-plan.ts'
 import { workloadOf } from '../workloads/index.ts'
 import { calm, slowHolder } from './calm.ts'
 import { clockJump, clockJumpAllHeld } from './clock-jump.ts'
@@ -117,9 +116,9 @@ export const planScenario = (
   algorithm: AnyAlgorithm,
   seed: number,
   overrides: Overrides = {},
-): Plan | { readonly skip: string } => {
+): Plan | Skip => {
   const { parameters = {}, servers, fencing } = overrides
-  const usual = lockSetupOf(algorithm, parametersOf(algorithm, parameters), servers)
+  const usual = lockSetupWith(algorithm, parameters, servers)
   const { kind, scaleScenario, fitScenario } = workloadOf(algorithm, overrides)
   const setup = scaleScenario?.(usual) ?? usual
   const [wanted, words] = SUBJECTS[scenario.about ?? 'locks']

@@ -5,7 +5,7 @@ import { HOST_OPERATION } from '#sim'
 import { spokenDuration } from '../plan/fault-words.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { ScenarioPlan } from '../plan/plan.ts'
+import type { ScenarioPlan, Skip } from '../plan/plan.ts'
 
 type Work = Pick<ObservedWork, 'ms' | 'requests'>
 
@@ -22,7 +22,7 @@ export const beforeLastWrite = (work: Work) => {
 }
 
 /** The reason to skip a scenario that delays a request of the work. */
-export const withoutRequest = (need: string): { readonly skip: string } => ({
+export const withoutRequest = (need: string): Skip => ({
   skip: `${need} with fetch or http; without work, locksim uses its own store`,
 })
 
@@ -35,7 +35,7 @@ export const withSlowWork = (
   client: string,
   plan: ScenarioPlan,
   workMs = plan.workload?.workMs ?? 0,
-): ScenarioPlan | { readonly skip: string } => {
+): ScenarioPlan | Skip => {
   const work = setup.algorithm.observedWork
   if (work === undefined || work.ms >= workMs) return plan
   if (work.requests.length === 0) {

@@ -1,6 +1,5 @@
 /** `pause-in-flight` and two variants: the client is paused while the servers' replies are in flight. */
 
-import { runsRealCode } from '#algorithms'
 import type { ScenarioPlan } from '../plan/plan.ts'
 import { withSlowWork } from './own-work.ts'
 import { acquisitionOf, defineScenario } from './scenario.ts'
@@ -16,7 +15,7 @@ const withClients = (setup: LockSetup, plan: ScenarioPlan) => {
   const firstRoundMs = Math.min(Math.ceil(setup.algorithm.observedWork?.ms ?? 0), leaseMs * 10)
   return withSlowWork(setup, 'client-2', {
     clients: 2,
-    ...(runsRealCode(setup.algorithm) ? { rounds: 3 } : {}),
+    ...(setup.algorithm.isRealCode === true ? { rounds: 3 } : {}),
     workload: {
       startMs: [0, firstRoundMs + leaseMs * 1.1],
       workMs: leaseMs / 2,

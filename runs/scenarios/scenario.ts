@@ -1,9 +1,8 @@
 /** The contract of a scenario: a published timeline as a plan, for every lock to which it applies. */
 
-import { runsRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
 import type { LockSetup } from '../plan/lock-setup.ts'
-import type { PlanInput, ScenarioPlan } from '../plan/plan.ts'
+import type { PlanInput, ScenarioPlan, Skip } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import { workloadOf } from '../workloads/index.ts'
 
@@ -18,7 +17,7 @@ export interface Scenario {
   /** Why it cannot happen to servers like these; undefined if it can. */
   ruledOut?(stated: StatedOptions): string | undefined
   /** The plan, or the reason why the scenario does not apply to this lock. */
-  plan(setup: LockSetup): ScenarioPlan | { readonly skip: string }
+  plan(setup: LockSetup): ScenarioPlan | Skip
 }
 
 /** Defines a scenario. */
@@ -64,7 +63,7 @@ export const acquisitionOf = ({ algorithm, servers }: LockSetup) =>
     : ({
         node: 'client-1',
         event: 'acquiring',
-        ...(runsRealCode(algorithm) ? { nth: 2 } : {}),
+        ...(algorithm.isRealCode === true ? { nth: 2 } : {}),
       } as const)
 
 /**

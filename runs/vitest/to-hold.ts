@@ -21,7 +21,7 @@ import { parametersOf } from '../plan/resolve.ts'
 import { checkStated } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import { run } from '../run/run-plan.ts'
-import { checkersOf } from '../workloads/index.ts'
+import { guaranteesOf } from '../workloads/index.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
 import { runCounterexample } from './shown-run.ts'
 
@@ -133,7 +133,7 @@ export const toHold = (
   options: HoldOptions = {},
 ): MatcherResult => {
   const algorithm = lockIn('toHold', received)
-  const guarantees = checkersOf(algorithm).map((checker) => checker.guarantee)
+  const guarantees = guaranteesOf(algorithm)
   const asked: GuaranteeName = oneOfWords('toHold', guarantee, guarantees)
   const request = { ...requestOf('toHold', algorithm, options), guarantee: asked }
   const result = fuzzHere(algorithm, request)

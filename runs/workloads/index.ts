@@ -30,3 +30,7 @@ export const workloadOf = (algorithm: AnyAlgorithm, asked: WithSettings = {}): W
 /** The checkers of an algorithm. */
 export const checkersOf = (algorithm: AnyAlgorithm): readonly Checker[] =>
   workloadOf(algorithm).checkers
+
+/** The guarantees that the checkers of an algorithm cover. */
+export const guaranteesOf = (algorithm: AnyAlgorithm) =>
+  checkersOf(algorithm).map(({ guarantee }) => guarantee)

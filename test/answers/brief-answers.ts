@@ -1,7 +1,6 @@
 /** The brief report of `fuzz` shrinks few counterexamples, and `--json` all of them. Both must give the same answer. */
 
 import { describe, expect, it } from 'vitest'
-import { runsRealCode } from '#algorithms'
 import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
 import { campaignAnswer } from '../../runs/campaign/fuzz-outcome.ts'
 import type { FuzzResult } from '../../runs/campaign/fuzz-request.ts'
@@ -33,7 +32,7 @@ export const describeBriefAnswers = (
       'has the findings, repairs and exit code of the whole result for $lock',
       async ({ lock, parameters }) => {
         const algorithm = await lockNamed(lock)
-        const runs = runsRealCode(algorithm) ? RUNS_OF_REAL_CODE : RUNS
+        const runs = algorithm.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS
         const request = { runs, seed: 0, ...(parameters && { parameters }) }
         const brief = await fuzzEach([algorithm], request, { isBrief: true })
         const whole = await fuzzEach([algorithm], request)

@@ -2,7 +2,6 @@
 
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { runsRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { diagnose } from '../../runs/answer/diagnose.ts'
 import { runForFailures } from '../../runs/answer/hold-failures.ts'
@@ -78,7 +77,7 @@ export const describeDeploys = (answerOf: AnswerOf): void => {
     it('violates nothing if it only gets signals', async () => {
       const lock = await lockNamed(name)
       const { result } = answerOf(lock, {
-        runs: runsRealCode(lock) ? 200 : 2_000,
+        runs: lock.isRealCode === true ? 200 : 2_000,
         faults: ['stop'],
       })
       expect(result.found).toEqual([])

@@ -1,7 +1,6 @@
 /** `fuzz` on locks whose right answer is known. */
 
 import { describe, expect, it } from 'vitest'
-import { runsRealCode } from '#algorithms'
 import { lockNamed } from './answer-of.ts'
 import type { AnswerOf } from './answer-of.ts'
 import { mistakesIn } from './mistakes.ts'
@@ -16,7 +15,7 @@ export const describeKnownLocks = (answerOf: AnswerOf): void => {
   describe('the answer on a lock', () => {
     it.each(TRUTH)('is right for $lock', async (truth) => {
       const lock = await lockNamed(truth.lock)
-      const answer = answerOf(lock, { runs: runsRealCode(lock) ? RUNS_OF_REAL_CODE : RUNS })
+      const answer = answerOf(lock, { runs: lock.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS })
       expect(mistakesIn(truth, answer)).toEqual([])
     })
   })

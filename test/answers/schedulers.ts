@@ -1,7 +1,6 @@
 /** `fuzz` on schedulers whose right answer is known: the mistake, whether it needs a fault, and the repair. */
 
 import { describe, expect, it } from 'vitest'
-import { runsRealCode } from '#algorithms'
 import { isMiss } from '../../runs/endings/endings.ts'
 import { runCampaign } from '../../runs/explore/campaign.ts'
 import { adviceText } from '../../runs/report/text/answer-text.ts'
@@ -44,7 +43,7 @@ export const describeSchedulers = (
       const lock = await lockNamed(name)
       const { defects } = answerOf(lock, {
         parameters,
-        runs: runsRealCode(lock) ? RUNS_OF_REAL_CODE : RUNS,
+        runs: lock.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS,
       })
       // ShedLock and Laravel also release locks that are not theirs, which `truth.ts` is about.
       const own = defects.filter(

@@ -1,7 +1,7 @@
 /** The contract of a fault class: one type of failure, drawn at random for each seed. */
 
 import type { AnyFaultPlan, Stream } from '#sim'
-import type { Plan, PlanInput } from '../../plan/plan.ts'
+import type { Plan, PlanInput, Skip } from '../../plan/plan.ts'
 import type { LockSetup, LockWithClients } from '../../plan/lock-setup.ts'
 import type { StatedOptions } from '../../plan/service-options.ts'
 import { withClients } from '../../run/resolve-plan.ts'
@@ -38,7 +38,7 @@ export interface FaultClass<Targets = LockWithClients | OldTargets> {
   /** Why its faults cannot happen to servers like these; undefined if they can. */
   ruledOut?(stated: StatedOptions): string | undefined
   /** Draws the faults of one run, or gives the reason why they cannot happen to this lock. */
-  draw(stream: Stream, targets: Targets): ClassDraw | { readonly skip: string }
+  draw(stream: Stream, targets: Targets): ClassDraw | Skip
 }
 
 const targetsNow = (targets: LockWithClients | OldTargets): LockWithClients =>

@@ -7,7 +7,7 @@ import type { PlanInput } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 import { settingsIn } from '../../plan/workload-settings.ts'
 import { decides, NEEDED_BY_ALL } from '../../run/outcome.ts'
-import { checkersOf } from '../../workloads/index.ts'
+import { guaranteesOf } from '../../workloads/index.ts'
 import { runCampaign } from '../campaign.ts'
 import type { PlanSource } from '../campaign.ts'
 import { shrinkViolation } from '../smallest.ts'
@@ -52,9 +52,9 @@ const STEP_RUNS = 20
 const STEP_TRIES = 20
 
 const worstIn = (algorithm: AnyAlgorithm, { guarantees }: CampaignSum) => {
-  const violated = checkersOf(algorithm)
-    .map(({ guarantee }) => guarantee)
-    .filter((name) => decides(algorithm, name) && guarantees[name]?.smallest !== undefined)
+  const violated = guaranteesOf(algorithm).filter(
+    (name) => decides(algorithm, name) && guarantees[name]?.smallest !== undefined,
+  )
   const guarantee = NEEDED_BY_ALL.find((name) => violated.includes(name)) ?? violated[0]
   const run = guarantee && guarantees[guarantee]?.smallest?.run
   return guarantee === undefined || run === undefined ? undefined : { guarantee, run }

@@ -8,10 +8,10 @@ import { SimulationError } from '#sim'
 import { relativeReference } from '../../files/module-path.ts'
 import { writeWhole } from '../../files/text-file.ts'
 import { InputError } from '../../plan/errors.ts'
-import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { theRealm } from '../../real/backends/index.ts'
-import { run } from '../../run/run-plan.ts'
+import { runTrial } from '../../run/trial.ts'
 import { loadUntrusted } from '../../threads/load-untrusted.ts'
+import { checkersOf } from '../../workloads/index.ts'
 import { UNKNOWN_OPTIONS } from './arguments.ts'
 
 export interface TriedModule extends Pick<InputError, 'code'> {
@@ -32,8 +32,7 @@ const PROBLEMS: Partial<Record<GuaranteeName, string>> = {
 const LONG_WORK_MAX_MS = 30_000
 
 const violatedBy = (lock: AnyAlgorithm, fields: object): readonly GuaranteeName[] => {
-  const plan = parsePlan({ format: PLAN_FORMAT, algorithm: lock.name, ...fields })
-  const { verdicts } = run(plan, { algorithm: lock })
+  const { verdicts } = runTrial(lock, fields, { checkers: checkersOf(lock) })
   return verdicts.flatMap(({ guarantee, verdict }) => (verdict === 'violated' ? guarantee : []))
 }
 

@@ -1,9 +1,8 @@
 /** The form of a lock: a module with `acquire` and `release`, observed with several clients in one process. */
 
-import { SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
-import { parsePlan } from '../../plan/plan.ts'
-import { run } from '../../run/run-plan.ts'
+import type { PlanInput } from '../../plan/plan.ts'
+import { tryTrial } from '../../run/trial.ts'
 import type { Declared } from '../module-exports.ts'
 import { realLock } from '../real-lock.ts'
 import type { ModuleForm, RealLock } from '../real-lock.ts'
@@ -70,9 +69,7 @@ export const observeShared = (
   { clients = CLIENTS, rounds = 4, startMs = START_MS } = {},
 ): SharedProcess => {
   const watch = watchClients()
-  const plan = parsePlan({
-    format: 'locksim-plan/1',
-    algorithm: lock.name,
+  const plan: Partial<PlanInput> = {
     clients,
     rounds,
     workload: {
@@ -82,14 +79,8 @@ export const observeShared = (
       retryMs: WORK_MS,
     },
     horizonMs: startMs + LENGTH_MS,
-  })
-  try {
-    const algorithm = realLock({ ...lock, sharesProcess: true })
-    run(plan, { algorithm, checkers: [], fact: (event) => watch.see(event) })
-  } catch (error) {
-    // The first run that the user starts reports the same error.
-    if (!(error instanceof SimulationError)) throw error
   }
+  tryTrial(realLock({ ...lock, sharesProcess: true }), plan, { fact: (event) => watch.see(event) })
   return watch.end()
 }
 

@@ -5,10 +5,9 @@ import { inMs } from '#checkers'
 import { SimulationError } from '#sim'
 import type { FactEvent, Process } from '#sim'
 import { changedLock } from '../../plan/changed-lock.ts'
-import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import type { PlanInput } from '../../plan/plan.ts'
+import { runTrial } from '../../run/trial.ts'
 import { othersStartMs, WORKERS_NETWORK } from '../../workloads/queue/queue-workload.ts'
-import { run } from '../../run/run-plan.ts'
 import type { BackendViews } from '../backends/backend.ts'
 import { ANY_KEY } from '../module-exports.ts'
 import type { RealGrant } from '../running-module.ts'
@@ -45,19 +44,17 @@ const runUntil = (
   isEnough: (grants: readonly FactEvent[]) => boolean,
 ) => {
   const leasesMs = Number.isFinite(lock.leaseMs) ? TAKEOVER_MAX_LEASES * lock.leaseMs : 0
-  const plan = parsePlan({
-    format: PLAN_FORMAT,
-    algorithm: lock.name,
+  const plan: Partial<PlanInput> = {
     network: WORKERS_NETWORK,
     horizonMs: Math.max(TAKEOVER_MAX_MS, leasesMs),
     ...fields,
-  })
+  }
   const grants: FactEvent[] = []
   const until = (event: FactEvent): boolean => {
     if (event.kind === 'granted') grants.push(event)
     return isEnough(grants)
   }
-  const { landed } = run(plan, { algorithm: realLock(lock), checkers: [], until })
+  const { landed } = runTrial(realLock(lock), plan, { until })
   return { grants, landed }
 }
 
@@ -93,15 +90,12 @@ const observeTwoJobs = (lock: RealLock): readonly [string, string] | undefined =
   const functions = new Set([...lock.functions].filter((name) => name !== 'work'))
   const plain = realLock({ ...lock, functions })
   const ids: unknown[] = []
-  const plan = parsePlan({
-    format: PLAN_FORMAT,
-    algorithm: lock.name,
+  const plan: Partial<PlanInput> = {
     network: WORKERS_NETWORK,
     workload: { workMs: 3 * addEveryMsOf(lock) },
-  })
-  run(plan, {
-    algorithm: changedLock(plain, { acquire: (me) => noteId(plain, me, ids) }),
-    checkers: [],
+  }
+  const noting = changedLock(plain, { acquire: (me) => noteId(plain, me, ids) })
+  runTrial(noting, plan, {
     until: ({ kind }) => kind === 'releasing',
   })
   const [first, second] = ids.filter((id) => typeof id === 'string' || typeof id === 'number')

@@ -5,6 +5,8 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { Finding } from '../../answer/answer.ts'
 import { endingText } from '../../endings/ending-text.ts'
 import { ENDING_NAMES, isDefect } from '../../endings/endings.ts'
+import { counterexampleSchema } from '../../shrink/counterexample.ts'
+import type { Counterexample } from '../../shrink/counterexample.ts'
 
 /** The schemas of the fields. */
 export const ANSWER_FIELDS = {
@@ -43,3 +45,19 @@ export const answerJson = (algorithm: AnyAlgorithm, { ending, repair }: Finding)
       ? null
       : { text: repair.text, options: repair.options ?? null, triedIn: repair.triedIn ?? 0 },
 })
+
+const { sentence, necessary, minimal, hash } = counterexampleSchema.entries
+
+/** The schemas of what a counterexample shows. */
+export const EVIDENCE_FIELDS = {
+  /** The cause, in a sentence. */
+  sentence,
+  /** Every fault of the smallest plan, with the verdict without it. */
+  necessary,
+  /** Whether no single part of the plan can be removed or made weaker. */
+  minimal,
+  /** Hash of the run of the smallest plan. */
+  hash,
+}
+
+export const evidenceJson = (one: Counterexample) => v.parse(v.object(EVIDENCE_FIELDS), one)

@@ -7,28 +7,19 @@ import { diffOutcome } from '../../diff/diff-outcome.ts'
 import type { Side } from '../../diff/compare.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
-import { counterexampleSchema } from '../../shrink/counterexample.ts'
 import { diffSummary } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
-import { ANSWER_FIELDS, answerJson } from './answer-json.ts'
+import { ANSWER_FIELDS, answerJson, EVIDENCE_FIELDS, evidenceJson } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
 
 const text = v.string()
 const count = v.number()
-const { sentence, necessary, minimal, hash } = counterexampleSchema.entries
 
 const difference = v.object({
   /** The guarantee that is violated. */
   guarantee: text,
   ...ANSWER_FIELDS,
-  /** The cause, in a sentence. */
-  sentence,
-  /** Every fault of the smallest plan, with the verdict without it. */
-  necessary,
-  /** Whether no single part of the plan can be removed or made weaker. */
-  minimal,
-  /** Hash of the run of the smallest plan. */
-  hash,
+  ...EVIDENCE_FIELDS,
   /** The smallest plan with which only one version shows it, without defaults. */
   plan: planSchema,
   /** Similar plans: how many were run, and how many of them showed it. With the other version, none did. */
@@ -121,10 +112,7 @@ export const diffJson = (input: DiffReportInput): DiffJson => {
     return {
       guarantee,
       ...answerJson(result.versions[one.failing], one),
-      sentence: counterexample.sentence,
-      necessary: counterexample.necessary,
-      minimal: counterexample.minimal,
-      hash: counterexample.hash,
+      ...evidenceJson(counterexample),
       plan: counterexample.plan,
       similar,
       html: htmlOf?.(one) ?? null,

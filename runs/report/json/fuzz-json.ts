@@ -6,13 +6,11 @@ import type { FuzzRequest } from '../../campaign/fuzz-request.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema, statedSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
-import { counterexampleSchema } from '../../shrink/counterexample.ts'
-import { ANSWER_FIELDS, answerJson } from './answer-json.ts'
+import { ANSWER_FIELDS, answerJson, EVIDENCE_FIELDS, evidenceJson } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
 
 const text = v.string()
 const count = v.number()
-const { sentence, necessary, minimal, hash } = counterexampleSchema.entries
 
 const failure = v.object({
   /** Number of the run, counted from 1. */
@@ -35,14 +33,7 @@ const found = v.object({
   firstAtRun: count,
   /** How many runs violated it. */
   runs: count,
-  /** The cause, in a sentence. */
-  sentence,
-  /** Every fault of the smallest plan, with the verdict without it. */
-  necessary,
-  /** Whether no single part of the plan can be removed or made weaker. */
-  minimal,
-  /** Hash of the run of the smallest plan. */
-  hash,
+  ...EVIDENCE_FIELDS,
   /** The smallest plan that violates it: only what differs from the defaults. */
   plan: planSchema,
   /** The plan from which it was reduced. */
@@ -156,10 +147,7 @@ export const fuzzJson = (
       anyLease: one.anyLease,
       firstAtRun: one.firstAtRun,
       runs: one.runs,
-      sentence: counterexample.sentence,
-      necessary: counterexample.necessary,
-      minimal: counterexample.minimal,
-      hash: counterexample.hash,
+      ...evidenceJson(counterexample),
       plan: counterexample.plan,
       asDrawn: one.plan,
       file: one.file ?? null,

@@ -2,10 +2,10 @@
 
 import { SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
-import { parsePlan, PLAN_FORMAT } from '../../../plan/plan.ts'
+import type { PlanInput } from '../../../plan/plan.ts'
 import { roundMsOf } from '../../../plan/work.ts'
-import { run } from '../../../run/run-plan.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
+import { runTrial } from '../../../run/trial.ts'
 import { lineFor } from '../../module-exports.ts'
 import { realLock } from '../../real-lock.ts'
 import type { RealLock } from '../../real-lock.ts'
@@ -26,17 +26,15 @@ const SPARE_MS = 20
 
 /** Whether a client that starts `afterMs` after the first one, which has crashed with the lock, gets it within `forMs`. */
 const isTakenOver = (lock: RealLock, afterMs: number, forMs: number): boolean => {
-  const plan = parsePlan({
-    format: PLAN_FORMAT,
-    algorithm: lock.name,
+  const plan: Partial<PlanInput> = {
     workload: { startMs: [0, Math.ceil(afterMs)], retryMs: Math.ceil(forMs / ATTEMPTS) },
     faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
     horizonMs: Math.ceil(afterMs + forMs),
-  })
+  }
   let isTaken = false
   const until = ({ kind, node }: FactEvent): boolean =>
     (isTaken ||= kind === 'granted' && node === 'client-2')
-  run(plan, { algorithm: realLock(lock), checkers: [], until })
+  runTrial(realLock(lock), plan, { until })
   return isTaken
 }
 
