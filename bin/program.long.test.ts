@@ -329,8 +329,8 @@ describe('locksim show', () => {
       const ran = await locksim(`run redlock --scenario gc-pause --seed 42${full}`, page)
       const shown = await locksim(`show ${path}${full}`, page)
       expect(shown.code).toBe(0)
-      // Without running, no repair is tried.
-      expect(shown.out.split('again:')[0]).toBe(ran.out.replace(' (tried)', '').split('again:')[0])
+      // Without running, no repair is found.
+      expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(ran.out.split(/^fix:/m)[0])
     },
   )
 
@@ -339,7 +339,7 @@ describe('locksim show', () => {
     const ran = await locksim(`run shedlock --sequence B13.6 --full --trace ${path}`)
     const shown = await locksim(`show ${path} --full`)
     expect(shown.out).toMatch(/✗ once .*violated/)
-    expect(shown.out.split('again:')[0]).toBe(ran.out.replace(' (tried)', '').split('again:')[0])
+    expect(shown.out.split(/^(?:more|again):/m)[0]).toBe(ran.out.split(/^fix:/m)[0])
   })
 
   it('says how to run a plan that was given in place of a trace', async () => {

@@ -232,20 +232,27 @@ describe('a module that', () => {
         },
       ],
     })
+    const [guarantee, setup] = ['exclusion/effect', { lock: { claims: [] } }]
     const ended = outside(
       'dry-run.js',
       `(async () => [
         (await guard.dryRun(asked.reference, asked.plan))?.message ?? null,
-        await guard.dryRunSimilar(asked.reference, { ...asked, wanted: 'faults' }, asked.limits),
-        await guard.dryRunSimilar(asked.reference, { ...asked, wanted: 'closest' }, asked.limits),
-        await guard.dryRunSimilar(asked.reference, { ...asked, wanted: 'smallest' }, asked.limits),
-        await guard.dryRunSimilar(asked.reference, asked.byPredicate, asked.limits),
+        { lockError: (await guard.runSimilarInThread(asked.reference, asked.answer, asked.limits)).lockError?.message },
+        { lockError: (await guard.runSimilarInThread(asked.reference, asked.closest, asked.limits)).lockError?.message },
+        { lockError: (await guard.runSimilarInThread(asked.reference, asked.smallest, asked.limits)).lockError?.message },
+        { lockError: (await guard.runSimilarInThread(asked.reference, asked.byPredicate, asked.limits)).lockError?.message },
       ])()`,
       {
         reference,
         plan,
-        guarantee: 'exclusion/effect',
-        byPredicate: { plan, predicate, options: {} },
+        answer: [
+          'answer',
+          { plan, setup, verdicts: [{ guarantee, verdict: 'violated' }], landed: [0] },
+          {},
+        ],
+        closest: ['closest', plan, guarantee],
+        smallest: ['smallest', plan, { guarantee }, {}],
+        byPredicate: ['smallest', plan, { predicate }, {}],
         limits: { stallMs: 3_000 },
       },
     )

@@ -83,8 +83,12 @@ export const dryRun = async (
 /**
  * Runs plans that are similar to one that violated a guarantee in a guarded thread: the lock may hang in them, although it did not before.
  */
-export const runSimilarInThread = async (reference: string, similar: SimilarSearch) => {
-  const pool = poolForRuns({})
+export const runSimilarInThread = async (
+  reference: string,
+  similar: SimilarSearch,
+  limits: Limits = {},
+) => {
+  const pool = poolForRuns(limits)
   try {
     const ended = await pool.run({ reference, plans: [], traced: [], similar })
     return 'lockError' in ended ? ended : { answer: ended.answer.similar }

@@ -102,6 +102,7 @@ export class Server implements Outbox {
   private readonly clock: Clock
   /** The reason why the data changed in the current step, if they did, and the request that caused it. */
   private cause: RevokeCause | undefined
+  private lastStepMs = -1
   private by: Origin | undefined
   /** Whether the observer has seen that change, so that a further one has its own reason. */
   private isChangeSeen = false
@@ -180,6 +181,7 @@ export class Server implements Outbox {
   take(input: Input<unknown, unknown>): void {
     const nowMs = this.clock.read(this.world.kernel.nowMs)
     const { service, state, slowDisk } = this
+    if (this.node.up) this.lastStepMs = this.world.kernel.nowMs
     const compareLeaseEnds =
       this.comparesLeaseEnds && input.kind === 'request'
         ? this.world.config.observer.handling?.(this, input.origin)
@@ -293,8 +295,10 @@ export class Server implements Outbox {
     new Ping(this.world, this, client).send()
   }
 
+  /** A step is atomic: if one of its facts triggers the crash, its other outputs still leave. */
   private assertUp(): void {
-    assert(this.node.up, 'a node that is down sends nothing', this.node.name)
+    const isUp = this.node.up || this.lastStepMs === this.world.kernel.nowMs
+    assert(isUp, 'a node that is down sends nothing', this.node.name)
   }
 
   private misuse(what: string): Error {
