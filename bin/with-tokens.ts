@@ -1,16 +1,15 @@
 /** `--fencing` for every lock: skips locks that give no tokens, and names them. */
 
-import type { AnyAlgorithm, Fencing } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { fencingOf, whyNoFencing } from '../runs/plan/fencing.ts'
 import { parametersOf } from '../runs/plan/resolve.ts'
 import { indented, pageOf } from '../runs/report/text/style.ts'
 import type { Style } from '../runs/report/text/style.ts'
+import type { ClassOverrides } from '../runs/scenarios/index.ts'
 
 /** The options that this depends on. */
-interface Asked {
+interface Asked extends ClassOverrides {
   readonly everyLock: boolean
-  readonly parameters?: Readonly<Record<string, number | boolean | string>>
-  readonly fencing?: Fencing
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Functions of `locksim/core` that take options, as programs call them: with a warning for unknown ones. */
 
 import * as draw from './draw/draw.ts'
-import type { DrawOptions } from './draw/draw.ts'
+import type { DrawOptions, PlanOptions } from './draw/draw.ts'
 import * as page from './explore/run-page.ts'
 import type { RunPageOptions } from './explore/run-page.ts'
 import { withKnownOptions } from './plan/unknown-names.ts'
@@ -24,24 +24,13 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
   choice: true,
 }
 
-const DRAW_OPTIONS: OptionNames<DrawOptions> = {
-  parameters: true,
-  fencing: true,
-  service: true,
-  due: true,
-  faults: true,
-  under: true,
-}
+const OF_LOCK = { parameters: true, fencing: true, service: true, due: true } as const
 
-const OVERRIDES: OptionNames<Overrides> = {
-  parameters: true,
-  clients: true,
-  servers: true,
-  rounds: true,
-  fencing: true,
-  service: true,
-  due: true,
-}
+export const PLAN_OPTIONS: OptionNames<PlanOptions> = { ...OF_LOCK, faults: true }
+
+const DRAW_OPTIONS: OptionNames<DrawOptions> = { ...PLAN_OPTIONS, under: true }
+
+const OVERRIDES: OptionNames<Overrides> = { ...OF_LOCK, clients: true, servers: true, rounds: true }
 
 const PAGE_OPTIONS: OptionNames<RunPageOptions> = { repeat: true, closest: true }
 

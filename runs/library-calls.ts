@@ -5,8 +5,7 @@ import * as comparison from './diff/diff-versions.ts'
 import type { DiffRequest } from './diff/diff-versions.ts'
 import type { FuzzRequest } from './campaign/fuzz-request.ts'
 import type { CheckRequest } from './check/check-folder.ts'
-import { RUN_OPTIONS } from './core-calls.ts'
-import type { PlanOptions } from './draw/draw.ts'
+import { PLAN_OPTIONS, RUN_OPTIONS } from './core-calls.ts'
 import * as earlier from './earlier-release.ts'
 import * as plans from './explore/plans.ts'
 import * as replays from './files/replay-file.ts'
@@ -20,14 +19,6 @@ import * as audits from './threads/audit.ts'
 import type { AuditRequest } from './threads/audit.ts'
 import * as shrinking from './shrink/shrink-plan.ts'
 import type { ShrinkOptions } from './shrink/shrink-plan.ts'
-
-const PLAN_OPTIONS: OptionNames<PlanOptions> = {
-  parameters: true,
-  fencing: true,
-  service: true,
-  due: true,
-  faults: true,
-}
 
 /** `promise` is the name of `guarantee` in release 7df8c2d. */
 const FUZZ_REQUEST: OptionNames<FuzzRequest & { readonly promise: string }> = {

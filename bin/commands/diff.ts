@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os'
 import { countOf } from '#checkers'
 import { withRemedy } from '../../runs/answer/answer.ts'
 import { campaignWords } from '../../runs/campaign/campaign-options.ts'
-import { diff } from '../../runs/diff/diff-versions.ts'
+import { diff, diffResultOf } from '../../runs/diff/diff-versions.ts'
 import type { DiffRequest, DiffResult } from '../../runs/diff/diff-versions.ts'
 import type { FoundDifference } from '../../runs/diff/diff-jobs.ts'
 import { SIDES } from '../../runs/diff/compare.ts'
@@ -42,20 +42,8 @@ import { SERVICE } from '../service-flag.ts'
 
 type Names = DiffReportInput['names']
 
-/** The result of no runs, for two versions with the same code. */
-const nothingRun = (versions: Versions, { seed, guarantee }: DiffRequest): DiffResult => ({
-  versions,
-  guarantee,
-  seed,
-  runs: 0,
-  preparedLeftOut: 0,
-  sums: { before: emptySum(), after: emptySum() },
-  found: [],
-  changes: [],
-  tokens: undefined,
-  undecided: [],
-  stopped: 'runs',
-})
+/** Two versions with the same code are not run. */
+const NO_RUNS = { runs: 0, prepared: 0, sums: { before: emptySum(), after: emptySum() } }
 
 /** The same data, in which files of old versions have the names that the user knows. */
 const withNames = <Data>(data: Data, { named }: OpenVersions): Data =>
@@ -171,7 +159,7 @@ export const command = defineCommand<DiffOptions>({
       const request = askDiff(versions, options)
       const isUnchanged = await opened.areEqual(versions.before, versions.after)
       const result = isUnchanged
-        ? nothingRun(versions, request)
+        ? diffResultOf(versions, request, NO_RUNS)
         : await diff(versions, {
             ...withoutLoading(request, beganMs),
             workers: options.workers ?? availableParallelism(),

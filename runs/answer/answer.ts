@@ -39,3 +39,12 @@ export const isAnswered = <One extends Finding>(one: One): one is One & Required
 
 /** Whether it is a defect of this lock. */
 export const isMistake = (one: Finding): boolean => isAnswered(one) && isDefect(one.ending.name)
+
+/** An order of findings by lists of numbers, the most important criterion first. */
+export const byNumbers =
+  <One>(numbersOf: (one: One) => readonly number[]) =>
+  (one: One, other: One): number => {
+    const theirs = numbersOf(other)
+    const differences = numbersOf(one).map((value, index) => value - (theirs[index] ?? 0))
+    return differences.find(Boolean) ?? 0
+  }

@@ -8,7 +8,7 @@ import type { Plan } from '../plan/plan.ts'
 import { runOrRecall } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { isUnrecoverable } from '../shrink/unrecoverable.ts'
-import { checkersOf, workloadOf } from '../workloads/index.ts'
+import { checkersFor, workloadOf } from '../workloads/index.ts'
 import { diagnose } from './diagnose.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
@@ -60,7 +60,7 @@ export const failuresIn = (
  */
 export const runForFailures = (algorithm: AnyAlgorithm, plan: Plan, asked?: GuaranteeName) => {
   const wanted = answeringGuarantees(algorithm, asked).flatMap((one) => [one, explainedBy(one)])
-  const checkers = checkersOf(algorithm).filter(({ guarantee }) => wanted.includes(guarantee))
+  const checkers = checkersFor(algorithm, ...wanted)
   const { result, facts } = runOrRecall(plan, { algorithm, checkers })
   return { failures: failuresIn(result, facts, asked), events: result.events }
 }

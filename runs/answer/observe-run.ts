@@ -13,7 +13,7 @@ import type { Fails } from '../shrink/shrink-plan.ts'
 import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { Ending } from '../endings/endings.ts'
-import { checkersOf } from '../workloads/index.ts'
+import { checkersFor } from '../workloads/index.ts'
 import { endingOf } from './how-it-ended.ts'
 
 /** A lock, and the guarantee to look at. */
@@ -33,9 +33,7 @@ interface Observed {
 
 /** Runs a plan with the checkers that are needed for its ending. */
 export const observe = ({ guarantee, ...options }: CheckTarget, plan: Plan): Observed => {
-  const checkers = checkersOf(options.algorithm).filter((checker) =>
-    [guarantee, explainedBy(guarantee)].includes(checker.guarantee),
-  )
+  const checkers = checkersFor(options.algorithm, guarantee, explainedBy(guarantee))
   try {
     const { result, facts } = runOrRecall(plan, { ...options, checkers })
     const { landed, verdicts } = result

@@ -1,7 +1,7 @@
 /** The answer of a campaign: its findings in order, what it did not test, and its exit code. */
 
 import type { GuaranteeName } from '#checkers'
-import { withRemedy } from '../answer/answer.ts'
+import { byNumbers, isAnswered, isMistake, withRemedy } from '../answer/answer.ts'
 import type { Answer } from '../answer/answer.ts'
 import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
 import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
@@ -22,40 +22,19 @@ const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
 
 /** Exit code 1 for a defect or if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
-  const {
-    algorithm,
-    coverage,
-    guarantee: asked,
-    runs,
-    mishapCount,
-    nondeterminism,
-    edited,
-  } = result
+  const { algorithm, found, guarantee: asked, runs, mishapCount: errors, edited } = result
   // What only a probe has violated did not hold either.
-  const probed = result.found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
-  const verdicts = { ...coverage.verdicts, ...Object.fromEntries(probed) }
-  const outcome = campaignOutcome(algorithm, verdicts, {
-    runs,
-    errors: mishapCount,
-    asked,
-    defective: result.found
-      .filter(({ ending }) => isDefect(ending?.name))
-      .map(({ guarantee }) => guarantee),
-  })
-  // The violations may not be reproducible.
-  if (nondeterminism.length > 0) return { ...outcome, exitCode: EXIT.input }
+  const probed = found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
+  const verdicts = { ...result.coverage.verdicts, ...Object.fromEntries(probed) }
+  const defective = found.flatMap((one) => (isDefect(one.ending?.name) ? one.guarantee : []))
   const doubts = [
     ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
     // A probe may be the only run that violates a guarantee.
     ...(result.unfinished.length === 0 ? [] : ['the time was up before all probes had run']),
   ]
-  if (doubts.length === 0) return outcome
-  const { exitCode } = outcome
-  return {
-    ...outcome,
-    whyInconclusive: [...outcome.whyInconclusive, ...doubts],
-    exitCode: exitCode === EXIT.held ? EXIT.inconclusive : exitCode,
-  }
+  const outcome = campaignOutcome(algorithm, verdicts, { runs, errors, asked, defective, doubts })
+  // The violations may not be reproducible.
+  return result.nondeterminism.length > 0 ? { ...outcome, exitCode: EXIT.input } : outcome
 }
 
 export interface CampaignAnswer extends Answer<ViolatedGuarantee> {
@@ -105,8 +84,9 @@ export const answered = (result: FuzzResult) => ({ ...result, answer: campaignAn
 
 type Caused = Pick<ViolatedGuarantee, 'guarantee' | 'counterexample' | 'anyLease' | 'ending'>
 
-const faultsNameOf = ({ counterexample }: Caused): string =>
-  signatureOf(parsePlan(counterexample.plan)).join('.') || 'no-fault'
+const faultsOf = ({ counterexample }: Caused) => signatureOf(parsePlan(counterexample.plan))
+
+const faultsNameOf = (one: Caused): string => faultsOf(one).join('.') || 'no-fault'
 
 /**
  * The name of a cause for files: `pause-client`, or `pause-client.any-lease` if every lock with a lease has it. If an earlier one of `all`
@@ -125,28 +105,12 @@ export const causeNameOf = (one: Caused, all: readonly Caused[] = []): string =>
     .join('.')
 }
 
-/** Numbers for sorting counterexamples, the most important criterion first. */
-const distanceOf = ({
-  ending,
-  repair,
-  decides,
-  counterexample,
-}: ViolatedGuarantee): readonly number[] => {
-  const { faults = [], clients = 2, rounds = 1 } = counterexample.plan
-  const size = [faults.length, clients, rounds]
-  if (ending === undefined && decides && signatureOf(parsePlan(counterexample.plan)).length === 0)
-    return [1, ...size]
-  if (ending === undefined || repair === undefined) return [3, Number(!decides), ...size]
-  const place = ENDING_NAMES.indexOf(ending.name)
-  return isDefect(ending.name) ? [0, faults.length, place] : [2, place]
-}
-
 /** The order in which counterexamples are shown: the defects, the simplest first; guarantees that decide and are violated without any fault; the limits; the rest, first those that decide. */
-export const byReportOrder = (one: ViolatedGuarantee, other: ViolatedGuarantee): number => {
-  const theirs = distanceOf(other)
-  return (
-    distanceOf(one)
-      .map((value, index) => value - (theirs[index] ?? 0))
-      .find(Boolean) ?? 0
-  )
-}
+export const byReportOrder = byNumbers((one: ViolatedGuarantee) => {
+  const { faults = [], clients = 2, rounds = 1 } = one.counterexample.plan
+  const size = [faults.length, clients, rounds]
+  if (one.ending === undefined && one.decides && faultsOf(one).length === 0) return [1, ...size]
+  if (!isAnswered(one)) return [3, Number(!one.decides), ...size]
+  const place = ENDING_NAMES.indexOf(one.ending.name)
+  return isMistake(one) ? [0, faults.length, place] : [2, place]
+})

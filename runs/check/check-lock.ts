@@ -19,7 +19,7 @@ import { counterexampleOf } from '../shrink/explain.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import { breaks, shrink } from '../shrink/shrink-plan.ts'
 import { checkersOf } from '../workloads/index.ts'
-import { differencesOf } from './differences.ts'
+import { difference, differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
 import { findEndingCases } from './ending-cases.ts'
 import { compareWithRecord, differenceOfAdded, namesToRecord } from './named-differences.ts'
@@ -102,13 +102,7 @@ const casesOf = (
     }
   })
 
-const failure = (message: string): CheckDifference => ({
-  kind: 'fails',
-  guarantee: undefined,
-  file: undefined,
-  message,
-  counterexample: undefined,
-})
+const failure = (message: string): CheckDifference => difference('fails', undefined, message)
 
 const ownFailure = (
   { errors, firstErrors: [first] }: CampaignSum,

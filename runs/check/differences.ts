@@ -3,7 +3,7 @@
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { hasLostTokens } from '../answer/compare-answers.ts'
 import type { TokenChange } from '../answer/compare-answers.ts'
-import { isSame } from '../plan/defaults.ts'
+import { given, isSame } from '../plan/defaults.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Repair } from '../endings/endings.ts'
@@ -100,19 +100,12 @@ export const isSameBudget = (
   isSame(record.parameters, parameters) &&
   isSame(record.service ?? {}, service)
 
-const difference = (
+export const difference = (
   kind: DifferenceKind,
-  guarantee: GuaranteeName,
+  guarantee: GuaranteeName | undefined,
   message: string,
   { file, counterexample, repair }: Partial<CheckDifference> = {},
-): CheckDifference => ({
-  kind,
-  guarantee,
-  file,
-  message,
-  counterexample,
-  ...(repair && { repair }),
-})
+): CheckDifference => ({ kind, guarantee, file, message, counterexample, ...given({ repair }) })
 
 const wasRecorded = ({ recorded }: Case, { record }: CheckBasis): string => {
   if (recorded !== undefined) return `is recorded as ${recorded}`

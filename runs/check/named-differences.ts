@@ -1,5 +1,6 @@
 /** Compares the answer on a lock with the recorded one. */
 
+import type { GuaranteeName } from '#checkers'
 import { compareAnswers, comparedName } from '../answer/compare-answers.ts'
 import type { OwnFinding } from '../answer/compare-answers.ts'
 import { endingText } from '../endings/ending-text.ts'
@@ -9,6 +10,7 @@ import type { EndingName } from '../endings/endings.ts'
 import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { LockRecord } from '../files/record-file.ts'
+import { difference } from './differences.ts'
 import type { Case, CheckDifference } from './differences.ts'
 
 /** A defect or a limit that the lock has now. */
@@ -104,13 +106,9 @@ export const differenceOfAdded = (
 ): readonly CheckDifference[] => {
   const made = smallest?.()
   if (made === undefined) return []
-  const common = { guarantee: undefined, file: undefined, counterexample: undefined }
-  if ('unrepeatable' in made) return [{ ...common, kind: 'fails', message: made.unrepeatable }]
-  const { counterexample, ending, repair } = made
+  if ('unrepeatable' in made) return [difference('fails', undefined, made.unrepeatable)]
+  const { counterexample, ending } = made
   if (ending?.name !== name) return []
   const message = `${counterexample.guarantee} is violated by a new ${isDefect(name) ? 'mistake' : 'limit'}, ${name}: ${endingText(algorithm, ending)}`
-  const guarantee = counterexample.guarantee as CheckDifference['guarantee']
-  return [
-    { ...common, kind: 'broken', guarantee, message, counterexample, ...(repair && { repair }) },
-  ]
+  return [difference('broken', counterexample.guarantee as GuaranteeName, message, made)]
 }

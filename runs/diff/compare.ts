@@ -23,7 +23,7 @@ import { reactsToStop } from '../run/reacts-to-stop.ts'
 import { runWithFacts } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { signatureOf } from '../shrink/signature.ts'
-import { checkersOf, workloadOf } from '../workloads/index.ts'
+import { checkersFor, workloadOf } from '../workloads/index.ts'
 import { comparedGuarantees } from './diff-outcome.ts'
 import { planIndexOf } from './plan-order.ts'
 import { preparedPlans } from './prepared.ts'
@@ -181,7 +181,7 @@ export const compareRuns = (
   const whole = guaranteesComparedWhole(versions, asked)
   const named = asked === undefined ? answeringGuarantees(versions.after) : []
   const wanted = [...comparedGuarantees(versions, asked), ...named, 'contention']
-  const ofDrawn = checkersOf(versions.after).filter(({ guarantee }) => wanted.includes(guarantee))
+  const ofDrawn = checkersFor(versions.after, ...wanted)
   // Prepared plans may leave a server down for good, or let clients wait for long: they are made for other guarantees.
   const ofPrepared = ofDrawn.filter(
     ({ guarantee }) => guarantee !== 'deadlock-freedom' || whole.includes(guarantee),

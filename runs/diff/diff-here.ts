@@ -4,11 +4,9 @@ import { probe } from '../answer/probes.ts'
 import { comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { Side, Versions } from './compare.ts'
-import { sortedDifferences } from './diff-outcome.ts'
-import { preparedAmong } from './plan-order.ts'
 import { explainJob } from './diff-jobs.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
-import { probingOf } from './diff-versions.ts'
+import { diffResultOf, probingOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
 import { isRegression } from '../endings/endings.ts'
 
@@ -18,7 +16,6 @@ export const worseHere = (
   { runs, ...options }: CampaignOptions & { readonly runs: number },
 ): DiffResult => {
   const { before, after } = versions
-  const { guarantee, seed } = options
   const comparison = compareRuns(versions, options, { from: 0, to: runs })
   const { sums } = comparison
   const probedIn = (side: Side) => {
@@ -26,24 +23,14 @@ export const worseHere = (
     return probing === undefined ? [] : probe(versions[side], probing).failures
   }
   const probed = { before: probedIn('before'), after: probedIn('after') }
-  let sorted = sortedDifferences([], versions, options)
+  const done = { runs, sums, prepared: comparedPlans(versions, options).prepared }
   for (const group of suspectGroupsOf(versions, options, { ...comparison, probed })) {
     const { failing, ending } = group
-    if (sorted.found.length > 0 || failing === 'before') break
+    if (failing === 'before') break
     if (ending !== undefined && !isRegression(ending)) continue
     const difference = explainJob.work(after, { ...group, options, timeMs: undefined }, [before])
-    if (difference !== undefined) sorted = sortedDifferences([difference], versions, options)
+    const result = difference && diffResultOf(versions, options, done, [difference])
+    if (result !== undefined && result.found.length > 0) return result
   }
-  const { prepared } = comparedPlans(versions, options)
-  return {
-    versions,
-    guarantee,
-    seed,
-    runs,
-    preparedLeftOut: prepared - preparedAmong(runs, prepared),
-    sums,
-    ...sorted,
-    undecided: [],
-    stopped: 'runs',
-  }
+  return diffResultOf(versions, options, done)
 }

@@ -71,6 +71,24 @@ export interface DiffResult {
   readonly stopped: 'runs' | 'time' | 'interrupted' | 'mishaps'
 }
 
+/** The result of these runs and differences, if nothing was cut off. */
+export const diffResultOf = (
+  versions: Versions,
+  options: CampaignOptions,
+  { runs, sums, prepared }: Pick<DiffResult, 'runs' | 'sums'> & { readonly prepared: number },
+  found: readonly FoundDifference[] = [],
+): DiffResult => {
+  const { guarantee, seed } = options
+  const preparedLeftOut = prepared - preparedAmong(runs, prepared)
+  const counted = { versions, guarantee, seed, runs, preparedLeftOut, sums }
+  return {
+    ...counted,
+    ...sortedDifferences(found, versions, options),
+    undecided: [],
+    stopped: 'runs',
+  }
+}
+
 /** The share of the time for the search; the rest is for explaining what it found. */
 const SEARCH_SHARE = 0.5
 
@@ -185,7 +203,7 @@ const comparisonOf = async (
  */
 export const diff = async (versions: Versions, request: DiffRequest): Promise<DiffResult> => {
   const { before, after } = versions
-  const { seed, runs, guarantee, signal } = request
+  const { runs, signal } = request
   const options = campaignOptionsOf(request)
   const { prepared } = comparedPlans(versions, options)
   const isSlow = [before, after].some((one) => one.isRealCode)
@@ -236,17 +254,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     signal?.removeEventListener('abort', close)
     await workers.close()
   }
-  const { sums } = state
   const stopped = signal?.aborted === true ? 'interrupted' : state.stopped
-  return {
-    versions,
-    guarantee,
-    seed,
-    runs: state.runs,
-    preparedLeftOut: prepared - preparedAmong(state.runs, prepared),
-    sums,
-    ...sortedDifferences(found, versions, options),
-    undecided,
-    stopped,
-  }
+  const done = { runs: state.runs, sums: state.sums, prepared }
+  return { ...diffResultOf(versions, options, done, found), undecided, stopped }
 }

@@ -3,19 +3,14 @@
 import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { whyNoFencing } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
+import type { RunRequest } from '../plan/repeat.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { statedFor } from '../plan/service-options.ts'
-import type { StatedOptions } from '../plan/service-options.ts'
 import type { ClassOverrides } from '../scenarios/index.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
 
 /** What the user has asked for both versions. */
-export interface ForBothVersions {
-  /** What the store checks. */
-  readonly fencing?: Fencing | undefined
-  /** What the servers are like. */
-  readonly service?: StatedOptions | undefined
-}
+export type ForBothVersions = Pick<RunRequest, 'fencing' | 'service'>
 
 /**
  * The plan with the store that this version can use, and on the servers that its module describes: a change of the servers is a change of

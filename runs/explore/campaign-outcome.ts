@@ -3,11 +3,11 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { EXIT, exitCodeOf, weigh } from '../run/outcome.ts'
-import type { ExitCode, WeighedVerdicts } from '../run/outcome.ts'
+import type { EndedRun, ExitCode, WeighedVerdicts } from '../run/outcome.ts'
 import { cellsOf, matrixGuarantees, verdictOfRuns } from './cells.ts'
 import type { MatrixRow } from './cells.ts'
 import { addSum, emptySum } from './sum.ts'
-import type { VerdictCounts } from './sum.ts'
+import type { CampaignSum, VerdictCounts } from './sum.ts'
 
 /** The verdict on a guarantee over all runs. */
 interface JudgedRuns {
@@ -20,21 +20,18 @@ export interface CampaignOutcome extends WeighedVerdicts<JudgedRuns> {
   readonly exitCode: ExitCode
 }
 
-/** Sums up runs. `asked` is the only guarantee that was checked; `errors` is the number of runs that the lock's own code ended. */
+interface ManyRuns extends Pick<CampaignSum, 'runs' | 'errors'>, Pick<EndedRun, 'defective'> {
+  /** The only guarantee that was checked. */
+  readonly asked?: GuaranteeName | undefined
+  /** Further reasons why the runs prove little. */
+  readonly doubts?: readonly string[]
+}
+
+/** Sums up runs. */
 export const campaignOutcome = (
   algorithm: AnyAlgorithm,
   counts: { readonly [Guarantee in GuaranteeName]?: Readonly<VerdictCounts> },
-  {
-    runs,
-    errors,
-    asked,
-    defective,
-  }: {
-    runs: number
-    errors: number
-    asked?: GuaranteeName | undefined
-    defective?: readonly string[]
-  },
+  { runs, errors, asked, defective, doubts = [] }: ManyRuns,
 ): CampaignOutcome => {
   const guarantees = asked === undefined ? matrixGuarantees(algorithm) : [asked]
   const verdicts = guarantees.map((guarantee) => ({
@@ -46,7 +43,8 @@ export const campaignOutcome = (
       ? { broken: [], undocumented: [], whyInconclusive: ['there were no runs'] }
       : weigh(algorithm, verdicts, asked, defective)
   const isFailed = errors > 0 && weighed.broken.length === 0
-  return { ...weighed, exitCode: isFailed ? EXIT.input : exitCodeOf(weighed) }
+  const outcome = { ...weighed, whyInconclusive: [...weighed.whyInconclusive, ...doubts] }
+  return { ...outcome, exitCode: isFailed ? EXIT.input : exitCodeOf(outcome) }
 }
 
 /** Sums up the row of a lock. */

@@ -3,22 +3,13 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { didYouMean, InputError } from '../plan/errors.ts'
+import { weigh } from '../run/outcome.ts'
 import { guaranteesOf } from '../workloads/index.ts'
 import { importModule } from './import.ts'
-import { decides } from '../run/outcome.ts'
 import type { RunResult } from '../run/run-plan.ts'
 
 /** A condition on the result of a run. */
 type Predicate = (result: RunResult) => boolean
-
-/** Names of the guarantees that a run violated, beginning with those that decide the exit code. */
-const brokenBy = ({ algorithm, verdicts }: RunResult): readonly string[] => {
-  const broken = verdicts.flatMap(({ guarantee, verdict }) =>
-    verdict === 'violated' ? [guarantee] : [],
-  )
-  const isDecisive = (guarantee: string): boolean => decides(algorithm, guarantee)
-  return [...broken.filter(isDecisive), ...broken.filter((guarantee) => !isDecisive(guarantee))]
-}
 
 /**
  * The guarantee for which a plan is shrunk: the requested one, or the first that the run violated, preferably one that
@@ -27,7 +18,8 @@ const brokenBy = ({ algorithm, verdicts }: RunResult): readonly string[] => {
  * @throws InputError for a guarantee without a checker
  */
 export const guaranteeOf = (result: RunResult, asked: string | undefined): string | undefined => {
-  const broken = brokenBy(result)
+  const weighed = weigh(result.algorithm, result.verdicts)
+  const broken = [...weighed.broken, ...weighed.undocumented].map(({ guarantee }) => guarantee)
   if (asked === undefined) return broken[0]
   const known: readonly string[] = guaranteesOf(result.algorithm)
   if (!known.includes(asked)) {

@@ -3,6 +3,7 @@
 import { algorithms, givesOf, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, Fencing, ParameterDefinition } from '#algorithms'
 import { InputError } from './errors.ts'
+import { parametersOf } from './resolve.ts'
 
 /** Values of a lock's parameters. */
 export type Parameters = Readonly<Record<string, number | boolean | string>>
@@ -34,10 +35,7 @@ const tokenSetting = (
 
 /** Locks that give tokens by default. */
 const locksWithTokens = (): readonly string[] =>
-  algorithms.flatMap((algorithm) => {
-    const defaults = Object.entries(algorithm.parameters).map(([name, one]) => [name, one.default])
-    return givesToken(algorithm, Object.fromEntries(defaults)) ? [algorithm.name] : []
-  })
+  algorithms.filter((one) => givesToken(one, parametersOf(one, {}))).map(({ name }) => name)
 
 const howToGetOne = (lock: AnyAlgorithm, parameters: Parameters): string => {
   const setting = tokenSetting(lock, parameters)

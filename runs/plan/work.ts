@@ -30,3 +30,7 @@ export const withEachWork = (workload: Workload, change: (ms: number) => number)
 
 /** The time that the settings give each round; undefined if a round follows the one before. */
 export const roundMsOf = ({ due }: WithSettings): number | undefined => due?.everyMs
+
+/** When the client with this index begins; the last time applies to all further clients. */
+export const startOf = (startMs: readonly number[], index: number): number =>
+  (startMs[index] ?? startMs.at(-1)) as number

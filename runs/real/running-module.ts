@@ -6,11 +6,11 @@ import { receive, spawn } from '#sim'
 import type { Machine, Mailbox, Process } from '#sim'
 import type { Jobs } from '../node/jobs.ts'
 import { EPOCH_MS, NodeProcess } from '../node/node-process.ts'
-import type { Realm } from '../node/realm.ts'
 import type { Service } from '../node/send-http.ts'
 import type { ServerFinder } from './backends/endpoints.ts'
 import type { BackendService } from './backends/backend.ts'
 import { namedExports } from './module-exports.ts'
+import type { RealLock } from './real-lock.ts'
 
 type Callable = (...given: readonly unknown[]) => unknown
 
@@ -25,12 +25,8 @@ export interface Program {
 }
 
 /** The module to run, and its servers. */
-export interface ProgramSource {
-  readonly file: string
-  /** The export that is the lock, if the module has several. */
-  readonly exportName: string | undefined
+export interface ProgramSource extends Pick<RealLock, 'file' | 'exportName' | 'realm'> {
   readonly find: ServerFinder
-  readonly realm: Realm
 }
 
 /** The services of real code, as a type. A run has only those that the code uses. */

@@ -2,7 +2,7 @@
 
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
-import { isAnswered } from '../answer/answer.ts'
+import { byNumbers, isAnswered } from '../answer/answer.ts'
 import { isDefect, isOfAnyLease } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { FoundDifference } from '../diff/diff-jobs.ts'
@@ -35,24 +35,11 @@ export interface DiffReportInput {
 }
 
 /** Defects first; then faults, clients and rounds of the plan. */
-const sizeOf = ({ counterexample, ending }: FoundDifference): readonly number[] => {
+const simplestFirst = byNumbers(({ counterexample, ending }: FoundDifference) => {
   const { faults, clocks, clients, rounds } = parsePlan(counterexample.plan)
-  return [
-    Number(!isDefect(ending?.name)),
-    faults.length + Object.keys(clocks).length,
-    clients,
-    rounds,
-  ]
-}
-
-const simplestFirst = (found: readonly FoundDifference[]): readonly FoundDifference[] =>
-  found
-    .map((difference) => ({ difference, size: sizeOf(difference) }))
-    .sort((one, other) => {
-      const place = one.size.findIndex((value, index) => value !== other.size[index])
-      return place < 0 ? 0 : (one.size[place] ?? 0) - (other.size[place] ?? 0)
-    })
-    .map(({ difference }) => difference)
+  const troubles = faults.length + Object.keys(clocks).length
+  return [Number(!isDefect(ending?.name)), troubles, clients, rounds]
+})
 
 /** The result of a comparison as reports show it. */
 export interface DiffSummary {
@@ -140,11 +127,11 @@ export const diffSummary = ({
   isUnchanged,
 }: Pick<DiffReportInput, 'result' | 'names' | 'isUnchanged'>): DiffSummary => {
   const { exitCode, whyInconclusive } = diffOutcome(result)
-  const worse = simplestFirst(failuresOf(result, 'after'))
+  const worse = failuresOf(result, 'after').toSorted(simplestFirst)
   const violated = worse.map(({ guarantee }) => guarantee)
   const lists = {
     worse,
-    better: simplestFirst(failuresOf(result, 'before')),
+    better: failuresOf(result, 'before').toSorted(simplestFirst),
     changes: result.changes,
     shared: violatedByBoth(result),
   }

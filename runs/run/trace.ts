@@ -89,20 +89,4 @@ export const eventLine = (event: TraceEvent): string => {
 }
 
 /** The last line for a result. */
-export const endOf = ({
-  hash,
-  events,
-  why,
-  endedAtMs,
-  idle,
-  faultsOverAtMs,
-  verdicts,
-}: RunResult<string>): TraceEnd => ({
-  hash,
-  events,
-  why,
-  endedAtMs,
-  idle,
-  faultsOverAtMs,
-  verdicts: verdicts.map(({ guarantee, verdict, evidence }) => ({ guarantee, verdict, evidence })),
-})
+export const endOf = (end: RunResult<string>): TraceEnd => v.parse(traceEnd, { end }).end

@@ -1,6 +1,6 @@
 /** `commit-calm` and `participant-crash`: coordinators that compete for the same rows, and a participant that crashes. */
 
-import { lastOf, twoTransactions } from './coordinator-crash.ts'
+import { lastOf, withCrash } from './coordinator-crash.ts'
 import { defineScenario } from './scenario.ts'
 
 /** A transaction that finds a row locked is refused. */
@@ -23,15 +23,6 @@ export const participantCrash = defineScenario({
   summary: 'a participant crashes after its vote and restarts when the others have decided',
   source: 'Bernstein, Hadzilacos, Goodman (1987), section 7.4: recovery of a participant',
   about: 'commits',
-  plan: (setup) => ({
-    ...twoTransactions(setup),
-    faults: [
-      {
-        kind: 'crash',
-        node: lastOf(setup),
-        at: { node: lastOf(setup), event: 'voted', afterMs: 2 },
-        forMs: setup.leaseMs * 5,
-      },
-    ],
-  }),
+  plan: (setup) =>
+    withCrash(setup, lastOf(setup), { node: lastOf(setup), event: 'voted', afterMs: 2 }, 5),
 })

@@ -1,5 +1,7 @@
 /** `coordinator-crash` and variants: the coordinator crashes before, while or after it sends its decision. */
 
+import type { AnyFaultPlan } from '#sim'
+import { given } from '../plan/defaults.ts'
 import type { ScenarioPlan } from '../plan/plan.ts'
 import { defineScenario } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
@@ -20,6 +22,17 @@ export const twoTransactions = ({ leaseMs }: LockSetup): ScenarioPlan => ({
   progressWithinMs: leaseMs * 10,
 })
 
+/** Two transactions, and a node that crashes. It restarts after so many timeouts, or never. */
+export const withCrash = (
+  setup: LockSetup,
+  node: string,
+  at: AnyFaultPlan['at'],
+  timeouts?: number,
+): ScenarioPlan => {
+  const end = given({ forMs: timeouts && timeouts * setup.leaseMs })
+  return { ...twoTransactions(setup), faults: [{ kind: 'crash', node, at, ...end }] }
+}
+
 /** Time between two messages of a round. */
 const gapMs = ({ parameters }: LockSetup): number => parameters['betweenSendsMs'] as number
 
@@ -29,17 +42,7 @@ export const coordinatorCrash = defineScenario({
   summary: 'the coordinator crashes after all votes, before it decides; it restarts later',
   source: `${BOOK}: uncertainty and blocking`,
   about: 'commits',
-  plan: (setup) => ({
-    ...twoTransactions(setup),
-    faults: [
-      {
-        kind: 'crash',
-        node: 'client-1',
-        at: { node: lastOf(setup), event: 'voted' },
-        forMs: setup.leaseMs * 20,
-      },
-    ],
-  }),
+  plan: (setup) => withCrash(setup, 'client-1', { node: lastOf(setup), event: 'voted' }, 20),
 })
 
 /** The same without a restart: participants that need the coordinator wait forever. */
@@ -48,10 +51,7 @@ export const coordinatorLost = defineScenario({
   summary: 'the coordinator crashes after all votes, before it decides; it never restarts',
   source: `${ARTICLE}: a participant without instruction waits forever`,
   about: 'commits',
-  plan: (setup) => ({
-    ...twoTransactions(setup),
-    faults: [{ kind: 'crash', node: 'client-1', at: { node: lastOf(setup), event: 'voted' } }],
-  }),
+  plan: (setup) => withCrash(setup, 'client-1', { node: lastOf(setup), event: 'voted' }),
 })
 
 /** Only the first participant has the decision. */
@@ -60,17 +60,13 @@ export const coordinatorCrashMidDecision = defineScenario({
   summary: 'the coordinator crashes after it has sent its decision to the first participant only',
   source: `${ARTICLE}: 5 of 10 are told and commit, 5 are blocked`,
   about: 'commits',
-  plan: (setup) => ({
-    ...twoTransactions(setup),
-    faults: [
-      {
-        kind: 'crash',
-        node: 'client-1',
-        at: { node: 'client-1', event: 'decided', afterMs: gapMs(setup) / 2 },
-        forMs: setup.leaseMs * 20,
-      },
-    ],
-  }),
+  plan: (setup) =>
+    withCrash(
+      setup,
+      'client-1',
+      { node: 'client-1', event: 'decided', afterMs: gapMs(setup) / 2 },
+      20,
+    ),
 })
 
 /** The participants no longer need the coordinator, but it does not know that. */
@@ -80,15 +76,11 @@ export const coordinatorCrashAfterDecision = defineScenario({
     'the coordinator crashes after it has sent its decision to all, restarts and sends it again',
   source: BOOK,
   about: 'commits',
-  plan: (setup) => ({
-    ...twoTransactions(setup),
-    faults: [
-      {
-        kind: 'crash',
-        node: 'client-1',
-        at: { node: 'client-1', event: 'decided', afterMs: gapMs(setup) * setup.servers.length },
-        forMs: setup.leaseMs * 2,
-      },
-    ],
-  }),
+  plan: (setup) =>
+    withCrash(
+      setup,
+      'client-1',
+      { node: 'client-1', event: 'decided', afterMs: gapMs(setup) * setup.servers.length },
+      2,
+    ),
 })

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { Verdict } from '#checkers'
 import { SimulationError } from '#sim'
-import { checkersOf } from '../workloads/index.ts'
+import { checkersFor } from '../workloads/index.ts'
 import type { NecessaryFault } from './counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import { runOrRecall } from '../run/recall.ts'
@@ -16,7 +16,7 @@ export const runForVerdict = (
   plan: Plan,
   guarantee: string,
 ): Verdict | { readonly message: string } => {
-  const checkers = checkersOf(algorithm).filter((checker) => checker.guarantee === guarantee)
+  const checkers = checkersFor(algorithm, guarantee)
   try {
     const [verdict] = runOrRecall(plan, { algorithm, checkers }).result.verdicts
     return verdict ?? { message: `no checker covers ${guarantee}` }

@@ -7,7 +7,7 @@ import { runOrRecall, withRecall } from '../run/recall.ts'
 import type { RunOptions, RunResult } from '../run/run-plan.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { isSame } from '../plan/defaults.ts'
-import { checkersOf } from '../workloads/index.ts'
+import { checkersFor } from '../workloads/index.ts'
 import type { Reduction } from './reduction.ts'
 import { isUnrecoverable } from './unrecoverable.ts'
 import { roughWeakenings, weakenings, weakeningsByPart } from './weaken.ts'
@@ -55,10 +55,7 @@ export const breaks = (
     algorithm,
     ({ verdicts, plan, landed }) =>
       verdicts[0]?.verdict === 'violated' && !isUnrecoverable(plan, landed),
-    {
-      ...options,
-      checkers: checkersOf(algorithm).filter((checker) => checker.guarantee === guarantee),
-    },
+    { ...options, checkers: checkersFor(algorithm, guarantee) },
   )
 
 /** The limits of shrinking. */

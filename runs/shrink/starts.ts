@@ -1,7 +1,7 @@
 /** The start times of clients, when clients are removed or exchanged. */
 
 import type { Plan } from '../plan/plan.ts'
-import { startOf } from '../workloads/run-context.ts'
+import { startOf } from '../plan/work.ts'
 
 /** The start times without the repetition at the end, which a plan need not contain. */
 const trimmedStarts = (starts: readonly number[]): number[] => {

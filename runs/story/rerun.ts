@@ -6,6 +6,7 @@ import { isTrusted } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
+import type { PictureInput } from './picture/picture.ts'
 import { storyOf } from './story.ts'
 import type { Story } from './story.ts'
 
@@ -20,16 +21,7 @@ export const recordRun = (plan: Plan, algorithm: AnyAlgorithm, lines = false) =>
 const LINES_MAX_EVENTS = 100_000
 
 /** The same run whose events name the lines of the lock, also if it is built-in. */
-export const withLines = <
-  Run extends {
-    readonly plan: Plan
-    readonly hash: string
-    readonly events: readonly TraceEvent[]
-    readonly algorithm?: AnyAlgorithm | undefined
-  },
->(
-  run: Run,
-): Run => {
+export const withLines = <Run extends PictureInput>(run: Run): Run => {
   const { plan, algorithm, hash, events } = run
   if (algorithm === undefined || !isTrusted(algorithm) || events.length > LINES_MAX_EVENTS) {
     return run

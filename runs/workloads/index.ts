@@ -1,7 +1,6 @@
 /** The registry of workloads: one line per workload. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { Checker } from '#checkers'
 import { InputError } from '../plan/errors.ts'
 import type { WithSettings } from '../plan/workload-settings.ts'
 import { commitWorkload } from './commit/commit-workload.ts'
@@ -28,8 +27,11 @@ export const workloadOf = (algorithm: AnyAlgorithm, asked: WithSettings = {}): W
 }
 
 /** The checkers of an algorithm. */
-export const checkersOf = (algorithm: AnyAlgorithm): readonly Checker[] =>
-  workloadOf(algorithm).checkers
+export const checkersOf = (algorithm: AnyAlgorithm) => workloadOf(algorithm).checkers
+
+/** The checkers of an algorithm for these guarantees. */
+export const checkersFor = (algorithm: AnyAlgorithm, ...wanted: readonly string[]) =>
+  checkersOf(algorithm).filter(({ guarantee }) => wanted.includes(guarantee))
 
 /** The guarantees that the checkers of an algorithm cover. */
 export const guaranteesOf = (algorithm: AnyAlgorithm) =>

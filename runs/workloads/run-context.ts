@@ -5,6 +5,7 @@ import { SimulationError } from '#sim'
 import type { FactEvent, Node, Observer, Origin, Process, Stream, World } from '#sim'
 import type { LockWithClients } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
+import { startOf } from '../plan/work.ts'
 import type { WorkloadSettings } from '../plan/workload-settings.ts'
 
 /** A plan with all names looked up. */
@@ -35,12 +36,33 @@ export interface RunningWorkload extends Partial<Omit<Observer, 'fact' | 'record
   deserted?(): void
 }
 
-/** The origin before a client does anything. */
-export const IDLE: Origin = { client: '', hold: '', activity: 'opening' }
+/** Starts a process on a node now, and again after each restart. */
+export const keepRunning = (
+  world: World,
+  node: Node,
+  name: string,
+  origin: Origin,
+  process: (isFirst: boolean) => Process,
+): void => {
+  world.onRestart(node, () => world.start(node, name, process(false), origin))
+  world.start(node, name, process(true), origin)
+}
 
-/** When the client with this index begins; the last time applies to all further clients. */
-export const startOf = (startMs: readonly number[], index: number): number =>
-  startMs[Math.min(index, startMs.length - 1)] as number
+/** How far a client is, across restarts of its process. */
+export interface ClientProgress {
+  readonly name: string
+  readonly node: Node
+  readonly startMs: number
+  roundsDone: number
+  /** Attempts so far, to give each hold or transaction a unique name. */
+  attempts: number
+}
+
+/** The client with this index before it begins. */
+export const newClient = (node: Node, index: number, { workload }: Plan): ClientProgress => {
+  const startMs = startOf(workload.startMs, index)
+  return { name: node.name, node, startMs, roundsDone: 0, attempts: 0 }
+}
 
 /** Checks that a function of a lock returned a generator. JavaScript code may return anything. */
 export const checkedGenerator = <Answer>(

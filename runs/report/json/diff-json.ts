@@ -10,7 +10,7 @@ import { planSchema } from '../../plan/plan.ts'
 import { diffSummary } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
 import { ANSWER_FIELDS, answerJson, EVIDENCE_FIELDS, evidenceJson } from './answer-json.ts'
-import { exitCode } from './error-json.ts'
+import { exitCode, failedRun } from './error-json.ts'
 
 const text = v.string()
 const count = v.number()
@@ -42,15 +42,7 @@ const version = v.object({
   /** Number of runs that the lock's own code ended. */
   failedRuns: count,
   /** The first few of these runs. */
-  failures: v.array(
-    v.object({
-      /** Number of the run, counted from 1. */
-      run: count,
-      /** Seed of its plan. */
-      seed: count,
-      message: text,
-    }),
-  ),
+  failures: v.array(failedRun),
 })
 
 /** The schema of the value. */

@@ -3,22 +3,15 @@
 import * as v from 'valibot'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../campaign/fuzz-request.ts'
+import { omitted } from '../../plan/defaults.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema, statedSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
 import { ANSWER_FIELDS, answerJson, EVIDENCE_FIELDS, evidenceJson } from './answer-json.ts'
-import { exitCode } from './error-json.ts'
+import { exitCode, failedRun } from './error-json.ts'
 
 const text = v.string()
 const count = v.number()
-
-const failure = v.object({
-  /** Number of the run, counted from 1. */
-  run: count,
-  /** Seed of its plan. */
-  seed: count,
-  message: text,
-})
 
 const found = v.object({
   algorithm: text,
@@ -56,11 +49,11 @@ const coverage = v.object({
   /** Number of runs that the lock's own code ended. */
   failedRuns: count,
   /** The first few of these runs. */
-  failures: v.array(failure),
+  failures: v.array(failedRun),
   /** Releases that never returned: the number of runs, and the first one. */
-  neverReleased: v.object({ runs: count, first: v.nullable(failure) }),
+  neverReleased: v.object({ runs: count, first: v.nullable(failedRun) }),
   /** Processes that the lock's own code ended, e.g. by an unhandled rejection: the number of runs, and the first one. */
-  processEnded: v.object({ runs: count, first: v.nullable(failure) }),
+  processEnded: v.object({ runs: count, first: v.nullable(failedRun) }),
   /** Runs that ended because they reached their limit of events. */
   cutOff: count,
   /** Messages about plans that did not give the same run each time. If there are any, the results are not reliable. */
@@ -115,7 +108,10 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     failedRuns: result.mishapCount,
     failures: result.mishaps,
     neverReleased: { runs: neverReleased.runs, first: neverReleased.first ?? null },
-    processEnded: { runs: processEnded.runs, first: processEnded.first ?? null },
+    processEnded: {
+      runs: processEnded.runs,
+      first: processEnded.first ? omitted(processEnded.first, 'reason') : null,
+    },
     cutOff: result.cutOff,
     nondeterminism: result.nondeterminism,
     edited: result.edited,

@@ -1,7 +1,5 @@
 /** A run as one JSON value: the output of `run --json`. */
 
-import type { AnyAlgorithm } from '#algorithms'
-import type { OrphanPhantom, Tally } from '#checkers'
 import type { Costs } from '#sim'
 import * as v from 'valibot'
 import { VERDICTS } from '#checkers'
@@ -9,7 +7,7 @@ import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import { decidesWith, isClaimed } from '../../run/outcome.ts'
-import type { EndedRun } from '../../run/outcome.ts'
+import type { RunResult } from '../../run/run-plan.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { factEvent } from '../../run/trace.ts'
 import { ANSWER_FIELDS, answerJson } from './answer-json.ts'
@@ -148,25 +146,17 @@ export const runsJson = (
 ): RunsJson => ({ format: 'locksim-runs/1', exitCode: code, runs })
 
 /** The input for the JSON value of a run. */
-export interface RunJsonInput extends EndedRun {
+export interface RunJsonInput
+  extends
+    Omit<RunToAnswer, 'setup' | 'why' | 'endedAtMs'>,
+    Pick<RunResult, 'hash' | 'events' | 'endedAtMs' | 'why' | 'measures' | 'tally'> {
   readonly setup: Pick<RunSetup, 'lock'>
-  /** The lock; a saved trace is shown without it. */
-  readonly algorithm?: AnyAlgorithm | undefined
-  readonly hash: string
-  readonly events: number
-  readonly endedAtMs: number
-  readonly why: RunJson['why']
-  readonly measures: OrphanPhantom
-  readonly tally: Tally
   /** The network costs; a saved trace does not contain them. */
   readonly costs?: Costs
 }
 
 /** The JSON value of a run. `notes` are further warnings. */
-export const runJson = (
-  run: WithAnswer<RunJsonInput & Pick<RunToAnswer, 'asked'>>,
-  notes: readonly string[] = [],
-): RunJson => {
+export const runJson = (run: WithAnswer<RunJsonInput>, notes: readonly string[] = []): RunJson => {
   const { plan, setup, algorithm, hash, events, endedAtMs, why, answer, asked } = run
   const [main] = answer.findings
   const warnings = [...notes, ...answer.warnings]

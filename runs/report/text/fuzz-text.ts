@@ -5,7 +5,7 @@ import { countOf, numeral } from '#checkers'
 import { isAnswered } from '../../answer/answer.ts'
 import type { Finding } from '../../answer/answer.ts'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
-import { isDefect } from '../../endings/endings.ts'
+import { isDefect, isMiss } from '../../endings/endings.ts'
 import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
@@ -29,7 +29,6 @@ import { highlightsOf } from '../../story/highlights.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
-import { isMiss } from '../../endings/endings.ts'
 
 export interface FuzzReportInput {
   readonly result: AnsweredCampaign

@@ -1,24 +1,20 @@
 /** The coordinators of a commit protocol, whose logs survive a crash. */
 
 import { mark, sleep } from '#sim'
-import type { Activity, Fact, Node, Origin, Process } from '#sim'
+import type { Activity, Fact, Origin, Process } from '#sim'
 import type { AnyProtocol, Coordinator, LogRecord, Needs } from '#algorithms'
-import { checkedGenerator, IDLE, startOf } from '../run-context.ts'
-import type { RunningWorkload, RunContext } from '../run-context.ts'
+import { checkedGenerator, keepRunning, newClient } from '../run-context.ts'
+import type { ClientProgress, RunContext, RunningWorkload } from '../run-context.ts'
 import { leave, rest } from '../stopping.ts'
 
 /** The row that every transaction changes, so that they compete for it. */
 const ROW = 'account'
 
+/** The origin before a coordinator does anything. */
+const IDLE: Origin = { client: '', hold: '', activity: 'opening' }
+
 /** A coordinator, across restarts of its process. */
-interface CoordinatorState {
-  readonly name: string
-  readonly node: Node
-  readonly startMs: number
-  /** Transactions whose result the application knows. */
-  roundsDone: number
-  /** Transactions begun so far, to give each a unique name. */
-  attempts: number
+interface CoordinatorState extends ClientProgress {
   readonly log: Map<string, LogRecord>
 }
 
@@ -26,25 +22,14 @@ interface CoordinatorState {
 export const startCoordinators = (protocol: AnyProtocol, context: RunContext): RunningWorkload => {
   const { world, resolved, clients } = context
   const coordinators = clients.map((node, index): CoordinatorState => ({
-    name: node.name,
-    node,
-    startMs: startOf(resolved.plan.workload.startMs, index),
-    roundsDone: 0,
-    attempts: 0,
+    ...newClient(node, index, resolved.plan),
     log: new Map(),
   }))
   return {
     begin() {
       for (const coordinator of coordinators) {
-        const begin = (first: boolean): void =>
-          world.start(
-            coordinator.node,
-            'client',
-            runCoordinator(protocol, context, coordinator, first),
-            IDLE,
-          )
-        world.onRestart(coordinator.node, () => begin(false))
-        begin(true)
+        const process = (first: boolean) => runCoordinator(protocol, context, coordinator, first)
+        keepRunning(world, coordinator.node, 'client', IDLE, process)
       }
     },
     saw(event) {

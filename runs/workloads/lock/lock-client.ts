@@ -1,18 +1,9 @@
 /** What each client does with the lock. Acquire, read, work, write with the token, release, again. */
 
 import { clock, mark, monotonic, sleep } from '#sim'
-import type {
-  Activity,
-  Alarm,
-  Fact,
-  Node,
-  Origin,
-  Process,
-  ServiceClients,
-  Stream,
-  World,
-} from '#sim'
+import type { Activity, Alarm, Fact, Node, Origin, Process, ServiceClients, World } from '#sim'
 import type { AnyGrant, AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
+import type { ClientProgress, RunContext } from '../run-context.ts'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { workMsOfRound } from '../../plan/work.ts'
@@ -23,14 +14,7 @@ import { leave, onMachine, rest } from '../stopping.ts'
 export const LOCK = 'lock'
 
 /** A client, across restarts of its process. */
-export interface ClientState {
-  readonly name: string
-  readonly node: Node
-  readonly startMs: number
-  /** Rounds done so far. Survives a restart, like a job queue. */
-  roundsDone: number
-  /** Attempts so far, to give each hold a unique name. */
-  attempts: number
+export interface ClientState extends ClientProgress {
   /** Unique values created so far, also before restarts. */
   tokens: number
   /** The hold that the client believes it has. */
@@ -45,16 +29,12 @@ export interface ClientState {
 }
 
 /** The state that all clients share. */
-export interface Shared {
-  readonly world: World
+export interface Shared extends Pick<RunContext, 'world' | 'services' | 'stream'> {
   readonly plan: Plan
   readonly fencing: Fencing
   readonly algorithm: AnyLock
   readonly parameters: Readonly<Record<string, never>>
-  readonly services: (node: Node) => unknown
   readonly store: (node: Node) => ServiceClients['store']
-  /** A random stream of a client, by its kind. */
-  readonly stream: (kind: string, client: string) => Stream
   /** Called when acquire has returned a grant to this client. */
   readonly acquired: (me: Client<Needs, unknown>) => void
 }
@@ -63,12 +43,10 @@ export interface Shared {
 function* nothingIsLost(): Process {}
 
 /** A job of the lock, from the start of its process to its end. */
-export function* runJob(
-  { world, algorithm, parameters, services }: Shared,
-  name: string,
-  node: Node,
-  stream: Stream,
-): Process {
+export function* runJob(shared: Shared, node: Node): Process {
+  const { world, algorithm, parameters, services } = shared
+  const { name } = node
+  const stream = shared.stream('jitter', name)
   let tokens = 0
   const origin = (): Origin => ({ client: name, hold: name, activity: 'opening' })
   const me: Outsider<Needs> = Object.assign(onMachine(world.machineOf(node), origin), {

@@ -3,11 +3,11 @@
 import { services, SimulationError, wordsOf } from '#sim'
 import type { Node, Origin, Process, RevokeCause, Server, ServiceClients, World } from '#sim'
 import type { AnyLock, Client, Needs } from '#algorithms'
+import { keepRunning, newClient } from '../run-context.ts'
 import { checkedOrigins } from './check-returns.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { assertHolds } from './hold-assertions.ts'
 import { watchProlonged } from './prolonged-grants.ts'
-import { startOf } from '../run-context.ts'
 import type { ResolvedPlan, RunContext, RunningWorkload } from '../run-context.ts'
 import { STORE } from '../../plan/lock-setup.ts'
 import { watchServers } from './server-grants.ts'
@@ -51,12 +51,12 @@ export const startLock = (
     begin() {
       for (const member of members) {
         const { name, node } = member
-        const begin = (first: boolean): void =>
-          world.start(node, 'client', loop(shared, member, first), outsideHolds(name))
-        world.onRestart(node, () => begin(false))
-        begin(true)
+        keepRunning(world, node, 'client', outsideHolds(name), (first) =>
+          loop(shared, member, first),
+        )
       }
-      for (const node of jobs) startJob(shared, node)
+      for (const node of jobs)
+        keepRunning(world, node, 'job', outsideHolds(node.name), () => runJob(shared, node))
     },
     changed: grants.look,
     changing: grants.remember,
@@ -70,17 +70,6 @@ export const startLock = (
 /** The origin of a node's requests that belong to no attempt to get the lock. */
 const outsideHolds = (name: string): Origin => ({ client: name, hold: name, activity: 'opening' })
 
-const startJob = (shared: Shared, node: Node): void => {
-  const { world } = shared
-  const { name } = node
-  const begin = (): void => {
-    const life = runJob(shared, name, node, shared.stream('jitter', name))
-    world.start(node, 'job', life, outsideHolds(name))
-  }
-  world.onRestart(node, begin)
-  begin()
-}
-
 const makeMember = (world: World, node: Node, index: number, plan: Plan): ClientState => {
   const over = (): void => {
     const hold = member.validityOf
@@ -88,12 +77,7 @@ const makeMember = (world: World, node: Node, index: number, plan: Plan): Client
     member.validityOf = undefined
     world.state(node, { kind: 'validity-ended', hold })
   }
-  const member: ClientState = {
-    name: node.name,
-    node,
-    startMs: startOf(plan.workload.startMs, index),
-    roundsDone: 0,
-    attempts: 0,
+  const member: ClientState = Object.assign(newClient(node, index, plan), {
     tokens: 0,
     believes: undefined,
     origin: outsideHolds(node.name),
@@ -103,7 +87,7 @@ const makeMember = (world: World, node: Node, index: number, plan: Plan): Client
       monotonic: world.alarm(node, 'monotonic', over),
     },
     validityOf: undefined,
-  }
+  })
   return member
 }
 
