@@ -30,8 +30,6 @@ export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest =
     runs: runs ?? RUNS_MAX,
     ...(runs === undefined && timeMs === undefined ? USUAL_BUDGET : given({ timeMs })),
     ...askPlanOptions([versions.after], options),
-    ...(guarantee === undefined
-      ? {}
-      : { guarantee: oneOfWords('--guarantee', guarantee, guarantees) }),
+    ...(guarantee !== undefined && { guarantee: oneOfWords('--guarantee', guarantee, guarantees) }),
   }
 }

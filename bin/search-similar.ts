@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { mayHideDefect, withAnswer } from '../runs/answer/run-answer.ts'
-import type { AnswerOptions, RunToAnswer, WithAnswer } from '../runs/answer/run-answer.ts'
+import type { RunToAnswer, WithAnswer } from '../runs/answer/run-answer.ts'
 import { isTrusted, referenceOf } from '../runs/plan/loaded.ts'
 import type { RunResult } from '../runs/run/run-plan.ts'
 import type { TaskEnd } from '../runs/threads/pool.ts'
@@ -13,27 +13,24 @@ export const searchSimilar = async <Name extends SearchName>(
   algorithm: AnyAlgorithm,
   ...search: [Name, ...SearchInput<Name>]
 ) => {
-  // Loaded only here, because loading threads takes as long as a run.
-  const ended = isTrusted(algorithm)
-    ? {
-        answer: await (
-          await import('../runs/threads/similar-runs.ts')
-        ).runSimilar(algorithm, search),
-      }
-    : await (
-        await import('../runs/threads/dry-run.ts')
-      ).runSimilarInThread(referenceOf(algorithm), search)
-  return ended as TaskEnd<Awaited<ReturnType<(typeof SEARCHES)[Name]>>>
+  type Ended = TaskEnd<Awaited<ReturnType<(typeof SEARCHES)[Name]>>>
+  // Both are loaded only here, because that takes as long as a run.
+  if (isTrusted(algorithm)) {
+    const { runSimilar } = await import('../runs/threads/similar-runs.ts')
+    return { answer: await runSimilar(algorithm, search) } as Ended
+  }
+  const { runSimilarInThread } = await import('../runs/threads/dry-run.ts')
+  return (await runSimilarInThread(referenceOf(algorithm), search)) as Ended
 }
 
-/** A run with its answer. If its lock fails in a similar run, `failed` gets the reason, and the answer says less. */
+/** Adds the answer. If the lock fails in a similar run, it says less, and `failed` is called. */
 export const answerSafely = async <Run extends RunResult & RunToAnswer>(
   run: Run,
-  effort: NonNullable<AnswerOptions['effort']>,
+  effort: 'defects' | 'repair',
   failed?: (why: string) => void,
 ): Promise<WithAnswer<Run>> => {
   const { algorithm, ...data } = run
-  if (isTrusted(algorithm) || effort === 'none') return withAnswer(run, { effort })
+  if (isTrusted(algorithm)) return withAnswer(run, { effort })
   const plain = withAnswer(run, { effort: 'none' })
   const isOpen =
     effort === 'repair' ? plain.answer.findings.length > 0 : mayHideDefect(plain.answer)

@@ -13,9 +13,9 @@ import { runJson } from '../runs/report/json/run-json.ts'
 import { eventList } from '../runs/report/text/event-lines.ts'
 import { runBrief } from '../runs/report/text/run-brief.ts'
 import { runReport } from '../runs/report/text/run-report.ts'
+import type { RunReportInput } from '../runs/report/text/run-report.ts'
 import { runTimeline } from '../runs/report/text/timeline.ts'
 import { pageOf } from '../runs/report/text/style.ts'
-import type { TimelineInput } from '../runs/report/text/timeline.ts'
 import { statement } from '../runs/report/verdict-signs.ts'
 import type { ExitCode } from '../runs/run/outcome.ts'
 import { resolvePlan } from '../runs/run/resolve-plan.ts'
@@ -127,9 +127,9 @@ const outdatedText = (file: string, { verdicts, algorithm }: RunResult): string 
   return `${file} no longer violates ${saved} (now: ${verdict}). ${changed} has changed since it was saved. A similar plan may still violate it; \`check\` tries those.`
 }
 
-/** Writes the answer on a run or a saved trace in the format that was asked for. `value` is its JSON. */
+/** Writes the answer on a run or a saved trace in the wanted format. `value` is its JSON. */
 export const writeRun = async (
-  run: Omit<TimelineInput, 'story' | 'repeat' | 'docs'>,
+  run: Omit<RunReportInput, 'story' | 'repeat' | 'docs'>,
   value: () => object,
   { json, format, full, repeat, html }: OutputOptions,
   io: Io,

@@ -142,7 +142,7 @@ export interface Checker<Guarantee extends string = string> {
   readonly occasional?: boolean
   /** Where the guarantee is defined. */
   readonly source: string
-  /** The repair for a violation that is not about a hold. Any other one gets the repair of its ending. */
+  /** The repair for a violation that is not about a hold. Others get that of their ending. */
   readonly remedy?: string
   /** Whether a store that checks fencing tokens prevents the harm. */
   readonly fencingHelps?: boolean

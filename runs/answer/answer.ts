@@ -1,4 +1,4 @@
-/** The answer on a run or a campaign, as plain data. Every output prints it, and decides nothing itself. */
+/** The answer on a run or a campaign, as plain data that every output prints. */
 
 import { checkers } from '#checkers'
 import { isDefect } from '../endings/endings.ts'
@@ -6,12 +6,12 @@ import type { Ending, Repair } from '../endings/endings.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import type { ExitCode, WeighedVerdicts } from '../run/outcome.ts'
 
-/** A violated guarantee. Its evidence is the cause in one run, or the counterexample of a campaign. */
+/** A violated guarantee. Its evidence is its cause in a run, or a counterexample. */
 export interface Finding {
   readonly guarantee: string
-  /** How the hold ended: a defect of this lock, or a limit of its kind. Left out if the violation is not about a hold. */
+  /** How the hold ended, if it is about one: a defect of this lock, or a limit of its kind. */
   readonly ending?: Ending
-  /** What to change. In the result of a campaign, one counterexample of each defect and limit has it. */
+  /** What to change. In a campaign, one counterexample of each defect and limit has it. */
   readonly repair?: Repair
 }
 

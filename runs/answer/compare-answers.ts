@@ -14,7 +14,7 @@ export type TokenChange = (typeof TOKEN_CHANGES)[number]
 export interface OwnFinding {
   readonly guarantee?: string
   readonly ending?: Pick<Ending, 'name'>
-  /** Whether it counts by the name of its ending. A guarantee that is documented or asked for counts as a whole. */
+  /** Whether only its ending counts. A documented or requested guarantee counts as a whole. */
   readonly byName: boolean
   /** Whether the other version makes the same mistake, which another defect hides. */
   readonly wasHidden?: boolean
@@ -45,7 +45,7 @@ export const hasLostTokens = ({ tokens }: { readonly tokens: TokenChange | undef
  * What is worse in the new version, what is better, and what has only changed.
  *
  * The commands differ in one rule, `failsIfLimitHarmsStore`. For `check`, data that were safe must
- * stay safe, unless a new limit is the price of a repair, such as a TTL. `diff` only names that limit.
+ * stay safe, unless a new limit is the price of a repair, such as a TTL. `diff` only names it.
  */
 export const compareAnswers = <One extends OwnFinding>(
   before: VersionAnswer<One>,
@@ -58,7 +58,7 @@ export const compareAnswers = <One extends OwnFinding>(
     const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
     return failsIfLimitHarmsStore && harmsStore && !isRepaired
   }
-  // Each version can have the same defect with plans on which the other one holds. That is no repair.
+  // Both versions can have the same defect with different plans. That is no repair.
   const isShared = (one: One): boolean =>
     after.findings.some((other) =>
       one.byName ? comparedName(other) === comparedName(one) : other.guarantee === one.guarantee,

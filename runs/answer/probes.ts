@@ -55,7 +55,7 @@ const HORIZON_WAITS = 3
 /** Clients that poll without a pause reach this first. */
 const EVENTS_MAX = 40_000
 
-/** The plan with which a probe aims its fault at the grant; undefined if it has none for this lock. */
+/** The plan with which a probe aims at the grant; undefined if it has none for this lock. */
 export const aimedPlan = (lock: AnyAlgorithm, { aimed }: Probe, overrides?: ClassOverrides) => {
   const scenario = typeof aimed === 'string' ? scenarioNamed(aimed) : aimed
   const plan =

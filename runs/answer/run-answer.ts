@@ -1,4 +1,4 @@
-/** The answer on one run. With its lock, similar plans are run to find the cause, the ending and the repair. */
+/** The answer on one run: its cause, ending and repair, found by running similar plans. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
@@ -30,7 +30,7 @@ export interface RunToAnswer extends EndedRun {
   readonly explained?: string | undefined
 }
 
-/** Its one finding is the violation that is explained. The outcome lists the others. */
+/** Only its first finding is examined. */
 export type RunAnswer = Outcome &
   Answer<Finding & { readonly cause: CauseAndHarm; readonly sentence: string }> &
   Pick<EndedRun, 'defective'>
@@ -38,11 +38,11 @@ export type RunAnswer = Outcome &
 /** A run with its answer, as every report takes it. */
 export type WithAnswer<Run> = Run & { readonly answer: RunAnswer }
 
-/** How much is looked for: defects that change the exit code, also cause and repair, or nothing. */
 export interface AnswerOptions {
+  /** What to look for: nothing, defects that change the exit code, or also cause and repair. */
   readonly effort?: 'none' | 'defects' | 'repair'
-  /** The finding of a campaign that this run shows. Its repair was tried in more runs, and stays. */
-  readonly known?: Omit<Finding, 'guarantee'> | undefined
+  /** The finding of a campaign that this run shows. Its repair is used as it is. */
+  readonly known?: Pick<Finding, 'repair'> | undefined
 }
 
 const HOLDS_MAX = 100
@@ -81,18 +81,17 @@ export const answerRun = (
   const isSuspect = lock !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked))
   const defective = isSuspect ? findDefective(lock, plan) : run.defective
   const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
-  const findings = [mainViolation(outcome, explained) ?? []].flat().map((verdict) => {
+  const main = mainViolation(outcome, explained)
+  const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
+  const findings = (main === undefined ? [] : [main, ...others]).map((verdict) => {
     const guarantee = verdict.guarantee as GuaranteeName
-    const needed =
-      algorithm && effort === 'repair' ? findNeededFaults(algorithm, plan, guarantee) : undefined
+    const isDeep = verdict === main && effort === 'repair'
+    const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
     const cause = causeAndHarmOf(run, verdict, needed)
-    const isWanted = lock !== undefined && effort === 'repair' && outcome.broken.length > 0
-    const { ending, repair } = known?.repair
-      ? known
-      : isWanted
-        ? examine(lock, plan, guarantee)
-        : {}
-    return { guarantee, cause, sentence: causeSentence(cause), ...given({ ending, repair }) }
+    const found = { guarantee, cause, sentence: causeSentence(cause) }
+    if (isDeep && known?.repair) return { ...found, repair: known.repair }
+    const needsRepair = isDeep && lock !== undefined && outcome.broken.length > 0
+    return needsRepair ? { ...found, ...examine(lock, plan, guarantee) } : found
   })
   const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
   const assumed = { service: plan.statedOptions ?? {}, processes: sharingWords(plan, algorithm) }

@@ -20,7 +20,7 @@ const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
     return isOffered && (counts.held ?? 0) + (counts.violated ?? 0) === 0
   })
 
-/** Exit code 1 for a defect or if a guarantee that decides was violated, 2 if the lock's own code failed, 4 if the runs prove little. */
+/** Exit code 1 for a violation that decides, 2 if the lock's code failed, 4 if inconclusive. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const { algorithm, found, guarantee: asked, runs, mishapCount: errors, edited } = result
   // What only a probe has violated did not hold either.
@@ -42,7 +42,7 @@ export interface CampaignAnswer extends Answer<ViolatedGuarantee> {
   readonly untested: readonly GuaranteeName[]
   /** Whether errors in the lock's own code come before the findings. */
   readonly hasOwnTrouble: boolean
-  /** Whether it has run to its end, has tested the data in the store, and has found nothing that does harm. */
+  /** Whether it ran to its end, tested the data in the store, and found nothing harmful. */
   readonly hasProtectedData: boolean
 }
 
@@ -68,7 +68,7 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
     assumed: { service },
     warnings,
     untested,
-    // Any client without a timeout hangs at a server that is down for good, so that hides no finding.
+    // Any client without a timeout hangs at a server that stays down, so that hides no finding.
     hasOwnTrouble:
       mishapCount + nondeterminism.length > 0 || (neverReleased.runs > 0 && found.length === 0),
     hasProtectedData:

@@ -32,7 +32,7 @@ import type { LockRecord } from '../files/record-file.ts'
 
 /** One lock to check. */
 export interface LockTask extends RecordedLock {
-  /** Files and packages that have changed since its counterexamples were recorded, as text. */
+  /** Files and packages that have changed since its counterexamples were recorded, as text. This alone is not a difference. */
   readonly edits: readonly string[]
   readonly budget: Budget
   /** What has changed, if another version of locksim wrote its record. */
@@ -54,19 +54,12 @@ interface LockUpdate {
 }
 
 /** The result for one lock. */
-export interface LockCheck {
-  /** Name of the lock, or the path of its module. */
-  readonly algorithm: string
-  readonly budget: Budget
+export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edits' | 'recordPath'> {
   readonly files: readonly Rechecked[]
   /** The verdict on each guarantee, from the counterexamples and the fresh runs together. */
   readonly verdicts: Readonly<Record<string, VerdictName>>
-  /** Files and packages that have changed since its counterexamples were recorded, as text. This alone is not a difference. */
-  readonly edits: readonly string[]
   /** The recorded verdicts; undefined if there are none. */
   readonly recorded: LockRecord['guarantees'] | undefined
-  /** The file of the lock, if it has one. */
-  readonly recordPath: string | undefined
   readonly differences: readonly CheckDifference[]
   /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
   readonly notes: readonly string[]
@@ -143,12 +136,10 @@ export const failedCheck = (
   update: undefined,
 })
 
-const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counterexample =>
-  counterexampleOf({
-    algorithm,
-    guarantee,
-    ...shrink(algorithm, plan, breaks(algorithm, guarantee)),
-  })
+const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counterexample => {
+  const smallest = shrink(algorithm, plan, breaks(algorithm, guarantee))
+  return counterexampleOf({ algorithm, guarantee, ...smallest })
+}
 
 const counterexampleIn = (made: Explained | Unrepeatable | undefined): readonly Counterexample[] =>
   made === undefined || 'unrepeatable' in made ? [] : [made.counterexample]
@@ -235,13 +226,8 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
     }),
   )
   const begun = (run: number): void => beginRun(files.length + run)
-  const sum = runNaming(
-    algorithm,
-    { seed, parameters, service },
-    { from: 0, to: runs },
-    undefined,
-    begun,
-  )
+  const source = { seed, parameters, service }
+  const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
   const cases = casesOf(algorithm, files, task, sum, begun)
   const endings =
     record === undefined && !update ? [] : findEndingCases(algorithm, budget, { files, sum }, begun)

@@ -100,7 +100,7 @@ export const comparedPlans = (
     const index = planIndexOf(number, prepared.length)
     const draw = draws[index % draws.length] as (seed: number) => Plan
     const plan = prepared[index] ?? draw(seedOfRun(seed, index) % PLAN_SEEDS)
-    // Each version then has its own settings, such as due times: changing them is a change of the lock.
+    // Each version keeps its own settings, such as due times: they are part of the lock.
     const common = hasOwnSettings ? withoutSettings(plan) : plan
     return both.reduce(withoutMissing, common)
   }

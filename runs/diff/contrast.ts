@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { observe } from '../answer/observe-run.ts'
-import type { Ending } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { disturbed } from './disturbed.ts'
 import type { Disturbed } from './disturbed.ts'
@@ -16,7 +16,7 @@ export interface Contrast extends ForBothVersions {
   readonly other: AnyAlgorithm
   readonly guarantee: GuaranteeName
   /** If given, only violations count whose ending has this name. */
-  readonly ending?: Ending['name']
+  readonly ending?: EndingName
 }
 
 /** Whether a version shows it. A plan that it cannot run does not count. */

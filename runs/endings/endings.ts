@@ -1,5 +1,8 @@
 /** The ways in which a hold can end badly: each is a defect of this lock, or a limit of its kind. One entry per way, with its words. */
 
+import type { AnyAlgorithm } from '#algorithms'
+import { servicesOf } from '../plan/lock-setup.ts'
+
 /** What the owner of a lock can repair in its code. */
 const DEFECTS = [
   'without-lock',
@@ -395,11 +398,12 @@ export const isOfAnyLease = (name: EndingName | undefined): boolean =>
 export const isRegression = (name: EndingName): boolean =>
   isDefect(name) || name === 'forgets' || name === 'failover'
 
-/** What happens, in words. `servers` is the name of the lock's servers. */
-export const whatHappens = (
-  { way, client = 'a client', by = 'another client' }: Ending,
-  servers: string,
-): string => WAYS[way].what({ client, by, servers })
+/** What happens: "client-1 renews the lock of client-2", "redis restarts without its data". */
+export const endingText = (algorithm: AnyAlgorithm, ending: Ending): string => {
+  const { way, client = 'a client', by = 'another client' } = ending
+  const [first] = servicesOf(algorithm).values()
+  return WAYS[way].what({ client, by, servers: first?.service.nodeName ?? 'the server' })
+}
 
 /** The repair that can be named without trying it. */
 export const namedRepair = ({ way }: Ending): Repair => {

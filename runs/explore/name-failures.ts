@@ -44,17 +44,8 @@ export const addFailures = (
       confirmEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
     ),
   )
-  addEndings(
-    sum,
-    named.map(({ run, seed, hash, size, guarantee, ending }) => ({
-      run,
-      seed,
-      hash,
-      size,
-      guarantee,
-      ending,
-    })),
-  )
+  const runs = named.map(({ plan: _plan, isDefectOnly: _only, ...run }) => run)
+  addEndings(sum, runs)
 }
 
 /** Whether a part that ends with this failure reports it as a defect. `addFailures` examines only the smallest of those that look alike. */

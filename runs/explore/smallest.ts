@@ -112,10 +112,7 @@ const shrinkFully = ({ violation, target, drawn, isAllowed, options }: Shrinking
   const diagnosis = violation.ending && diagnose(target, drawn)
   if (diagnosis !== undefined) {
     const { ending, ...shrunk } = shrinkEnding(target, diagnosis, isAllowed, options)
-    return {
-      ending,
-      counterexample: counterexampleOf({ ...target, ...shrunk, everyFault: true }),
-    }
+    return { ending, counterexample: counterexampleOf({ ...target, ...shrunk, everyFault: true }) }
   }
   const violates = breaks(algorithm, guarantee)
   const shrunk = shrink(algorithm, drawn, (plan) => isAllowed(plan) && violates(plan), options)

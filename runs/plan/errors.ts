@@ -3,7 +3,7 @@
 /** Bad input. The message says what was found and what was expected. */
 export class InputError extends Error {
   override readonly name = 'InputError'
-  /** Why a module does not run, for code that decides by it. It survives the way out of a thread. */
+  /** Why a module does not run. Threads pass it on with the message. */
   declare readonly code?: 'other-backend' | 'bad-setup' | 'hangs' | undefined
 
   constructor(message?: string, options?: ErrorOptions & Pick<InputError, 'code'>) {

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { serverNames, services } from '#sim'
-import type { AnyService, FactKind } from '#sim'
+import type { AnyService, FaultTargets } from '#sim'
 import { InputError } from './errors.ts'
 import type { Parameters } from './fencing.ts'
 
@@ -40,16 +40,9 @@ export interface LockSetup {
 }
 
 /** The same with the other nodes of a run. A scenario gets only the lock, because it chooses the number of clients. */
-export interface LockWithClients extends LockSetup {
-  readonly clients: readonly string[]
+export interface LockWithClients extends LockSetup, Omit<FaultTargets, keyof LockSetup> {
   /** Nodes of the lock's own jobs. */
   readonly jobs: readonly string[]
-  /** The node of the protected store; a commit protocol has none. */
-  readonly stores: readonly string[]
-  /** Drawn faults begin within this time, in ms. */
-  readonly spanMs: number
-  /** The facts of a client at which drawn faults begin. */
-  readonly clientAims: readonly FactKind[]
 }
 
 /** Name of the node that runs the protected store. */

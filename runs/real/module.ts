@@ -49,7 +49,7 @@ export const exportsOf = (path: string, file: string, provided?: Provided): Modu
   }
 }
 
-/** Names of exports that are locks: objects with `acquire`, or with all functions of another form. */
+/** Names of exports that are locks: with `acquire`, or with all functions of another form. */
 export const locksIn = (exports: ModuleExports): readonly string[] =>
   Object.keys(exports).filter((name) => {
     const has = (method: string): boolean => typeof partOf(exports, name)?.[method] === 'function'

@@ -51,7 +51,7 @@ export interface RealLock {
   readonly observedWork?: AnyLock['observedWork']
   /** The settings of its workload. Runs that observe it have none, so they are added last. */
   readonly settings: WorkloadSettings | undefined
-  /** What its form has observed: further fields of the lock and of `gives`, and the same in words. */
+  /** What its form has observed: fields of the lock and of `gives`, and their description. */
   readonly ofForm?: {
     readonly fields?: Partial<AnyLock>
     readonly gives?: Partial<Gives>
@@ -59,7 +59,7 @@ export interface RealLock {
   }
 }
 
-/** A form of module: which functions it exports, how clients call them, and what else to observe. */
+/** A form of module: its exports, how clients call them, and what else to observe. */
 export interface ModuleForm {
   applies(exports: ModuleExports): boolean
   /** The functions that it needs, each with an example. */
@@ -69,7 +69,7 @@ export interface ModuleForm {
   client(source: ProgramSource, lock: RealLock): object
   /** What happened instead of a grant. */
   whyNoGrant(isDenied: boolean): string
-  /** Whether the servers hand out the lock by themselves, so that a release may end in the next hold. */
+  /** Whether the servers hand the lock out, so that a release may end in the next hold. */
   readonly isHandedOut?: boolean
   /** Whether it is no mistake if the lock still exists after the release. */
   mayStay?(lock: RealLock): boolean
@@ -122,7 +122,7 @@ const stepsOf = (lock: RealLock): readonly string[] => {
 
 export type ProgramClient = RealClient<{ readonly program: Program }>
 
-/** Returns a function that gives the grant on the servers to the hold of this client, if another one has it. */
+/** Returns a function that corrects the servers, if another hold has this client's grant. */
 export const claimGrant = (
   me: ProgramClient,
   place: LockPlace,

@@ -1,4 +1,4 @@
-/** Resolves a plan: lists its nodes and checks its names, so that mistakes are reported before the run. */
+/** Resolves a plan: lists its nodes, and reports wrong names before the run. */
 
 import { leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'

@@ -1,7 +1,9 @@
 /** Warnings about a run that no guarantee covers: a release that never returns, a loop that uses up all events, a process that ends itself. */
 
+import type { RunEnd } from '#checkers'
 import type { FactEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
+import type { RunResult } from './run-plan.ts'
 
 /** A likely mistake in the lock's code. */
 export interface Remark {
@@ -15,12 +17,7 @@ export interface Remark {
 }
 
 /** The end of a run, as far as the warnings need it. */
-interface Ending {
-  readonly why: 'finished' | 'horizon' | 'event-budget'
-  readonly idle?: boolean
-  readonly endedAtMs: number
-  readonly faultsOverAtMs: number | null
-}
+type EndOfRun = Pick<RunResult, 'why' | 'endedAtMs' | 'faultsOverAtMs'> & Pick<RunEnd, 'idle'>
 
 /** Facts that show how far a client is in its round. */
 const STAGES: readonly FactEvent['kind'][] = [
@@ -54,7 +51,7 @@ const lastStages = (facts: readonly FactEvent[]): readonly FactEvent[] => {
 const neverReleased = (
   plan: Plan,
   stages: readonly FactEvent[],
-  { idle, endedAtMs, faultsOverAtMs }: Ending,
+  { idle, endedAtMs, faultsOverAtMs }: EndOfRun,
 ): readonly Remark[] => {
   // While a fault is active, or shortly after, a release may take long.
   if (faultsOverAtMs === null) return []
@@ -73,7 +70,7 @@ const NAMED_MAX = 3
 const eventBudget = (
   plan: Plan,
   stages: readonly FactEvent[],
-  { why, endedAtMs }: Ending,
+  { why, endedAtMs }: EndOfRun,
 ): readonly Remark[] => {
   // Drawn plans have a low limit of events, so that many of them can be run.
   if (why !== 'event-budget' || plan.drawn) return []
@@ -102,7 +99,7 @@ const processEnded = (plan: Plan, facts: readonly FactEvent[]): readonly Remark[
 export const remarksOf = (
   plan: Plan,
   facts: readonly FactEvent[],
-  end: Ending,
+  end: EndOfRun,
 ): readonly Remark[] => {
   const ended = processEnded(plan, facts)
   if (end.why === 'finished') return ended

@@ -202,7 +202,7 @@ export const findNeededFaults = (
 ): readonly AnyFaultPlan[] | undefined =>
   plan.faults.length <= WEIGHED_MAX ? faultsNeeded(algorithm, plan, guarantee) : undefined
 
-/** The cause and the harm in a run that has ended. Without `needed` it names every fault that took effect. */
+/** The cause and the harm in a run. Without `needed` it names every fault that took effect. */
 export const causeAndHarmOf = (
   run: Pick<RunResult, 'plan' | 'landed' | 'setup'> & {
     readonly algorithm?: AnyAlgorithm | undefined

@@ -54,7 +54,7 @@ const parts: readonly Reduction[] = [
   rounderSeed,
 ]
 
-/** A lock runs with its own settings, such as due times, if the plan has none, and those may be others than the plan had. */
+/** Without the settings of its plan, a lock would run with its own, which may be others. */
 const keepsSettings = (weaker: Plan, { workload }: Plan, algorithm: AnyAlgorithm): boolean =>
   settingsIn(weaker.workload) !== undefined ||
   !(settingsIn(workload) && workloadOf(algorithm).settings)

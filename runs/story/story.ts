@@ -2,7 +2,7 @@
 
 import type { Verdict } from '#checkers'
 import type { TraceEvent } from '#sim'
-import type { Plan } from '../plan/plan.ts'
+import type { RunResult } from '../run/run-plan.ts'
 import type { RunSetup } from '../run/setup.ts'
 import { explainingRequestsOf } from './explaining-requests.ts'
 import { nearMissOf } from './near-miss.ts'
@@ -40,11 +40,8 @@ export interface Story {
 }
 
 /** The input for a story: a run and its events, or a saved trace and its verdicts. */
-export interface StoryInput {
-  readonly plan: Plan
-  readonly setup: RunSetup
+export interface StoryInput extends Pick<RunResult<string>, 'plan' | 'setup' | 'verdicts'> {
   readonly events: readonly TraceEvent[]
-  readonly verdicts: readonly Verdict<string>[]
 }
 
 const INVOLVING: readonly TraceEvent['kind'][] = [

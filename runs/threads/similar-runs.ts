@@ -11,7 +11,7 @@ import { breaks, failsWhere, shrink } from '../shrink/shrink-plan.ts'
 import type { ShrinkOptions } from '../shrink/shrink-plan.ts'
 import { loadPredicate } from '../load/question.ts'
 
-/** The guarantee that must stay violated, or the path of the module with the condition that must stay true. */
+/** The guarantee that must stay violated, or the module whose condition must stay true. */
 export type ShrinkGoal = { readonly guarantee: string } | { readonly predicate: string }
 
 /** The searches, by name. Their arguments and results are plain data. */

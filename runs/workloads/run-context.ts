@@ -27,7 +27,7 @@ export interface RunContext {
   readonly stream: (kind: string, client: string) => Stream
 }
 
-/** A workload in one run: created after the servers, started after the faults are armed. It may observe the servers. */
+/** A workload in one run: created after the servers, and started after the faults are armed. */
 export interface RunningWorkload extends Partial<Omit<Observer, 'fact' | 'record'>> {
   begin(): void
   /** A fact was stated. */

@@ -1,4 +1,4 @@
-/** The contract of a workload: what its clients do, how its plans are made, and how its failures are read. */
+/** The contract of a workload: its clients, its plans, and how its failures are read. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { Checker, GuaranteeName, Witness } from '#checkers'
@@ -40,7 +40,7 @@ export interface Shapes {
 export interface Probe {
   readonly finds: EndingName
   readonly under: string
-  /** A plan, or the name of a scenario, that aims the fault at the grant. For a limit, drawn plans of the class follow. */
+  /** A plan or a scenario that aims the fault at the grant. For a limit, drawn plans follow. */
   readonly aimed?: string | { readonly name: string; plan(setup: LockSetup): ScenarioPlan | Skip }
   /** The number of seeds for that plan; 1 by default. */
   readonly seeds?: number
@@ -113,7 +113,7 @@ export interface Workload {
   readonly needsDefaultToo?: boolean
 }
 
-/** Gives an algorithm its workload; undefined if that is another one. `asked` are the settings of the user. */
+/** The workload of an algorithm with the user's settings; undefined if another one applies. */
 export type WorkloadDefinition = (
   algorithm: AnyAlgorithm,
   asked: WithSettings,

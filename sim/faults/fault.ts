@@ -78,7 +78,7 @@ export type FaultEffect = 'harm' | 'cut' | 'repair'
 
 /** How a fault holds up the nodes that it names. */
 export interface HoldUp {
-  /** It stops their process, blocks their messages, misleads their clock, or replaces the leader. */
+  /** Whether it stops a process, blocks messages, changes a clock, or replaces the leader. */
   readonly what: 'process' | 'messages' | 'clock' | 'leader' | 'nothing'
   /** When it is over, in ms after it took effect, if the run does not state its end. */
   readonly overAfterMs?: number

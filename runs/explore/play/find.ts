@@ -1,16 +1,16 @@
 /** Searches for a counterexample in this thread: runs random plans until one violates a guarantee that decides, and shrinks it. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
 import { parsePlan } from '../../plan/plan.ts'
 import type { PlanInput } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
-import { settingsIn } from '../../plan/workload-settings.ts'
 import { decides, NEEDED_BY_ALL } from '../../run/outcome.ts'
+import { overridesIn } from '../../scenarios/index.ts'
 import { guaranteesOf } from '../../workloads/index.ts'
 import { runCampaign } from '../campaign.ts'
 import type { PlanSource } from '../campaign.ts'
 import { shrinkViolation } from '../smallest.ts'
+import type { Violation } from '../smallest.ts'
 import type { CampaignSum } from '../sum.ts'
 
 /** How far a search is. */
@@ -62,11 +62,7 @@ const worstIn = (algorithm: AnyAlgorithm, { guarantees }: CampaignSum) => {
 
 const smallestPlan = (
   algorithm: AnyAlgorithm,
-  violation: {
-    readonly source: PlanSource
-    readonly run: number
-    readonly guarantee: GuaranteeName
-  },
+  violation: Violation,
   tried: (tries: number) => void,
 ): Pick<Found, 'counterexample' | 'error'> => {
   let tries = 0
@@ -92,9 +88,7 @@ export const findCounterexample = (
   const source: PlanSource = {
     seed,
     ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
-    ...(store.fencing === undefined ? {} : { fencing: store.fencing }),
-    ...settingsIn(workload),
-    ...(statedOptions === undefined ? {} : { service: statedOptions }),
+    ...overridesIn({ ...workload, ...store, service: statedOptions }),
   }
   const of = from + FIND_RUNS
   let error: string | undefined

@@ -2,7 +2,6 @@
 
 import { existsSync, rmSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { AnyAlgorithm } from '#algorithms'
 import { relativeReference } from '../../files/module-path.ts'
 import { InputError } from '../../plan/errors.ts'
 import { isPathReference } from '../../plan/reference.ts'
@@ -46,13 +45,9 @@ export interface RealLockRequest {
   readonly javascript: boolean
 }
 
-export interface NewRealLock {
+export interface NewRealLock extends TriedModule {
   /** The path of the module from the current folder. */
   readonly file: string
-  /** The lock; undefined if it does not run yet. */
-  readonly lock: AnyAlgorithm | undefined
-  /** The reason why it does not run yet. */
-  readonly problem: string | undefined
   /** The next commands, in this order. */
   readonly next: readonly string[]
 }

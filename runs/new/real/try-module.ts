@@ -65,7 +65,7 @@ const tried = async (path: string): Promise<TriedModule & { readonly runs: boole
   }
 }
 
-/** The clients and the creation of the lock. What is done with the result of `acquire` cannot repair them. */
+/** The part that creates the clients and the lock. If that fails, the rest does not matter. */
 const setupOf = (text: string): string => text.slice(0, text.indexOf('export const acquire'))
 
 /** Writes the first of these texts whose lock works; if none does, the first that runs at all. */

@@ -53,12 +53,12 @@ export const replaceMethod = (
 
 /** The client libraries of a backend. */
 export interface ClientLibraries {
-  /** The packages that need patches, each with the one that gets them instead if it only wraps that. */
+  /** The packages that need patches. A wrapper names the package that gets them instead. */
   readonly clients: readonly (readonly [name: string, wrapped?: string])[]
   readonly patches: LibraryPatches
-  /** The packages that keep no state that a program can see. All processes share them and their imports. */
+  /** The packages without visible state. All processes share them and their imports. */
   readonly stateless: RegExp
-  /** Their files of which each process needs a copy. These must export only functions and constants. */
+  /** Shared files of which each process needs a copy. They export only functions and constants. */
   readonly statefulFiles?: RegExp
 }
 
@@ -88,7 +88,7 @@ export class Patcher {
     if (replacedMethods > before) this.patched.add(folderOf(file)).add(packageWith(file))
   }
 
-  /** The client libraries among these files that got none of their patches, e.g. `ioredis 7.0.0`. */
+  /** The client libraries among these files that got no patch, e.g. `ioredis 7.0.0`. */
   missingIn(files: readonly string[]): readonly string[] {
     const clients = this.libraries.flatMap((one) => one.clients)
     return [...new Set(files.flatMap((file) => folderOf(file) ?? []))].flatMap((folder) => {

@@ -1,4 +1,4 @@
-/** The contract of a backend for real code: all that locksim knows of its servers and their clients. */
+/** The contract of a backend for real code: its servers and their client libraries. */
 
 import type { ObservedWork, RealCodeNotes } from '#algorithms'
 import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim'
@@ -61,7 +61,7 @@ export interface Backend {
   readonly service: BackendService
   /** Matches the packages that speak its protocol. */
   readonly packages: RegExp
-  /** Recognise a connection by its endpoint, or its first bytes. The first backend gets all others. */
+  /** Recognise a connection by its endpoint or first bytes. The first backend gets all others. */
   ownsEndpoint?(endpoint: string): boolean
   ownsGreeting?(bytes: Buffer): boolean
   /** Follows the first run, to find what may be the lock. */

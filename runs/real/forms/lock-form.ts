@@ -1,4 +1,4 @@
-/** The form of a lock: a module with `acquire` and `release`, observed with several clients in one process. */
+/** The form of a lock with `acquire` and `release`, observed with clients in one process. */
 
 import type { FactEvent } from '#sim'
 import type { PlanInput } from '../../plan/plan.ts'

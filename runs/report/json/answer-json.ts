@@ -1,10 +1,9 @@
-/** The defect or limit of a violation and its repair, as fields in the JSON of `run`, `fuzz` and `diff`. */
+/** A finding as fields in the JSON of `run`, `fuzz` and `diff`. */
 
 import * as v from 'valibot'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Finding } from '../../answer/answer.ts'
-import { endingText } from '../../endings/ending-text.ts'
-import { ENDING_NAMES, isDefect } from '../../endings/endings.ts'
+import { ENDING_NAMES, endingText, isDefect } from '../../endings/endings.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
 import type { Counterexample } from '../../shrink/counterexample.ts'
 

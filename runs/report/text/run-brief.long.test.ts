@@ -42,7 +42,7 @@ const violations = pairs.flatMap(({ algorithm, scenario }) => {
   const result = runOf(algorithm, { scenario })
   if (result === undefined || result.story.clashes.length === 0) return []
   const repeat = repeatLine(result.plan, { scenario })
-  const text = runBrief({ ...withAnswer(result), repeat, docs: 'docs/' }, plainStyle)
+  const text = runBrief({ ...withAnswer(result), events: [], repeat, docs: 'docs/' }, plainStyle)
   return [{ what: `${algorithm.name} under ${scenario}`, scenario, result, text }]
 })
 
@@ -104,7 +104,10 @@ describe('the advice on a store that checks the tokens of writes', () => {
   const adviceOf = (lock: string, request: RunRequest) => {
     const result = runOf(algorithmNamed(lock), { ...request, fencing: 'writes' })
     if (result === undefined) throw new Error(`${lock} does not take part`)
-    const text = runBrief({ ...withAnswer(result), repeat: '', docs: 'docs/' }, plainStyle)
+    const text = runBrief(
+      { ...withAnswer(result), events: [], repeat: '', docs: 'docs/' },
+      plainStyle,
+    )
     return /^fix: +(.*)$/m.exec(text)?.[1]
   }
 

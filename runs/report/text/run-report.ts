@@ -3,10 +3,11 @@
 import { countOf, numeral, withNumerals } from '#checkers'
 import type { OrphanPhantom } from '#checkers'
 import { faults } from '#sim'
-import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
+import type { WithAnswer } from '../../answer/run-answer.ts'
 import { withStatedText } from '../../plan/service-options.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { scenarios } from '../../scenarios/index.ts'
+import type { PictureInput } from '../../story/picture/picture.ts'
 import type { Story } from '../../story/story.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
@@ -17,11 +18,9 @@ import type { Style } from './style.ts'
 import { proofs, verdictTable } from './verdict-lines.ts'
 
 /** The input for a report: a run, or a saved trace. */
-export interface RunReportInput extends WithAnswer<RunToAnswer> {
+export interface RunReportInput extends WithAnswer<PictureInput> {
   readonly story: Story
   readonly measures: OrphanPhantom
-  readonly hash: string
-  readonly endedAtMs: number
   readonly why: 'finished' | 'horizon' | 'event-budget'
   /** The command that repeats the run. */
   readonly repeat: string

@@ -1,7 +1,6 @@
 /** One run as lanes: who had the lock, what each client believed, and the data. Below them, the sentences of the brief report. */
 
 import { numeral } from '#checkers'
-import type { TraceEvent } from '#sim'
 import { drawPicture } from '../../story/picture/picture.ts'
 import type { Picture } from '../../story/picture/picture.ts'
 import { nodesShown, serversShown } from '../../story/picture/shown-nodes.ts'
@@ -94,13 +93,8 @@ const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string =>
   )
 }
 
-/** What a timeline is made of. */
-export interface TimelineInput extends RunReportInput {
-  readonly events: readonly TraceEvent[]
-}
-
 /** The timeline of a run, on one screen. */
-export const runTimeline = (input: TimelineInput, style: Style): string => {
+export const runTimeline = (input: RunReportInput, style: Style): string => {
   const picture = drawPicture(input, input.story)
   const show = (highlights: Story, leftOut: number): string => {
     const lanes = lanesText(picture, highlights, leftOut, style)

@@ -1,4 +1,4 @@
-/** The workload of a commit protocol: each client coordinates transactions, and the servers are their participants. */
+/** The workload of a commit protocol: clients are coordinators, servers are participants. */
 
 import { isProtocol } from '#algorithms'
 import { commitCheckers } from '#checkers'

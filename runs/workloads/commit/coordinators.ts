@@ -44,7 +44,7 @@ function* stating(fact: Fact, origin: Origin): Process {
   yield* mark(fact, origin)
 }
 
-/** A coordinator, from the start of its process: it completes the transactions that its log leaves open, then does its rounds. */
+/** A coordinator completes the transactions that its log leaves open, then does its rounds. */
 function* runCoordinator(
   protocol: AnyProtocol,
   context: RunContext,

@@ -1,4 +1,4 @@
-/** Assertions on the holds of a run. The checkers rely on them, so a slip here would be a wrong verdict. */
+/** Assertions on the holds of a run, on which the checkers rely. */
 
 import { assert } from '#sim'
 import type { FactEvent, Origin } from '#sim'

@@ -1,4 +1,4 @@
-/** What each client does with the lock. Acquire, read, work, write with the token, release, again. */
+/** What each client does with the lock: acquire, read, work, write with the token, release. */
 
 import { clock, mark, monotonic, sleep } from '#sim'
 import type { Activity, Alarm, Fact, Node, Origin, Process, ServiceClients, World } from '#sim'

@@ -1,4 +1,4 @@
-/** The workload of a lock: clients keep asking for it, and change the protected store while they hold it. */
+/** The workload of a lock: clients keep asking for it, and change the store when they have it. */
 
 import { isLock, leaseMsOf } from '#algorithms'
 import type { AnyLock } from '#algorithms'

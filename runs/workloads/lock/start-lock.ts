@@ -1,4 +1,4 @@
-/** A lock in one run: its clients, its jobs, the protected store, and the grants in the data of its servers. */
+/** A lock in one run: its clients, its jobs, the store, and the grants on its servers. */
 
 import { services, SimulationError, wordsOf } from '#sim'
 import type { Node, Origin, Process, RevokeCause, Server, ServiceClients, World } from '#sim'

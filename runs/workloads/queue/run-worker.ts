@@ -1,4 +1,4 @@
-/** The workers of a job queue. The queue decides which of them gets the job, so they share all rounds. */
+/** The workers of a job queue. The queue decides who gets the job, so they share all rounds. */
 
 import { mark, receive, sleep, spawn } from '#sim'
 import type { Mailbox, Process } from '#sim'

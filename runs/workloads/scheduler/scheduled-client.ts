@@ -1,4 +1,4 @@
-/** The clients of a scheduler: each asks for the lock when its own wall clock says that work is due. */
+/** The clients of a scheduler: each asks for the lock when work is due by its own wall clock. */
 
 import { mark, receive, sleep } from '#sim'
 import type { Mailbox, Node, Process, World } from '#sim'
