@@ -1,7 +1,7 @@
 /** `toHold`: a lock holds a guarantee in many runs with faults. */
 
 import { isLock, isProtocol } from '#algorithms'
-import type { AnyAlgorithm, Fencing } from '#algorithms'
+import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { fuzzHere } from '../campaign/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../campaign/fuzz-request.ts'
@@ -14,7 +14,6 @@ import type { FaultKindName } from '../draw/kinds.ts'
 import type { Synonym } from '../plan/names.ts'
 import { FENCING } from '../plan/plan.ts'
 import { settingsIn } from '../plan/workload-settings.ts'
-import type { WorkloadSettings } from '../plan/workload-settings.ts'
 import { printable } from '../report/text/style.ts'
 import { oneOfWords } from '../draw/request.ts'
 import { parametersOf } from '../plan/resolve.ts'
@@ -26,7 +25,7 @@ import { brokenText, errorText, unbrokenText, untestedText } from './failure-tex
 import { runCounterexample } from './shown-run.ts'
 
 /** The runs of the lock, and their faults. All options have defaults. */
-export interface HoldOptions extends WorkloadSettings {
+export interface HoldOptions {
   /**
    * The kinds of faults that may occur, e.g. `['pause']`; `[]` for none. By default every kind but `disk`. Clocks that start
    * wrong belong to `clock`, lost disks to `crash`.
@@ -45,6 +44,8 @@ export interface HoldOptions extends WorkloadSettings {
   readonly fencing?: Fencing
   /** What your servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
   readonly service?: StatedOptions
+  /** When work is due, e.g. `{ everyMs: 60_000 }`. By default only schedulers have due times. */
+  readonly due?: Due
 }
 
 /** The result of a matcher, in the form that vitest expects. */

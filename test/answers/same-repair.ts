@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
 import type { RunPage } from '../../runs/explore/run-page.ts'
+import { EVENTS_MAX } from '../../runs/explore/play/limits.ts'
 import { playRun } from '../../runs/explore/play/play-run.ts'
 import { formatRun } from '../../runs/format-run.ts'
 import { run } from '../../runs/run/run-plan.ts'
@@ -44,40 +45,39 @@ const repairOf = async ({ folder, locksim: command }: Project, words: readonly s
   const [html, trace] = [join(folder, 'run.html'), join(folder, 'run.jsonl')]
   const brief = await command([...words, '--html', html, '--trace', trace])
   const repair = inText(brief.out)
-  const what = words.join(' ')
-  expect(lineOf(pictureIn(html).advice), what).toBe(repair)
+  expect(lineOf(pictureIn(html).advice)).toBe(repair)
   for (const format of [['--full'], ['--format', 'timeline']]) {
     const { code, out } = await command([...words, ...format])
-    expect([code, inText(out)], what).toEqual([brief.code, repair])
+    expect([code, inText(out)]).toEqual([brief.code, repair])
   }
   // The JSON has only the repairs of defects and limits, and `show` has no lock to run.
   const json = JSON.parse((await command([...words, '--json'])).out)
-  expect([json.exitCode, lineOf(json.fix)], what).toEqual([brief.code, json.ending && repair])
+  expect([json.exitCode, lineOf(json.fix)]).toEqual([brief.code, json.ending && repair])
   const shown = await command(['show', trace, '--html', html])
-  expect([shown.code, inText(shown.out), pictureIn(html).advice], what).toEqual([
-    0,
-    undefined,
-    undefined,
-  ])
+  expect([shown.code, inText(shown.out), pictureIn(html).advice]).toEqual([0, undefined, undefined])
   return repair
 }
 
 /** Defines the tests, with every scenario of these locks. */
 export const testSameRepair = (locks: readonly AnyAlgorithm[]): void => {
   describe('one run', () => {
-    it.each(locks)(
-      'of $name has the same repair in every output, under each scenario',
-      async (lock) => {
+    const cases = locks.flatMap((lock) =>
+      scenarios.flatMap((scenario) => {
+        const plan = planScenario(scenario, lock, 0)
+        return 'skip' in plan ? [] : [[lock.name, scenario.name, plan] as const]
+      }),
+    )
+
+    it.each(cases)(
+      'of %s under %s has one repair in every output',
+      async (lock, scenario, plan) => {
         const project = { ...commandIn({}), locksim }
-        for (const scenario of scenarios) {
-          const plan = planScenario(scenario, lock, 0)
-          if ('skip' in plan) continue
-          const repair = await repairOf(project, ['run', lock.name, '--scenario', scenario.name])
-          const result = run(plan)
-          expect(inText(formatRun(result)), scenario.name).toBe(repair)
-          if (result.events > 40_000) continue
-          expect(lineOf(playRun({ plan }).picture.advice), scenario.name).toBe(repair)
-        }
+        const repair = await repairOf(project, ['run', lock, '--scenario', scenario])
+        const result = run(plan)
+        expect(inText(formatRun(result))).toBe(repair)
+        // The playground refuses larger runs.
+        if (result.events > EVENTS_MAX) return
+        expect(lineOf(playRun({ plan }).picture.advice)).toBe(repair)
       },
     )
 

@@ -29,7 +29,7 @@ interface Document {
 }
 
 /** These commands print defects, limits and repairs, with the fields of this file. */
-const ANSWERING = ['fuzz', 'diff']
+const ANSWERING = ['run', 'fuzz', 'diff']
 const ANSWER_FILE = 'runs/report/json/answer-json.ts'
 
 const output = (command: string, file: string, schema: v.GenericSchema): Document => ({
@@ -63,7 +63,11 @@ const SHARED: Readonly<Record<string, Document>> = {
   plan: DOCUMENTS['plan'] as Document,
   counterexample: DOCUMENTS['counterexample'] as Document,
   fact: { title: 'A fact of a run', schema: factEvent, files: [] },
-  run: { title: 'A run', schema: runJsonSchema, files: ['runs/report/json/run-json.ts'] },
+  run: {
+    title: 'A run',
+    schema: runJsonSchema,
+    files: [ANSWER_FILE, 'runs/report/json/run-json.ts'],
+  },
   moment: {
     title: 'When a fault begins',
     schema: (faults.pause.schema as unknown as { entries: { at: v.GenericSchema } }).entries.at,

@@ -1,4 +1,4 @@
-/** A finding as fields in the JSON of `run`, `fuzz` and `diff`. */
+/** The fields that the JSON of `run`, `fuzz` and `diff` has in common. */
 
 import * as v from 'valibot'
 import type { AnyAlgorithm } from '#algorithms'
@@ -60,3 +60,12 @@ export const EVIDENCE_FIELDS = {
 }
 
 export const evidenceJson = (one: Counterexample) => v.parse(v.object(EVIDENCE_FIELDS), one)
+
+/** A run that the lock's own code ended. */
+export const failedRun = v.object({
+  /** Number of the run, counted from 1. */
+  run: v.number(),
+  /** Seed of its plan. */
+  seed: v.number(),
+  message: v.string(),
+})

@@ -9,8 +9,14 @@ import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import { diffSummary } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
-import { ANSWER_FIELDS, answerJson, EVIDENCE_FIELDS, evidenceJson } from './answer-json.ts'
-import { exitCode, failedRun } from './error-json.ts'
+import {
+  ANSWER_FIELDS,
+  answerJson,
+  EVIDENCE_FIELDS,
+  evidenceJson,
+  failedRun,
+} from './answer-json.ts'
+import { exitCode } from './error-json.ts'
 
 const text = v.string()
 const count = v.number()

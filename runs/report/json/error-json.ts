@@ -24,12 +24,3 @@ export const errorJson = (
   format: 'locksim-error/1',
   error: { exitCode: code, message },
 })
-
-/** A run that the lock's own code ended. */
-export const failedRun = v.object({
-  /** Number of the run, counted from 1. */
-  run: v.number(),
-  /** Seed of its plan. */
-  seed: v.number(),
-  message: v.string(),
-})

@@ -7,8 +7,14 @@ import { omitted } from '../../plan/defaults.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema, statedSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
-import { ANSWER_FIELDS, answerJson, EVIDENCE_FIELDS, evidenceJson } from './answer-json.ts'
-import { exitCode, failedRun } from './error-json.ts'
+import {
+  ANSWER_FIELDS,
+  answerJson,
+  EVIDENCE_FIELDS,
+  evidenceJson,
+  failedRun,
+} from './answer-json.ts'
+import { exitCode } from './error-json.ts'
 
 const text = v.string()
 const count = v.number()
