@@ -85,8 +85,9 @@ describe('run --html', () => {
     expect(out.trimEnd().split('\n').at(-1)).toBe(`html:  ${at('show.html')}`)
     const { picture } = dataIn(at('run.html'))
     expect(dataIn(at('replay.html')).picture).toEqual(picture)
-    // Without the lock, nothing can be run again to find out what caused the violation.
-    expect({ ...dataIn(at('show.html')).picture, headline: picture.headline }).toEqual(picture)
+    // Without the lock, nothing can be run again to find out the cause and the repair.
+    const shown = { ...dataIn(at('show.html')).picture, headline: picture.headline }
+    expect(shown).toEqual({ ...picture, advice: undefined })
   })
 
   it('refuses a file that cannot be written, before it runs', async () => {

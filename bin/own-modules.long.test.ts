@@ -80,7 +80,7 @@ describe('a trace of a lock whose module is gone', () => {
     const shows = async () => {
       const { code, out, err } = await locksim(['show', moved, '--full'])
       expect({ code, err }).toEqual({ code: 0, err: '' })
-      expect(out.split('again:')[0]).toBe(ran.out.split('again:')[0])
+      expect(out.split('again:')[0]).toBe(ran.out.split('fix:')[0])
       const shown = JSON.parse((await locksim(['show', moved, '--json'])).out) as object
       const { verdicts, exitCode } = JSON.parse(json.out) as Record<string, unknown>
       expect(shown).toMatchObject({ algorithm: 'my-lock', verdicts, exitCode })

@@ -90,7 +90,7 @@ export const runAndRecord = async (
     writer?.abandon()
     throw error
   }
-  writer?.end(result)
+  writer?.end(result, (await answerSafely(result, 'defects')).answer.defective)
   return { result, events }
 }
 

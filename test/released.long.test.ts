@@ -73,8 +73,8 @@ const SILENT: readonly Break[] = [
   },
   {
     what: 'a field of JSON has another name',
-    find: /tookEffect: landed,(?=\s+plan,)/,
-    replace: 'struck: landed,',
+    find: /tookEffect: run\.landed,(?=\s+plan,)/,
+    replace: 'struck: run.landed,',
     release: 'c393ce7e',
     part: 'run redlock --scenario gc-pause',
   },

@@ -40,8 +40,14 @@ export const command = defineCommand<{
     const { needsLock, plan: saved } = readFirstLine(path)
     if (needsLock) await loadUntrusted([saved.algorithm], { trust })
     const trace = readTrace(path)
-    const { plan, events, end, lock } = trace
-    const result = withAnswer({ ...end, ...judgeTrace(trace), plan, setup: setupIn(trace) })
+    const { plan, events, end, lock, defective } = trace
+    const result = withAnswer({
+      ...end,
+      ...judgeTrace(trace),
+      plan,
+      defective,
+      setup: setupIn(trace),
+    })
     const repeat = commandLine(['replay', path])
     const html = await htmlWanted(page, lock.name)
     const output = { json: wanted === 'json', format: wanted, full: full === true, repeat, html }

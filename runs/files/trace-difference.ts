@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { TraceEvent } from '#sim'
+import { omitted } from '../plan/defaults.ts'
 import { eventLine } from '../run/trace.ts'
 
 /** The first event in which two runs of one plan differ. */
@@ -16,15 +17,11 @@ export interface EventDifference {
   readonly other: string | undefined
 }
 
-/** An event without the line of code that caused it, which any edit above that line moves; or the end without the checksum of its file. */
-const eventIn = (line: string): object => {
-  const {
-    source: _source,
-    checksum: _checksum,
-    ...event
-  } = JSON.parse(line) as Record<string, unknown>
-  return event
-}
+/** Not part of the run: the line of code, which edits move, and notes on the end. */
+const IGNORED = ['source', 'checksum', 'defective']
+
+const eventIn = (line: string): object =>
+  IGNORED.reduce(omitted, JSON.parse(line) as Record<string, unknown>)
 
 /** Whether two trace lines are the same event. The order of fields and white space do not matter. */
 export const isSameLine = (one: string, other: string): boolean =>

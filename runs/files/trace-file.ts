@@ -4,9 +4,11 @@ import { createHash } from 'node:crypto'
 import { closeSync, openSync } from 'node:fs'
 import { dirname } from 'node:path'
 import * as v from 'valibot'
+import type { InferOutput } from 'valibot'
 import { LocksimBug } from '#sim'
 import type { TraceEvent } from '#sim'
 import type { AnyAlgorithm } from '#algorithms'
+import { given } from '../plan/defaults.ts'
 import { InputError } from '../plan/errors.ts'
 import { readBySchema } from '../plan/issues.ts'
 import { resolvePlan } from '../run/resolve-plan.ts'
@@ -39,13 +41,15 @@ interface TraceHeader extends RunSetup {
 export interface Trace extends TraceHeader {
   readonly events: readonly TraceEvent[]
   readonly end: TraceEnd
+  /** Guarantees that decide because a defect of the lock violated them. */
+  readonly defective?: readonly string[]
 }
 
 /** Writes a trace during a run. */
 export interface TraceWriter {
   event(event: TraceEvent): void
   /** Writes the last line, and gives the file its name. */
-  end(result: RunResult): void
+  end(result: RunResult, defective?: readonly string[]): void
   /** Ends without the last line. The incomplete trace keeps the name `….partial`. */
   abandon(): void
 }
@@ -120,8 +124,8 @@ export const openTrace = (path: string, plan: Plan, algorithm?: AnyAlgorithm): T
       checksum.add(event)
       put(eventLine(event))
     },
-    end(result) {
-      put(JSON.stringify({ end: endOf(result), checksum: checksum.digest() }))
+    end(result, defective) {
+      put(JSON.stringify({ end: endOf(result), checksum: checksum.digest(), defective }))
       close()
       attempt(() => draft.publish())
     },
@@ -132,12 +136,7 @@ export const openTrace = (path: string, plan: Plan, algorithm?: AnyAlgorithm): T
 /** One line of a trace after its header. */
 export type TraceLine =
   | { readonly line: number; readonly text: string; readonly event: TraceEvent }
-  | {
-      readonly line: number
-      readonly text: string
-      readonly end: TraceEnd
-      readonly checksum?: string
-    }
+  | ({ readonly line: number; readonly text: string } & InferOutput<typeof traceEnd>)
 
 /** An open trace: its header, and its lines on demand. */
 export interface TraceReader extends TraceHeader {
@@ -271,7 +270,7 @@ export const readTrace = (path: string): Trace => {
     )
   }
   const { lines: _lines, ...header } = reader
-  const trace = { ...header, events, end: last.end }
+  const trace = { ...header, events, end: last.end, ...given({ defective: last.defective }) }
   // Without a checksum only other verdicts show damage, and this warns of them.
   if (last.checksum === undefined) judgeTrace(trace)
   return trace

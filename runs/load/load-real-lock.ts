@@ -10,14 +10,11 @@ import { reactsToStop } from '../run/reacts-to-stop.ts'
 import { checkAlgorithm } from './check-shape.ts'
 import { asLockName, nameOfIndex } from './index-name.ts'
 import { inspectModule } from '../real/module.ts'
-import { observe } from '../real/observe.ts'
+import { observeLock } from '../real/observe.ts'
 import { realLock, usedServices } from '../real/real-lock.ts'
 
-/** The lock, and the files that its code uses. */
-interface LoadedRealLock {
-  readonly lock: AnyLock
-  readonly files: readonly string[]
-}
+const unpatchedText = (client: string): string =>
+  `locksim cannot follow the requests of ${client}, so it may blame the wrong job of a process`
 
 const stemOf = (file: string): string => basename(file).replace(/(?:\.sim)?\.\w+$/, '')
 
@@ -28,34 +25,28 @@ const nameFrom = (file: string): string => {
 }
 
 /**
- * Loads a module and observes what its lock does.
+ * Loads a module and observes what its lock does. `files` are those that its code uses.
  *
  * @param exportName the export that is the lock, if the module has several
  * @throws InputError for a module that cannot be loaded, or whose lock cannot be identified
  */
-export const loadRealLock = (path: string, file: string, exportName?: string): LoadedRealLock => {
-  const [[lock, seen], files] = theRealm().modules.withFiles(() => {
+export const loadRealLock = (path: string, file: string, exportName?: string) => {
+  const { modules, patches } = theRealm()
+  const [{ declared, ...seen }, files] = modules.withFiles(() => {
     const { declared, ...exported } = inspectModule(path, file, exportName)
     const name = declared.name ?? nameFrom(file)
-    const seen = observe(path, file, declared, { name, exportName, ...exported })
-    const observed = realLock({
-      ...seen,
-      reactsToStop: declared.reactsToStop ?? reactsToStop(realLock(seen)),
-    })
-    const { service: statedOptions } = declared
-    checkStated(`${path}: locksim.service`, [observed], statedOptions)
-    const drawnAs = declared.name === undefined && stemOf(file) === 'index' ? 'index' : undefined
-    return [{ ...observed, ...seen.settings, ...given({ statedOptions, drawnAs }) }, seen] as const
+    const lock = observeLock(path, file, declared, { name, exportName, ...exported })
+    const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
+    return { ...lock, declared, reactsToStop: reacts }
   })
+  const { service: statedOptions } = declared
+  const drawnAs = declared.name === undefined && stemOf(file) === 'index' ? 'index' : undefined
+  const lock = { ...realLock(seen), ...seen.settings, ...given({ statedOptions, drawnAs }) }
+  checkStated(`${path}: locksim.service`, [lock], statedOptions)
   const realCode: RealCodeNotes = {
     ...backends[seen.place.service].advice,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
-    warnings: seen.realm.patches
-      .missingIn(files)
-      .map(
-        (client) =>
-          `locksim cannot follow the requests of ${client}: none of its patches fits. It may blame the wrong job of a process`,
-      ),
+    warnings: patches.missingIn(files).map(unpatchedText),
   }
   return { lock: checkAlgorithm({ ...lock, realCode }, path) as AnyLock, files }
 }

@@ -79,7 +79,7 @@ const withPlaceOrLate = (path: string, unknown: RealLock, declared: Declared): R
  *
  * @throws InputError with the line to add, if the observation is ambiguous
  */
-export const observe = (
+export const observeLock = (
   path: string,
   file: string,
   declared: Declared,

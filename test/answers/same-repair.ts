@@ -55,6 +55,7 @@ const repairOf = async ({ folder, locksim: command }: Project, words: readonly s
   expect([json.exitCode, lineOf(json.fix)]).toEqual([brief.code, json.ending && repair])
   const shown = await command(['show', trace, '--html', html])
   expect([shown.code, inText(shown.out), pictureIn(html).advice]).toEqual([0, undefined, undefined])
+  expect(shown.out.split(' ', 1)).toEqual(brief.out.split(' ', 1))
   return repair
 }
 
@@ -90,6 +91,15 @@ export const testSameRepair = (locks: readonly AnyAlgorithm[]): void => {
       expect(await repairOf(commandIn(FILES), ['run', lock, '--scenario', scenario])).toContain(
         words,
       )
+    })
+
+    it('keeps its exit code in its trace, if only a defect makes it 1', async () => {
+      const trace = join(commandIn({}).folder, 'run.jsonl')
+      const ran = await locksim(
+        `run consul-session-published --scenario vm-suspend --trace ${trace}`,
+      )
+      const shown = JSON.parse((await locksim(['show', trace, '--json'])).out)
+      expect([ran.code, shown.exitCode, (await locksim(['replay', trace])).code]).toEqual([1, 1, 1])
     })
 
     it('gives programs its repair, too', async () => {

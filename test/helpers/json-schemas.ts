@@ -66,7 +66,7 @@ const SHARED: Readonly<Record<string, Document>> = {
   run: {
     title: 'A run',
     schema: runJsonSchema,
-    files: [ANSWER_FILE, 'runs/report/json/run-json.ts'],
+    files: ['runs/report/json/run-json.ts', ANSWER_FILE],
   },
   moment: {
     title: 'When a fault begins',

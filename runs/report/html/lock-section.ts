@@ -33,8 +33,7 @@ export const withSign = (sign: Sign, text: string): SignedText => ({
 
 const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): ListedViolation => {
   const { algorithm, runs } = input.result
-  const { repair: advice } = one
-  const isUntried = advice?.triedIn === undefined
+  const isUntried = one.repair?.triedIn === undefined
   const aside = one.decides ? '' : `; ${algorithm.name} does not document it`
   return {
     ...withSign(
@@ -48,7 +47,9 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
       ? `violates ${one.guarantee}${aside}`
       : `violated ${oftenText(one, runs)}${aside}`,
     // The page is read on other machines too, so it does not name the folder of this installation.
-    fix: advice && `${adviceText(advice, 'locksim’s docs/')}${isUntried ? ' (not tried)' : ''}`,
+    fix:
+      one.repair &&
+      `${adviceText(one.repair, 'locksim’s docs/')}${isUntried ? ' (not tried)' : ''}`,
     file: one.html === undefined ? undefined : basename(one.html),
   }
 }
@@ -70,7 +71,7 @@ const conclusionOf = ({ result }: FuzzReportInput): SignedText => {
 }
 
 const caveatsOf = (input: FuzzReportInput): readonly SignedText[] => {
-  const { stopped, edited } = input.result
+  const { stopped, edited, answer } = input.result
   const ended = endedText(input.result)
   return [
     ...(stopped === 'interrupted'
@@ -80,9 +81,7 @@ const caveatsOf = (input: FuzzReportInput): readonly SignedText[] => {
       ? []
       : [withSign('unsure', `edited during the campaign: ${edited.join(', ')}`)]),
     ...(ended === undefined ? [] : [withSign('failed', ended)]),
-    ...(input.result.answer.hasOwnTrouble ? troublesOf(input) : []).map(({ text }) =>
-      withSign('failed', text),
-    ),
+    ...(answer.hasOwnTrouble ? troublesOf(input) : []).map(({ text }) => withSign('failed', text)),
   ]
 }
 
@@ -112,7 +111,7 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
     })).filter(({ violations }) => violations.length > 0),
     coverage: [
       ...coverageTexts(input.result),
-      ...(input.result.answer.hasOwnTrouble ? [] : troublesOf(input).map(({ text }) => text)),
+      ...(answer.hasOwnTrouble ? [] : troublesOf(input).map(({ text }) => text)),
     ],
     again: againLine(input),
   }

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { TraceEvent } from '#sim'
-import { withAnswer } from '../../answer/run-answer.ts'
+import { answerRun, withAnswer } from '../../answer/run-answer.ts'
 import { planFor } from '../../draw/request.ts'
 import { repeatLine } from '../../plan/repeat.ts'
 import type { RunRequest } from '../../plan/repeat.ts'
@@ -65,7 +65,7 @@ describe('the brief report of a run that violated something', () => {
     const signs = { 0: /^~ /, 1: /^(?:✗|⊘|✗⊘) /, 2: /^! /, 3: /^! /, 4: /^\? / } as const
     const wrong = violations.filter(({ result, text }) => {
       const [first = ''] = text.split('\n\n')
-      const { exitCode } = outcomeOf(result.setup.lock, result)
+      const { exitCode } = answerRun(result, { effort: 'defects' })
       return (
         !signs[exitCode].test(first) ||
         !/(?:: without any fault,|; then) \S.*[^.]$/.test(first.replace(/\s+/g, ' '))

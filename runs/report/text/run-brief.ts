@@ -97,8 +97,8 @@ export const runBrief = (input: RunReportInput, style: Style): string =>
     {
       show: (highlights) => storyText(highlights, style),
       more:
-        input.isSaved === true && input.answer.findings.length > 0
-          ? '--full shows every event; `replay` looks for a defect and a repair'
+        input.isSaved === true && input.answer.broken.length > 0
+          ? '--full shows every event; `replay` runs the lock to find a repair'
           : '--full shows every event, and the evidence for each verdict',
     },
     style,

@@ -21,8 +21,8 @@ const PARTICIPANTS_MAX = 4
 const NAME_COLUMNS_MAX = 14
 const FRACTION_COLUMNS = 4
 
-/** If the page would be too long, these are left out one by one: the times, the empty line, and the lanes of servers. */
-const OPTIONAL = 2 + SERVERS_MAX
+/** If the page would be too long, these are left out one by one: the times, the empty line, the lanes of servers, and the last empty line. */
+const OPTIONAL = 3 + SERVERS_MAX
 
 interface Lanes {
   readonly clients: readonly string[]
@@ -38,7 +38,7 @@ const lanesOf = (picture: Picture, leftOut: number): Lanes => ({
           picture,
           PARTICIPANTS_MAX,
         )
-      : serversShown(picture).slice(0, Math.min(SERVERS_MAX, OPTIONAL - leftOut)),
+      : serversShown(picture).slice(0, Math.max(0, SERVERS_MAX - Math.max(0, leftOut - 2))),
 })
 
 const lanesText = (picture: Picture, { rows }: Story, leftOut: number, style: Style): string => {
@@ -98,7 +98,8 @@ export const runTimeline = (input: RunReportInput, style: Style): string => {
   const picture = drawPicture(input, input.story)
   const show = (highlights: Story, leftOut: number): string => {
     const lanes = lanesText(picture, highlights, leftOut, style)
-    return `${lanes}${leftOut < 2 ? '\n' : ''}${sentencesText(highlights, style)}`
+    const text = `${lanes}${leftOut < 2 ? '\n' : ''}${sentencesText(highlights, style)}`
+    return leftOut === OPTIONAL ? text.trimEnd() : text
   }
   return briefPage(input, { show, optional: OPTIONAL }, style)
 }

@@ -21,9 +21,6 @@ const TIMES_LATER = 2
 export const othersStartMs = (firstJobMs = 0): number =>
   firstJobMs < START_MS ? START_MS : TIMES_LATER * firstJobMs
 
-/** How much later than with a lock the first hold begins, if that is enough to matter. */
-const startDelayMs = (firstJobMs = 0): number => (firstJobMs < START_MS ? 0 : firstJobMs)
-
 /** Slower than the usual one, because workers may poll without a pause, and each round trip costs events. */
 export const WORKERS_NETWORK = { latencyMs: { minMs: 5, maxMs: 15 } } as const
 
@@ -43,7 +40,7 @@ const interpret = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked 
 
 export const queueWorkload: WorkloadDefinition = (lock, asked) => {
   if (lock.jobQueue === undefined) return undefined
-  const { takeoverMs, firstJobMs } = lock.jobQueue
+  const { takeoverMs, firstJobMs = 0 } = lock.jobQueue
   return {
     ...workloadOfLock(lock),
     refusal: asked.due && 'it is a job queue, whose workers have no due times',
@@ -54,7 +51,8 @@ export const queueWorkload: WorkloadDefinition = (lock, asked) => {
     },
     ...(Number.isFinite(takeoverMs) && { timeScaleMs: () => takeoverMs }),
     fitScenario(plan, written) {
-      const delayMs = startDelayMs(firstJobMs)
+      // The first hold begins later than with a lock, which matters only from some delay on.
+      const delayMs = firstJobMs < START_MS ? 0 : firstJobMs
       const startMs = plan.workload.startMs.map((ms) =>
         ms === 0 ? 0 : Math.min(delayMs + ms, othersStartMs(firstJobMs)),
       )
