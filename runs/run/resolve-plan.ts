@@ -44,14 +44,14 @@ export const lockSetupWith = (lock: AnyAlgorithm, given: Plan['parameters'], ser
 export const withClients = (setup: LockSetup, clients: number): LockWithClients => {
   const { algorithm, leaseMs } = setup
   const { stores, clientAims } = workloadOf(algorithm)
-  return {
-    ...setup,
+  // In Node 20, a spread that is followed by new fields takes 2 % of a run.
+  return Object.assign({}, setup, {
     clients: numberedNames('client', clients),
     jobs: (algorithm.jobs ?? []).map(({ name }) => name),
     stores,
     spanMs: 2 * leaseMs,
     clientAims,
-  }
+  })
 }
 
 /** The lease of a lock with these parameters, as in its `LockSetup`. */
