@@ -13,7 +13,7 @@ const result = run(
 describe('the answer on a run', () => {
   const answer = answerRun(result)
 
-  it('has the finding with its ending, evidence and repair, what was assumed, and the exit code', () => {
+  it('has the findings in order, the first with ending, evidence and repair, what was assumed, and the exit code', () => {
     expect(answer).toMatchObject({
       findings: [
         {
@@ -21,6 +21,8 @@ describe('the answer on a run', () => {
           sentence: expect.stringContaining('was paused'),
           repair: { kind: 'tokens' },
         },
+        { guarantee: 'exclusion/belief' },
+        { guarantee: 'lost-update' },
       ],
       assumed: { service },
       exitCode: 1,
