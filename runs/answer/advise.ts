@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { Breach, Ending } from '../endings/endings.ts'
+import { RACE_MS } from '../endings/hindrances.ts'
 import { explainedBy } from '../endings/hold-readers.ts'
 import { namedRepair } from '../endings/limit-ways.ts'
 import { given, omitted } from '../plan/defaults.ts'
@@ -75,12 +76,19 @@ export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Adv
   const { result, facts, requests } = traceRequests(plan, { algorithm, checkers })
   const { events = [] } = result.verdicts[0]?.witness ?? {}
   const isWait = isLiveness(guarantee)
-  const waiter = isWait ? events.find(({ kind }) => kind === 'acquiring')?.node : undefined
+  const asking =
+    events.find(({ kind }) => kind === 'acquiring') ??
+    facts.findLast(({ kind, atMs }) => kind === 'acquiring' && atMs <= (breach.atMs ?? Infinity))
+  const waiter = isWait ? asking?.node : undefined
+  // The end of the run has cut off the last replies.
+  const whole = requests.filter(
+    (one) => one.reply !== undefined || one.atMs < result.endedAtMs - RACE_MS,
+  )
   const setting = [...sharingWords(plan, algorithm), ...clockWords(plan)].map((text) => ({
     atMs: 0,
     text,
   }))
-  const groups = decidingRequests(requests, ending, breach, waiter)
+  const groups = decidingRequests(whole, ending, breach, waiter)
   const hint = hintIn(
     target,
     plan,

@@ -6,6 +6,7 @@ import type { LockIntent, LockNature } from '../endings/failed-run.ts'
 import { RACE_MS } from '../endings/hindrances.ts'
 import { holdRecordsAt } from '../endings/hold-records.ts'
 import type { Plan } from '../plan/plan.ts'
+import { effectOf } from '../requests/deciding-requests.ts'
 import { isRead, traceRequests } from '../requests/traced-requests.ts'
 import type { TracedRequest, TracedRun } from '../requests/traced-requests.ts'
 import { lockSetupWith } from '../run/resolve-plan.ts'
@@ -33,7 +34,8 @@ export const whileWorking = ({ result, facts, requests }: TracedRun): readonly T
 }
 
 /** The same without plain reads. */
-export const renewalsIn = (traced: TracedRun) => whileWorking(traced).filter((one) => !isRead(one))
+export const renewalsIn = (traced: TracedRun) =>
+  whileWorking(traced).filter((one) => !isRead(one) && effectOf(one) !== 'frees')
 
 /** Whether a holder sends requests that it does not send without the lock. */
 const triesToRenew = (
@@ -55,7 +57,11 @@ const triesToRenew = (
     const idle = traced.requests.filter(
       ({ stage, atMs }) => stage === 'idle' && atMs > workMs + leaseMs,
     )
-    return renewalsIn(traced).some(({ shape }) => idle.every((one) => one.shape !== shape))
+    const shapes = renewalsIn(traced)
+      .map(({ shape }) => shape)
+      .filter((shape) => idle.every((one) => one.shape !== shape))
+    // The first beat of a heartbeat may look different, because it loads a script.
+    return idle.length === 0 ? shapes.length > 0 : new Set(shapes).size < shapes.length
   } catch (error) {
     // The runs that follow report it.
     if (error instanceof SimulationError) return false

@@ -64,7 +64,7 @@ export const compareExamination = (
     examined.defects.flatMap(({ key, ending }) => (endings.includes(ending) ? key : []))
   // While nobody could take over the lock, a lease that was not renewed did no harm.
   const added = defectsBeyond(examined, known).filter(
-    ({ ending }) => ending !== 'not-renewed' || profile?.firstLeaseMs !== null,
+    ({ ending }) => ending !== 'not-renewed' || profile?.afterCrashMs !== null,
   )
   const defects = added.map((one) => differenceOfDefect(algorithm, one))
   if (isOnlyLocksimNew(task)) {

@@ -91,9 +91,10 @@ const handOverOf = (run: FailedRun, wait: LongWait): LongWait => {
 export const longWaitOf = (run: FailedRun, { events }: Witness): LongWait => {
   const { facts, nature, plan } = run
   const waitingMs = Math.max(...events.map(({ atMs }) => atMs))
-  const endMs = facts.find(({ kind, atMs }) => kind === 'granted' && atMs >= waitingMs)?.atMs
-  const asking = events.find((event) => event.kind === 'acquiring')
-  const waiter = asking && holdRecordsAt(facts, waitingMs).get(asking.hold)
+  const next = facts.filter((one) => one.kind === 'granted').find(({ atMs }) => atMs >= waitingMs)
+  const endMs = next?.atMs
+  const asking = events.find((event) => event.kind === 'acquiring') ?? next
+  const waiter = asking && holdRecordsAt(facts, Infinity).get(asking.hold)
   const wait = { waiter, endMs, blocker: blockerOf(run, endMs ?? Infinity) }
   return demandsHandOver(nature, plan)
     ? handOverOf(run, wait)

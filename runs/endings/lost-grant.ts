@@ -3,7 +3,7 @@
 import { isClient } from '../plan/lock-setup.ts'
 import { ALMOST_OVER, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
 import type { FailedRun, Revoked } from './failed-run.ts'
-import { HINDRANCES, hindrancesOf } from './hindrances.ts'
+import { HINDRANCES, hindrancesOf, RACE_MS } from './hindrances.ts'
 import type { Hindered } from './hindrances.ts'
 import { finalRecordOf } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
@@ -75,6 +75,10 @@ const isForeign = (run: FailedRun, hold: HoldRecord, revoked: Revoked, usedMs: n
   return !(isSwept || isTakeover(run, revoked))
 }
 
+const isToldBy = ({ nature, facts }: FailedRun, hold: HoldRecord, atMs: number): boolean =>
+  nature.intent?.takesLost === true &&
+  (finalRecordOf(facts, hold).toldMs ?? Infinity) <= atMs + RACE_MS
+
 const endOf = (run: FailedRun, hold: HoldRecord, usedMs: number): GrantEnd => {
   const { name, client, releasingMs = Infinity } = hold
   if (hold.grantedMs === undefined) return { end: 'never-granted' }
@@ -83,6 +87,14 @@ const endOf = (run: FailedRun, hold: HoldRecord, usedMs: number): GrantEnd => {
     return { end: 'signal', revoked }
   if (hold.isCrashed === true) return { end: 'crashed' }
   if (revoked === undefined) return { end: 'standing' }
+  // A lock that tells its holder may end the lease itself.
+  if (
+    revoked.by?.client === client &&
+    isToldBy(run, hold, revoked.atMs) &&
+    run.nature.carrier === 'lease' &&
+    revoked.atMs < releasingMs
+  )
+    return { end: 'expired', revoked }
   if (isForeign(run, hold, revoked, usedMs)) return { end: 'foreign', revoked }
   const { cause, by } = revoked
   if (cause === 'lost') return { end: 'lost', revoked }
@@ -138,12 +150,12 @@ const hasWorkFailed = ({ nature, facts }: FailedRun, { client }: HoldRecord): bo
   )
 
 const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
-  const { leaseMs, renews, intent } = run.nature
+  const { leaseMs, renews } = run.nature
   const { hold, usedMs } = lost
   const hindered = hindrancesOfLease(run, lost)
   if (!renews && hindered.length > 0) return lateBy(hindered)
   // A holder that is told in time may give up at the first error.
-  const isTold = intent?.takesLost === true && (hold.toldMs ?? Infinity) <= atMs
+  const isTold = isToldBy(run, hold, atMs)
   const lasting = hindered.filter(({ toMs }) => isTold || atMs - toMs < TIME_TO_RENEW * leaseMs)
   const how = HINDRANCES.find((name) => lasting.some((one) => one.how === name))
   if (how !== undefined) return how

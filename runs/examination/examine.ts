@@ -30,7 +30,7 @@ import { workloadOf } from '../workloads/index.ts'
 import { defectKeyOf, isCovered } from './defect-keys.ts'
 import { NOT_EXAMINED, TIME_WAS_UP } from './examined.ts'
 import type { Examined, ExaminedFailure } from './examined.ts'
-import { calmScenes, faultScenes } from './fixed-scenes.ts'
+import { calmScenes, faultScenes, outageScene } from './fixed-scenes.ts'
 import { measureProfile } from './measure-profile.ts'
 import type { Measured, TraceScene } from './measure-profile.ts'
 import { planScene } from './scene.ts'
@@ -149,6 +149,7 @@ function* scenesOf(setup: LockSetup, measured: Measured, trace: TraceScene): Gen
   yield* calmScenes(measured.times, setup.algorithm.sharesProcess === true)
   yield* faultScenes(measured.times, setup, vote === undefined ? [] : receiversOf(taking, vote))
   yield* sweepScenes(measured, trace)
+  yield outageScene(measured.times, setup)
 }
 
 const examineLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {

@@ -61,7 +61,7 @@ const splitVote = ({ heldMs, shortMs }: SceneTimes, voters: readonly string[]): 
   }
 }
 
-/** A wrong clock, no server, a split vote, a holder that is cut off or paused, and SIGTERM. */
+/** A wrong clock, a split vote, a holder that is cut off or paused, and SIGTERM. */
 export function* faultScenes(
   times: SceneTimes,
   { algorithm, servers }: LockSetup,
@@ -72,10 +72,6 @@ export function* faultScenes(
   yield { scripts: waiting(usualMs), clocks: { [SECOND]: { offsetMs: 2 * leaseMs } } }
   yield { scripts: waiting(usualMs), clocks: { [FIRST]: { offsetMs: -0.8 * leaseMs } } }
   yield { scripts: waiting(usualMs), clocks: { [SECOND]: { offsetMs: -0.8 * leaseMs } } }
-  const outage = servers.map(
-    (node) => ({ kind: 'crash', node, at: 0, forMs: LONG_OUTAGE_MS }) as const,
-  )
-  yield { scripts: waiting(usualMs), faults: outage, keepsData: true, polls: 2 }
   if (voters.length > 2) yield splitVote(times, voters)
   const at = Math.ceil(heldMs)
   const away = { at, forMs: 1.4 * leaseMs }
@@ -99,5 +95,17 @@ export function* faultScenes(
     scripts: waiting(usualMs / 3),
     polls: 50,
     faults: [...servers.map((from) => delay(from, FIRST, at, usualMs / 2)), stop],
+  }
+}
+
+/** Two clients ask while all servers are down, so that they cannot even connect. */
+export const outageScene = ({ heldMs, usualMs }: SceneTimes, { servers }: LockSetup): Scene => {
+  const jobs = [{ atMs: heldMs + RACE_MS, workMs: usualMs }]
+  const down = { kind: 'crash', at: Math.ceil(heldMs), forMs: LONG_OUTAGE_MS } as const
+  return {
+    scripts: [jobs, jobs],
+    faults: servers.map((node) => ({ ...down, node })),
+    keepsData: true,
+    polls: 2,
   }
 }

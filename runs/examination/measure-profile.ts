@@ -55,7 +55,7 @@ const killedAt = (trace: TraceScene, { leaseMs, readyMs }: SceneTimes, atMs: num
   })
   const entryMs = entryAfter(traced, at)
   const { revoked } = holdOf(traced, FIRST) ?? {}
-  if (entryMs === null || revoked === undefined) return { entryMs, leaseMs: entryMs }
+  if (revoked === undefined) return { entryMs, leaseMs: entryMs }
   const isWithProcess = revoked.cause !== 'expired' && revoked.atMs - at < RACE_MS
   const lastedMs = Math.max(1, revoked.atMs - at + RACE_MS / 2)
   return { entryMs, leaseMs: isWithProcess ? 0 : Number(lastedMs.toPrecision(2)) }

@@ -52,13 +52,13 @@ const timeChange = (what: string, was: MeasuredMs, is: MeasuredMs): string | und
 
 const longWorkChange = (before: LockProfile, { lostAfterMs, longWorkMs }: LockProfile) =>
   // A lock that never ended kept any work. That it no longer does is the price of a TTL.
-  before.lostAfterMs === null && before.firstLeaseMs !== null && isTime(lostAfterMs)
+  before.lostAfterMs === null && before.afterCrashMs !== null && isTime(lostAfterMs)
     ? `long work no longer keeps the lock: a job of ${roundedDuration(longWorkMs)} loses it after ${roundedDuration(lostAfterMs)}`
     : undefined
 
 const deadHolderChange = (before: LockProfile, after: LockProfile): string | undefined => {
   const text = 'the lock of a dead holder no longer ends'
-  if (isTime(before.firstLeaseMs) && after.firstLeaseMs === null) return text
+  if (isTime(before.afterCrashMs) && after.afterCrashMs === null) return text
   return isTime(before.renewedLeaseMs) && after.renewedLeaseMs === null
     ? `after a renewal, ${text} in time`
     : undefined

@@ -1,6 +1,7 @@
 /** Chooses the requests that show how a rule was broken. */
 
 import type { Breach, Ending } from '../endings/endings.ts'
+import { hasReply } from './traced-requests.ts'
 import type { TracedRequest } from './traced-requests.ts'
 
 /** One request, or the same one to several servers, and how often it was sent in all. */
@@ -65,18 +66,19 @@ const ofBreach = (requests: readonly TracedRequest[], breach: Breach): readonly 
 
 /** The last requests of a client that waits: a refusal or an error that repeats. */
 const ofWaiter = (requests: readonly TracedRequest[], client: string): readonly RequestGroup[] =>
-  grouped(requests.filter((one) => one.client === client && one.stage === 'acquire')).slice(
-    -OF_CALL_MAX,
-  )
+  grouped(requests.filter((one) => one.client === client && one.stage === 'acquire'))
+    .filter(
+      (one, _index, all) =>
+        all.findLast(({ volley }) => volley[0].shape === one.volley[0].shape) === one,
+    )
+    .slice(-OF_CALL_MAX)
 
 /** The last request of each other client, if that has left something behind or got no reply. */
 const ofOthers = (requests: readonly TracedRequest[], waiter: string): readonly RequestGroup[] =>
   [...new Set(requests.map(({ client }) => client))]
     .flatMap((client) => {
       const last = grouped(requests.filter((one) => one.client === client)).at(-1)
-      const isOpen = last?.volley.some(
-        (one) => one.handledMs === undefined || effectOf(one) === 'takes',
-      )
+      const isOpen = last?.volley.some((one) => !hasReply(one) || effectOf(one) === 'takes')
       return client !== waiter && last !== undefined && isOpen === true ? last : []
     })
     .slice(0, 1)

@@ -11,9 +11,11 @@ import { holdRecordsAt } from '../endings/hold-records.ts'
 import { inSeconds, roundedDuration } from '../plan/fault-words.ts'
 import type { ReadonlyDeep } from '../plan/issues.ts'
 import { isClient } from '../plan/lock-setup.ts'
+import { effectOf } from './deciding-requests.ts'
 import type { RequestGroup } from './deciding-requests.ts'
 import { nodesText } from './nodes-text.ts'
 import { quotedText } from './quoted-text.ts'
+import { hasReply } from './traced-requests.ts'
 import type { LockState, TracedRequest } from './traced-requests.ts'
 
 const quoteSchema = v.object({
@@ -23,7 +25,7 @@ const quoteSchema = v.object({
   command: v.string(),
   /** The reply; of a quorum, that of each server. */
   reply: v.string(),
-  /** Holder and expiry before the server executed it; null if it never did. */
+  /** Holder and expiry before the server executed it; null if it had no reply and no effect. */
   heldBefore: v.nullable(v.string()),
   /** Holder and expiry afterwards. */
   heldAfter: v.nullable(v.string()),
@@ -71,7 +73,7 @@ const DURING = {
 
 const requestStep = ({ volley, times }: RequestGroup): EvidenceStep => {
   const [{ atMs, client, line = null, body, stage }] = volley
-  const handled = volley.filter(({ handledMs }) => handledMs !== undefined)
+  const handled = volley.filter((one) => hasReply(one) || effectOf(one) !== 'none')
   const held = (when: 'before' | 'after') =>
     perServer(handled, (one) => stateText(one[when])) || null
   const handledMs = handled[0]?.handledMs ?? atMs

@@ -148,3 +148,7 @@ export const traceRequests = (
     Object.assign(requests.get(message) ?? {}, { reply })
   return { result, facts, requests: [...requests.values()] }
 }
+
+/** Whether its client got an answer from the server. */
+export const hasReply = ({ reply }: TracedRequest): boolean =>
+  reply?.startsWith('no reply') === false

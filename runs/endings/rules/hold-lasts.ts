@@ -9,7 +9,7 @@ import { ownRequests } from './rule.ts'
 import type { Broken, Rule } from './rule.ts'
 
 const NOT_RENEWING = {
-  intent: 'its requests during the work are not meant to renew',
+  intent: 'these requests are not meant to renew',
   inModule: 'renews: false',
   inModel: 'holdMaxMs: () => <its lease>',
 }
@@ -54,7 +54,7 @@ const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
   return {
     name: 'not-renewed',
     way: 'no-renewal',
-    text: `the lease of ${client} expires ${after} into its work`,
+    text: `${client} loses the lock ${after} into its work`,
     declaration: isGuess ? NOT_RENEWING : undefined,
   }
 }

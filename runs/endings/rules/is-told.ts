@@ -8,10 +8,19 @@ import { ownRequests } from './rule.ts'
 import type { Rule } from './rule.ts'
 
 /** After these faults, the holder surely hears from its servers again. */
-const isNoticeable = ({ fault }: FaultSpan, isSession: boolean): boolean =>
-  fault.kind === 'crash'
-    ? !isClient(fault.node) && fault.silent !== true
-    : !isSession && (fault.kind === 'pause' || fault.kind === 'partition')
+const isNoticeable = ({ fault }: FaultSpan, isSession: boolean): boolean => {
+  if (fault.kind === 'crash') return !isClient(fault.node) && fault.silent !== true
+  if (fault.kind === 'message') return fault.action === 'lose' && !isSession
+  return !isSession && (fault.kind === 'pause' || fault.kind === 'partition')
+}
+
+/** Clients wait longer and longer before they connect again, but no longer than this. */
+const RECONNECT_MAX_MS = 6_000
+
+const reconnectedMs = ({ fault, fromMs, toMs, lingersMs = 0 }: FaultSpan): number =>
+  fault.kind === 'pause'
+    ? toMs
+    : toMs + lingersMs + Math.min(RECONNECT_MAX_MS, 2 * (toMs - fromMs) + 300)
 
 export const isTold: Rule = {
   name: 'is-told',
@@ -23,12 +32,9 @@ export const isTold: Rule = {
       return undefined
     if (intent?.takesLost !== true || !(renews || isSession)) return undefined
     if (!spans.every((span) => isNoticeable(span, isSession))) return undefined
-    const { toldMs = Infinity, releasingMs = 0 } = finalRecordOf(facts, hold)
+    const { enteredMs = 0, toldMs = Infinity, releasingMs = 0 } = finalRecordOf(facts, hold)
     const untilMs = Math.min(toldMs, releasingMs)
-    const overMs = Math.max(
-      revoked.atMs,
-      ...spans.map(({ toMs, lingersMs = 0 }) => toMs + lingersMs),
-    )
+    const overMs = Math.max(revoked.atMs, enteredMs, ...spans.map(reconnectedMs))
     if (untilMs - overMs <= intent.scaleMs) return undefined
     return {
       name: 'never-told',

@@ -44,6 +44,7 @@ export const oneHolder: Rule = {
   demand: 'acquire may succeed only if it has taken a free lock',
   lostGrant(run, lost) {
     const { end, revoked, excuse } = lost
+    const { grantedMs = 0, enteredMs = 0 } = lost.hold
     if (excuse !== undefined) return undefined
     if (end === 'foreign') return takenOver(run, revoked)
     if (end === 'standing' || end === 'lost') return grantedTwice(run, lost)
@@ -52,7 +53,7 @@ export const oneHolder: Rule = {
       end === 'own' &&
       revoked.by?.activity === 'acquiring' &&
       !isUnlockRepeated(run, revoked) &&
-      requestBehind(run, revoked).stage === 'acquire'
+      (requestBehind(run, revoked).stage === 'acquire' || grantedMs > enteredMs)
     return end === 'never-granted' || hasFailed ? withoutGrant(run, lost) : undefined
   },
 }

@@ -1,6 +1,7 @@
 /** recovers: when the faults are over and nobody works, a client that asks gets in. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
+import { RACE_MS } from '../hindrances.ts'
 import type { Rule } from './rule.ts'
 
 export const recovers: Rule = {
@@ -12,7 +13,7 @@ export const recovers: Rule = {
       name: 'nobody-gets-it',
       hold: waiter?.name,
       stage: 'acquire',
-      atMs: endMs,
+      atMs: endMs && endMs - RACE_MS,
     } as const
     if (run.isHandedOut === true) {
       const text = 'no worker has the job, and the queue gives it to none'
@@ -20,8 +21,8 @@ export const recovers: Rule = {
     }
     const text =
       endMs !== undefined
-        ? `nobody has the lock, but ${waiter?.client ?? 'a client'} gets it only at ${roundedDuration(endMs)}`
-        : 'the lock is free, and the clients that wait never get it'
+        ? `the lock is free, but the clients that wait get it only at ${roundedDuration(endMs)}`
+        : 'clients that wait never get the free lock'
     return { ...found, way: 'nobody-gets-it', text }
   },
 }

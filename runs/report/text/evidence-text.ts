@@ -2,7 +2,7 @@
 
 import { roundedDuration } from '../../plan/fault-words.ts'
 import type { Evidence } from '../../requests/evidence.ts'
-import { hanging, indented } from './style.ts'
+import { hanging, indented, listed } from './style.ts'
 import type { Style } from './style.ts'
 
 type Quote = NonNullable<Evidence[number]['request']>
@@ -11,7 +11,7 @@ const effectTexts = ({ heldBefore, heldAfter }: Quote): readonly string[] => {
   if (heldBefore === null) return []
   return heldBefore === heldAfter
     ? [`before and after: ${heldBefore}`]
-    : [`before: ${heldBefore}; after: ${heldAfter}`]
+    : [listed([`before: ${heldBefore}`, `after: ${heldAfter}`], ';')]
 }
 
 /** Each step behind its time. */

@@ -51,8 +51,8 @@ export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
   const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limits' : listOf(missing)}. To accept them, add`
   return algorithm.isRealCode === true
     ? [
-        `${why} to the module:`,
-        `export const locksim = { accepts: [${names.map((name) => `'${name}'`).join(', ')}] }`,
+        `${why} this to the export \`locksim\` of the module, or use --accept:`,
+        `accepts: [${names.map((name) => `'${name}'`).join(', ')}]`,
       ]
     : [`${why}:`, `--accept ${names.join(',')}`]
 }

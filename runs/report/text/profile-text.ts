@@ -6,16 +6,9 @@ import { roundedDuration } from '../../plan/fault-words.ts'
 import { hanging, indented } from './style.ts'
 import type { Style } from './style.ts'
 
-const leaseText = ({
-  firstLeaseMs,
-  renewedLeaseMs,
-  renewsAfterMs,
-  afterCrashMs,
-}: LockProfile): string => {
+const leaseText = ({ firstLeaseMs, renewedLeaseMs, renewsAfterMs }: LockProfile): string => {
   if (firstLeaseMs === undefined) return 'not measured'
-  if (firstLeaseMs === null)
-    return afterCrashMs === null ? 'none that lets the next client in' : 'none'
-  if (firstLeaseMs === 0) return 'none'
+  if (firstLeaseMs === null || firstLeaseMs === 0) return 'none'
   const lease = roundedDuration(firstLeaseMs)
   if (renewsAfterMs === undefined) return lease
   const isOther = typeof renewedLeaseMs === 'number' && renewedLeaseMs !== firstLeaseMs
