@@ -29,8 +29,8 @@ const written = (name: string, text: string): string => {
   return relative(process.cwd(), join(folder, name)).replaceAll('\\', '/')
 }
 
-/** The output for a defect: a message, and nothing for the authors of locksim. */
-const defect = ({ code, out, err }: Printed): string => {
+/** The output for a mistake: a message, and nothing for the authors of locksim. */
+const mistake = ({ code, out, err }: Printed): string => {
   expect({ code, out }).toEqual({ code: 2, out: '' })
   expect(err).not.toMatch(/^ +at /m)
   return err
@@ -114,7 +114,7 @@ export const release = () => redis.del('x', 'y')`,
     ],
   ])('%s is reported in one message', async (name, text, message) => {
     const path = written(name, text)
-    const told = defect(await locksim(['run', path]))
+    const told = mistake(await locksim(['run', path]))
     expect(told).toContain(path)
     expect(told).toContain(message)
   })
@@ -134,7 +134,7 @@ export const release = () => redis.del('x', 'y')`,
       ['replay', plan],
       ['shrink', plan],
     ]) {
-      const told = defect(await locksim(words))
+      const told = mistake(await locksim(words))
       expect(told).toBe(`locksim: ${path}: error while loading: not today\n`)
     }
   })
