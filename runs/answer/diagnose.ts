@@ -90,6 +90,7 @@ const limitIn = (algorithm: AnyAlgorithm, plan: Plan, { rule }: Ending): WayName
   if (!mayIgnoreClocks && (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')))
     return 'clock'
   if (kinds.includes('failover')) return 'failover'
+  if (plan.services['sql']?.['pooler'] !== undefined) return 'pooler'
   const usual = durableOptions(algorithm, plan)
   return Object.keys(plan.services).every((name) => name in usual) ? undefined : 'setting'
 }

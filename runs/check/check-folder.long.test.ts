@@ -195,7 +195,7 @@ describe('checking a folder against what is recorded', () => {
     const [first] = result.locks[0]?.differences ?? []
     expect(first).toMatchObject({ kind: 'fails', guarantee: undefined })
     expect(first?.message).toMatch(
-      /^its own code failed in 20 of 20 fresh runs, first in run 1 \(seed \d+\): .*it has a defect in it/,
+      /^its own code failed in 20 of 20 fresh runs, first in run 1 \(seed \d+\): .*it has a mistake in it/,
     )
   })
 

@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { Job } from '../campaign/workers.ts'
+import { explainedBy, READERS } from '../endings/hold-readers.ts'
 import { examine } from '../examination/examine.ts'
 import { runNaming } from '../explore/name-failures.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
@@ -15,7 +16,12 @@ import { checkersOf } from '../workloads/index.ts'
 import { difference, differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
 import { findEndingCases } from './ending-cases.ts'
-import { compareExamination, isOnlyLocksimNew } from './examined-differences.ts'
+import {
+  compareExamination,
+  isOnlyLocksimNew,
+  lacksDigests,
+  withFixedViolation,
+} from './examined-differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
 import { compareWithRecord, differenceOfAdded } from './named-differences.ts'
 import { isBroken, updateOf } from './new-record.ts'
@@ -93,6 +99,17 @@ export const failedCheck = (
   update: undefined,
 })
 
+/** An edit of real code moves its requests, so luck decides what few runs test and nobody claims. */
+const luckNote = (
+  { isRealCode }: AnyAlgorithm,
+  { guarantee, recorded, now, files, decides: isDeciding }: Case,
+) => {
+  const isByLuck = isRealCode === true && !isDeciding && !(explainedBy(guarantee) in READERS)
+  return isByLuck && recorded !== undefined && (now !== recorded || !files.every(isBroken))
+    ? `${guarantee} is recorded as ${recorded}, and is ${now} now; the lock does not claim it`
+    : undefined
+}
+
 /** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
 const compared = (
   algorithm: AnyAlgorithm,
@@ -107,7 +124,10 @@ const compared = (
     endings,
     algorithm.accepts,
   )
-  const changes = cases.map((one, index) => harmless[index] ?? (since && coverageNote(one, since)))
+  const changes = cases.map(
+    (one, index) =>
+      harmless[index] ?? (since && coverageNote(one, since)) ?? luckNote(algorithm, one),
+  )
   const added = [
     ...fixed.differences,
     ...names.added.flatMap((one) => differenceOfAdded(algorithm, one)),
@@ -139,9 +159,11 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   const begun = (run: number): void => beginRun(files.length + run)
   const source = { seed, parameters, service }
   const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
-  const cases = casesOf(algorithm, files, task, sum, begun)
   begun(runs)
   const examined = examine(algorithm, { parameters, service })
+  const cases = casesOf(algorithm, files, task, sum, begun).map((one) =>
+    withFixedViolation(algorithm, task, one, examined),
+  )
   const endings =
     record === undefined && !update
       ? []
@@ -165,6 +187,7 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
     recordPath: task.recordPath,
     differences: [...failures, ...differences],
     notes,
+    ...(lacksDigests(task) && !update && { needsUpdate: true }),
     // If the code of a lock fails, its recorded results must not be overwritten.
     update: update && failures.length === 0 ? updateOf(algorithm, task, files, results) : undefined,
   }

@@ -151,7 +151,8 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
     if (record === undefined && !decides) return []
     const made = smallest()
     if ('unrepeatable' in made) return [difference('fails', guarantee, made.unrepeatable)]
-    const message = `${was}, but violated in ${violated} of ${budget.runs} fresh runs`
+    const where = violated === 0 ? 'a fixed run' : `${violated} of ${budget.runs} fresh runs`
+    const message = `${was}, but violated in ${where}`
     return [difference('broken', guarantee, message, made)]
   }
   if (recorded === 'violated') {

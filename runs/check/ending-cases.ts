@@ -51,9 +51,12 @@ export const findEndingCases = (
   const only = LIMITS.filter(
     (name) => isRegression(name) && met.every(({ ending }) => ending !== name),
   )
+  const ofLimits = examined.limits.filter(
+    ({ ending }) => !isRegression(ending) && ending !== 'long-work',
+  )
   const { failures } = probe(algorithm, { parameters, service, runs, only })
   return ENDING_NAMES.flatMap((name) => {
-    const guarantees = [...met, ...failures, ...examined.defects].flatMap((one) =>
+    const guarantees = [...met, ...failures, ...examined.defects, ...ofLimits].flatMap((one) =>
       one.ending === name ? [one.guarantee] : [],
     )
     if (guarantees.length === 0) return []

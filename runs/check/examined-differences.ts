@@ -1,7 +1,9 @@
 /** Compares the examination of a lock with its record: the profile, and the rules that it breaks. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import type { HoldFailure } from '../answer/hold-failures.ts'
 import { newlyAccepted } from '../endings/accepted-limits.ts'
+import { explainedBy } from '../endings/hold-readers.ts'
 import { endingText } from '../endings/limit-ways.ts'
 import { isCovered } from '../examination/defect-keys.ts'
 import { defectsBeyond, keysOf } from '../examination/examined.ts'
@@ -10,7 +12,7 @@ import { profileChanges } from '../examination/profile.ts'
 import { explainViolation } from '../explore/smallest.ts'
 import { given } from '../plan/defaults.ts'
 import { difference } from './differences.ts'
-import type { CheckDifference } from './differences.ts'
+import type { Case, CheckDifference } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
 
 /** What a record keeps of an examination. */
@@ -29,16 +31,23 @@ export const isOnlyLocksimNew = ({
   (sinceRecord?.edits?.length ?? 0) === 0
 
 /** The note that takes the place of a difference for such a record. */
-export const asNote = ({ message }: CheckDifference): string => `locksim finds more now: ${message}`
+const asNote = ({ message }: CheckDifference): string => `locksim finds more now: ${message}`
+
+/** Whether a record cannot tell if its lock has changed. A broken rule then cannot fail the check. */
+export const lacksDigests = (task: LockTask): boolean =>
+  isOnlyLocksimNew(task) && task.sinceRecord !== undefined && task.sinceRecord.edits === undefined
 
 const NEEDS_UPDATE =
-  'the record needs --update: it has no digests of the code, so a broken rule cannot fail the check'
+  'the record has no digests of the code, so a broken rule is only a note until --update'
+
+const explainFixedRun = (algorithm: AnyAlgorithm, failure: HoldFailure) =>
+  explainViolation(algorithm, { ...failure, source: { seed: 0 } }, () => undefined)
 
 const differenceOfDefect = (
   algorithm: AnyAlgorithm,
   { key, ...failure }: ExaminedFailure,
 ): CheckDifference => {
-  const made = explainViolation(algorithm, { ...failure, source: { seed: 0 } }, () => undefined)
+  const made = explainFixedRun(algorithm, failure)
   if ('unrepeatable' in made) return difference('fails', undefined, made.unrepeatable)
   const { guarantee, ending: name } = failure
   const what = made.ending && endingText(algorithm, made.ending)
@@ -50,13 +59,33 @@ const differenceOfDefect = (
   )
 }
 
+/** A guarantee that only a fixed run violates has not held. An older record cannot know that. */
+export const withFixedViolation = (
+  algorithm: AnyAlgorithm,
+  { record, update }: LockTask,
+  one: Case,
+  { defects, limits }: Examined,
+): Case => {
+  const fixed = [...defects, ...limits].find(
+    ({ guarantee, ending }) => guarantee === explainedBy(one.guarantee) && ending !== 'long-work',
+  )
+  const isCompared = update || record?.brokenRules !== undefined
+  if (fixed === undefined || one.now === 'violated' || !isCompared) return one
+  // Its times fit only this version of the lock, so it is not saved.
+  return {
+    ...one,
+    now: 'violated',
+    smallest: update ? undefined : () => explainFixedRun(algorithm, fixed),
+  }
+}
+
 /** What the fixed runs show and the record does not. */
 export const compareExamination = (
   algorithm: AnyAlgorithm,
   task: LockTask,
   examined: Examined,
 ): Pick<LockCheck, 'differences' | 'notes'> => {
-  const { record, sinceRecord } = task
+  const { record } = task
   const { brokenRules, endings = [], profile } = record ?? {}
   // An older record has only the names of its defects.
   const known =
@@ -68,10 +97,9 @@ export const compareExamination = (
   )
   const defects = added.map((one) => differenceOfDefect(algorithm, one))
   if (isOnlyLocksimNew(task)) {
-    const lacksDigests = sinceRecord !== undefined && sinceRecord.edits === undefined
     return {
       differences: [],
-      notes: [...(lacksDigests ? [NEEDS_UPDATE] : []), ...defects.map(asNote)],
+      notes: [...(lacksDigests(task) ? [NEEDS_UPDATE] : []), ...defects.map(asNote)],
     }
   }
   const changes = profileChanges(profile, examined.profile)

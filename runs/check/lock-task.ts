@@ -28,5 +28,7 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly differences: readonly CheckDifference[]
   /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
   readonly notes: readonly string[]
+  /** Set if its record has no digests of the code. */
+  readonly needsUpdate?: true
   readonly update: LockUpdate | undefined
 }

@@ -72,3 +72,7 @@ export const hindrancesOf = (
 
 /** A delay of this length lets another client act first, and is too short for any timeout. */
 export const RACE_MS = 40
+
+/** Whether a fault only makes things late. */
+export const isDelay = (fault: AnyFaultPlan): boolean =>
+  fault.kind === 'pause' || (fault.kind === 'message' && fault.action === 'delay')

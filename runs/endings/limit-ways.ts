@@ -146,6 +146,14 @@ const WAYS = {
       page: 'postgres.md',
     },
   },
+  pooler: {
+    name: 'setting',
+    what: () => 'a pooler shares sessions (PgBouncer)',
+    fix: {
+      text: 'use a direct connection, or a lock of the transaction; if you have no pooler, state --service pooler=none',
+      brief: 'connect directly',
+    },
+  },
   setting: {
     name: 'setting',
     what: (servers) => `${servers} runs with a special setting`,

@@ -2,6 +2,7 @@
 
 import type { AnyFaultPlan } from '#sim'
 import type { Ending } from '../endings/endings.ts'
+import { isDelay } from '../endings/hindrances.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 
@@ -9,8 +10,7 @@ import type { Plan } from '../plan/plan.ts'
 const troubleOfFault = (fault: AnyFaultPlan): string => {
   if (fault.kind === 'stop') return 'SIGTERM'
   if (fault.kind === 'crash' && isClient(fault.node)) return 'crash'
-  const isDelay = fault.kind === 'pause' || (fault.kind === 'message' && fault.action === 'delay')
-  return isDelay ? 'delay' : 'error'
+  return isDelay(fault) ? 'delay' : 'error'
 }
 
 const NO_FAULT = 'no fault'

@@ -19,7 +19,6 @@ import { given } from '../plan/defaults.ts'
 import { currentHost } from '../plan/host.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
-import { effectOf } from '../requests/deciding-requests.ts'
 import { traceRequests } from '../requests/traced-requests.ts'
 import type { TracedRun } from '../requests/traced-requests.ts'
 import { judgeAgain, runOrRecall, withRecall } from '../run/recall.ts'
@@ -27,6 +26,7 @@ import type { RunWithFacts } from '../run/recall.ts'
 import { leaseOf, lockSetupWith } from '../run/resolve-plan.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { workloadOf } from '../workloads/index.ts'
+import { votersIn } from './call-requests.ts'
 import { defectKeyOf, isCovered } from './defect-keys.ts'
 import { NOT_EXAMINED, TIME_WAS_UP } from './examined.ts'
 import type { Examined, ExaminedFailure } from './examined.ts'
@@ -35,7 +35,7 @@ import { measureProfile } from './measure-profile.ts'
 import type { Measured, TraceScene } from './measure-profile.ts'
 import { planScene } from './scene.ts'
 import type { Scene } from './scene.ts'
-import { receiversOf, requestsOfStage, sweepScenes } from './sweep.ts'
+import { sweepScenes } from './sweep.ts'
 
 /** The request for an examination. It does not depend on a seed. */
 export interface ExamineOptions extends PlanOptions {
@@ -58,6 +58,7 @@ class Examiner {
   readonly limits: HoldFailure[] = []
   runs = 0
   cutOff = 0
+  endsProcess: string | null = null
   private readonly lock: AnyAlgorithm
   private readonly options: ExamineOptions
 
@@ -99,7 +100,8 @@ class Examiner {
   }
 
   private take(done: RunWithFacts): void {
-    const { plan, why } = done.result
+    const { plan, why, remarks } = done.result
+    this.endsProcess ??= remarks.find(({ kind }) => kind === 'process-ended')?.reason ?? null
     this.runs++
     if (why === 'event-budget') this.cutOff++
     const failures = failuresIn(done.result, done.facts, this.options.guarantee)
@@ -144,10 +146,8 @@ class Examiner {
 }
 
 function* scenesOf(setup: LockSetup, measured: Measured, trace: TraceScene): Generator<Scene> {
-  const taking = requestsOfStage(measured.alone, 'acquire')
-  const vote = taking.find((one) => effectOf(one) === 'takes')
   yield* calmScenes(measured.times, setup.algorithm.sharesProcess === true)
-  yield* faultScenes(measured.times, setup, vote === undefined ? [] : receiversOf(taking, vote))
+  yield* faultScenes(measured.times, setup, votersIn(measured.alone, measured.times.readyMs))
   yield* sweepScenes(measured, trace)
   yield outageScene(measured.times, setup)
 }
@@ -177,8 +177,9 @@ const examineLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {
       attempt(() => examiner.play(scene))
     }
   })
-  const { runs, cutOff, defects, limits } = examiner
-  return { runs, cutOff, defects, limits, ...given({ profile: measured?.profile, whyIncomplete }) }
+  const { runs, cutOff, defects, limits, endsProcess } = examiner
+  const profile = measured && { ...measured.profile, endsProcess }
+  return { runs, cutOff, defects, limits, ...given({ profile, whyIncomplete }) }
 }
 
 /** Examines a lock, within what the options allow. */

@@ -8,6 +8,9 @@ import { FIRST, SECOND, THIRD } from './scene.ts'
 import type { Scene, SceneTimes } from './scene.ts'
 import { LONG_OUTAGE_MS } from './troubles.ts'
 
+/** More than a pool has connections by default. */
+const MANY_HOLDS = 12
+
 /** Clients ask in turn or at once, give up, and work beyond the lease. */
 export function* calmScenes(times: SceneTimes, sharesProcess: boolean): Generator<Scene> {
   const { leaseMs, readyMs: atMs, heldMs, shortMs, usualMs, fullMs, lasts } = times
@@ -35,6 +38,7 @@ export function* calmScenes(times: SceneTimes, sharesProcess: boolean): Generato
       scripts: [[{ atMs, workMs: usualMs }], [waited], [{ atMs: heldMs + 1.3 * usualMs }]],
     }
   }
+  yield { scripts: [Array.from({ length: MANY_HOLDS }, () => ({}))] }
   // An earlier hold must leave nothing that harms a later one of the same client.
   const again = { atMs: heldMs + leaseMs / 2, workMs: fullMs }
   yield { scripts: [[brief, again], [{ atMs: again.atMs + usualMs / 2 }]] }

@@ -1,5 +1,6 @@
 /** Measures the profile of a lock, by when a second client gets in. */
 
+import { majorityOf } from '#sim'
 import { LONG_WORK_LEASES, renewalsIn } from '../answer/lock-intent.ts'
 import type { LockIntent, LockNature } from '../endings/failed-run.ts'
 import { RACE_MS } from '../endings/hindrances.ts'
@@ -8,6 +9,7 @@ import type { HoldRecord } from '../endings/hold-records.ts'
 import { given } from '../plan/defaults.ts'
 import { effectOf } from '../requests/deciding-requests.ts'
 import type { TracedRun } from '../requests/traced-requests.ts'
+import { votersIn } from './call-requests.ts'
 import type { LockProfile } from './profile.ts'
 import { FIRST, SECOND } from './scene.ts'
 import type { Scene, SceneTimes } from './scene.ts'
@@ -68,6 +70,18 @@ const lossIn = (long: TracedRun) => {
   return releasingMs === undefined && isCrashed !== true ? undefined : null
 }
 
+const survivesMinority = (
+  trace: TraceScene,
+  { heldMs, leaseMs }: SceneTimes,
+  voters: readonly string[],
+) => {
+  if (voters.length < 3) return undefined
+  const down = { kind: 'crash', at: Math.ceil(heldMs), forMs: 2 * leaseMs } as const
+  const faults = voters.slice(majorityOf(voters.length)).map((node) => ({ ...down, node }))
+  const traced = trace({ scripts: [[{ atMs: heldMs + RACE_MS }]], faults, keepsData: true })
+  return (holdOf(traced, FIRST)?.enteredMs ?? Infinity) < down.forMs
+}
+
 /** The profile; undefined if a client that is alone does not get the lock. */
 export const measureProfile = (
   trace: TraceScene,
@@ -115,6 +129,7 @@ export const measureProfile = (
     lostAfterMs: lossIn(long),
     afterReleaseMs: entryAfter(released, releasedMs),
     afterCrashMs: killed.entryMs,
+    survivesMinority: survivesMinority(trace, times, votersIn(alone, readyMs)),
     takesLost: alone.result.algorithm.realCode?.takesLost,
   })
   return { profile: { ...profile, longWorkMs }, times, alone, long }

@@ -22,6 +22,10 @@ export const profileSchema = v.object({
   afterReleaseMs: measured,
   /** How long after the crash of the holder it does. */
   afterCrashMs: measured,
+  /** For a quorum: whether a client gets the lock while a minority of the servers is down. */
+  survivesMinority: v.exactOptional(v.boolean('true or false')),
+  /** The error with which its own code ended a process in a fixed run; null if it never did. */
+  endsProcess: v.exactOptional(v.nullable(v.string('a text, or null'))),
   /** Whether the `acquire` of real code takes `lost`. */
   takesLost: v.exactOptional(v.boolean('true or false')),
 })
@@ -35,8 +39,8 @@ export const LEASE_TOLERANCE = 0.15
 /** How the profile of a new version differs. */
 export interface ProfileChange {
   readonly text: string
-  /** `worse` fails `check` and `diff`, `lease` only `check`. */
-  readonly weight: 'worse' | 'lease' | 'note'
+  /** `worse` fails `check` and `diff`, `changed` only `check`. */
+  readonly weight: 'worse' | 'changed' | 'note'
   /** The guarantee that it endangers. */
   readonly guarantee: GuaranteeName
 }
@@ -75,13 +79,25 @@ export const profileChanges = (
     text?: string,
     guarantee: GuaranteeName = 'exclusion/effect',
   ) => (text === undefined ? [] : [{ text, weight, guarantee }])
+  const needsAll = before.survivesMinority === true && after.survivesMinority === false
+  const isEnding = before.endsProcess === null && typeof after.endsProcess === 'string'
   const hasDroppedLost = before.takesLost === true && after.takesLost === false
   return [
     ...change('worse', longWorkChange(before, after)),
     ...change('worse', deadHolderChange(before, after), 'deadlock-freedom'),
-    ...change('lease', timeChange('the lease', before.firstLeaseMs, after.firstLeaseMs)),
     ...change(
-      'lease',
+      'changed',
+      needsAll
+        ? 'nobody gets the lock any more while a minority of its servers is down'
+        : undefined,
+    ),
+    ...change(
+      'changed',
+      isEnding ? `its own code now ends the process: ${after.endsProcess}` : undefined,
+    ),
+    ...change('changed', timeChange('the lease', before.firstLeaseMs, after.firstLeaseMs)),
+    ...change(
+      'changed',
       timeChange('the lease after a renewal', before.renewedLeaseMs, after.renewedLeaseMs),
     ),
     ...change(

@@ -2,11 +2,11 @@
 
 import { majorityOf } from '#sim'
 import { whileWorking } from '../answer/lock-intent.ts'
-import type { HoldStage } from '../endings/endings.ts'
 import { RACE_MS } from '../endings/hindrances.ts'
-import type { TracedRequest, TracedRun } from '../requests/traced-requests.ts'
+import type { TracedRequest } from '../requests/traced-requests.ts'
+import { receiversOf, requestsOfStage } from './call-requests.ts'
 import type { Measured, TraceScene } from './measure-profile.ts'
-import { FIRST, THIRD } from './scene.ts'
+import { THIRD } from './scene.ts'
 import type { Scene } from './scene.ts'
 import { AT_SOME_SERVERS, TROUBLES } from './troubles.ts'
 import type { TroubleName } from './troubles.ts'
@@ -30,19 +30,6 @@ const distinct = (requests: readonly TracedRequest[]): readonly TracedRequest[] 
     .filter((one, index, all) => one.atMs !== all[index - 1]?.atMs)
   return firsts.toSpliced(DISTINCT_MAX / 2, Math.max(0, firsts.length - DISTINCT_MAX))
 }
-
-/** The requests of the first client in a stage of its first attempt from this time on. */
-export const requestsOfStage = ({ requests }: TracedRun, stage: HoldStage, fromMs = 0) => {
-  const own = requests.filter(
-    (one) => one.client === FIRST && one.stage === stage && one.atMs >= fromMs,
-  )
-  return own.filter(({ hold }) => hold === own[0]?.hold)
-}
-
-/** The servers to which a call sends this kind of request. */
-export const receiversOf = (requests: readonly TracedRequest[], { shape }: TracedRequest) => [
-  ...new Set(requests.flatMap((one) => (one.shape === shape ? one.to : []))),
-]
 
 function* sweptStates({ times, alone, long }: Measured, trace: TraceScene): Generator<SweptState> {
   const { leaseMs, readyMs, heldMs, shortMs, usualMs, lasts } = times

@@ -82,7 +82,9 @@ export const choosePlace = (
   const words = backend.complaints
   const missing = backend.missingIn?.(events)
   if (lock.form.loadsBroken === true && key === undefined && missing === undefined) {
-    const [left, ...more] = mostLikely(held)
+    // A counter of tokens stays, too, but never expires.
+    const expiring = held.filter(({ expires }) => expires)
+    const [left, ...more] = mostLikely(expiring.length > 0 ? expiring : held)
     if (left === undefined && used !== undefined) {
       const flaw = { rule: 'one-holder', hint: words.none }
       const unseen = { place: nowhere(used.service), leaseMs: Infinity, endpoints }

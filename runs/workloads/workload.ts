@@ -43,6 +43,8 @@ export interface Probe {
   readonly under: string
   /** A plan or a scenario that aims the fault at the grant. For a limit, drawn plans follow. */
   readonly aimed?: string | { readonly name: string; plan(setup: LockSetup): ScenarioPlan | Skip }
+  /** Whether it tries a setting of the servers: only its plan, and only if all faults are tried. */
+  readonly isSetting?: boolean
   /** The number of seeds for that plan; 1 by default. */
   readonly seeds?: number
   /** Whether a lock of this kind can have the ending; any can if left out. */

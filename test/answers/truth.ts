@@ -52,7 +52,12 @@ const ON_CONNECTION = /write on the connection that has the lock; .* tokens/
 
 /** Real code on PostgreSQL. */
 const ON_POSTGRES: readonly Truth[] = [
-  { lock: 'pg-sessions.sim.mjs#advisory', ...OF_SESSION, fix: ON_CONNECTION },
+  {
+    lock: 'pg-sessions.sim.mjs#advisory',
+    ...OF_SESSION,
+    limits: 'connection stuck setting',
+    fix: ON_CONNECTION,
+  },
   { lock: 'pg-sessions.sim.mjs#xact', ...OF_SESSION, fix: ON_CONNECTION },
   { lock: 'pg-sessions.sim.mjs#forUpdate', ...OF_SESSION, fix: ON_CONNECTION },
   // Jobs of one process get the same connection, on which the lock is reentrant.

@@ -57,9 +57,15 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
   const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
   const tested = `${countOf(files.length, 'counterexample')}, ${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}`
   const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
+  const first = check.needsUpdate === true ? 'its record needs --update; ' : ''
   const line = (sign: Sign, told: string): string =>
     pageOf(
-      hanging(`${signed(sign, style)}${gapBehind(sign)}${name}  `, told, style, style.paint.dim),
+      hanging(
+        `${signed(sign, style)}${gapBehind(sign)}${name}  `,
+        `${first}${told}`,
+        style,
+        style.paint.dim,
+      ),
     )
   if (differences.length > 0) {
     const count = countOf(differences.length, 'difference')

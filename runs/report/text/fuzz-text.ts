@@ -174,7 +174,12 @@ export const endedText = (
   { isBrief = false } = {},
 ): string | undefined => {
   const { first, runs } = result.processEnded
-  if (first === undefined) return undefined
+  if (first === undefined) {
+    const { endsProcess = null } = result.examination.profile ?? {}
+    return endsProcess === null
+      ? undefined
+      : `its own code ended a process in a fixed run: ${endsProcess}`
+  }
   const { message, reason = message } = first
   const [, hint] = result.algorithm.realCode?.errorHints.find(([error]) => error.test(reason)) ?? []
   // The class of an error says enough, unless it is a plain `Error`.

@@ -44,6 +44,9 @@ export const profileRows = (profile: LockProfile): readonly (readonly [string, s
     ['lease', [leaseText(profile), ...longWorkTexts(profile)].join('; ')],
     ['next client gets in', entries.join(', ') || 'not measured'],
     ...(takesLost === false && lostAfterMs === null ? [untested] : []),
+    ...(profile.survivesMinority === false
+      ? [['a minority is down', 'nobody gets the lock'] as const]
+      : []),
   ]
 }
 

@@ -89,7 +89,9 @@ export const briefPage = (
     else if (leftOut < optional) leftOut++
     else break
   }
-  return page(rowsMax, leftOut)
+  const text = page(rowsMax, leftOut)
+  const dense = text.replaceAll(/\n+/g, '\n')
+  return !fitsScreen(text, style) && fitsScreen(dense, style) ? dense : text
 }
 
 /** The brief report. */

@@ -101,6 +101,18 @@ const signalBeforeWrite: Probe['aimed'] = {
   },
 }
 
+/** A pooler gives the session that has the lock to the next client. */
+const pooled: Probe['aimed'] = {
+  name: 'pooler',
+  plan: ({ algorithm }) =>
+    algorithm.realCode?.optionHints?.['pooler'] === undefined
+      ? { skip: 'its servers have no pooler' }
+      : {
+          services: { sql: { pooler: 'transaction' } },
+          workload: { startMs: [0, 100], workMs: 500 },
+        },
+}
+
 const reacts = ({ reactsToStop }: LockNature): boolean => reactsToStop
 const renews = (nature: LockNature): boolean => nature.renews
 const hasNoLease = ({ carrier }: LockNature): boolean => carrier !== 'lease'
@@ -118,6 +130,7 @@ export const PROBES: readonly Probe[] = [
   { finds: 'failover', under: 'failover', aimed: 'failover' },
   { finds: 'clock', under: 'clock-jump', aimed: 'clock-jump' },
   { finds: 'stuck', under: 'client-crash', aimed: powerLoss, affects: hasNoLease },
+  { finds: 'setting', under: 'none', aimed: pooled, affects: hasNoLease, isSetting: true },
   {
     finds: 'stops-early',
     under: 'client-stop',
