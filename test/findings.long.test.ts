@@ -59,7 +59,7 @@ it('does not call it a defect that bottleneck removes a job whose expiration is 
 })
 
 it.each([
-  ['knex-first-start', 'recovers', /UPDATE 2/],
+  ['knex-first-start', 'recovers', /SELECT 2/],
   ['medusa-postgres-expire', 'dead-holder', /insert into/i],
 ])('the answer on %s names the rule %s, and quotes its cause', async (name, rule, words) => {
   const plan = readPlan(join(ROOT, 'test/packages/plans', `${name}.json`))

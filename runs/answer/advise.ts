@@ -30,7 +30,8 @@ const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: 
   if (isStillRenewed && breach?.stage === 'release')
     return 'stop the renewal, even if the release fails'
   if (rule !== 'hold-lasts' || way !== 'no-renewal' || renewal === undefined) return undefined
-  if (renewal.atMs > (breach?.atMs ?? Infinity)) return 'renew before the lease ends'
+  if ((renewal.handledMs ?? renewal.atMs) >= (breach?.atMs ?? Infinity))
+    return 'renew before the lease ends'
   const effect = effectOf(renewal)
   if (effect === 'prolongs') return 'each renewal must be followed by another before the lease ends'
   return effect === 'none'

@@ -69,10 +69,11 @@ const isLeftBehind = (run: FailedRun, hold: HoldRecord): boolean => {
   const { left, revoked, grantedMs, isCrashed = false } = hold
   if (left === undefined || grantedMs === undefined || isCrashed) return false
   if (left.kind === 'released' && run.nature.intent?.staysAfterRelease === true) return false
-  if (revoked === undefined) return true
+  const endMs = (revoked ?? run.facts.at(-1))?.atMs ?? 0
   // A release that shortens the lease is a cool-down.
-  const hasEndedAlone = revoked.cause === 'session-ended' || !isYoung(run, hold, revoked)
-  return hasEndedAlone && revoked.atMs - Math.max(left.atMs, grantedMs) >= run.plan.progressWithinMs
+  const hasEndedAlone =
+    revoked === undefined || revoked.cause === 'session-ended' || !isYoung(run, hold, revoked)
+  return hasEndedAlone && endMs - Math.max(left.atMs, grantedMs) >= run.plan.progressWithinMs
 }
 
 /** A short wait proves nothing by itself: a client may poll slowly, or wait for a cool-down. */

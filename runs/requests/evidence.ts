@@ -1,7 +1,7 @@
 /** The evidence of a defect as plain data: a few steps of its run, with the deciding requests. */
 
 import * as v from 'valibot'
-import { numeral } from '#checkers'
+import { inMs, numeral } from '#checkers'
 import type { Witness } from '#checkers'
 import type { FactEvent } from '#sim'
 import type { Breach } from '../endings/endings.ts'
@@ -47,11 +47,11 @@ export type Evidence = ReadonlyDeep<v.InferOutput<typeof evidenceSchema>>
 
 type EvidenceStep = Evidence[number]
 
-const stateText = (state: LockState | undefined): string => {
+const stateText = (state: LockState | undefined, timeText: (ms: number) => string): string => {
   if (state === undefined) return 'free'
   const { client, untilMs } = state
   if (untilMs === undefined) return `held by ${client}`
-  return `held by ${client} ${untilMs === Infinity ? 'without expiry' : `until ${roundedDuration(untilMs)}`}`
+  return `held by ${client} ${untilMs === Infinity ? 'without expiry' : `until ${timeText(untilMs)}`}`
 }
 
 /** One text, or if the servers differ, each with its servers. */
@@ -74,8 +74,14 @@ const DURING = {
 const requestStep = ({ volley, times }: RequestGroup): EvidenceStep => {
   const [{ atMs, client, line = null, body, stage }] = volley
   const handled = volley.filter((one) => hasReply(one) || effectOf(one) !== 'none')
+  // Rounding must not hide that the expiry has moved.
+  const isSlight = handled.some(
+    (one) =>
+      effectOf(one) !== 'none' &&
+      stateText(one.before, roundedDuration) === stateText(one.after, roundedDuration),
+  )
   const held = (when: 'before' | 'after') =>
-    perServer(handled, (one) => stateText(one[when])) || null
+    perServer(handled, (one) => stateText(one[when], isSlight ? inMs : roundedDuration)) || null
   const handledMs = handled[0]?.handledMs ?? atMs
   const remarks = [
     ...(volley.length > 1 ? [`to ${nodesText(volley.map(({ to }) => to))}`] : []),
@@ -164,16 +170,26 @@ const faultSteps = (facts: readonly FactEvent[]): Evidence => {
   })
 }
 
+/** What to add to a fact, by stage and kind, if the stage that broke the rule sent nothing. */
+const SILENCES: Readonly<Record<string, string>> = {
+  'acquire granted': '; it has sent no request for it',
+  'work granted': ', and sends no request during its work',
+  'release released': '; it has sent no request',
+}
+
 /** The steps around the deciding requests: faults, grants and their ends, and errors. */
 export const evidenceOf = (
   facts: readonly FactEvent[],
   groups: readonly RequestGroup[],
-  { hold, atMs = Infinity }: Breach,
+  { hold, stage, atMs = Infinity }: Breach,
   { events, isWait }: Pick<Witness, 'events'> & { readonly isWait: boolean },
 ): Evidence => {
   const holds = isWait ? [hold] : [hold, ...holdNames({ events })]
   const past = facts.filter((fact) => fact.atMs <= atMs)
   const wasGranted = facts.some((one) => one.kind === 'service-granted' && one.hold === hold)
+  const isSilent = groups.every(
+    ({ volley }) => volley[0].stage !== stage && volley[0].stage !== 'idle',
+  )
   const ofHolds = facts.flatMap((fact) => {
     const isOwn = 'hold' in fact && holds.includes(fact.hold)
     const isShown =
@@ -181,7 +197,11 @@ export const evidenceOf = (
     const isReturn = fact.kind === 'denied' || fact.kind === 'released'
     const text =
       isShown && (!isReturn || (isWait && wasGranted)) ? factText(fact, facts) : undefined
-    return text === undefined ? [] : { atMs: fact.atMs, text }
+    const silence =
+      isSilent && 'hold' in fact && fact.hold === hold
+        ? SILENCES[`${stage} ${fact.kind}`]
+        : undefined
+    return text === undefined ? [] : { atMs: fact.atMs, text: `${text}${silence ?? ''}` }
   })
   const senders = facts.flatMap((fact) =>
     fact.kind === 'acquiring' && fact.hold === hold ? fact.node : [],

@@ -1,6 +1,6 @@
 /** What the examination changes in the commands: limits that are accepted, records, and versions. */
 
-import { readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { LIMITS } from '../../runs/endings/endings.ts'
@@ -24,7 +24,8 @@ const BLIND_TWICE = BLIND_RELEASE.replace(
 )
 
 const recorded = (source: string) => {
-  const { folder, locksim } = commandIn({ 'my.sim.mjs': source, 'records/.keep': '' })
+  const { folder, locksim } = commandIn({ 'my.sim.mjs': source })
+  mkdirSync(join(folder, 'records'))
   expect(locksim('check records --only ./my.sim.mjs --runs 20 --update').code).toBe(0)
   const checkWith = (text: string) => {
     writeFileSync(join(folder, 'my.sim.mjs'), text)

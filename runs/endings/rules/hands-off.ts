@@ -1,5 +1,6 @@
 /** hands-off: no request ends or renews a valid hold that is not its own. */
 
+import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
 import { isTakeover, isUnlockRepeated } from '../lost-grant.ts'
 import { requestBehind } from './rule.ts'
@@ -25,7 +26,8 @@ const ended = (run: FailedRun, revoked: Revoked): Broken => {
       ? undefined
       : 'compare the owner and delete in one step, with a new owner value for each acquire'
   if ((revoked.by?.activity === 'acquiring' && by !== client) || isTakeover(run, revoked)) {
-    const text = `${by} removes the lock of ${client} before its lease is over`
+    const verb = isClient(by) && isTakeover(run, revoked) ? 'overwrites' : 'removes'
+    const text = `${by} ${verb} the lock of ${client} before its lease is over`
     return { ...found, way: 'taken-early', text }
   }
   if (by !== client)
