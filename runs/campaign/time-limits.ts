@@ -21,7 +21,6 @@ interface LaterDeadlines {
 
 /** The deadlines of a campaign that begins now. */
 export interface TimeLimits {
-  readonly examination: Deadline
   readonly runs: Deadline
   /** Called once, when the runs have ended. */
   afterRuns(): LaterDeadlines
@@ -36,12 +35,10 @@ export const startTimeLimits = (
 ): TimeLimits => {
   const beganMs = performance.now()
   const runs = deadlineIn(timeMs)
-  const examination = deadlineIn(timeMs, AFTER_MIN_MS)
-  let current = [examination, runs]
+  let current = [runs]
   const interrupt = (): void => current.forEach(expire)
   signal?.addEventListener('abort', interrupt)
   return {
-    examination,
     runs,
     afterRuns() {
       const isInterrupted = signal?.aborted === true

@@ -5,7 +5,6 @@ import { hasLostTokens } from '../answer/compare-answers.ts'
 import type { TokenChange } from '../answer/compare-answers.ts'
 import { given, isSame } from '../plan/defaults.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
-import type { Evidence } from '../requests/evidence.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Repair } from '../endings/endings.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
@@ -35,7 +34,7 @@ export const DIFFERENCES = [
   'does not apply',
   /** A guarantee that held is no longer tested. */
   'untested',
-  /** A verdict differs in another way, or the profile has changed. */
+  /** A verdict differs in another way. */
   'changed',
   /** The lock's own code failed in a run. */
   'fails',
@@ -55,8 +54,6 @@ export interface CheckDifference {
   readonly counterexample: Counterexample | undefined
   /** What to change, if it is a defect or a limit. */
   readonly repair?: Repair
-  /** The requests that show a defect. */
-  readonly evidence?: Evidence
 }
 
 /** A counterexample with the result of repeating it. */
@@ -107,15 +104,8 @@ export const difference = (
   kind: DifferenceKind,
   guarantee: GuaranteeName | undefined,
   message: string,
-  { file, counterexample, repair, evidence }: Partial<CheckDifference> = {},
-): CheckDifference => ({
-  kind,
-  guarantee,
-  file,
-  message,
-  counterexample,
-  ...given({ repair, evidence }),
-})
+  { file, counterexample, repair }: Partial<CheckDifference> = {},
+): CheckDifference => ({ kind, guarantee, file, message, counterexample, ...given({ repair }) })
 
 const wasRecorded = ({ recorded }: Case, { record }: CheckBasis): string => {
   if (recorded !== undefined) return `is recorded as ${recorded}`
@@ -151,8 +141,7 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
     if (record === undefined && !decides) return []
     const made = smallest()
     if ('unrepeatable' in made) return [difference('fails', guarantee, made.unrepeatable)]
-    const where = violated === 0 ? 'a fixed run' : `${violated} of ${budget.runs} fresh runs`
-    const message = `${was}, but violated in ${where}`
+    const message = `${was}, but violated in ${violated} of ${budget.runs} fresh runs`
     return [difference('broken', guarantee, message, made)]
   }
   if (recorded === 'violated') {

@@ -3,15 +3,13 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
-import { advise, nameAdvice } from '../answer/advise.ts'
-import type { Advised } from '../answer/advise.ts'
 import type { Finding } from '../answer/answer.ts'
 import { diagnose } from '../answer/diagnose.ts'
-import { isDefect } from '../endings/endings.ts'
-import type { Ending, EndingName } from '../endings/endings.ts'
+import { isDefect, namedRepair } from '../endings/endings.ts'
+import type { Ending, EndingName, Repair } from '../endings/endings.ts'
 import { endsLike, observe } from '../answer/observe-run.ts'
 import type { CheckTarget } from '../answer/observe-run.ts'
-import { isUntried } from '../answer/repair.ts'
+import { isUntried, findRepair } from '../answer/repair.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
 import { HARMFUL } from '../endings/hold-readers.ts'
@@ -19,7 +17,6 @@ import { InputError } from '../plan/errors.ts'
 import { currentHost } from '../plan/host.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
-import { isScripted } from '../plan/work.ts'
 import { settingsIn } from '../plan/workload-settings.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { reportProgress } from '../run/job-progress.ts'
@@ -122,11 +119,11 @@ const shrinkFully = ({ violation, target, drawn, isAllowed, options }: Shrinking
   return { counterexample: counterexampleOf({ ...target, ...shrunk }) }
 }
 
-const tryRepair: typeof advise = (...input) => {
+const tryRepair: typeof findRepair = (...input) => {
   reportProgress('isTryingFix', 1)
-  const advised = advise(...input)
+  const repair = findRepair(...input)
   reportProgress('isTryingFix', 0)
-  return advised
+  return repair
 }
 
 /** A limit with a plan that is shrunk only roughly; undefined if further shrinking may change its name. */
@@ -141,14 +138,13 @@ const shrinkLimit = ({ violation, target, drawn, isAllowed, options }: Shrinking
 }
 
 /** The smallest plan may be too small to test a repair. It is then tried with the rough one as well, as for a brief report. */
-const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Advised => {
+const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Repair => {
   const { target, violation } = shrinking
-  const advised = tryRepair(target, plan, ending)
+  const repair = tryRepair(target, plan, ending)
   // With `mayBeRough`, the rough plan has been tried already.
-  if (violation.mayBeRough === true || !isUntried(target, plan, ending, advised.repair))
-    return advised
+  if (violation.mayBeRough === true || !isUntried(target, plan, ending, repair)) return repair
   const rough = shrinkLimit(shrinking)
-  return rough === undefined ? advised : tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
+  return rough === undefined ? repair : tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
 }
 
 const explainFully = (shrinking: Shrinking): Explained => {
@@ -159,7 +155,7 @@ const explainFully = (shrinking: Shrinking): Explained => {
   const ending = kept ?? diagnose(target, plan)?.ending
   if (ending === undefined) return { counterexample }
   if (kept !== undefined || guarantee === asked || HARMFUL.includes(guarantee))
-    return { counterexample, ending, ...repairSmallest(shrinking, plan, ending) }
+    return { counterexample, ending, repair: repairSmallest(shrinking, plan, ending) }
   // A violation that does no harm accuses no lock.
   return isDefect(ending.name) ? { counterexample } : { counterexample, ending }
 }
@@ -170,7 +166,7 @@ const explainRoughly = (shrinking: Shrinking): Explained | undefined => {
   const rough = shrinkLimit(shrinking)
   if (rough === undefined) return undefined
   const { plan, ending } = rough
-  const { repair } = tryRepair(target, plan, ending)
+  const repair = tryRepair(target, plan, ending)
   // What is left in the plan may be the reason why no repair held.
   if (isUntried(target, plan, ending, repair)) return undefined
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
@@ -182,14 +178,7 @@ const explainAsDrawn = ({ violation, target, drawn }: Shrinking): Explained => {
   const counterexample = counterexampleOf({ ...target, plan: drawn, minimal: false })
   const seen = violation.ending && observe(target, drawn).ending
   const ending = seen?.name === violation.ending ? seen : diagnose(target, drawn)?.ending
-  return { counterexample, ...(ending && { ending, ...nameAdvice(target, drawn, ending) }) }
-}
-
-/** A fixed run has only the faults that it needs, so it is not shrunk. */
-const explainFixed = ({ target, drawn: plan }: Shrinking): Explained => {
-  const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
-  const { ending } = observe(target, plan)
-  return { counterexample, ...(ending && { ending, ...tryRepair(target, plan, ending) }) }
+  return { counterexample, ...(ending && { ending, repair: namedRepair(ending) }) }
 }
 
 const explainingBy =
@@ -218,6 +207,5 @@ export const shrinkViolation = explainingBy(shrinkFully)
 export const explainViolation = explainingBy((shrinking) => {
   const { asDrawn = false, mayBeRough = false } = shrinking.violation
   if (asDrawn) return explainAsDrawn(shrinking)
-  if (isScripted(shrinking.drawn)) return explainFixed(shrinking)
   return (mayBeRough ? explainRoughly(shrinking) : undefined) ?? explainFully(shrinking)
 })

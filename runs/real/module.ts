@@ -94,6 +94,5 @@ export const inspectModule = (path: string, file: string, exportName?: string) =
     )
   }
   const declared = checkedExport(path, 'locksim', settingsSchema, exports['locksim'] ?? {})
-  const takesLost = functions.has('acquire') && (exports['acquire'] as () => unknown).length > 1
-  return { declared, form, settings, functions, takesLost }
+  return { declared, form, settings, functions }
 }

@@ -68,7 +68,6 @@ const inputOf = (
     changes: [],
     tokens: undefined,
     undecided: [],
-    profileChanges: [],
     preparedLeftOut: 0,
     stopped: 'runs',
   }

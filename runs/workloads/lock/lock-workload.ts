@@ -48,9 +48,8 @@ export const workloadOfLock = (lock: AnyLock): Workload => ({
   aims: ({ clients }) => clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event }))),
   drawAim,
   drawShape: drawLockShape,
-  isExamined: lock.observedWork?.ms !== Infinity,
   probes: PROBES,
-  readEnding: (run, guarantee, witness) => READERS[guarantee]?.(run, witness, guarantee),
+  readEnding: (run, guarantee, witness) => READERS[guarantee]?.(run, witness),
 })
 
 export const lockWorkload: WorkloadDefinition = (lock) =>
