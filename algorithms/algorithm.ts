@@ -133,12 +133,18 @@ export interface JobQueue {
 
 /** What the backend and the client libraries of real code add to the answer on it. */
 export interface RealCodeNotes {
-  /** A repair in the terms of the backend, for a way in which a hold ends. */
-  repairFor?(
-    way: string,
-    isOfConnection: boolean,
-    isStillRefused: () => boolean,
-  ): string | undefined
+  /** The repair if a deciding request gets this reply. */
+  readonly replyHints?: readonly (readonly [reply: RegExp, hint: string])[]
+  /** The repair if a defect needs this stated option of the servers. */
+  readonly optionHints?: Readonly<Record<string, string>>
+  /** What was wrong already with one client, and the rule that it breaks. */
+  readonly flaw?: { readonly rule: string; readonly hint: string } | undefined
+  /** Whether its `acquire` has the parameter `lost`. */
+  readonly takesLost?: boolean
+  /** Whether its lease is the TTL of a key. */
+  readonly expiresOnServer?: boolean
+  /** The name of its servers, such as `Redis`. */
+  readonly backend?: string
   /** Whether data can be written on the connection that has the lock. */
   readonly writesWithLock?: boolean
   /** Whether its client waits for a dead server without a timeout. */
@@ -196,6 +202,10 @@ export interface Algorithm<
    * `me.stopping` or `me.untilStopping`.
    */
   readonly reactsToStop?: boolean
+  /** Whether the lock is meant to stay after the release until it expires, as a throttle does. */
+  readonly staysAfterRelease?: boolean
+  /** The limits that its owner lives with, such as `late`. They do not fail `fuzz`. */
+  readonly accepts?: readonly string[]
   /** For a scheduler: when its work is due, in every plan that does not say otherwise. */
   readonly due?: Due | undefined
   /** Whether a scheduler is also an ordinary lock. Then only half of its random plans have due times, and no other plan gets them. */

@@ -90,7 +90,7 @@ describe('a lock that documents nothing and never frees its key', () => {
   it('fails fuzz, whose first line says so', async () => {
     const { code, out } = await locksim(['fuzz', KEEPS_ITS_KEY, '--runs', '20', '--workers', '1'])
     expect(code).toBe(1)
-    expect(out).toMatch(/^⊘ \S+ has a mistake: /)
+    expect(out).toMatch(/^⊘ \S+ has a defect: /)
   })
 })
 

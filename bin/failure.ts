@@ -34,11 +34,11 @@ export const failureOf = async (
   io: Io,
 ): Promise<number> => {
   const message = error instanceof Error ? error.message : String(error)
-  const isMistake = error instanceof InputError || error instanceof SimulationError
-  const exitCode = isMistake ? EXIT.input : EXIT.bug
+  const isDefectFound = error instanceof InputError || error instanceof SimulationError
+  const exitCode = isDefectFound ? EXIT.input : EXIT.bug
   writeErrorForPrograms(exitCode, message, words, io)
 
-  if (isMistake) {
+  if (isDefectFound) {
     io.err(`locksim: ${printableLines(message)}\n`)
     if (error instanceof UntrustedError) {
       const end = words.includes('--') ? words.indexOf('--') : words.length

@@ -17,6 +17,7 @@ const HARMS: readonly (readonly [GuaranteeName, string])[] = [
 const phaseText = ({ phase, nth, of }: FuzzStatus, { timeMs }: FuzzRequest): string =>
   ({
     audit: 'checking determinism',
+    examination: 'fixed runs',
     // With a time limit, the number of runs is not known.
     runs: `run ${numeral(nth)}${timeMs === undefined ? ` of ${numeral(of)}` : ''}`,
     probes: 'probing',
@@ -30,7 +31,7 @@ const seenText = (
   { violated, hasDefect }: FuzzStatus,
   { guarantee }: FuzzRequest,
 ): string | undefined => {
-  if (hasDefect) return 'a mistake'
+  if (hasDefect) return 'a defect'
   const deciding = violated.filter((name) => decides(algorithm, name, guarantee))
   const [, harm] = HARMS.find(([name]) => deciding.includes(name)) ?? []
   return harm ?? (deciding[0] && `${deciding[0]} violated`)

@@ -1,6 +1,5 @@
 /** Prepares the result of a campaign for its reports, which run nothing themselves. */
 
-import { isMistake } from '../runs/answer/answer.ts'
 import { sourceOf } from '../runs/campaign/campaign-options.ts'
 import type { AnsweredCampaign } from '../runs/campaign/fuzz-outcome.ts'
 import type { FuzzRequest } from '../runs/campaign/fuzz-request.ts'
@@ -15,7 +14,7 @@ import { DOCS } from './docs.ts'
 /** The input for the report: the result, the stories of its counterexamples, and the plans of failed runs. */
 export const prepareReport = (result: AnsweredCampaign, request: FuzzRequest): FuzzReportInput => {
   const { algorithm, mishaps, neverReleased } = result
-  const told = result.answer.findings.filter((one, index) => index === 0 || isMistake(one))
+  const told = result.answer.findings.slice(0, 1)
   const planOf = (failed: { readonly run: number } | undefined) =>
     failed === undefined ? undefined : planOfRun(algorithm, sourceOf(request), failed.run - 1)
   return {

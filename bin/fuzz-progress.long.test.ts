@@ -43,7 +43,7 @@ describe('a terminal', () => {
     expect(all).toContainEqual(
       expect.objectContaining({ phase: 'run 60 of 60', seen: 'two clients got in' }),
     )
-    expect(all.at(-1)).toMatchObject({ seen: 'a mistake', hint: 'Ctrl-C shows it now' })
+    expect(all.at(-1)).toMatchObject({ seen: 'a defect', hint: 'Ctrl-C shows it now' })
   })
 
   it('says nothing of violations that leave the exit code at 0', async () => {

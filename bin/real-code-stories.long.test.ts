@@ -76,7 +76,7 @@ describe('jobs of one process', () => {
     expect(text).toContain('create it in acquire() in shared.sim.ts')
   })
 
-  it('get the usual fix if separate processes have the mistake too', async () => {
+  it('get the usual fix if separate processes have the defect too', async () => {
     const { text } = await said(...overtaken(blind))
     expect(text).toContain(JOBS)
     expect(text).toContain('fix: compare the owner and delete in one step')
@@ -164,7 +164,7 @@ describe('a module whose work reads an invoice and charges it', () => {
 
   it('has the pause named by fuzz', async () => {
     const { text } = await said('fuzz', invoice, '--runs', '10', '--workers', '1')
-    expect(text).toMatch(/no mistake found.*client-1 was paused/)
+    expect(text).toMatch(/no defect found.*client-1 was paused/)
   })
 })
 

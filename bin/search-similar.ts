@@ -33,7 +33,7 @@ export const answerSafely = async <Run extends RunResult & RunToAnswer>(
   if (isTrusted(algorithm)) return withAnswer(run, { effort })
   const plain = withAnswer(run, { effort: 'none' })
   const isOpen =
-    effort === 'repair' ? plain.answer.findings.length > 0 : mayHideDefect(plain.answer)
+    effort === 'repair' ? plain.answer.findings.length > 0 : mayHideDefect(plain.answer, run.plan)
   if (!isOpen) return plain
   const ended = await searchSimilar(algorithm, 'answer', data, { effort })
   if ('answer' in ended) return { ...run, answer: ended.answer }

@@ -16,6 +16,7 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
   lines: true,
   fact: true,
   step: true,
+  requested: true,
   stopNoticed: true,
   until: true,
   checkers: true,

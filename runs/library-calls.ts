@@ -27,6 +27,7 @@ const FUZZ_REQUEST: OptionNames<FuzzRequest & { readonly promise: string }> = {
   timeMs: true,
   workers: true,
   until: true,
+  accept: true,
   promise: true,
   folder: true,
   fresh: true,

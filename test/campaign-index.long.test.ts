@@ -95,7 +95,7 @@ describePages('the index of a campaign', (pages) => {
     const fix = /^fix: +\w(.*)$/m.exec(brief)?.[1] ?? 'none'
     expect(await page.locator('.fix').first().innerText()).toContain(fix)
     expect(await page.locator('h2').allInnerTexts()).toEqual([
-      'Mistakes of this lock',
+      'Defects of this lock',
       'Limits of its kind',
       'Coverage (evidence, not proof)',
     ])
@@ -119,7 +119,7 @@ describePages('the index of a campaign', (pages) => {
 
   it('lists several locks, the worst first', async () => {
     const page = await open('several')
-    expect(await page.locator('h1').innerText()).toMatch(/^✗ 3 locks: 1 with a mistake, /)
+    expect(await page.locator('h1').innerText()).toMatch(/^✗ 3 locks: 1 with a defect, /)
     const rows = await page.locator('.locks a').allInnerTexts()
     expect(rows.map((row) => /^[\w-]+/.exec(row)?.[0])).toEqual([
       'no-lock',

@@ -15,7 +15,7 @@ import { ownersOf } from '../algorithms/redis-holders.ts'
 import { checkers, lockCheckers } from '../checkers/index.ts'
 import { defineChecker } from '../checkers/checker.ts'
 import { held, untested, violated } from '../checkers/verdict.ts'
-import { endingBy } from '../runs/endings/endings.ts'
+import { endingBy } from '../runs/endings/limit-ways.ts'
 import type { Counterexample } from '../runs/shrink/counterexample.ts'
 import type { ClientState, Shared } from '../runs/workloads/lock/lock-client.ts'
 import type { WorkloadDefinition } from '../runs/workloads/workload.ts'
@@ -78,7 +78,7 @@ const congestion = defineFault<v.InferOutput<typeof schema>>({
   }),
 })
 
-/** A lock with a mistake: its release deletes the key of any holder. */
+/** A lock with a defect: its release deletes the key of any holder. */
 const hastyLock = defineAlgorithm({
   name: 'hasty-lock',
   summary: 'one Redis key, deleted by whoever is done',
@@ -256,7 +256,7 @@ describe('a new lock', () => {
   it('is fuzzed', async () => {
     const { code, out } = await locksim('fuzz hasty-lock --runs 50 --workers 1')
     expect(code).toBe(1)
-    expect(out).toMatch(/^✗ hasty-lock has (a|another) mistake: .*removes the lock/m)
+    expect(out).toMatch(/^✗ hasty-lock has (a|another) defect: .*removes the lock/m)
   })
 
   it('is described, with its own texts and its violations', async () => {

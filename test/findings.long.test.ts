@@ -59,11 +59,12 @@ it('does not call it a defect that bottleneck removes a job whose expiration is 
 })
 
 it.each([
-  ['knex-first-start', 'give it a unique key'],
-  ['medusa-postgres-expire', 'take over a row whose expiry date has passed'],
-])('the advice on %s names its cause', async (name, words) => {
+  ['knex-first-start', 'recovers', /SELECT 2/],
+  ['medusa-postgres-expire', 'dead-holder', /insert into/i],
+])('the answer on %s names the rule %s, and quotes its cause', async (name, rule, words) => {
   const plan = readPlan(join(ROOT, 'test/packages/plans', `${name}.json`))
   await loadAlgorithms([plan.algorithm])
-  const advice = answerRun({ ...run(plan), asked: 'deadlock-freedom' }).findings[0]?.repair
-  expect(advice?.text).toContain(words)
+  const [finding] = answerRun({ ...run(plan), asked: 'deadlock-freedom' }).findings
+  expect(finding?.ending?.rule).toBe(rule)
+  expect(JSON.stringify(finding?.evidence)).toMatch(words)
 })

@@ -83,7 +83,7 @@ describe('locksim in a project with a lock class', () => {
     project.write('my-lock.ts', BLIND)
     commit()
     const { status, text } = ask('is it safe?', FEW_RUNS)
-    expect(text).toMatch(/^✗ my-lock has a mistake: client-\d removes the lock of client-\d/)
+    expect(text).toMatch(/^✗ my-lock has a defect: client-\d removes the lock of client-\d/)
     expect(text).toContain('Limits of its kind:')
     expect(status).toBe(1)
   })
@@ -97,7 +97,7 @@ describe('locksim in a project with a lock class', () => {
   it('did it help?', () => {
     project.write('my-lock.ts', CLASS)
     const { status, text } = ask('did it help?', '--runs 150 --faults pause')
-    expect(text).toMatch(/^✓ my-lock is no worse than HEAD .* no longer has the mistake ends-other/)
+    expect(text).toMatch(/^✓ my-lock is no worse than HEAD .* no longer has the defect ends-other/)
     expect(status).toBe(0)
     commit()
   })
@@ -112,7 +112,7 @@ describe('locksim in a project with a lock class', () => {
     commit()
   })
 
-  it('writes a workflow whose check passes, and fails when the mistake is back', () => {
+  it('writes a workflow whose check passes, and fails when the defect is back', () => {
     const workflow = read(project.folder, '.github/workflows/locks.yml')
     const [check = ''] = /npx --no locksim check .*/.exec(workflow) ?? []
     expect(project.shell(check).status).toBe(0)
@@ -122,30 +122,30 @@ describe('locksim in a project with a lock class', () => {
     expect(status).toBe(1)
   })
 
-  it('refuses a second new --ci, which would accept that mistake', () => {
+  it('refuses a second new --ci, which would accept that defect', () => {
     const { status, err } = project.shell(COMMANDS.get('how do I keep it?') ?? '')
     expect(err).toContain('is recorded in counterexamples already; nothing was written')
     expect(status).toBe(2)
   })
 
-  it('warns when it records a lock with a mistake, and keeps an existing workflow', () => {
+  it('warns when it records a lock with a defect, and keeps an existing workflow', () => {
     project.write('.github/workflows/locks.yml', '# mine\n')
     const { text } = screenOf('npx locksim new --ci redis-blind-delete --dir more')
-    expect(text).toContain('accepted, but better fix this mistake: ends-other')
+    expect(text).toContain('accepted, but better fix this defect: ends-other')
     expect(text).toContain('locks.yml was there already')
     expect(read(project.folder, '.github/workflows/locks.yml')).toBe('# mine\n')
   })
 
   it('reports on one screen that a change made the lock worse', () => {
     const { status, text } = ask('did it help?', '--runs 150 --faults pause')
-    expect(text).toMatch(/^✗ my-lock is worse than HEAD: it has the mistake ends-other/)
+    expect(text).toMatch(/^✗ my-lock is worse than HEAD: it has the defect ends-other/)
     expect(status).toBe(1)
     project.write('my-lock.ts', CLASS)
   })
 
   it('what do I show my team?', () => {
     const { text } = ask('what do I show my team?', `${FEW_RUNS} --out found`)
-    const answer = 'my-lock: no mistake found, but it does not protect your data on its own.'
+    const answer = 'my-lock: no defect found, but it does not protect your data on its own.'
     expect(text).toMatch(new RegExp(`^✗ ${answer} .* html: report/index.html `))
     expect(read(project.folder, 'report/index.html')).toContain(answer)
   })
@@ -165,7 +165,7 @@ describe('locksim in a project with a lock class', () => {
     project.write('fenced-lock.sim.ts', module + FACTS)
     const command = 'npx locksim fuzz ./fenced-lock.sim.ts --runs 150 --fencing all'
     const { status, text } = screenOf(`${command} --html fenced`)
-    const answer = 'fenced-lock: no mistake found, and it protected your data in these runs'
+    const answer = 'fenced-lock: no defect found, and it protected your data in these runs'
     expect(text).toMatch(new RegExp(`^✓ ${answer}`))
     expect(text).toContain('150 runs with persistence=always, replication=none')
     expect(read(project.folder, 'fenced/index.html')).toContain(answer)

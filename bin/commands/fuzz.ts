@@ -41,7 +41,7 @@ export const command = defineCommand<FuzzOptions>({
       .argument(...LOCKS_ARGUMENT)
       .option(
         '--runs <n>',
-        `runs for each lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
+        `random runs for each lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
         wholeNumber(1, RUNS_MAX),
       )
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
@@ -50,7 +50,15 @@ export const command = defineCommand<FuzzOptions>({
       .option(...FAULTS_FLAG)
       .option(
         '--until <end>',
-        'when to stop: found (first violation), defect (first mistake of the lock), time (with --time) or runs',
+        'when to stop: found (first violation), defect (first broken rule), time (with --time) or runs',
+      )
+      .option(
+        '--accept <limits>',
+        'limits that do not fail it, e.g. late,failover',
+        (text: string, before: readonly string[] = []) => [
+          ...before,
+          ...text.split(',').map((name) => name.trim()),
+        ],
       )
       .option('--guarantee <name>', 'look for this guarantee only')
       .option('--out <folder>', 'save the counterexamples there; an interrupted campaign resumes')

@@ -4,6 +4,7 @@ import { checkers } from '#checkers'
 import { isDefect } from '../endings/endings.ts'
 import type { Ending, Repair } from '../endings/endings.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import type { Evidence } from '../requests/evidence.ts'
 import type { ExitCode, WeighedVerdicts } from '../run/outcome.ts'
 
 /** A violated guarantee. Its evidence is its cause in a run, or a counterexample. */
@@ -13,7 +14,12 @@ export interface Finding {
   readonly ending?: Ending
   /** What to change. In a campaign, one counterexample of each defect and limit has it. */
   readonly repair?: Repair
+  /** For a defect: the steps of its run, with the requests that break the rule. */
+  readonly evidence?: Evidence
 }
+
+/** A defect or a limit, with its repair. */
+export type AnsweredFinding = Finding & Required<Pick<Finding, 'ending' | 'repair'>>
 
 export interface Answer<One extends Finding> extends WeighedVerdicts {
   /** The most important first. */
@@ -34,11 +40,11 @@ export const withRemedy = <One extends Finding>(one: One): One => {
 }
 
 /** Whether a finding is a defect or a limit, with its repair. */
-export const isAnswered = <One extends Finding>(one: One): one is One & Required<Finding> =>
+export const isAnswered = <One extends Finding>(one: One): one is One & AnsweredFinding =>
   one.ending !== undefined && one.repair !== undefined
 
 /** Whether it is a defect of this lock. */
-export const isMistake = (one: Finding): boolean => isAnswered(one) && isDefect(one.ending.name)
+export const isDefectFound = (one: Finding): boolean => isAnswered(one) && isDefect(one.ending.name)
 
 /** An order of findings by lists of numbers, the most important criterion first. */
 export const byNumbers =

@@ -14,6 +14,8 @@ export type TokenChange = (typeof TOKEN_CHANGES)[number]
 export interface OwnFinding {
   readonly guarantee?: string
   readonly ending?: Pick<Ending, 'name'>
+  /** Its rule, stage and trouble, if a fixed run shows it. */
+  readonly key?: string
   /** Whether only its ending counts. A documented or requested guarantee counts as a whole. */
   readonly byName: boolean
   /** Whether the other version makes the same mistake, which another defect hides. */
@@ -23,6 +25,8 @@ export interface OwnFinding {
 /** The answer on a version, without the findings that the other one has, too. */
 export interface VersionAnswer<One extends OwnFinding> {
   readonly findings: readonly One[]
+  /** The limits that its owner lives with. */
+  readonly accepts?: readonly string[] | undefined
   /** Whether it gives fencing tokens, and whether its store checks anything, if that is known. */
   readonly tokens: { readonly gives: boolean; readonly checks?: boolean }
 }
@@ -54,6 +58,7 @@ export const compareAnswers = <One extends OwnFinding>(
 ) => {
   const isRepaired = before.findings.some(({ ending }) => isDefect(ending?.name))
   const isWorse = ({ guarantee, ending, byName, wasHidden = false }: One): boolean => {
+    if (byName && after.accepts?.includes(ending?.name ?? '') === true) return false
     if (!byName || ending === undefined || (isRegression(ending.name) && !wasHidden)) return true
     const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
     return failsIfLimitHarmsStore && harmsStore && !isRepaired

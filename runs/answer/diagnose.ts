@@ -4,17 +4,22 @@ import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { isForGood } from '../draw/kinds.ts'
+import { demandsHandOver } from '../endings/kept-grant.ts'
+import { endingBy } from '../endings/limit-ways.ts'
+import type { WayName } from '../endings/limit-ways.ts'
+import { hasOnlyClientOffsets } from '../endings/rules/server-clock.ts'
 import { omitted } from '../plan/defaults.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
+import { isScripted } from '../plan/work.ts'
 import { lockSetupWith } from '../run/resolve-plan.ts'
 import { ensembleOf } from '../scenarios/scenario.ts'
 import { without } from '../shrink/reduction.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { withLengths } from '../shrink/simpler-faults.ts'
 import { workloadOf } from '../workloads/index.ts'
-import { endingBy, isDefect } from '../endings/endings.ts'
-import type { Ending, WayName } from '../endings/endings.ts'
+import { isDefect } from '../endings/endings.ts'
+import type { Ending } from '../endings/endings.ts'
 import { measureNature } from './lock-nature.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
@@ -61,7 +66,7 @@ const KEEPALIVE_MS = 5_000
 /** Enough for a drawn plan to run for one more wait. */
 const LONGER_EVENTS = 20_000
 
-/** A client may give up after a long outage. It is a mistake to do so after one of this share of a lease. */
+/** A client may give up after a long outage. It is a defect to do so after one of this share of a lease. */
 const SHORT_OUTAGE = 0.1
 
 /** Whether a plan fails only if its faults last long. A fault among servers that elect a leader lasts until they have one again. */
@@ -78,18 +83,33 @@ const needsLongOutage = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boo
 const hitsClient = (fault: AnyFaultPlan): boolean => 'node' in fault && isClient(fault.node)
 
 /** The limit that a reduced plan still needs, by its parts alone. */
-const limitIn = (algorithm: AnyAlgorithm, plan: Plan): WayName | undefined => {
+const limitIn = (algorithm: AnyAlgorithm, plan: Plan, { rule }: Ending): WayName | undefined => {
   const kinds = plan.faults.map(({ kind }) => kind)
-  if (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')) return 'clock'
+  const mayIgnoreClocks =
+    (rule === 'server-clock' || rule === 'tokens-grow') && hasOnlyClientOffsets(plan)
+  if (!mayIgnoreClocks && (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')))
+    return 'clock'
   if (kinds.includes('failover')) return 'failover'
+  if (plan.services['sql']?.['pooler'] !== undefined) return 'pooler'
   const usual = durableOptions(algorithm, plan)
   return Object.keys(plan.services).every((name) => name in usual) ? undefined : 'setting'
 }
 
 /** The limit that a wait needs: a dead connection that seems alive, or a run that ends just before the takeover. */
-const limitOfWait = (target: CheckTarget, plan: Plan, fails: Fails): WayName | undefined => {
+const limitOfWait = (
+  target: CheckTarget,
+  plan: Plan,
+  { rule }: Ending,
+  fails: Fails,
+): WayName | undefined => {
   const { algorithm, guarantee } = target
   if (guarantee !== 'deadlock-freedom' || plan.faults.length === 0) return undefined
+  if (demandsHandOver(measureNature(algorithm, plan.parameters), plan)) {
+    // A client that polls slowly also waits without the race.
+    const calm = { ...plan, faults: [], progressWithinMs: plan.progressWithinMs / 3 }
+    const isSlow = rule === 'recovers' && observe(target, calm).verdict === 'violated'
+    return isSlow ? 'slow-takeover' : undefined
+  }
   if (!fails(withKeepalive(plan, KEEPALIVE_MS))) {
     const hasLease = measureNature(algorithm, plan.parameters).carrier === 'lease'
     return hasLease ? 'slow-takeover' : 'half-open'
@@ -99,7 +119,7 @@ const limitOfWait = (target: CheckTarget, plan: Plan, fails: Fails): WayName | u
     horizonMs: plan.horizonMs + plan.progressWithinMs,
     eventsMax: Math.max(plan.eventsMax, LONGER_EVENTS),
   })
-  return ending?.way === 'slow-takeover' ? ending.way : undefined
+  return ending?.way === 'slow-takeover' ? 'slow-takeover' : undefined
 }
 
 /** A worker of a queue, or `pg`, waits for a reply without a timeout, and sends nothing that would show that its connection is dead. */
@@ -121,12 +141,14 @@ const confirmed = (
   let plan = reduced(drawn, landed, fails)
   const own = workloadOf(algorithm, drawn.workload).limitOf?.(looksLike.name, target.guarantee)
   const limit = (way: WayName): Diagnosis => ({ ending: endingBy(own ?? way), plan, looksLike })
-  const needed = limitIn(algorithm, plan)
+  const needed = limitIn(algorithm, plan, looksLike)
   // No data were lost: the new leader would grant the lock, if anybody asked it.
   if (needed === 'failover' && looksLike.name === 'nobody-gets-it')
     return limit('waits-for-old-leader')
   if (needed !== undefined) return limit(needed)
-  if (plan.faults.some(isServerCrash)) {
+  // After one restart without its data, a correct lock still leaves the next hold alone.
+  const isBeyondLoss = isScripted(plan) && looksLike.rule === 'hands-off'
+  if (plan.faults.some(isServerCrash) && !isBeyondLoss) {
     // The crash stays: an error at the wrong moment is still a defect.
     const faults = plan.faults.map((one) =>
       one.kind === 'crash' ? omitted(one, 'losesDisk') : one,
@@ -141,7 +163,7 @@ const confirmed = (
   if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {
     return limit(plan.faults.every(hitsClient) ? 'paused' : 'cut-off')
   }
-  const ofWait = limitOfWait(target, plan, fails)
+  const ofWait = limitOfWait(target, plan, looksLike, fails)
   if (ofWait !== undefined) return limit(ofWait)
   return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
 }
@@ -156,10 +178,18 @@ export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined
     const anyway = observe(target, { ...plan, faults }).ending
     if (isDefect(anyway?.name)) return diagnose(target, { ...plan, faults })
   }
+  if (ending.rule === 'server-clock') {
+    const exact = {
+      ...plan,
+      clocks: {},
+      faults: plan.faults.filter(({ kind }) => kind !== 'clock'),
+    }
+    if (isDefect(observe(target, exact).ending?.name)) return diagnose(target, exact)
+  }
   if (isDefect(ending.name)) return confirmed(target, plan, landed, ending)
   // The holder crashed before it could release anything.
   if (ending.way === 'dead-connection') return { ending, plan, looksLike: ending }
-  // What happens without any fault is never a limit.
+  // What happens without any fault is no limit, unless the work is too long.
   const calm = { ...plan, faults: [], clocks: {}, services: {} }
   const inCalm = observe(target, calm).ending
   return inCalm !== undefined && isDefect(inCalm.name)

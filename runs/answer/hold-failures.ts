@@ -5,6 +5,7 @@ import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
 import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import type { Plan } from '../plan/plan.ts'
+import { isScripted } from '../plan/work.ts'
 import { runOrRecall } from '../run/recall.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { isUnrecoverable } from '../shrink/unrecoverable.ts'
@@ -14,14 +15,23 @@ import { isDefect } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import { endingOf } from './how-it-ended.ts'
 
+/** Guarantees whose violation does no harm by itself. In a fixed run they show a broken rule. */
+const TELLING: readonly GuaranteeName[] = ['exclusion/belief', 'fencing', 'exclusion/validity']
+
 /** The guarantees to read endings from: the one that was asked for, or else those that can show harm or a defect. */
 export const answeringGuarantees = (
   algorithm: AnyAlgorithm,
   asked?: GuaranteeName,
+  plan?: Plan,
 ): readonly GuaranteeName[] => {
   if (workloadOf(algorithm).readEnding === undefined) return []
-  return asked === undefined ? [...HARMFUL, 'exclusion/belief'] : [asked]
+  if (asked !== undefined) return [asked]
+  return [...HARMFUL, ...(plan !== undefined && isScripted(plan) ? TELLING : TELLING.slice(0, 1))]
 }
+
+/** The checkers for those guarantees. */
+export const answeringCheckers = (...asked: Parameters<typeof answeringGuarantees>) =>
+  checkersFor(asked[0], ...answeringGuarantees(...asked).flatMap((one) => [one, explainedBy(one)]))
 
 /** A violation in a run, with what its ending looks like. */
 export interface HoldFailure {
@@ -32,9 +42,9 @@ export interface HoldFailure {
   readonly isDefectOnly?: boolean
 }
 
-/** A store that checks tokens hides defects. They then show only in what the clients believe. */
-const isHiddenDefect = ({ setup: { fencing } }: RunResult, ending: EndingName): boolean =>
-  isDefect(ending) && (fencing === 'all' || fencing === 'writes')
+/** A store that checks tokens hides defects. One that compares and sets needs no exclusion. */
+const countsHarmless = ({ plan, setup: { fencing } }: RunResult): boolean =>
+  fencing !== 'compare' && (fencing !== 'off' || isScripted(plan))
 
 /** The failures of a run. `asked` is the guarantee that the user named, if any. */
 export const failuresIn = (
@@ -44,11 +54,11 @@ export const failuresIn = (
 ): readonly HoldFailure[] => {
   const { algorithm, plan, landed } = result
   if (isUnrecoverable(plan, landed)) return []
-  return answeringGuarantees(algorithm, asked).flatMap((guarantee) => {
+  return answeringGuarantees(algorithm, asked, plan).flatMap((guarantee) => {
     const isHarmful = guarantee === asked || HARMFUL.includes(guarantee)
-    if (!isHarmful && result.setup.fencing === 'off') return []
+    if (!isHarmful && !countsHarmless(result)) return []
     const ending = endingOf(result, facts, guarantee)?.name
-    if (ending === undefined || !(isHarmful || isHiddenDefect(result, ending))) return []
+    if (ending === undefined || !(isHarmful || isDefect(ending))) return []
     return [{ guarantee, ending, plan, isDefectOnly: !isHarmful }]
   })
 }
@@ -59,8 +69,7 @@ export const failuresIn = (
  * @throws SimulationError if the lock's own code fails
  */
 export const runForFailures = (algorithm: AnyAlgorithm, plan: Plan, asked?: GuaranteeName) => {
-  const wanted = answeringGuarantees(algorithm, asked).flatMap((one) => [one, explainedBy(one)])
-  const checkers = checkersFor(algorithm, ...wanted)
+  const checkers = answeringCheckers(algorithm, asked, plan)
   const { result, facts } = runOrRecall(plan, { algorithm, checkers })
   return { failures: failuresIn(result, facts, asked), events: result.events }
 }

@@ -2,12 +2,13 @@
 
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
-import { explainedBy } from '../endings/hold-readers.ts'
+import { explainedBy, holdNames } from '../endings/hold-readers.ts'
+import { sameToken } from '../endings/rules/tokens-grow.ts'
 import { optionsInRun } from '../plan/service-options.ts'
 import { lockSetupOf } from '../run/resolve-plan.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { durable } from '../scenarios/scenario.ts'
-import { endingBy, isDefect } from '../endings/endings.ts'
+import { isDefect } from '../endings/endings.ts'
 import type { Ending } from '../endings/endings.ts'
 import { faultSpansOf } from '../endings/hindrances.ts'
 import { workloadOf } from '../workloads/index.ts'
@@ -44,19 +45,21 @@ export const endingOf = (
   const { algorithm, plan, setup, verdicts } = result
   const guarantee = explainedBy(violated)
   const witness = verdicts.find((one) => one.guarantee === guarantee)?.witness
-  const { readEnding } = workloadOf(algorithm, plan.workload)
+  const { readEnding, isExamined = false } = workloadOf(algorithm, plan.workload)
   if (witness === undefined || readEnding === undefined) return undefined
+  const nature = measureNature(algorithm, plan.parameters)
   const run = {
-    nature: measureNature(algorithm, plan.parameters),
+    nature: isExamined ? nature : { ...nature, intent: undefined },
     plan,
     facts,
     spans: faultSpansOf(plan, facts),
+    hasOneServer: setup.nodes.servers[0]?.nodes.length === 1,
     isDurable: isDurableIn(result),
     forgetting: forgettingOf(algorithm, plan),
   }
   const ending = readEnding(run, guarantee, witness)
   const isChecked = guarantee === 'exclusion/effect' && setup.fencing === 'all'
   return isChecked && ending !== undefined && isTokenBlamed(ending)
-    ? endingBy('same-token')
+    ? sameToken(holdNames(witness)[0])
     : ending
 }

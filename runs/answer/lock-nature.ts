@@ -3,11 +3,12 @@
 import { leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { FactEvent } from '#sim'
-import type { LockNature } from '../endings/lost-grant.ts'
+import type { LockNature } from '../endings/failed-run.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
 import { tryTrial } from '../run/trial.ts'
+import { measureIntent } from './lock-intent.ts'
 
 /** The second client only keeps the run going. */
 const RETRY_MS = 20_000
@@ -30,12 +31,16 @@ const endsWithConnection = (algorithm: AnyAlgorithm, parameters: Plan['parameter
 const natureWith = (lock: AnyAlgorithm, given: Plan['parameters']): LockNature => {
   const parameters = parametersOf(lock, given) as never
   const leaseMs = leaseMsOf(lock, parameters)
-  const common = { leaseMs, reactsToStop: reactsToStop(lock) }
-  if (leaseMs !== Infinity) {
-    return { ...common, renews: lock.holdMaxMs?.(parameters) === Infinity, carrier: 'lease' }
+  const hasLease = leaseMs !== Infinity
+  const renews = hasLease && lock.holdMaxMs?.(parameters) === Infinity
+  return {
+    leaseMs,
+    renews,
+    carrier: hasLease ? 'lease' : endsWithConnection(lock, given) ? 'connection' : 'nothing',
+    expiresOnServer: lock.realCode?.expiresOnServer === true,
+    reactsToStop: reactsToStop(lock),
+    intent: measureIntent(lock, given, { leaseMs, renews }),
   }
-  const carrier = endsWithConnection(lock, given) ? 'connection' : 'nothing'
-  return { ...common, renews: false, carrier }
 }
 
 const known = new WeakMap<AnyAlgorithm, Map<string, LockNature>>()

@@ -80,7 +80,12 @@ function* plansOf(
       yield { ...plan, seed, progressWithinMs, horizonMs, eventsMax: EVENTS_MAX }
   }
   // The campaign is the search for defects. It may have met `late` without a pause.
-  if (isDefect(finds) || (known.includes(finds) && under !== 'client-pause')) return
+  if (
+    isDefect(finds) ||
+    probe.isSetting === true ||
+    (known.includes(finds) && under !== 'client-pause')
+  )
+    return
   const draw = planDrawer(lock, { ...overrides, under })
   if ('skip' in draw) return
   for (let seed = 0; seed < Math.min(DRAWN_MAX, runs * DRAWN_SHARE); seed++) yield draw(seed)
@@ -101,6 +106,7 @@ const probeLock = (lock: AnyAlgorithm, options: ProbeOptions): Probed => {
     const faultClass = faultClassNamed(under)
     const needed = faultClass.kinds
     const isAllowed =
+      (probe.isSetting !== true || (options.faults ?? guarantee) === undefined) &&
       (needed.length === 0 || needed.some((kind) => kinds.includes(kind))) &&
       faultClass.ruledOut?.(stated) === undefined
     if (!isAllowed || affects?.(nature) === false || only?.includes(finds) === false) continue

@@ -7,17 +7,18 @@ import { HARMFUL } from '../endings/hold-readers.ts'
 import { given } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
 import { sharingWords } from '../plan/shared-process.ts'
+import { isScripted } from '../plan/work.ts'
 import { mainViolation, outcomeOf } from '../run/outcome.ts'
 import type { EndedRun, Outcome } from '../run/outcome.ts'
 import type { RunSetup } from '../run/setup.ts'
 import { warningsOn } from '../run/unjudged-work.ts'
 import { causeAndHarmOf, causeSentence, findNeededFaults } from '../shrink/cause.ts'
 import type { CauseAndHarm } from '../shrink/cause.ts'
+import { advise } from './advise.ts'
 import { withRemedy } from './answer.ts'
 import type { Answer, Finding } from './answer.ts'
 import { diagnose } from './diagnose.ts'
 import { confirmFailure, runForFailures } from './hold-failures.ts'
-import { findRepair } from './repair.ts'
 
 /** A run that has ended, or a saved trace. */
 export interface RunToAnswer extends EndedRun {
@@ -42,34 +43,42 @@ export interface AnswerOptions {
   /** What to look for: nothing, defects that change the exit code, or also cause and repair. */
   readonly effort?: 'none' | 'defects' | 'repair'
   /** The finding of a campaign that this run shows. Its repair is used as it is. */
-  readonly known?: Pick<Finding, 'repair'> | undefined
+  readonly known?: Pick<Finding, 'repair' | 'evidence'> | undefined
 }
 
 const HOLDS_MAX = 100
 const FAULTS_MAX = 8
 
 /** Whether a plan is so small that the report of a single run may repeat it to find out how its hold ended. */
-const isQuickToDiagnose = ({ clients, rounds, faults }: Plan): boolean =>
-  clients * rounds <= HOLDS_MAX && faults.length <= FAULTS_MAX
+const isQuickToDiagnose = ({ clients, rounds, faults, workload }: Plan): boolean =>
+  clients * rounds <= HOLDS_MAX && (faults.length <= FAULTS_MAX || isScripted({ workload }))
 
-/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless does not count. */
+/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless counts only in a fixed run. */
 const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly GuaranteeName[] =>
   runForFailures(algorithm, plan)
     .failures.filter(
-      (one) => one.isDefectOnly !== true && isDefect(confirmFailure(algorithm, one)?.ending),
+      (one) =>
+        (one.isDefectOnly !== true || isScripted(plan)) &&
+        isDefect(confirmFailure(algorithm, one)?.ending),
     )
     .map(({ guarantee }) => guarantee)
 
-/** Whether only a defect would make the exit code 1. */
-export const mayHideDefect = ({ broken, undocumented }: Outcome): boolean =>
-  broken.length === 0 && undocumented.some((one) => HARMFUL.some((name) => name === one.guarantee))
+/** Whether only a defect would make the exit code 1, or a limit may hide that of a fixed run. */
+export const mayHideDefect = ({ broken, undocumented }: Outcome, plan: Plan): boolean =>
+  isScripted(plan)
+    ? broken.length + undocumented.length > 0
+    : broken.length === 0 &&
+      undocumented.some((one) => HARMFUL.some((name) => name === one.guarantee))
 
-const examine = (algorithm: AnyAlgorithm, plan: Plan, guarantee: GuaranteeName): Finding => {
+const explainFinding = (algorithm: AnyAlgorithm, plan: Plan, guarantee: GuaranteeName): Finding => {
   const found = diagnose({ algorithm, guarantee }, plan)
   if (found === undefined) return withRemedy({ guarantee })
   const { ending } = found
-  const repair = findRepair({ algorithm, guarantee }, found.plan, ending, { isQuick: true })
-  return { guarantee, ending, repair }
+  return {
+    guarantee,
+    ending,
+    ...advise({ algorithm, guarantee }, found.plan, ending, { isQuick: true }),
+  }
 }
 
 export const answerRun = (
@@ -78,10 +87,10 @@ export const answerRun = (
 ): RunAnswer => {
   const { plan, setup, verdicts, algorithm, asked, explained = asked } = run
   const lock = effort !== 'none' && isQuickToDiagnose(plan) ? algorithm : undefined
-  const isSuspect = lock !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked))
+  const isSuspect = lock !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked), plan)
   const defective = isSuspect ? findDefective(lock, plan) : run.defective
   const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
-  const main = mainViolation(outcome, explained)
+  const main = mainViolation(outcome, explained ?? (isScripted(plan) ? defective?.[0] : undefined))
   const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
   const findings = (main === undefined ? [] : [main, ...others]).map((verdict) => {
     const guarantee = verdict.guarantee as GuaranteeName
@@ -89,9 +98,10 @@ export const answerRun = (
     const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
     const cause = causeAndHarmOf(run, verdict, needed)
     const found = { guarantee, cause, sentence: causeSentence(cause) }
-    if (isDeep && known?.repair) return { ...found, repair: known.repair }
+    if (isDeep && known?.repair)
+      return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }
     const needsRepair = isDeep && lock !== undefined && outcome.broken.length > 0
-    return needsRepair ? { ...found, ...examine(lock, plan, guarantee) } : found
+    return needsRepair ? { ...found, ...explainFinding(lock, plan, guarantee) } : found
   })
   const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
   const assumed = { service: plan.statedOptions ?? {}, processes: sharingWords(plan, algorithm) }

@@ -2,20 +2,19 @@
 
 import { isLock } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
+import { processOf } from '../endings/hindrances.ts'
 import { changedLock } from '../plan/changed-lock.ts'
 import type { Plan } from '../plan/plan.ts'
 import { isProcessShared } from '../plan/shared-process.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { Ending, Repair } from '../endings/endings.ts'
-import { workloadOf } from '../workloads/index.ts'
 import { measureNature } from './lock-nature.ts'
 import { observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
-import { aimedPlan } from './probes.ts'
 
-/** The plans that aim at this defect, with a process for each client. */
-const aimedAt = (lock: AnyAlgorithm, { name }: Ending): readonly Plan[] =>
-  workloadOf(lock).probes.flatMap((one) => (one.finds === name && aimedPlan(lock, one)) || [])
+/** Whether the client whose request did the harm shares a process with its victim. */
+const arePartiesTogether = (plan: Plan, { client, by }: Ending): boolean =>
+  client === undefined || by === undefined || processOf(plan, client) === processOf(plan, by)
 
 const repairFor = ({ sources: [module] }: AnyAlgorithm): Repair => ({
   text: `the jobs share an object or other state: give each its own. If yours have a lock each, create it in acquire() in ${module}`,
@@ -40,6 +39,7 @@ export const findSharingRepair = (
 ): Repair | undefined => {
   const { algorithm: lock } = target
   if (!isLock(lock) || !isDefect(ending.name) || !isProcessShared(plan, lock)) return undefined
+  if (!arePartiesTogether(plan, ending)) return undefined
   // Its clients stay on one machine, so that a fault still affects all of them.
   const apart = { ...target, algorithm: changedLock(lock, { sharesProcess: false }) }
   const isGone = (one: Plan): boolean => {
@@ -48,8 +48,7 @@ export const findSharingRepair = (
   }
   const isGoneBothWays = (one: Plan): boolean =>
     isGone(one) && isGone({ ...one, workload: { ...one.workload, clientsPerProcess: 1 } })
-  const needsSharing =
-    isGoneBothWays(plan) && aimedAt(lock, ending).every(isGone) && failing().every(isGoneBothWays)
+  const needsSharing = isGoneBothWays(plan) && failing().every(isGoneBothWays)
   if (!needsSharing) return undefined
   return measureNature(lock, plan.parameters).carrier === 'connection'
     ? OWN_CONNECTION

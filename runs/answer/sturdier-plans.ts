@@ -1,10 +1,10 @@
 /** The same plan in better surroundings: to see whether a failure needs the worse ones, and as a repair. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import type { WayName } from '../endings/limit-ways.ts'
 import type { Plan } from '../plan/plan.ts'
 import { lockSetupWith } from '../run/resolve-plan.ts'
 import { durable, ensembleOf } from '../scenarios/scenario.ts'
-import type { WayName } from '../endings/endings.ts'
 
 /** The options that make the servers of a lock write to disk before they answer. */
 export const durableOptions = (algorithm: AnyAlgorithm, plan: Plan) =>

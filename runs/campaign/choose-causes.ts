@@ -5,6 +5,7 @@ import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
 import { HARMFUL } from '../endings/hold-readers.ts'
+import type { Examined } from '../examination/examined.ts'
 import type { Violation } from '../explore/smallest.ts'
 import type { CampaignSum, NamedRun } from '../explore/sum.ts'
 
@@ -49,3 +50,34 @@ export const smallestRuns = (
     const smallest = sum.guarantees[guarantee]?.smallest
     return smallest === undefined ? [] : [{ guarantee, run: smallest.run }]
   })
+
+const countTroubles = ({ plan }: HoldFailure): number =>
+  plan.faults.length + Object.keys(plan.clocks).length
+
+/** The simplest of these failures for each name. */
+const simplestOfEach = (failures: readonly HoldFailure[]): readonly Chosen[] =>
+  failures
+    .toSorted((one, other) => countTroubles(one) - countTroubles(other))
+    .filter((one, _index, all) => all.find(({ ending }) => ending === one.ending) === one)
+    .map(({ guarantee, ending, plan }) => ({ guarantee, ending, plan }))
+
+const lacking = (some: readonly Chosen[], others: readonly Chosen[]): readonly Chosen[] =>
+  some.filter((one) => others.every(({ ending }) => ending !== one.ending))
+
+/**
+ * Adds the fixed runs to those that were chosen. For real code they show the defects, because it is
+ * slow to shrink. Long work counts only beside another limit, so it never decides an exit code.
+ */
+export const withFixedRuns = (
+  drawn: readonly Chosen[],
+  { defects, limits }: Examined,
+  { isRealCode, wantsLongWork }: Readonly<Record<'isRealCode' | 'wantsLongWork', boolean>>,
+): readonly Chosen[] => {
+  const fixed = simplestOfEach(defects)
+  const named = isRealCode
+    ? [...fixed, ...lacking(drawn, fixed)]
+    : [...lacking(fixed, drawn), ...drawn]
+  const counts = ({ ending, guarantee }: HoldFailure): boolean =>
+    ending !== 'long-work' || (wantsLongWork && drawn.some((one) => one.guarantee === guarantee))
+  return [...named, ...lacking(simplestOfEach(limits.filter(counts)), named)]
+}

@@ -2,11 +2,11 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { planDrawer } from '../draw/draw.ts'
+import { acceptedBy } from '../endings/accepted-limits.ts'
+import { examine } from '../examination/examine.ts'
 import { PART_RUNS, partsOf, planOfRun } from '../explore/campaign.ts'
-import type { RunRange } from '../explore/campaign.ts'
 import { explainViolation } from '../explore/smallest.ts'
 import type { Violation } from '../explore/smallest.ts'
-import type { CampaignSum } from '../explore/sum.ts'
 import { InputError } from '../plan/errors.ts'
 import { fencingOf } from '../plan/fencing.ts'
 import { isReachable, isTrusted, referenceOf } from '../plan/loaded.ts'
@@ -19,7 +19,7 @@ import { briefResult } from './brief-answer.ts'
 import type { Explain } from './brief-answer.ts'
 import { watchCode } from './code.ts'
 import type { WatchedCode } from './code.ts'
-import { expire, until } from './deadline.ts'
+import { until } from './deadline.ts'
 import { openFolder } from './fuzz-folder.ts'
 import type { Notice } from './fuzz-folder.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
@@ -28,27 +28,18 @@ import { FuzzState } from './fuzz-state.ts'
 import type { ShrunkViolation } from './fuzz-state.ts'
 import { StatusBoard } from './fuzz-status.ts'
 import type { FuzzStatus } from './fuzz-status.ts'
-import type { Journal } from './journal.ts'
-import {
-  counterexampleOfRun,
-  inOrder,
-  isWhole,
-  LOST_MAX,
-  partJob,
-  probedBy,
-  probeJob,
-  sumOfPart,
-} from './schedule.ts'
+import { examineAndRun } from './make-runs.ts'
+import type { Resources } from './make-runs.ts'
+import { counterexampleOfRun, inOrder, partJob, probedBy, probeJob } from './schedule.ts'
 import { startTimeLimits } from './time-limits.ts'
-import type { TimeLimits } from './time-limits.ts'
 import { openWorkers, thisThread, workerOf } from './workers.ts'
-import type { Workers } from './workers.ts'
 
 /** Checks the request before the first run. */
 const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
   if (request.until === 'time' && request.timeMs === undefined) {
     throw new InputError('until "time" needs a time limit (--time)')
   }
+  acceptedBy(algorithm, request.accept)
   const { guarantee } = request
   const guarantees = guaranteesOf(algorithm)
   if (guarantee !== undefined && !guarantees.includes(guarantee)) {
@@ -60,63 +51,6 @@ const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
   planDrawer(algorithm, sourceOf(request))
 }
 
-/** Where and how long a campaign runs. */
-interface Resources {
-  readonly workers: Workers
-  /** For a campaign that may end early: starting threads takes longer than its first runs. */
-  readonly nearby: Workers
-  readonly limits: TimeLimits
-  readonly code: WatchedCode
-  readonly journal: Journal | undefined
-  readonly board: StatusBoard
-}
-
-/** Makes the random runs. Returns the workers for what follows them. */
-const makeRuns = async (
-  state: FuzzState,
-  algorithm: AnyAlgorithm,
-  request: FuzzRequest,
-  { workers, nearby, limits, code, journal, board }: Resources,
-): Promise<Workers> => {
-  const { runs, signal: interrupt } = request
-  const report = (): void => request.progress?.(state.progress)
-  const sumOf = async (part: RunRange, by: Workers): Promise<CampaignSum> => {
-    const progress = board.beginPart()
-    const known = journal?.known(part)
-    // The sum of a whole part does not say at which run a campaign would have ended.
-    if (known !== undefined && (state.isShort || !state.endsWith(known))) return known
-    const { source, wanted } = state
-    const limited = by.within({ deadline: limits.runs, interrupt, progress })
-    const sum = await sumOfPart(limited, algorithm, { ...part, ...wanted, source })
-    const isFinal = isWhole(sum, part) || sum.lost >= LOST_MAX
-    if (isFinal && journal !== undefined && (await code.edited()).length === 0)
-      journal.add(part, sum)
-    return sum
-  }
-  const runAll = (parts: Iterable<RunRange>, by: Workers): Promise<void> =>
-    inOrder(parts, (part) => sumOf(part, by), {
-      lanes: by.lanes,
-      isOver: () => state.isOver(),
-      taken(sum, part) {
-        state.take(sum, part)
-        board.endPart()
-        // Other threads may have begun later parts.
-        if (state.isFinal) expire(limits.runs)
-        report()
-      },
-    })
-  const { isShort, mayEndEarly } = state
-  const begun = mayEndEarly ? Math.min(runs, PART_RUNS) : 0
-  try {
-    report()
-    if (mayEndEarly) await runAll(partsOf({ from: 0, to: begun }, { isShort }), nearby)
-    await runAll(partsOf({ from: begun, to: runs }), workers)
-  } finally {
-    journal?.close()
-  }
-  return isShort || (mayEndEarly && state.progress.runs <= begun) ? nearby : workers
-}
-
 const campaign = async (
   state: FuzzState,
   algorithm: AnyAlgorithm,
@@ -125,8 +59,7 @@ const campaign = async (
   isBrief: boolean,
 ): Promise<FuzzResult> => {
   const { board, limits } = resources
-  board.phase = 'runs'
-  const workers = await makeRuns(state, algorithm, request, resources)
+  const workers = await examineAndRun(state, algorithm, request, resources)
   const { probes, shrinking } = limits.afterRuns()
   const { probing } = state
   if (probing !== undefined) {
@@ -283,6 +216,7 @@ export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzRes
   const state = new FuzzState(algorithm, request)
   const limits = startTimeLimits(request)
   try {
+    state.takeExamined(until(limits.examination, () => examine(algorithm, state.examining)))
     for (const part of partsOf({ from: 0, to: request.runs }, state)) {
       if (state.isOver()) break
       const input = { ...part, ...state.wanted, source: state.source }

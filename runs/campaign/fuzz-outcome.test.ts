@@ -2,8 +2,10 @@
 
 import { describe, expect, it } from 'vitest'
 import type { GuaranteeName } from '#checkers'
-import { endingBy, namedRepair } from '../endings/endings.ts'
-import type { WayName } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
+import { endingBy, namedRepair } from '../endings/limit-ways.ts'
+import type { WayName } from '../endings/limit-ways.ts'
+import { NOT_EXAMINED } from '../examination/examined.ts'
 import { matrixGuarantees } from '../explore/cells.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
@@ -25,6 +27,8 @@ const campaign = (verdicts: Coverage['verdicts'], others: Partial<FuzzResult> = 
     runs: 5,
     found: [],
     unprobed: [],
+    examination: NOT_EXAMINED,
+    accepts: [],
     unfinished: [],
     coverage: {
       runs: 5,
@@ -124,9 +128,12 @@ const found = (
 const ended = (way: WayName, plan: Partial<PlanInput> = {}): ViolatedGuarantee =>
   found(plan, { ending: endingBy(way), repair: namedRepair(endingBy(way)) })
 
+const defect = (name: EndingName, plan: Partial<PlanInput> = {}): ViolatedGuarantee =>
+  found(plan, { ending: { name, way: name }, repair: { text: '', brief: '' } })
+
 describe('the name of a cause', () => {
   it('has its ending if an earlier counterexample needs the same faults', () => {
-    const all = [ended('never-had-it'), ended('no-renewal')]
+    const all = [defect('without-lock'), defect('not-renewed')]
     expect(all.map((one) => causeNameOf(one, all))).toEqual(['no-fault', 'no-fault.not-renewed'])
   })
 
@@ -141,8 +148,8 @@ describe('the name of a cause', () => {
 
 describe('the counterexample that is shown first', () => {
   const inOrder = [
-    ended('no-renewal'),
-    ended('never-had-it', { faults: [PAUSE] }),
+    defect('not-renewed'),
+    defect('without-lock', { faults: [PAUSE] }),
     found({ clients: 2, rounds: 1 }),
     found({ clients: 2, rounds: 2 }),
     found({ clients: 3, rounds: 1 }),

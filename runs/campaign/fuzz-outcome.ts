@@ -1,12 +1,13 @@
 /** The answer of a campaign: its findings in order, what it did not test, and its exit code. */
 
 import type { GuaranteeName } from '#checkers'
-import { byNumbers, isAnswered, isMistake, withRemedy } from '../answer/answer.ts'
-import type { Answer } from '../answer/answer.ts'
+import { byNumbers, isAnswered, isDefectFound, withRemedy } from '../answer/answer.ts'
+import type { Answer, Finding } from '../answer/answer.ts'
 import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
 import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
 import { campaignOutcome } from '../explore/campaign-outcome.ts'
 import type { CampaignOutcome } from '../explore/campaign-outcome.ts'
+import { isScripted } from '../plan/work.ts'
 import { EXIT } from '../run/outcome.ts'
 import { parsePlan } from '../plan/plan.ts'
 import { warningsOn } from '../run/unjudged-work.ts'
@@ -20,6 +21,20 @@ const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
     return isOffered && (counts.held ?? 0) + (counts.violated ?? 0) === 0
   })
 
+/** Whether a finding is a limit that the owner lives with. */
+export const isAccepted = (
+  { accepts }: Pick<FuzzResult, 'accepts'>,
+  { ending }: Finding,
+): boolean => accepts.some((name) => name === ending?.name)
+
+/** The guarantees that only accepted limits violate. */
+const acceptedIn = (result: FuzzResult): readonly GuaranteeName[] =>
+  result.found
+    .map(({ guarantee }) => guarantee)
+    .filter((name) =>
+      result.found.every((one) => one.guarantee !== name || isAccepted(result, one)),
+    )
+
 /** Exit code 1 for a violation that decides, 2 if the lock's code failed, 4 if inconclusive. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const { algorithm, found, guarantee: asked, runs, mishapCount: errors, edited } = result
@@ -27,12 +42,23 @@ const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const probed = found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
   const verdicts = { ...result.coverage.verdicts, ...Object.fromEntries(probed) }
   const defective = found.flatMap((one) => (isDefect(one.ending?.name) ? one.guarantee : []))
+  const { whyIncomplete } = result.examination
   const doubts = [
+    ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
     // A probe may be the only run that violates a guarantee.
     ...(result.unfinished.length === 0 ? [] : ['the time was up before all probes had run']),
   ]
-  const outcome = campaignOutcome(algorithm, verdicts, { runs, errors, asked, defective, doubts })
+  const accepted = acceptedIn(result)
+  const all = {
+    runs: runs + (found.length > 0 ? result.examination.runs : 0),
+    errors,
+    asked,
+    defective,
+    doubts,
+    accepted,
+  }
+  const outcome = campaignOutcome(algorithm, verdicts, all)
   // The violations may not be reproducible.
   return result.nondeterminism.length > 0 ? { ...outcome, exitCode: EXIT.input } : outcome
 }
@@ -107,10 +133,13 @@ export const causeNameOf = (one: Caused, all: readonly Caused[] = []): string =>
 
 /** The order in which counterexamples are shown: the defects, the simplest first; guarantees that decide and are violated without any fault; the limits; the rest, first those that decide. */
 export const byReportOrder = byNumbers((one: ViolatedGuarantee) => {
-  const { faults = [], clients = 2, rounds = 1 } = one.counterexample.plan
+  const { faults = [], clocks = {}, clients = 2, rounds = 1 } = one.counterexample.plan
   const size = [faults.length, clients, rounds]
   if (one.ending === undefined && one.decides && faultsOf(one).length === 0) return [1, ...size]
   if (!isAnswered(one)) return [3, Number(!one.decides), ...size]
   const place = ENDING_NAMES.indexOf(one.ending.name)
-  return isMistake(one) ? [0, faults.length, place] : [2, place]
+  // Fixed runs keep their order, in which a cause comes before its consequences.
+  const isFixed = isScripted(one.counterexample.plan)
+  const troubles = faults.length + Object.keys(clocks).length
+  return isDefectFound(one) ? [0, troubles, isFixed ? -1 : place] : [2, place]
 })

@@ -3,7 +3,8 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { Finding } from '../answer/answer.ts'
-import type { EndingName } from '../endings/endings.ts'
+import type { EndingName, LimitName } from '../endings/endings.ts'
+import type { ExaminationSummary } from '../examination/examined.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
@@ -28,7 +29,7 @@ export interface FuzzProgress {
 
 /** The request for a campaign. The same request gives the same result, unless there is a time limit. */
 export interface FuzzRequest extends CampaignOptions {
-  /** Maximum number of runs. */
+  /** Maximum number of random runs. */
   readonly runs: number
   /**
    * Time limit for the runs, in ms of real time; the first 10 are always made. Probes and shrinking get half as much CPU
@@ -38,6 +39,8 @@ export interface FuzzRequest extends CampaignOptions {
   /** Number of threads; 1 by default. Does not affect the result. */
   readonly workers?: number
   readonly until?: (typeof UNTIL)[number]
+  /** Limits that do not fail the campaign, besides those that the lock accepts. */
+  readonly accept?: readonly string[]
   /** The folder for the counterexamples, from which an interrupted campaign resumes. */
   readonly folder?: string
   /** Ignore the results of an earlier campaign in the folder. */
@@ -52,7 +55,7 @@ export interface ViolatedGuarantee extends Finding {
   readonly guarantee: GuaranteeName
   /** Whether it decides the exit code. */
   readonly decides: boolean
-  /** The first run that violated it, counted from 1; 0 if only a probe did. */
+  /** The first run that violated it, counted from 1; 0 if only a fixed run or a probe did. */
   readonly firstAtRun: number
   /** Number of runs that violated it. */
   readonly runs: number
@@ -94,6 +97,10 @@ export interface FuzzResult {
   /** What was stated about its servers, in the request or in its module. The result holds only for such servers. */
   readonly service: StatedOptions
   readonly runs: number
+  /** The fixed runs that came before those, and the profile that they measured. */
+  readonly examination: ExaminationSummary
+  /** The limits that the lock or the request accepts. */
+  readonly accepts: readonly LimitName[]
   /** One for each defect, then for each limit, then for each other violated guarantee. */
   readonly found: readonly ViolatedGuarantee[]
   /** Limits that could not be looked for, because the lock's own code failed in their probes. */

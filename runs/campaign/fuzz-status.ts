@@ -7,7 +7,7 @@ import type { JobProgress } from '../run/job-progress.ts'
 import type { FuzzState } from './fuzz-state.ts'
 
 /** The phases of a campaign, in their order. The last two alternate. */
-export type FuzzPhase = 'audit' | 'runs' | 'probes' | 'shrinking' | 'repair'
+export type FuzzPhase = 'audit' | 'examination' | 'runs' | 'probes' | 'shrinking' | 'repair'
 
 /** A campaign at one moment. */
 export interface FuzzStatus {

@@ -4,6 +4,10 @@ import type { AnyAlgorithm } from '#algorithms'
 import { NOT_PROBED, probe } from '../answer/probes.ts'
 import type { Probed, ProbeOptions } from '../answer/probes.ts'
 import { LIMITS } from '../endings/endings.ts'
+import { examine } from '../examination/examine.ts'
+import type { ExamineOptions } from '../examination/examine.ts'
+import { NOT_EXAMINED, TIME_WAS_UP } from '../examination/examined.ts'
+import type { Examined } from '../examination/examined.ts'
 import { planOfRun, runCampaign } from '../explore/campaign.ts'
 import type { PlanSource, RunRange } from '../explore/campaign.ts'
 import { runNaming } from '../explore/name-failures.ts'
@@ -13,6 +17,7 @@ import type { Explained, Unrepeatable, Violation } from '../explore/smallest.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum, LockError } from '../explore/sum.ts'
 import { InputError } from '../plan/errors.ts'
+import { workloadOf } from '../workloads/index.ts'
 import type { Job, Workers } from './workers.ts'
 
 /** The input for the scheduler. */
@@ -64,6 +69,29 @@ export const partJob: Job<Part, CampaignSum> = {
     naming === undefined
       ? runCampaign(algorithm, source, runs)
       : runNaming(algorithm, source, runs, naming),
+}
+
+/** Makes the fixed runs of a lock. */
+export const examineJob: Job<ExamineOptions, Examined> = {
+  module: import.meta.url,
+  name: 'examineJob',
+  work: examine,
+}
+
+/** What the fixed runs show. Nothing, if the lock crashes or hangs its worker. */
+export const examinedBy = async (
+  workers: Workers,
+  algorithm: AnyAlgorithm,
+  options: ExamineOptions,
+): Promise<Examined> => {
+  if (workloadOf(algorithm, options).isExamined !== true) return NOT_EXAMINED
+  const ended = await workers.run(examineJob, algorithm, options)
+  if ('answer' in ended) return ended.answer
+  const { kind, message } = ended.lockError
+  return {
+    ...NOT_EXAMINED,
+    whyIncomplete: kind === 'closed' ? TIME_WAS_UP : `in a fixed run, its code ${message}`,
+  }
 }
 
 /** Looks for the limits of a lock. */

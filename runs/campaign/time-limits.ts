@@ -21,6 +21,7 @@ interface LaterDeadlines {
 
 /** The deadlines of a campaign that begins now. */
 export interface TimeLimits {
+  readonly examination: Deadline
   readonly runs: Deadline
   /** Called once, when the runs have ended. */
   afterRuns(): LaterDeadlines
@@ -35,10 +36,12 @@ export const startTimeLimits = (
 ): TimeLimits => {
   const beganMs = performance.now()
   const runs = deadlineIn(timeMs)
-  let current = [runs]
+  const examination = deadlineIn(timeMs, AFTER_MIN_MS)
+  let current = [examination, runs]
   const interrupt = (): void => current.forEach(expire)
   signal?.addEventListener('abort', interrupt)
   return {
+    examination,
     runs,
     afterRuns() {
       const isInterrupted = signal?.aborted === true

@@ -1,72 +1,33 @@
 /** Checks one lock: repeats its counterexamples, makes fresh runs, and compares both with the recorded results. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { VerdictName } from '#checkers'
-import { isDefect } from '../endings/endings.ts'
 import type { Job } from '../campaign/workers.ts'
+import { explainedBy, READERS } from '../endings/hold-readers.ts'
+import { examine } from '../examination/examine.ts'
 import { runNaming } from '../explore/name-failures.ts'
 import { verdictOfRuns } from '../explore/cells.ts'
 import { explainViolation } from '../explore/smallest.ts'
-import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
-import { VERSION } from '../files/version.ts'
 import { currentHost } from '../plan/host.ts'
-import type { Plan } from '../plan/plan.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { decides, isClaimed, isDoubtful } from '../run/outcome.ts'
 import type { FatalLockError } from '../threads/pool.ts'
-import { counterexampleOf } from '../shrink/explain.ts'
-import type { Counterexample } from '../shrink/counterexample.ts'
-import { breaks, shrink } from '../shrink/shrink-plan.ts'
 import { checkersOf } from '../workloads/index.ts'
 import { difference, differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
 import { findEndingCases } from './ending-cases.ts'
-import { compareWithRecord, differenceOfAdded, namesToRecord } from './named-differences.ts'
-import type { EndingCase } from './named-differences.ts'
-import type { RecordedLock } from './folder.ts'
+import {
+  compareExamination,
+  isOnlyLocksimNew,
+  lacksDigests,
+  withFixedViolation,
+} from './examined-differences.ts'
+import type { LockCheck, LockTask } from './lock-task.ts'
+import { compareWithRecord, differenceOfAdded } from './named-differences.ts'
+import { isBroken, updateOf } from './new-record.ts'
+import type { LockResults } from './new-record.ts'
 import { coverageNote, withOrigin } from './since-record.ts'
-import type { SinceRecord } from './since-record.ts'
 import { recheck } from './recheck.ts'
-import type { LockRecord } from '../files/record-file.ts'
-
-/** One lock to check. */
-export interface LockTask extends RecordedLock {
-  /** Files and packages that have changed since its counterexamples were recorded, as text. This alone is not a difference. */
-  readonly edits: readonly string[]
-  readonly budget: Budget
-  /** What has changed, if another version of locksim wrote its record. */
-  readonly sinceRecord: SinceRecord | undefined
-  /** Whether to collect new results for recording, instead of differences. */
-  readonly update: boolean
-}
-
-/** The new results that `--update` writes. */
-interface LockUpdate {
-  readonly record: LockRecord
-  readonly rewritten: readonly {
-    readonly path: string
-    readonly counterexample: Counterexample
-    readonly why: string
-  }[]
-  readonly removed: readonly { readonly path: string; readonly why: string }[]
-  readonly added: readonly Counterexample[]
-}
-
-/** The result for one lock. */
-export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edits' | 'recordPath'> {
-  readonly files: readonly Rechecked[]
-  /** The verdict on each guarantee, from the counterexamples and the fresh runs together. */
-  readonly verdicts: Readonly<Record<string, VerdictName>>
-  /** The recorded verdicts; undefined if there are none. */
-  readonly recorded: LockRecord['guarantees'] | undefined
-  readonly differences: readonly CheckDifference[]
-  /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
-  readonly notes: readonly string[]
-  readonly update: LockUpdate | undefined
-}
-
-const isBroken = ({ recheck: { outcome } }: Rechecked): boolean => outcome === 'still broken'
 
 const casesOf = (
   algorithm: AnyAlgorithm,
@@ -100,9 +61,10 @@ const failure = (message: string): CheckDifference => difference('fails', undefi
 const ownFailure = (
   { errors, firstErrors: [first] }: CampaignSum,
   { runs }: Budget,
+  inFixedRun: string | undefined,
 ): readonly CheckDifference[] =>
   first === undefined
-    ? []
+    ? [inFixedRun ?? []].flat().map(failure)
     : [
         failure(
           `its own code failed in ${errors} of ${runs} fresh runs, first in run ${first.run + 1} (seed ${first.seed}): ${first.message}`,
@@ -110,7 +72,8 @@ const ownFailure = (
       ]
 
 /** The run in which a thread ended. Counterexamples are counted first. */
-const placeOf = (at: number, files: LockTask['files'], { seed }: Budget): string => {
+const placeOf = (at: number, files: LockTask['files'], { seed, runs }: Budget): string => {
+  if (at === files.length + runs) return 'in a fixed run'
   const file = files[at]
   return file === undefined
     ? `in fresh run ${at - files.length + 1} of seed ${seed}`
@@ -136,71 +99,39 @@ export const failedCheck = (
   update: undefined,
 })
 
-const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counterexample => {
-  const smallest = shrink(algorithm, plan, breaks(algorithm, guarantee))
-  return counterexampleOf({ algorithm, guarantee, ...smallest })
-}
-
-const counterexampleIn = (made: Explained | Unrepeatable | undefined): readonly Counterexample[] =>
-  made === undefined || 'unrepeatable' in made ? [] : [made.counterexample]
-
-/** New counterexamples: one for each defect without one, so that it stays recorded, and one for each other violated guarantee. */
-const addedOf = (
-  cases: readonly Case[],
-  endings: readonly EndingCase[],
-): readonly Counterexample[] => {
-  const named = endings.flatMap(({ name, hasFile, smallest }) =>
-    isDefect(name) && !hasFile ? counterexampleIn(smallest?.()) : [],
-  )
-  const isShown = ({ guarantee, files }: Case): boolean =>
-    files.some(isBroken) || named.some((one) => one.guarantee === guarantee)
-  return [
-    ...named,
-    ...cases.flatMap((one) => (isShown(one) ? [] : counterexampleIn(one.smallest?.()))),
-  ]
-}
-
-const updateOf = (
-  algorithm: AnyAlgorithm,
-  { budget: { service, ...budget } }: LockTask,
-  files: readonly Rechecked[],
-  cases: readonly Case[],
-  endings: readonly EndingCase[],
-): LockUpdate => {
-  const added = addedOf(cases, endings)
-  // A probe may violate a guarantee that none of the fresh runs did.
-  const verdictOf = ({ guarantee, now }: Case): VerdictName =>
-    added.some((one) => one.guarantee === guarantee) ? 'violated' : now
-  return {
-    record: {
-      locksim: VERSION,
-      ...budget,
-      ...(Object.keys(service).length === 0 ? {} : { service }),
-      guarantees: Object.fromEntries(cases.map((one) => [one.guarantee, verdictOf(one)])),
-      endings: [...namesToRecord(endings)],
-    },
-    rewritten: files.flatMap(({ path, counterexample: { guarantee }, recheck: found }) =>
-      found.outcome === 'still broken' && !found.identical
-        ? [{ path, why: found.message, counterexample: shrunk(algorithm, guarantee, found.plan) }]
-        : [],
-    ),
-    removed: files.flatMap(({ path, recheck: found }) =>
-      found.outcome === 'still broken' ? [] : [{ path, why: found.message }],
-    ),
-    added,
-  }
+/** An edit of real code moves its requests, so luck decides what few runs test and nobody claims. */
+const luckNote = (
+  { isRealCode }: AnyAlgorithm,
+  { guarantee, recorded, now, files, decides: isDeciding }: Case,
+) => {
+  const isByLuck = isRealCode === true && !isDeciding && !(explainedBy(guarantee) in READERS)
+  return isByLuck && recorded !== undefined && (now !== recorded || !files.every(isBroken))
+    ? `${guarantee} is recorded as ${recorded}, and is ${now} now; the lock does not claim it`
+    : undefined
 }
 
 /** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
 const compared = (
   algorithm: AnyAlgorithm,
-  { record, budget, sinceRecord: since }: LockTask,
-  cases: readonly Case[],
-  endings: readonly EndingCase[],
+  task: LockTask,
+  { cases, endings, examined }: LockResults,
 ): Pick<LockCheck, 'differences' | 'notes'> => {
-  const { harmless, tokens, ...names } = compareWithRecord(record, cases, endings)
-  const changes = cases.map((one, index) => harmless[index] ?? (since && coverageNote(one, since)))
-  const added = names.added.flatMap((one) => differenceOfAdded(algorithm, one))
+  const { record, budget, sinceRecord: since } = task
+  const fixed = compareExamination(algorithm, task, examined)
+  const { harmless, tokens, ...names } = compareWithRecord(
+    record,
+    cases,
+    endings,
+    algorithm.accepts,
+  )
+  const changes = cases.map(
+    (one, index) =>
+      harmless[index] ?? (since && coverageNote(one, since)) ?? luckNote(algorithm, one),
+  )
+  const added = [
+    ...fixed.differences,
+    ...names.added.flatMap((one) => differenceOfAdded(algorithm, one)),
+  ]
   const ofGuarantees = cases
     .filter((_one, index) => changes[index] === undefined)
     .flatMap((one) => differencesOf(one, { record, budget, tokens }))
@@ -212,7 +143,7 @@ const compared = (
     )
   return {
     differences: [...added, ...ofGuarantees].map((one) => (since ? withOrigin(one, since) : one)),
-    notes: [...names.notes, ...changes.filter((text) => text !== undefined)],
+    notes: [...fixed.notes, ...names.notes, ...changes.filter((text) => text !== undefined)],
   }
 }
 
@@ -228,12 +159,24 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   const begun = (run: number): void => beginRun(files.length + run)
   const source = { seed, parameters, service }
   const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
-  const cases = casesOf(algorithm, files, task, sum, begun)
+  begun(runs)
+  const examined = examine(algorithm, { parameters, service })
+  const cases = casesOf(algorithm, files, task, sum, begun).map((one) =>
+    withFixedViolation(algorithm, task, one, examined),
+  )
   const endings =
-    record === undefined && !update ? [] : findEndingCases(algorithm, budget, { files, sum }, begun)
+    record === undefined && !update
+      ? []
+      : findEndingCases(algorithm, budget, { files, sum, examined }, begun)
+  const results = { cases, endings, examined }
+  const failures = ownFailure(
+    sum,
+    budget,
+    isOnlyLocksimNew(task) && !update ? undefined : examined.whyIncomplete,
+  )
   const { differences, notes } = update
     ? { differences: [], notes: [] }
-    : compared(algorithm, task, cases, endings)
+    : compared(algorithm, task, results)
   return {
     algorithm: task.algorithm,
     budget,
@@ -242,11 +185,11 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
     edits: task.edits,
     recorded: record?.guarantees,
     recordPath: task.recordPath,
-    differences: [...ownFailure(sum, budget), ...differences],
+    differences: [...failures, ...differences],
     notes,
+    ...(lacksDigests(task) && !update && { needsUpdate: true }),
     // If the code of a lock fails, its recorded results must not be overwritten.
-    update:
-      update && sum.errors === 0 ? updateOf(algorithm, task, files, cases, endings) : undefined,
+    update: update && failures.length === 0 ? updateOf(algorithm, task, files, results) : undefined,
   }
 }
 

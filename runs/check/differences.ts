@@ -5,6 +5,7 @@ import { hasLostTokens } from '../answer/compare-answers.ts'
 import type { TokenChange } from '../answer/compare-answers.ts'
 import { given, isSame } from '../plan/defaults.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
+import type { Evidence } from '../requests/evidence.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Repair } from '../endings/endings.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
@@ -34,7 +35,7 @@ export const DIFFERENCES = [
   'does not apply',
   /** A guarantee that held is no longer tested. */
   'untested',
-  /** A verdict differs in another way. */
+  /** A verdict differs in another way, or the profile has changed. */
   'changed',
   /** The lock's own code failed in a run. */
   'fails',
@@ -54,6 +55,8 @@ export interface CheckDifference {
   readonly counterexample: Counterexample | undefined
   /** What to change, if it is a defect or a limit. */
   readonly repair?: Repair
+  /** The requests that show a defect. */
+  readonly evidence?: Evidence
 }
 
 /** A counterexample with the result of repeating it. */
@@ -104,8 +107,15 @@ export const difference = (
   kind: DifferenceKind,
   guarantee: GuaranteeName | undefined,
   message: string,
-  { file, counterexample, repair }: Partial<CheckDifference> = {},
-): CheckDifference => ({ kind, guarantee, file, message, counterexample, ...given({ repair }) })
+  { file, counterexample, repair, evidence }: Partial<CheckDifference> = {},
+): CheckDifference => ({
+  kind,
+  guarantee,
+  file,
+  message,
+  counterexample,
+  ...given({ repair, evidence }),
+})
 
 const wasRecorded = ({ recorded }: Case, { record }: CheckBasis): string => {
   if (recorded !== undefined) return `is recorded as ${recorded}`
@@ -141,7 +151,8 @@ const ofVerdict = (one: Case, context: CheckBasis): readonly CheckDifference[] =
     if (record === undefined && !decides) return []
     const made = smallest()
     if ('unrepeatable' in made) return [difference('fails', guarantee, made.unrepeatable)]
-    const message = `${was}, but violated in ${violated} of ${budget.runs} fresh runs`
+    const where = violated === 0 ? 'a fixed run' : `${violated} of ${budget.runs} fresh runs`
+    const message = `${was}, but violated in ${where}`
     return [difference('broken', guarantee, message, made)]
   }
   if (recorded === 'violated') {

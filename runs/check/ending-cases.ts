@@ -9,6 +9,7 @@ import { observe } from '../answer/observe-run.ts'
 import { probe } from '../answer/probes.ts'
 import { bestRunOf } from '../campaign/choose-causes.ts'
 import { HARMFUL } from '../endings/hold-readers.ts'
+import type { Examined } from '../examination/examined.ts'
 import { explainViolation } from '../explore/smallest.ts'
 import type { CampaignSum } from '../explore/sum.ts'
 import { currentHost } from '../plan/host.ts'
@@ -34,7 +35,15 @@ const endingsOfFiles = (
 export const findEndingCases = (
   algorithm: AnyAlgorithm,
   { seed, parameters, service, runs }: Budget,
-  { files, sum }: { readonly files: readonly Rechecked[]; readonly sum: CampaignSum },
+  {
+    files,
+    sum,
+    examined,
+  }: {
+    readonly examined: Examined
+    readonly files: readonly Rechecked[]
+    readonly sum: CampaignSum
+  },
   begun: (run: number) => void,
 ): readonly EndingCase[] => {
   const inFiles = endingsOfFiles(algorithm, files)
@@ -42,9 +51,12 @@ export const findEndingCases = (
   const only = LIMITS.filter(
     (name) => isRegression(name) && met.every(({ ending }) => ending !== name),
   )
+  const ofLimits = examined.limits.filter(
+    ({ ending }) => !isRegression(ending) && ending !== 'long-work',
+  )
   const { failures } = probe(algorithm, { parameters, service, runs, only })
   return ENDING_NAMES.flatMap((name) => {
-    const guarantees = [...met, ...failures].flatMap((one) =>
+    const guarantees = [...met, ...failures, ...examined.defects, ...ofLimits].flatMap((one) =>
       one.ending === name ? [one.guarantee] : [],
     )
     if (guarantees.length === 0) return []
@@ -52,6 +64,15 @@ export const findEndingCases = (
     const smallest =
       best &&
       (() => explainViolation(algorithm, { ...best, source: { seed, parameters, service } }, begun))
-    return [{ name, guarantees, smallest, hasFile: inFiles.some(({ ending }) => ending === name) }]
+    const isExamined = examined.defects.some(({ ending }) => ending === name)
+    return [
+      {
+        name,
+        guarantees,
+        isExamined,
+        smallest,
+        hasFile: inFiles.some(({ ending }) => ending === name),
+      },
+    ]
   })
 }

@@ -4,9 +4,10 @@ import type { GuaranteeName } from '#checkers'
 import { compareAnswers, comparedName } from '../answer/compare-answers.ts'
 import type { OwnFinding } from '../answer/compare-answers.ts'
 import type { AnyAlgorithm } from '#algorithms'
-import { endingText, isDefect, isRegression } from '../endings/endings.ts'
+import { isDefect, isRegression } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
+import { endingText } from '../endings/limit-ways.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { LockRecord } from '../files/record-file.ts'
 import { difference } from './differences.ts'
@@ -17,6 +18,8 @@ export interface EndingCase {
   readonly name: EndingName
   /** Whether a recorded counterexample shows it. */
   readonly hasFile: boolean
+  /** Whether a fixed run shows it. The record then has its rule instead of a counterexample. */
+  readonly isExamined: boolean
   /** The guarantees that it violates. */
   readonly guarantees: readonly string[]
   /** Its smallest counterexample in the fresh runs or the probes; undefined if only a recorded one shows it. */
@@ -58,6 +61,7 @@ export const compareWithRecord = (
   record: LockRecord | undefined,
   cases: readonly Case[],
   endings: readonly EndingCase[],
+  accepts?: readonly string[],
 ) => {
   const now = namesToRecord(endings)
   // Records of earlier versions of locksim have no names, so nothing differs from them.
@@ -77,16 +81,16 @@ export const compareWithRecord = (
   const tokensBy = (verdict = fencing?.now) => ({ gives: verdict !== 'not offered' })
   const { worse, changes, tokens } = compareAnswers(
     { findings: gone.map(named), tokens: tokensBy(fencing?.recorded) },
-    { findings, tokens: tokensBy() },
+    { findings, accepts, tokens: tokensBy() },
     { failsIfLimitHarmsStore: true },
   )
   const worseNames = worse.filter(({ guarantee }) => guarantee === undefined).map(comparedName)
   return {
     tokens,
-    added: endings.filter(({ name }) => worseNames.includes(name)),
+    added: endings.filter(({ name, isExamined }) => worseNames.includes(name) && !isExamined),
     notes: [
-      ...gone.map((name) => `the mistake ${name} is no longer found`),
-      ...hidden.map((name) => `the mistake ${name} was hidden before`),
+      ...gone.map((name) => `the defect ${name} is no longer found`),
+      ...hidden.map((name) => `the defect ${name} was hidden before`),
     ],
     harmless: cases.map(({ guarantee, ...verdict }) => {
       if (guarantee === 'fencing' && tokens === 'new')
@@ -108,6 +112,6 @@ export const differenceOfAdded = (
   if ('unrepeatable' in made) return [difference('fails', undefined, made.unrepeatable)]
   const { counterexample, ending } = made
   if (ending?.name !== name) return []
-  const message = `${counterexample.guarantee} is violated by a new ${isDefect(name) ? 'mistake' : 'limit'}, ${name}: ${endingText(algorithm, ending)}`
+  const message = `${counterexample.guarantee} is violated by a new ${isDefect(name) ? 'defect' : 'limit'}, ${name}: ${endingText(algorithm, ending)}`
   return [difference('broken', counterexample.guarantee as GuaranteeName, message, made)]
 }

@@ -2,8 +2,8 @@
 
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
-import type { LockCheck } from './check-lock.ts'
 import type { CheckDifference } from './differences.ts'
+import type { LockCheck } from './lock-task.ts'
 
 /** The plan to show for a difference: one that violates the guarantee now, or that did so when it was recorded. */
 export const planToShow = (

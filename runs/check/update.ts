@@ -4,6 +4,7 @@ import { existsSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { countOf } from '#checkers'
+import { newlyAccepted } from '../endings/accepted-limits.ts'
 import { slashed } from '../files/module-path.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import {
@@ -27,8 +28,8 @@ import type { LockRecord, RecordFile } from '../files/record-file.ts'
 import { fileError } from '../files/text-file.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { withStatedText } from '../plan/service-options.ts'
-import type { LockCheck } from './check-lock.ts'
 import { readFolder } from './folder.ts'
+import type { LockCheck } from './lock-task.ts'
 
 /** One thing that was recorded, added, rewritten or removed. */
 export interface Change {
@@ -83,6 +84,11 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
     ...(isDeepStrictEqual(was.endings, endings)
       ? []
       : [`defects, and limits that count: ${endings?.join(', ') || 'none'}`]),
+    ...(isDeepStrictEqual(was.brokenRules ?? [], now.brokenRules)
+      ? []
+      : [`broken rules: ${now.brokenRules?.join('; ') || 'none'}`]),
+    ...(isDeepStrictEqual(was.profile, now.profile) ? [] : ['the measured profile']),
+    ...newlyAccepted(was.accepts, now.accepts),
     ...(was.runs === runs && was.seed === seed
       ? []
       : [`${countOf(runs, 'run')} from seed ${seed}`]),

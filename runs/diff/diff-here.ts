@@ -1,6 +1,9 @@
 /** Compares two versions of a lock in this thread, also if they are in no file. */
 
+import type { AnyAlgorithm } from '#algorithms'
 import { probe } from '../answer/probes.ts'
+import { examine } from '../examination/examine.ts'
+import { examiningOf } from './compare-profiles.ts'
 import { comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { Side, Versions } from './compare.ts'
@@ -16,6 +19,8 @@ export const worseHere = (
   { runs, ...options }: CampaignOptions & { readonly runs: number },
 ): DiffResult => {
   const { before, after } = versions
+  const examinedIn = (lock: AnyAlgorithm) => examine(lock, examiningOf(lock, options))
+  const examined = { before: examinedIn(before), after: examinedIn(after) }
   const comparison = compareRuns(versions, options, { from: 0, to: runs })
   const { sums } = comparison
   const probedIn = (side: Side) => {
@@ -23,8 +28,8 @@ export const worseHere = (
     return probing === undefined ? [] : probe(versions[side], probing).failures
   }
   const probed = { before: probedIn('before'), after: probedIn('after') }
-  const done = { runs, sums, prepared: comparedPlans(versions, options).prepared }
-  for (const group of suspectGroupsOf(versions, options, { ...comparison, probed })) {
+  const done = { runs, sums, examined, prepared: comparedPlans(versions, options).prepared }
+  for (const group of suspectGroupsOf(versions, options, { ...comparison, examined, probed })) {
     const { failing, ending } = group
     if (failing === 'before') break
     if (ending !== undefined && !isRegression(ending)) continue

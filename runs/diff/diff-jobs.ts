@@ -2,11 +2,11 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import { advise } from '../answer/advise.ts'
 import type { OwnFinding } from '../answer/compare-answers.ts'
 import { diagnose } from '../answer/diagnose.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { Ending } from '../endings/endings.ts'
-import { findRepair } from '../answer/repair.ts'
 import { HARMFUL } from '../endings/hold-readers.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedPlans, compareRuns } from './compare.ts'
@@ -14,7 +14,7 @@ import type { Comparison, Side } from './compare.ts'
 import type { Contrast } from './contrast.ts'
 import { confirmDifference } from './difference.ts'
 import type { VersionDifference } from './difference.ts'
-import { confirmOwnEnding } from './own-ending.ts'
+import { confirmOwnEnding, stopsRenewing } from './own-ending.ts'
 import type { Explained } from '../explore/smallest.ts'
 import { currentHost } from '../plan/host.ts'
 import { beginRun } from '../run/heartbeat.ts'
@@ -24,7 +24,8 @@ import type { SuspectGroup } from './diff-suspects.ts'
 import type { Job } from '../campaign/workers.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
-export interface FoundDifference extends Explained, Pick<OwnFinding, 'byName' | 'wasHidden'> {
+export interface FoundDifference
+  extends Explained, Pick<OwnFinding, 'byName' | 'wasHidden' | 'key'> {
   /** The version that has it. */
   readonly failing: Side
   readonly guarantee: GuaranteeName
@@ -39,8 +40,8 @@ export const compareJob: Job<CampaignOptions & RunRange, Comparison> = {
     compareRuns({ before, after }, options, { from, to, ...(skip === undefined ? {} : { skip }) }),
 }
 
-/** A group to examine. */
-interface Examination extends SuspectGroup {
+/** A group to explain. */
+interface GroupToExplain extends SuspectGroup {
   readonly options: CampaignOptions
   /** The time that is left. */
   readonly timeMs: number | undefined
@@ -51,7 +52,7 @@ const EXAMINED_MIN = 10
 
 /** A difference with its counterexample, and with its repair if the violation is part of the answer on the lock. */
 const foundDifference = (
-  { failing, options }: Examination,
+  { failing, options }: GroupToExplain,
   { failing: algorithm, guarantee, ending: name }: Contrast,
   { plan, minimal, similar }: VersionDifference,
   known?: Ending,
@@ -63,12 +64,12 @@ const foundDifference = (
   const ending = known ?? diagnose(examined, plan)?.ending
   const isHarmful = byName || guarantee === options.guarantee || HARMFUL.includes(guarantee)
   if (ending === undefined || (isDefect(ending.name) && !isHarmful)) return found
-  return { ...found, ending, repair: findRepair(examined, plan, ending) }
+  return { ...found, ending, ...advise(examined, plan, ending) }
 }
 
-const examine = (
+const explainGroup = (
   after: AnyAlgorithm,
-  group: Examination,
+  group: GroupToExplain,
   [before = after]: readonly AnyAlgorithm[],
 ): FoundDifference | undefined => {
   const { options, failing, ending, own, suspects, timeMs = Infinity } = group
@@ -84,6 +85,13 @@ const examine = (
     service: options.service,
     ...(ending === undefined ? {} : { ending }),
   })
+  if (group.fixed !== undefined) {
+    const { guarantee, plan, key } = group.fixed
+    const difference = { plan, minimal: false, similar: { runs: 1, violated: 1 } }
+    const found = { ...foundDifference(group, contrastIn(guarantee), difference), key }
+    const wasHidden = ending === 'not-renewed' && stopsRenewing(contrastIn(guarantee), [plan])
+    return wasHidden ? { ...found, wasHidden } : found
+  }
   if (own !== undefined) {
     const { guarantee, run = 0, plan = planOf(run) } = own
     beginRun(run)
@@ -107,8 +115,8 @@ const examine = (
 }
 
 /** Finds the first suspect of a group that is no coincidence. */
-export const explainJob: Job<Examination, FoundDifference | undefined> = {
+export const explainJob: Job<GroupToExplain, FoundDifference | undefined> = {
   module: import.meta.url,
   name: 'explainJob',
-  work: (...given) => currentHost().guarded(() => examine(...given)),
+  work: (...given) => currentHost().guarded(() => explainGroup(...given)),
 }

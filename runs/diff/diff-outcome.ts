@@ -43,7 +43,7 @@ const withoutRepeats = (some: readonly FoundDifference[]): readonly FoundDiffere
     (one) =>
       some.find(
         (other) =>
-          comparedName(other) === comparedName(one) ||
+          (comparedName(other) === comparedName(one) && other.key === one.key) ||
           (!one.byName && other.guarantee === one.guarantee),
       ) === one,
   )
@@ -59,7 +59,11 @@ export const sortedDifferences = (
     const parameters = parametersOf(lock, options.parameters ?? {})
     const checks = fencingOf(lock, parameters, fencingFor(lock, options)) !== 'off'
     const findings = all.filter(({ failing }) => failing === side)
-    return { findings, tokens: { gives: givesOf(lock, parameters).token, checks } }
+    return {
+      findings,
+      accepts: lock.accepts,
+      tokens: { gives: givesOf(lock, parameters).token, checks },
+    }
   }
   const rules = { failsIfLimitHarmsStore: false }
   const { worse, better, ...rest } = compareAnswers(answerOn('before'), answerOn('after'), rules)
@@ -90,6 +94,10 @@ const doubtsIn = ({ versions, sums, guarantee }: DiffResult): readonly string[] 
     return [counts === undefined ? `${name} needs more runs` : `${name} is ${verdict}`]
   })
 
+/** Whether the new version has lost its tokens, or has a worse profile. */
+export const isWorseWithoutRun = (result: DiffResult): boolean =>
+  hasLostTokens(result) || result.profileChanges.some(({ weight }) => weight === 'worse')
+
 /** The outcome of a comparison. */
 export interface DiffOutcome {
   readonly exitCode: ExitCode
@@ -106,7 +114,7 @@ export const diffOutcome = (result: DiffResult): DiffOutcome => {
       : [`the examination of ${result.undecided.join(', ')} was cut off`]),
     ...(result.stopped === 'interrupted' ? ['the comparison was interrupted'] : []),
   ]
-  if (failuresOf(result, 'after').length > 0 || hasLostTokens(result))
+  if (failuresOf(result, 'after').length > 0 || isWorseWithoutRun(result))
     return { exitCode: EXIT.broken, whyInconclusive }
   const { before, after } = result.sums
   // Both versions may share an error that is not about the change.

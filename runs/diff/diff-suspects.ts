@@ -3,6 +3,8 @@
 import { ENDING_NAMES, isRegression } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
+import { defectsBeyond, keysOf } from '../examination/examined.ts'
+import type { Examined, ExaminedFailure } from '../examination/examined.ts'
 import { guaranteesComparedWhole, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
@@ -18,6 +20,8 @@ export interface SuspectGroup {
   readonly ending?: EndingName
   /** The run that shows the ending best, if no run of the other version has it. */
   readonly own?: Chosen | undefined
+  /** A fixed run with a defect that the other version does not have in any. */
+  readonly fixed?: ExaminedFailure
   /** The likeliest first. */
   readonly suspects: readonly Pick<Suspect, 'run' | 'guarantee'>[]
 }
@@ -57,11 +61,16 @@ const likelyFirst = (
 }
 
 /** What the runs and the probes of both versions have shown. */
-export interface Evidence extends Comparison {
+export interface DiffEvidence extends Comparison {
+  readonly examined: Readonly<Record<Side, Examined>>
   readonly probed: Readonly<Record<Side, readonly HoldFailure[]>>
 }
 
-const suspectsIn = ({ suspects }: Evidence, failing: Side, isAbout: (one: Suspect) => boolean) => {
+const suspectsIn = (
+  { suspects }: DiffEvidence,
+  failing: Side,
+  isAbout: (one: Suspect) => boolean,
+) => {
   const about = suspects.filter(isAbout)
   return likelyFirst(
     about.filter((one) => one.failing === failing),
@@ -69,12 +78,26 @@ const suspectsIn = ({ suspects }: Evidence, failing: Side, isAbout: (one: Suspec
   ).map(({ run, guarantee }) => ({ run, guarantee }))
 }
 
-const groupsOfEndings = (evidence: Evidence, failing: Side): readonly SuspectGroup[] =>
+const otherSide = (side: Side): Side => (side === 'after' ? 'before' : 'after')
+
+const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
+  defectsBeyond(examined[failing], keysOf(examined[otherSide(failing)])).map((fixed) => ({
+    failing,
+    about: fixed.ending,
+    ending: fixed.ending,
+    fixed,
+    suspects: [],
+  }))
+
+const groupsOfEndings = (evidence: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
   ENDING_NAMES.flatMap((ending) => {
-    const [own, others] = [failing, failing === 'after' ? 'before' : 'after'].map((side) =>
-      bestRunOf(ending, evidence.sums[side as Side], evidence.probed[side as Side]),
-    )
-    if (own === undefined) return []
+    const bestOf = (side: Side, fixed: readonly HoldFailure[] = []) =>
+      bestRunOf(ending, evidence.sums[side], [...evidence.probed[side], ...fixed])
+    const own = bestOf(failing)
+    const others = bestOf(otherSide(failing), evidence.examined[otherSide(failing)].defects)
+    const isShown = groupsOfFixedRuns(evidence, failing).some((one) => one.ending === ending)
+    // The profiles tell whether long work has become worse.
+    if (own === undefined || isShown || ending === 'long-work') return []
     // Both versions may have a defect of this name, and one of them another.
     const suspects = isRegression(ending)
       ? suspectsIn(evidence, failing, (one) => one.ending === ending)
@@ -88,9 +111,10 @@ const groupsOfEndings = (evidence: Evidence, failing: Side): readonly SuspectGro
 export const suspectGroupsOf = (
   versions: Versions,
   { guarantee: asked }: CampaignOptions,
-  evidence: Evidence,
+  evidence: DiffEvidence,
 ): readonly SuspectGroup[] =>
   SIDES.flatMap((failing) => [
+    ...groupsOfFixedRuns(evidence, failing),
     ...groupsOfEndings(evidence, failing),
     ...guaranteesComparedWhole(versions, asked).map((about): SuspectGroup => ({
       failing,
@@ -101,4 +125,4 @@ export const suspectGroupsOf = (
         (one) => one.ending === undefined && one.guarantee === about,
       ),
     })),
-  ]).filter(({ own, suspects }) => own !== undefined || suspects.length > 0)
+  ]).filter(({ own, fixed, suspects }) => (own ?? fixed) !== undefined || suspects.length > 0)

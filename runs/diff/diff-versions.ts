@@ -4,24 +4,26 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TokenChange } from '../answer/compare-answers.ts'
 import type { ProbeOptions } from '../answer/probes.ts'
+import { NOT_EXAMINED } from '../examination/examined.ts'
+import type { ProfileChange } from '../examination/profile.ts'
 import { partsOf } from '../explore/campaign.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
+import { comparedProfiles, examiningOf } from './compare-profiles.ts'
 import { comparedPlans, runOfBeat, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
+import type { DiffEvidence } from './diff-suspects.ts'
 import { preparedAmong } from './plan-order.ts'
 import { addSum, emptySum } from '../explore/sum.ts'
 import type { CampaignSum, LockError } from '../explore/sum.ts'
-import { given } from '../plan/defaults.ts'
 import { InputError } from '../plan/errors.ts'
 import { campaignOptionsOf } from '../campaign/campaign-options.ts'
 import { compareJob, explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import { sortedDifferences } from './diff-outcome.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
-import { inOrder, LOST_MAX, probedBy, sumOfLost } from '../campaign/schedule.ts'
+import { examinedBy, inOrder, LOST_MAX, probedBy, sumOfLost } from '../campaign/schedule.ts'
 import { openWorkers } from '../campaign/workers.ts'
 import type { Workers } from '../campaign/workers.ts'
-import { fencingFor } from './version-plan.ts'
 
 /** The progress of a comparison. */
 interface DiffProgress {
@@ -66,6 +68,8 @@ export interface DiffResult {
   readonly changes: readonly FoundDifference[]
   /** How its fencing tokens have changed. It is worse unless they are new. */
   readonly tokens: TokenChange | undefined
+  /** How its lease, its renewal and its hand-over have changed. */
+  readonly profileChanges: readonly ProfileChange[]
   /** Defects, limits and guarantees that only the new version showed in some runs, and whose examination was cut off. */
   readonly undecided: readonly string[]
   readonly stopped: 'runs' | 'time' | 'interrupted' | 'mishaps'
@@ -75,7 +79,15 @@ export interface DiffResult {
 export const diffResultOf = (
   versions: Versions,
   options: CampaignOptions,
-  { runs, sums, prepared }: Pick<DiffResult, 'runs' | 'sums'> & { readonly prepared: number },
+  {
+    runs,
+    sums,
+    prepared,
+    examined,
+  }: Pick<DiffResult, 'runs' | 'sums'> & {
+    readonly prepared: number
+    readonly examined?: DiffEvidence['examined']
+  },
   found: readonly FoundDifference[] = [],
 ): DiffResult => {
   const { guarantee, seed } = options
@@ -84,7 +96,8 @@ export const diffResultOf = (
   return {
     ...counted,
     ...sortedDifferences(found, versions, options),
-    undecided: [],
+    profileChanges: examined === undefined ? [] : comparedProfiles(examined, options),
+    undecided: examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],
     stopped: 'runs',
   }
 }
@@ -103,8 +116,7 @@ export const probingOf = (
 ): ProbeOptions | undefined =>
   options.guarantee === undefined && runs > 0
     ? {
-        ...options,
-        ...given({ fencing: fencingFor(algorithm, options) }),
+        ...examiningOf(algorithm, options),
         runs,
         known: endings.map(({ ending }) => ending),
       }
@@ -212,8 +224,14 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
   const found: FoundDifference[] = []
   const undecided: string[] = []
   const close = (): void => void workers.close()
+  const examined = { before: NOT_EXAMINED, after: NOT_EXAMINED }
+  const examineSide = async (side: Side): Promise<void> => {
+    const limited = workers.within({ interrupt: signal })
+    examined[side] = await examinedBy(limited, versions[side], examiningOf(versions[side], options))
+  }
   try {
     state.report()
+    await Promise.all(SIDES.map(examineSide))
     await inOrder(
       partsOf({ from: 0, to: runs }, isSlow ? { length: SLOW_PART_RUNS } : {}),
       (part) => comparisonOf(workers, versions, { ...options, ...part }),
@@ -236,6 +254,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
       suspectGroupsOf(versions, options, {
         sums,
         suspects,
+        examined,
         probed: { before: ofBefore, after: ofAfter },
       }),
       (group) =>
@@ -255,6 +274,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     await workers.close()
   }
   const stopped = signal?.aborted === true ? 'interrupted' : state.stopped
-  const done = { runs: state.runs, sums: state.sums, prepared }
-  return { ...diffResultOf(versions, options, done, found), undecided, stopped }
+  const done = { runs: state.runs, sums: state.sums, prepared, examined }
+  const result = diffResultOf(versions, options, done, found)
+  return { ...result, undecided: [...result.undecided, ...undecided], stopped }
 }

@@ -28,7 +28,7 @@ export interface OwnEnding extends VersionDifference {
 }
 
 /** Whether the other version also works for longer than a lease without renewing it. That did no harm if nobody could take its lock. */
-const stopsRenewing = (
+export const stopsRenewing = (
   { failing, other, guarantee, ...asked }: Contrast,
   plans: readonly Plan[],
 ): boolean =>

@@ -50,7 +50,10 @@ const endsLeases = ({ definition }: ServerGroup): boolean =>
   definition.leaseEndMs !== undefined || definition.leaseEndWallMs !== undefined
 
 /** Time within which a client must get a free lock. */
-const progressOf = ({ leaseMs, answerTimeoutMs, groups }: LockSetup, retryMs: number): number =>
+export const progressOf = (
+  { leaseMs, answerTimeoutMs, groups }: LockSetup,
+  retryMs: number,
+): number =>
   Math.max(
     PROGRESS_MIN_MS,
     PROGRESS_LEASES * leaseMs + (groups.some(endsLeases) ? 0 : PROGRESS_RETRIES * retryMs),

@@ -36,7 +36,7 @@ export const HINDRANCES = ['paused', 'cut-off', 'failover', 'delayed', 'clock'] 
 type Hindrance = (typeof HINDRANCES)[number]
 
 /** Clients of one process share its machine and its connections. */
-const processOf = ({ workload }: Plan, client: string): number =>
+export const processOf = ({ workload }: Plan, client: string): number =>
   Math.ceil(numberOfNode(client) / workload.clientsPerProcess)
 
 /** What a fault does to this client; undefined if it affects only others. */
@@ -69,3 +69,10 @@ export const hindrancesOf = (
     const how = hindranceOf(plan, span, client)
     return how !== undefined && span.fromMs <= toMs && span.toMs >= fromMs ? [{ ...span, how }] : []
   })
+
+/** A delay of this length lets another client act first, and is too short for any timeout. */
+export const RACE_MS = 40
+
+/** Whether a fault only makes things late. */
+export const isDelay = (fault: AnyFaultPlan): boolean =>
+  fault.kind === 'pause' || (fault.kind === 'message' && fault.action === 'delay')

@@ -1,15 +1,20 @@
 /** Reads from the facts of a run why two clients worked at once, or why nobody got in. */
 
 import type { GuaranteeName, Witness } from '#checkers'
+import { LocksimBug } from '#sim'
 import type { FactEvent } from '#sim'
-import { endingBy } from './endings.ts'
+import { given } from '../plan/defaults.ts'
 import type { Ending } from './endings.ts'
+import { serverFailure } from './failed-run.ts'
+import type { FailedRun } from './failed-run.ts'
 import { holdRecordsAt, isGranted, withOwnGrant } from './hold-records.ts'
-import { whyBlocked } from './kept-grant.ts'
-import { endedByOther, serverFailure, whyWithoutGrant } from './lost-grant.ts'
-import type { FailedRun } from './lost-grant.ts'
+import type { HoldRecord } from './hold-records.ts'
+import { longWaitOf } from './kept-grant.ts'
+import { endingBy } from './limit-ways.ts'
+import { lostGrantOf } from './lost-grant.ts'
+import { firstBreach } from './rules/index.ts'
 
-type Reader = (run: FailedRun, witness: Witness) => Ending | undefined
+type Reader = (run: FailedRun, witness: Witness, guarantee: GuaranteeName) => Ending | undefined
 
 export const holdNames = ({ events }: Pick<Witness, 'events'>): readonly string[] => [
   ...new Set(events.flatMap((event) => ('hold' in event ? [event.hold] : []))),
@@ -29,44 +34,60 @@ export const whoWasWithout = (
   run: FailedRun,
   events: readonly FactEvent[],
   times: readonly number[],
+  guarantee: GuaranteeName,
 ) => {
+  const whyWithoutGrant = (hold: HoldRecord, atMs: number): Ending => {
+    const lost = lostGrantOf(run, hold, atMs)
+    const limit = lost.excuse && endingBy(lost.excuse, { client: hold.client })
+    const ending = firstBreach((rule) => rule.lostGrant?.(run, lost, guarantee)) ?? limit
+    if (ending === undefined) throw new LocksimBug(`no rule or limit explains "${lost.end}"`)
+    return ending
+  }
+
   for (const atMs of times) {
     const endings = holdsIn(run, events, atMs)
       .filter((hold) => !isGranted(hold))
-      .map((hold) => whyWithoutGrant(run, hold, atMs))
+      .map((hold) => whyWithoutGrant(hold, atMs))
     // A hold that was given up on a signal has let the other one in, whatever happened to that one later.
     const ending = endings.find(({ name }) => name === 'stops-early') ?? endings[0]
     if (ending !== undefined) return ending
   }
   const lastMs = times.at(-1) ?? 0
   const [first] = holdsIn(run, events, lastMs)
-  return first && whyWithoutGrant(run, first, lastMs)
+  return first && whyWithoutGrant(first, lastMs)
 }
 
-const overlap: Reader = (run, { events }) =>
-  whoWasWithout(run, events, [Math.max(...events.map(({ atMs }) => atMs))])
+const overlap: Reader = (run, { events }, guarantee) =>
+  whoWasWithout(run, events, [Math.max(...events.map(({ atMs }) => atMs))], guarantee)
 
 /** A late message can give a hold its grant back, so the moment at which the other hold used the store counts first. */
-const interference: Reader = (run, { events }) => {
+const interference: Reader = (run, { events }, guarantee) => {
   const [first, between, last] = events
   if (first === undefined || between === undefined || last === undefined) return undefined
   const isAlone = holdsIn(run, events, between.atMs).every(isGranted)
   return isAlone
-    ? whoWasWithout(run, [first], [last.atMs])
-    : whoWasWithout(run, events, [between.atMs])
+    ? whoWasWithout(run, [first], [last.atMs], guarantee)
+    : whoWasWithout(run, events, [between.atMs], guarantee)
 }
 
 const foreignRequest: Reader = (run, { events }) => {
   const last = events.at(-1)
-  if (last?.kind === 'service-revoked') return endedByOther(run, last)
-  if (last?.kind !== 'service-prolonged') return undefined
-  return endingBy('renews-other', { client: last.client, by: last.by.client })
+  if (last?.kind !== 'service-revoked' && last?.kind !== 'service-prolonged') return undefined
+  return firstBreach((rule) => rule.foreignRequest?.(run, last))
 }
 
-/** Tokens that are out of order are explained only if their counter was lost. */
-const lostCounter: Reader = (run) => {
+const longWait: Reader = (run, witness) => {
+  const wait = longWaitOf(run, witness)
+  return wait.excuse === undefined
+    ? firstBreach((rule) => rule.longWait?.(run, wait))
+    : endingBy(wait.excuse, given({ client: wait.blocker?.client }))
+}
+
+/** Tokens may be out of order if their counter was lost. */
+const wrongTokens: Reader = (run) => {
   const way = serverFailure(run, Infinity)
-  return way === run.forgetting || way === 'failover' ? endingBy(way) : undefined
+  if (way === run.forgetting || way === 'failover') return endingBy(way)
+  return run.nature.intent && firstBreach((rule) => rule.wrongTokens?.(run))
 }
 
 /** The guarantees whose violations are about a hold. */
@@ -75,9 +96,9 @@ export const READERS: { readonly [Guarantee in GuaranteeName]?: Reader } = {
   'exclusion/belief': overlap,
   'exclusion/validity': overlap,
   'exclusion/service': overlap,
-  fencing: lostCounter,
+  fencing: wrongTokens,
   ownership: foreignRequest,
-  'deadlock-freedom': whyBlocked,
+  'deadlock-freedom': longWait,
 }
 
 /** The guarantee whose violation explains that of another: an update is lost because two holds interfered. */

@@ -1,6 +1,7 @@
 /** What the facts of a run say about each hold up to some time: its grant on the servers, and what its client did. */
 
-import type { FactEvent, FactOf } from '#sim'
+import type { FactEvent, FactOf, Origin } from '#sim'
+import type { HoldStage } from './endings.ts'
 
 /** One attempt to get the lock, and the hold that it led to. */
 export interface HoldRecord {
@@ -12,8 +13,14 @@ export interface HoldRecord {
   renewedMs?: number
   /** The end of its grant, unless it got the grant back. */
   revoked?: FactOf<'service-revoked'> | undefined
-  /** The client whose request last prolonged its grant, if that was another one. */
-  prolongedBy?: string
+  /** The request of another client that last prolonged its grant. */
+  prolonged?: FactOf<'service-prolonged'>
+  /** When acquire returned the lock, and with what. */
+  enteredMs?: number
+  token?: number | undefined
+  validUntilMs?: number | undefined
+  /** When its client was told that it had lost the lock. */
+  toldMs?: number
   releasingMs?: number
   /** The end of its release, or its refusal. */
   left?: FactOf<'released'> | FactOf<'denied'>
@@ -50,13 +57,21 @@ export const holdRecordsAt = (
         hold.renewedMs = atMs
         break
       case 'service-prolonged':
-        hold.prolongedBy = event.by.client
+        hold.prolonged = event
         break
       case 'service-revoked':
         if (event.cause === 'reassigned') {
           const { grantedMs, renewedMs, revoked } = ungranted.get(hold.name) ?? hold
           Object.assign(hold, { grantedMs, renewedMs, revoked })
         } else hold.revoked = event
+        break
+      case 'granted':
+        hold.enteredMs = atMs
+        hold.token = event.token
+        hold.validUntilMs = event.validUntilMs
+        break
+      case 'lost':
+        hold.toldMs = atMs
         break
       case 'releasing':
         hold.releasingMs = atMs
@@ -90,4 +105,14 @@ export const withOwnGrant = (
   if (earlier === undefined) return hold
   const { releasingMs: _releasingMs, ...grant } = earlier
   return { ...grant, ...hold, name: earlier.name }
+}
+
+/** The same hold at the end of the run. */
+export const finalRecordOf = (facts: readonly FactEvent[], hold: HoldRecord): HoldRecord =>
+  holdRecordsAt(facts, Infinity).get(hold.name) ?? hold
+
+/** The stage to which a request belongs. A timer that `acquire` has started acts for the work. */
+export const stageOf = ({ activity }: Origin, hasEntered: boolean): HoldStage => {
+  if (activity === 'releasing') return 'release'
+  return hasEntered ? 'work' : 'acquire'
 }

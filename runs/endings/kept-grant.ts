@@ -1,34 +1,25 @@
-/** Why nobody got in: which grant the servers kept although no client used it, and why. */
+/** A client that waited for too long: which grant the servers kept, and which limit excuses that. */
 
 import type { Witness } from '#checkers'
-import { endingBy } from './endings.ts'
-import type { Ending, WayName } from './endings.ts'
-import { hindrancesOf } from './hindrances.ts'
-import { holdRecordsAt, isGranted } from './hold-records.ts'
+import type { Plan } from '../plan/plan.ts'
+import { isScripted } from '../plan/work.ts'
+import type { FailedRun, LockNature } from './failed-run.ts'
+import { hindrancesOf, isDelay } from './hindrances.ts'
+import { holdRecordsAt, isGranted, withOwnGrant } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
-import type { FailedRun } from './lost-grant.ts'
-import { isStoppingAt } from './stopped-hold.ts'
+import type { WayName } from './limit-ways.ts'
+import { isYoung } from './lost-grant.ts'
 
-const NOT_RELEASED = {
-  ok: 'still-counted',
-  'not-held': 'release-missed',
-  unknown: 'release-failed',
-} as const
-
-/** Why the servers kept the grant of a hold that no client used. */
-const whyKept = (run: FailedRun, hold: HoldRecord): WayName => {
-  const { nature } = run
-  const { client, askedMs, left, isCrashed = false } = hold
-  const isHindered = hindrancesOf(run, client, askedMs, left?.atMs ?? Infinity).length > 0
-  if (nature.carrier === 'connection' && isCrashed) return 'dead-connection'
-  if (nature.carrier === 'connection' && isHindered) return 'half-open'
-  const isStopping = left !== undefined && isStoppingAt(run, client, left.atMs)
-  if (nature.carrier === 'nothing' && (isHindered || isStopping)) return 'no-lease'
-  if (isCrashed && left?.kind !== 'released') {
-    return nature.carrier === 'lease' ? 'outlives-lease' : 'no-lease'
-  }
-  if (left?.kind === 'released') return NOT_RELEASED[left.outcome]
-  return hold.releasingMs === undefined ? 'attempt-left-it' : 'release-failed'
+/** A wait for a lock that no client used. */
+export interface LongWait {
+  /** The attempt that waited. */
+  readonly waiter: HoldRecord | undefined
+  /** The hold whose grant the servers kept; undefined if the lock was free. */
+  readonly blocker?: HoldRecord | undefined
+  /** When a client got the lock after all. */
+  readonly endMs: number | undefined
+  /** The limit that explains it. Without one, a rule is broken. */
+  readonly excuse?: WayName | undefined
 }
 
 /** The checker counts a wait from when a message is held up. Counted from its arrival, the wait may be allowed. */
@@ -46,16 +37,70 @@ const blockerOf = ({ plan, facts }: FailedRun, endMs: number): HoldRecord | unde
   return name === undefined ? undefined : holdRecordsAt(facts, endMs).get(name)
 }
 
-/** Why clients waited for too long. */
-export const whyBlocked = (run: FailedRun, { events }: Witness): Ending => {
+/** Whether a fault held up a client between its request for the lock and its release. */
+export const wasHindered = (run: FailedRun, { client, askedMs, left }: HoldRecord): boolean =>
+  hindrancesOf(run, client, askedMs, left?.atMs ?? Infinity).length > 0
+
+const excuseOf = (run: FailedRun, { blocker, endMs }: LongWait): WayName | undefined => {
+  const { carrier } = run.nature
+  if (isDelayedOnly(run, endMs ?? run.plan.horizonMs)) return 'slow-takeover'
+  if (blocker === undefined) {
+    // No worker has the job between the end of its lease and the check for stalled jobs.
+    const isStalled = run.isHandedOut === true && endMs !== undefined && run.spans.length > 0
+    return isStalled ? 'slow-takeover' : undefined
+  }
+  const { isCrashed = false, prolonged } = blocker
+  if (prolonged !== undefined) return undefined
+  if (carrier === 'lease') return isCrashed && endMs !== undefined ? 'slow-takeover' : undefined
+  if (carrier !== 'connection') return undefined
+  if (isCrashed) return 'dead-connection'
+  // A delay alone leaves no connection half open.
+  const isOnlyLate =
+    run.nature.intent !== undefined && run.spans.every(({ fault }) => isDelay(fault))
+  return wasHindered(run, blocker) && !isOnlyLate ? 'half-open' : undefined
+}
+
+/** Whether a plan demands the lock within less than a lease, so that a TTL hides nothing. */
+export const demandsHandOver = ({ intent }: LockNature, plan: Plan): boolean =>
+  isScripted(plan) && plan.progressWithinMs < (intent?.scaleMs ?? 0)
+
+/** Whether a grant outlived its release or its failed attempt, until it ended by itself. */
+const isLeftBehind = (run: FailedRun, hold: HoldRecord): boolean => {
+  const { left, revoked, grantedMs, isCrashed = false } = hold
+  if (left === undefined || grantedMs === undefined || isCrashed) return false
+  if (left.kind === 'released' && run.nature.intent?.staysAfterRelease === true) return false
+  const endMs = (revoked ?? run.facts.at(-1))?.atMs ?? 0
+  // A release that shortens the lease is a cool-down.
+  const hasEndedAlone =
+    revoked === undefined || revoked.cause === 'session-ended' || !isYoung(run, hold, revoked)
+  return hasEndedAlone && endMs - Math.max(left.atMs, grantedMs) >= run.plan.progressWithinMs
+}
+
+/** A short wait proves nothing by itself: a client may poll slowly, or wait for a cool-down. */
+const handOverOf = (run: FailedRun, wait: LongWait): LongWait => {
+  const holds = holdRecordsAt(run.facts, Infinity)
+  const all = [...holds.values()]
+  const isUsedAgain = ({ name }: HoldRecord): boolean =>
+    all.some(
+      (one) =>
+        one.name !== name && one.enteredMs !== undefined && withOwnGrant(holds, one).name === name,
+    )
+  const blocker = all.find((hold) => isLeftBehind(run, hold) && !isUsedAgain(hold))
+  if (blocker !== undefined) return { ...wait, blocker }
+  const isRace = wait.blocker === undefined && run.spans.length > 0
+  return isRace ? wait : { ...wait, excuse: 'slow-takeover' }
+}
+
+/** The wait that violated `deadlock-freedom`. */
+export const longWaitOf = (run: FailedRun, { events }: Witness): LongWait => {
+  const { facts, nature, plan } = run
   const waitingMs = Math.max(...events.map(({ atMs }) => atMs))
-  const grantMs = run.facts.find(({ kind, atMs }) => kind === 'granted' && atMs >= waitingMs)?.atMs
-  if (isDelayedOnly(run, grantMs ?? run.plan.horizonMs)) return endingBy('slow-takeover')
-  const hold = blockerOf(run, grantMs ?? Infinity)
-  if (hold === undefined)
-    return endingBy(run.whyUnused?.(grantMs !== undefined) ?? 'nobody-gets-it')
-  const { client, prolongedBy: by, isCrashed = false } = hold
-  if (by !== undefined) return endingBy('renews-other', { client, by })
-  const hasExpired = grantMs !== undefined && isCrashed && run.nature.carrier === 'lease'
-  return endingBy(hasExpired ? 'slow-takeover' : whyKept(run, hold), { client })
+  const next = facts.filter((one) => one.kind === 'granted').find(({ atMs }) => atMs >= waitingMs)
+  const endMs = next?.atMs
+  const asking = events.find((event) => event.kind === 'acquiring') ?? next
+  const waiter = asking && holdRecordsAt(facts, Infinity).get(asking.hold)
+  const wait = { waiter, endMs, blocker: blockerOf(run, endMs ?? Infinity) }
+  return demandsHandOver(nature, plan)
+    ? handOverOf(run, wait)
+    : { ...wait, excuse: excuseOf(run, wait) }
 }

@@ -1,178 +1,202 @@
-/** Why a client worked without the lock: what had ended its grant on the servers. */
+/** A client that worked without the lock: what had ended its grant, and which limit excuses that. */
 
-import type { FactEvent, FactOf } from '#sim'
 import { isClient } from '../plan/lock-setup.ts'
-import type { Plan } from '../plan/plan.ts'
-import { endingBy } from './endings.ts'
-import type { Ending, WayName } from './endings.ts'
-import { HINDRANCES, hindrancesOf } from './hindrances.ts'
-import type { FaultSpan, Hindered } from './hindrances.ts'
+import { ALMOST_OVER, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
+import type { FailedRun, Revoked } from './failed-run.ts'
+import { HINDRANCES, hindrancesOf, RACE_MS } from './hindrances.ts'
+import type { Hindered } from './hindrances.ts'
+import { finalRecordOf } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
-import { isReleasedOnSignal, withSignal } from './stopped-hold.ts'
+import type { WayName } from './limit-ways.ts'
 
-/** The kind of a lock. */
-export interface LockNature {
-  /** Infinity if it has no lease. */
-  readonly leaseMs: number
-  readonly renews: boolean
-  /** What ends the lock of a client that has crashed. */
-  readonly carrier: 'lease' | 'connection' | 'nothing'
-  readonly reactsToStop: boolean
-}
+/** What ended a grant. `foreign` is a request of another hold that had no right to. */
+type GrantEnd =
+  | { readonly end: 'never-granted' | 'standing' | 'crashed'; readonly revoked?: undefined }
+  | {
+      readonly end: 'signal' | 'foreign' | 'lost' | 'own' | 'session' | 'expired'
+      readonly revoked: Revoked
+    }
 
-/** A run that violated a guarantee. */
-export interface FailedRun {
-  readonly nature: LockNature
-  readonly plan: Plan
-  readonly facts: readonly FactEvent[]
-  readonly spans: readonly FaultSpan[]
-  /** Whether a server that crashes keeps what it has acknowledged. */
-  readonly isDurable: boolean
-  /** The way in which these servers lose data. */
-  readonly forgetting: WayName
-  /** What the end of a grant means for this workload, if that is not what its fact says. */
-  readonly interpret?: (run: FailedRun, hold: HoldRecord, revoked: Revoked) => Revoked
-  /** Why clients waited although no hold had the grant, if that is not `nobody-gets-it`. */
-  readonly whyUnused?: (isGrantedLater: boolean) => WayName
+/** A hold that the servers did not grant alone while its client used it. */
+export type LostGrant = GrantEnd & {
+  readonly hold: HoldRecord
+  readonly usedMs: number
+  /** The limit that explains it. Without one, a rule is broken. */
+  readonly excuse?: WayName | undefined
 }
 
 /** A holder that had more than this share of a lease left after the last fault could have renewed it. */
 const TIME_TO_RENEW = 0.5
-/** Others measure the age of a lock from another moment than the servers, so a lease this far gone counts as over. */
-export const ALMOST_OVER = 0.95
 /** Faults that ended more than so many leases before a lease did cannot be the reason. */
 const LEASES_BACK = 2
-
-/** The failure of the servers that explains a grant which they lost or gave twice; undefined if there was none. */
-export const serverFailure = (
-  { nature, spans, isDurable, forgetting }: FailedRun,
-  untilMs: number,
-): WayName | undefined => {
-  const begun = spans.filter(({ fromMs }) => fromMs <= untilMs)
-  if (begun.some(({ what }) => what === 'leader')) return 'failover'
-  const crashes = begun.flatMap(({ fault: one }) =>
-    one.kind === 'crash' && !isClient(one.node) ? [one] : [],
-  )
-  if (crashes.length === 0) return undefined
-  if (nature.carrier === 'connection') return 'connection'
-  if (!isDurable || crashes.some(({ losesDisk }) => losesDisk === true)) return forgetting
-  // The lease ran out while the server was away.
-  return nature.renews ? 'cut-off' : 'delayed'
-}
-
-/** Whether a clock was wrong by this time. */
-export const hasWrongClock = ({ plan, spans }: FailedRun, untilMs: number): boolean =>
-  Object.keys(plan.clocks).length > 0 ||
-  spans.some(({ what, fromMs }) => what === 'clock' && fromMs <= untilMs)
 
 /** A client that does not renew is late, whatever held it up. */
 const lateBy = (hindered: readonly Hindered[]): WayName =>
   hindered.some(({ how }) => how === 'paused') ? 'paused' : 'delayed'
 
-export type Revoked = FactOf<'service-revoked'>
-
-/** Why a lease ran out before `usedMs`, when its holder still worked. */
-const whyExpired = (
-  run: FailedRun,
-  hold: HoldRecord,
-  { atMs }: Revoked,
-  usedMs: number,
-): WayName => {
-  const { leaseMs, renews } = run.nature
-  const fromMs = renews ? Math.max(hold.renewedMs ?? 0, atMs - LEASES_BACK * leaseMs) : hold.askedMs
-  const hindered = hindrancesOf(run, hold.client, fromMs, renews ? atMs : usedMs).filter(
-    ({ how }) => how !== 'clock',
-  )
-  if (!renews && hindered.length > 0) return lateBy(hindered)
-  const lasting = hindered.filter(({ toMs }) => atMs - toMs < TIME_TO_RENEW * leaseMs)
-  const how = HINDRANCES.find((name) => lasting.some((one) => one.how === name))
-  if (how !== undefined) return how
-  if (hasWrongClock(run, usedMs)) return 'clock'
-  return hindered.length > 0 ? 'renewal-stopped' : 'no-renewal'
-}
-
 /** Whether the request that ended a grant was made to take over a lock whose lease seemed to be over. */
-const isTakeover = ({ facts }: FailedRun, { by, atMs }: Revoked): boolean =>
+export const isTakeover = ({ facts }: FailedRun, { by, atMs }: Revoked): boolean =>
   (by?.activity === 'opening' && !isClient(by.client)) ||
   facts.some((one) => one.kind === 'service-granted' && one.hold === by?.hold && one.atMs === atMs)
 
 /** Whether a driver sent a request of this client twice. A lock that belongs to a connection has no owner value to compare. */
-const isUnlockRepeated = (run: FailedRun, { client, atMs }: Revoked): boolean =>
+export const isUnlockRepeated = (run: FailedRun, { client, atMs }: Revoked): boolean =>
   run.nature.carrier === 'connection' &&
   hindrancesOf(run, client, 0, atMs).some(
     ({ fault }) => fault.kind === 'message' && fault.action === 'duplicate',
   )
-
-/** Whether the request that ended a grant was made for a hold that began later. */
-const isByLaterHold = ({ facts }: FailedRun, { hold, by }: Revoked): boolean => {
-  const begin = (name: string | undefined): number =>
-    facts.findIndex((one) => one.kind === 'acquiring' && one.hold === name)
-  return begin(by?.hold) > begin(hold)
-}
-
-/** The defect of a lock in which a request that was made for another hold ended this grant. */
-export const endedByOther = (run: FailedRun, revoked: Revoked): Ending => {
-  const { client, by: { client: by } = { client } } = revoked
-  const isOfAttempt = revoked.by?.activity === 'acquiring' && by !== client
-  if (isOfAttempt || isTakeover(run, revoked)) return endingBy('taken-early', { client, by })
-  if (by !== client) return endingBy('ends-of-other-client', { client, by })
-  if (isByLaterHold(run, revoked)) return endingBy('ends-own-earlier', { client, by })
-  const way = isUnlockRepeated(run, revoked) ? 'unlocks-own-next' : 'ends-own-next'
-  return endingBy(way, { client, by })
-}
 
 /** Whether the client had begun to release the lock by this time, while a fault held up its write. */
 const isWriteLate = (run: FailedRun, hold: HoldRecord, atMs: number): boolean =>
   (hold.releasingMs ?? Infinity) <= atMs &&
   hindrancesOf(run, hold.client, hold.askedMs, atMs).length > 0
 
-const whyRevoked = (
+/** Whether a grant ended after SIGTERM, to which the lock reacts. */
+export const followsSignal = (run: FailedRun, { client, atMs }: Revoked): boolean =>
+  run.nature.reactsToStop && isStoppingAt(run, client, atMs)
+
+/** Whether a grant ended before its lease was over. */
+export const isYoung = (
   run: FailedRun,
-  hold: HoldRecord,
-  revoked: Revoked,
-  usedMs: number,
-): WayName => {
-  const { client } = hold
-  if (revoked.cause === 'lost') return serverFailure(run, usedMs) ?? 'granted-twice'
-  if (revoked.cause === 'request' && (revoked.by?.hold ?? hold.name) === hold.name) {
-    if (isWriteLate(run, hold, revoked.atMs)) return 'delayed'
-    if (isUnlockRepeated(run, revoked)) return 'unlocked-twice'
-    // An attempt that removes its own grant has failed.
-    return revoked.by?.activity === 'acquiring' ? 'never-had-it' : 'gave-it-back'
+  { renewedMs = 0 }: HoldRecord,
+  { atMs }: Revoked,
+): boolean => atMs - renewedMs < ALMOST_OVER * (run.nature.intent?.workMaxMs ?? run.nature.leaseMs)
+
+const isForeign = (run: FailedRun, hold: HoldRecord, revoked: Revoked, usedMs: number): boolean => {
+  const { cause, by } = revoked
+  if (cause !== 'request' || by === undefined || by.hold === hold.name) return false
+  const { expiresOnServer, leaseMs } = run.nature
+  const isValid = expiresOnServer
+    ? revoked.atMs - (hold.renewedMs ?? 0) < leaseMs
+    : isYoung(run, hold, revoked)
+  if (isValid) return !isTakeover(run, revoked) || !hasWrongClock(run, usedMs)
+  // One request may remove a lease that is over, and a later one take the lock.
+  const isSwept = by.client !== hold.client && by.activity === 'acquiring'
+  return !(isSwept || isTakeover(run, revoked))
+}
+
+const isToldBy = ({ nature, facts }: FailedRun, hold: HoldRecord, atMs: number): boolean =>
+  nature.intent?.takesLost === true &&
+  (finalRecordOf(facts, hold).toldMs ?? Infinity) <= atMs + RACE_MS
+
+const endOf = (run: FailedRun, hold: HoldRecord, usedMs: number): GrantEnd => {
+  const { name, client, releasingMs = Infinity } = hold
+  if (hold.grantedMs === undefined) return { end: 'never-granted' }
+  const revoked = hold.revoked && (run.interpret?.(run, hold, hold.revoked) ?? hold.revoked)
+  if (revoked?.by?.client === client && revoked.atMs < releasingMs && followsSignal(run, revoked))
+    return { end: 'signal', revoked }
+  if (hold.isCrashed === true) return { end: 'crashed' }
+  if (revoked === undefined) return { end: 'standing' }
+  // A lock that tells its holder may end the lease itself.
+  if (
+    revoked.by?.client === client &&
+    isToldBy(run, hold, revoked.atMs) &&
+    run.nature.carrier === 'lease' &&
+    revoked.atMs < releasingMs
+  )
+    return { end: 'expired', revoked }
+  if (isForeign(run, hold, revoked, usedMs)) return { end: 'foreign', revoked }
+  const { cause, by } = revoked
+  if (cause === 'lost') return { end: 'lost', revoked }
+  if (cause === 'request' && (by?.hold ?? name) === name) return { end: 'own', revoked }
+  const isSession = cause === 'session-ended' && run.nature.leaseMs === Infinity
+  return { end: isSession ? 'session' : 'expired', revoked }
+}
+
+/** The faults that may have kept a holder from renewing, or from finishing within its lease. */
+export const hindrancesOfLease = (run: FailedRun, { hold, usedMs, revoked }: LostGrant) => {
+  const { leaseMs, renews } = run.nature
+  const atMs = revoked?.atMs ?? usedMs
+  const fromMs = renews ? Math.max(hold.renewedMs ?? 0, atMs - LEASES_BACK * leaseMs) : hold.askedMs
+  return hindrancesOf(run, hold.client, fromMs, renews ? atMs : usedMs).filter(
+    ({ how }) => how !== 'clock',
+  )
+}
+
+/** A lock that stops its work only after so many leases has a cap on its renewals. */
+const CAPPED_LEASES = 1.2
+
+/** Whether the work took longer than the lock is meant to allow. */
+const isLongWork = ({ nature, facts }: FailedRun, hold: HoldRecord, endMs: number): boolean => {
+  const { intent, leaseMs } = nature
+  if (intent === undefined) return false
+  const { grantedMs = 0, toldMs = Infinity } = hold
+  if (intent.renewal !== 'none')
+    return toldMs <= endMs && toldMs - grantedMs > CAPPED_LEASES * leaseMs
+  const { enteredMs = 0, releasingMs = Infinity } = finalRecordOf(facts, hold)
+  const allowedMs = ALMOST_OVER * intent.workMaxMs
+  const hasLasted = endMs - grantedMs >= intent.workMaxMs / 2
+  return hasLasted && releasingMs - enteredMs >= allowedMs && intent.ownWorkMs < allowedMs
+}
+
+/**
+ * Whether a fault held up an attempt for this long. A transaction computes its expiry date before
+ * it waits for a row or commits, so its lease may be over before the servers show it.
+ */
+const wasHeldUp = (run: FailedRun, { askedMs, enteredMs = 0 }: HoldRecord, forMs: number) =>
+  run.hasOneServer &&
+  !run.nature.expiresOnServer &&
+  run.nature.intent !== undefined &&
+  run.spans.some(
+    ({ fromMs, toMs }) =>
+      toMs <= enteredMs && toMs - Math.max(fromMs, askedMs) >= ALMOST_OVER * forMs,
+  )
+
+/** A statement that fails ends its transaction, with the locks of that transaction. */
+const hasWorkFailed = ({ nature, facts }: FailedRun, { client }: HoldRecord): boolean =>
+  nature.carrier === 'connection' &&
+  facts.some(
+    (one) => one.kind === 'note' && one.node === client && one.text.startsWith('work threw'),
+  )
+
+const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
+  const { leaseMs, renews } = run.nature
+  const { hold, usedMs } = lost
+  const hindered = hindrancesOfLease(run, lost)
+  if (!renews && hindered.length > 0) return lateBy(hindered)
+  // A holder that is told in time may give up at the first error.
+  const isTold = isToldBy(run, hold, atMs)
+  const lasting = hindered.filter(({ toMs }) => isTold || atMs - toMs < TIME_TO_RENEW * leaseMs)
+  const how = HINDRANCES.find((name) => lasting.some((one) => one.how === name))
+  if (how !== undefined) return how
+  if (hasWrongClock(run, usedMs)) return 'clock'
+  const missingMs = leaseMs - (atMs - (hold.grantedMs ?? 0))
+  if (missingMs > (1 - ALMOST_OVER) * leaseMs && wasHeldUp(run, hold, missingMs)) return 'delayed'
+  return isLongWork(run, hold, atMs) ? 'long-work' : undefined
+}
+
+const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
+  const { end, hold, revoked, usedMs } = lost
+  switch (end) {
+    case 'never-granted':
+      // A leader that was replaced may have granted it.
+      if (serverFailure(run, usedMs) === 'failover') return 'failover'
+      return wasHeldUp(run, hold, run.nature.leaseMs)
+        ? lateBy(hindrancesOfLease(run, lost))
+        : undefined
+    case 'crashed':
+      // Only a write that was under way outlives its client.
+      return 'delayed'
+    case 'standing':
+      return isWriteLate(run, hold, usedMs) ? 'delayed' : serverFailure(run, usedMs)
+    case 'lost':
+      return serverFailure(run, usedMs) ?? (hasWorkFailed(run, hold) ? 'delayed' : undefined)
+    case 'own':
+      return isWriteLate(run, hold, revoked.atMs) ? 'delayed' : undefined
+    case 'session': {
+      const hindered = hindrancesOf(run, hold.client, hold.grantedMs ?? 0, revoked.atMs)
+      return hindered.length + Object.keys(run.plan.services).length > 0 ? 'connection' : undefined
+    }
+    case 'expired':
+      return excuseOfExpiry(run, lost, revoked.atMs)
+    case 'signal':
+    case 'foreign':
+      return undefined
   }
-  if (revoked.cause === 'session-ended' && run.nature.leaseMs === Infinity) {
-    const hindered = hindrancesOf(run, client, hold.grantedMs ?? 0, revoked.atMs)
-    const isExcused = hindered.length > 0 || Object.keys(run.plan.services).length > 0
-    return isExcused ? 'connection' : 'idle-connection'
-  }
-  return whyExpired(run, hold, revoked, usedMs)
 }
 
 /** Why the servers did not have the grant of this hold alone at `usedMs`. */
-export const whyWithoutGrant = (run: FailedRun, hold: HoldRecord, usedMs: number): Ending => {
-  const { client, renewedMs = 0 } = hold
-  const revoked = hold.revoked && (run.interpret?.(run, hold, hold.revoked) ?? hold.revoked)
-  if (hold.grantedMs === undefined) {
-    // A leader that was replaced may have granted it.
-    const isReplaced = serverFailure(run, usedMs) === 'failover'
-    return endingBy(isReplaced ? 'failover' : 'never-had-it', { client })
-  }
-  if (revoked !== undefined && isReleasedOnSignal(run, hold, revoked)) {
-    return endingBy('released-on-signal', { client })
-  }
-  // Only a write that was under way outlives its client.
-  if (hold.isCrashed === true) return endingBy('delayed', { client })
-  if (revoked === undefined) {
-    const way = isWriteLate(run, hold, usedMs) ? 'delayed' : serverFailure(run, usedMs)
-    return endingBy(way ?? 'granted-twice', { client })
-  }
-  if (revoked.cause === 'request' && revoked.by !== undefined && revoked.by.hold !== hold.name) {
-    const isYoung = revoked.atMs - renewedMs < ALMOST_OVER * run.nature.leaseMs
-    // One request may remove a lease that is over, and a later one take the lock.
-    const isSwept = !isYoung && revoked.by.client !== client && revoked.by.activity === 'acquiring'
-    const isWrong =
-      !(isSwept || isTakeover(run, revoked)) || (isYoung && !hasWrongClock(run, usedMs))
-    if (isWrong) return endedByOther(run, revoked)
-  }
-  return endingBy(withSignal(run, revoked, whyRevoked(run, hold, revoked, usedMs)), { client })
+export const lostGrantOf = (run: FailedRun, hold: HoldRecord, usedMs: number): LostGrant => {
+  const lost = { ...endOf(run, hold, usedMs), hold, usedMs }
+  return { ...lost, excuse: excuseOf(run, lost) }
 }

@@ -23,6 +23,8 @@ export interface CampaignOutcome extends WeighedVerdicts<JudgedRuns> {
 interface ManyRuns extends Pick<CampaignSum, 'runs' | 'errors'>, Pick<EndedRun, 'defective'> {
   /** The only guarantee that was checked. */
   readonly asked?: GuaranteeName | undefined
+  /** Violated guarantees that do not count, because their limits are accepted. */
+  readonly accepted?: readonly GuaranteeName[]
   /** Further reasons why the runs prove little. */
   readonly doubts?: readonly string[]
 }
@@ -31,7 +33,7 @@ interface ManyRuns extends Pick<CampaignSum, 'runs' | 'errors'>, Pick<EndedRun, 
 export const campaignOutcome = (
   algorithm: AnyAlgorithm,
   counts: { readonly [Guarantee in GuaranteeName]?: Readonly<VerdictCounts> },
-  { runs, errors, asked, defective, doubts = [] }: ManyRuns,
+  { runs, errors, asked, defective, doubts = [], accepted = [] }: ManyRuns,
 ): CampaignOutcome => {
   const guarantees = asked === undefined ? matrixGuarantees(algorithm) : [asked]
   const verdicts = guarantees.map((guarantee) => ({
@@ -41,7 +43,12 @@ export const campaignOutcome = (
   const weighed =
     runs === 0
       ? { broken: [], undocumented: [], whyInconclusive: ['there were no runs'] }
-      : weigh(algorithm, verdicts, asked, defective)
+      : weigh(
+          algorithm,
+          verdicts.filter(({ guarantee }) => !accepted.includes(guarantee)),
+          asked,
+          defective,
+        )
   const isFailed = errors > 0 && weighed.broken.length === 0
   const outcome = { ...weighed, whyInconclusive: [...weighed.whyInconclusive, ...doubts] }
   return { ...outcome, exitCode: isFailed ? EXIT.input : exitCodeOf(outcome) }

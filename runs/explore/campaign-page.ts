@@ -18,12 +18,14 @@ export interface ListedViolation extends SignedText {
   readonly hasEnding: boolean
   /** The guarantee of a defect or limit, or else how often the guarantee was violated. */
   readonly note: string
+  /** For a defect: the lines that show its requests. */
+  readonly evidence: readonly string[]
   readonly fix: string | undefined
   /** The name of its page, in the same folder. */
   readonly file: string | undefined
 }
 
-/** The violations of one kind: mistakes, limits or others. */
+/** The violations of one kind: defects, limits or others. */
 interface ViolationGroup {
   readonly title: string
   readonly violations: readonly ListedViolation[]
@@ -38,6 +40,10 @@ export interface LockSection {
   /** The violation that the headline is about. */
   readonly worst: ListedViolation | undefined
   readonly picture: Picture | undefined
+  /** What was measured: a label and a text for each row. */
+  readonly profile:
+    { readonly title: string; readonly rows: readonly (readonly [string, string])[] } | undefined
+  readonly notes: readonly string[]
   readonly groups: readonly ViolationGroup[]
   readonly coverage: readonly string[]
   /** The command that repeats its campaign. */

@@ -3,13 +3,15 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
+import { advise, nameAdvice } from '../answer/advise.ts'
+import type { Advised } from '../answer/advise.ts'
 import type { Finding } from '../answer/answer.ts'
 import { diagnose } from '../answer/diagnose.ts'
-import { isDefect, namedRepair } from '../endings/endings.ts'
-import type { Ending, EndingName, Repair } from '../endings/endings.ts'
+import { isDefect } from '../endings/endings.ts'
+import type { Ending, EndingName } from '../endings/endings.ts'
 import { endsLike, observe } from '../answer/observe-run.ts'
 import type { CheckTarget } from '../answer/observe-run.ts'
-import { isUntried, findRepair } from '../answer/repair.ts'
+import { isUntried } from '../answer/repair.ts'
 import { shrinkEnding } from '../answer/shrink-ending.ts'
 import { usualKindsOf } from '../draw/kinds.ts'
 import { HARMFUL } from '../endings/hold-readers.ts'
@@ -17,6 +19,7 @@ import { InputError } from '../plan/errors.ts'
 import { currentHost } from '../plan/host.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
+import { isScripted } from '../plan/work.ts'
 import { settingsIn } from '../plan/workload-settings.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { reportProgress } from '../run/job-progress.ts'
@@ -119,11 +122,11 @@ const shrinkFully = ({ violation, target, drawn, isAllowed, options }: Shrinking
   return { counterexample: counterexampleOf({ ...target, ...shrunk }) }
 }
 
-const tryRepair: typeof findRepair = (...input) => {
+const tryRepair: typeof advise = (...input) => {
   reportProgress('isTryingFix', 1)
-  const repair = findRepair(...input)
+  const advised = advise(...input)
   reportProgress('isTryingFix', 0)
-  return repair
+  return advised
 }
 
 /** A limit with a plan that is shrunk only roughly; undefined if further shrinking may change its name. */
@@ -138,13 +141,14 @@ const shrinkLimit = ({ violation, target, drawn, isAllowed, options }: Shrinking
 }
 
 /** The smallest plan may be too small to test a repair. It is then tried with the rough one as well, as for a brief report. */
-const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Repair => {
+const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Advised => {
   const { target, violation } = shrinking
-  const repair = tryRepair(target, plan, ending)
+  const advised = tryRepair(target, plan, ending)
   // With `mayBeRough`, the rough plan has been tried already.
-  if (violation.mayBeRough === true || !isUntried(target, plan, ending, repair)) return repair
+  if (violation.mayBeRough === true || !isUntried(target, plan, ending, advised.repair))
+    return advised
   const rough = shrinkLimit(shrinking)
-  return rough === undefined ? repair : tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
+  return rough === undefined ? advised : tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
 }
 
 const explainFully = (shrinking: Shrinking): Explained => {
@@ -155,7 +159,7 @@ const explainFully = (shrinking: Shrinking): Explained => {
   const ending = kept ?? diagnose(target, plan)?.ending
   if (ending === undefined) return { counterexample }
   if (kept !== undefined || guarantee === asked || HARMFUL.includes(guarantee))
-    return { counterexample, ending, repair: repairSmallest(shrinking, plan, ending) }
+    return { counterexample, ending, ...repairSmallest(shrinking, plan, ending) }
   // A violation that does no harm accuses no lock.
   return isDefect(ending.name) ? { counterexample } : { counterexample, ending }
 }
@@ -166,7 +170,7 @@ const explainRoughly = (shrinking: Shrinking): Explained | undefined => {
   const rough = shrinkLimit(shrinking)
   if (rough === undefined) return undefined
   const { plan, ending } = rough
-  const repair = tryRepair(target, plan, ending)
+  const { repair } = tryRepair(target, plan, ending)
   // What is left in the plan may be the reason why no repair held.
   if (isUntried(target, plan, ending, repair)) return undefined
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
@@ -178,7 +182,14 @@ const explainAsDrawn = ({ violation, target, drawn }: Shrinking): Explained => {
   const counterexample = counterexampleOf({ ...target, plan: drawn, minimal: false })
   const seen = violation.ending && observe(target, drawn).ending
   const ending = seen?.name === violation.ending ? seen : diagnose(target, drawn)?.ending
-  return { counterexample, ...(ending && { ending, repair: namedRepair(ending) }) }
+  return { counterexample, ...(ending && { ending, ...nameAdvice(target, drawn, ending) }) }
+}
+
+/** A fixed run has only the faults that it needs, so it is not shrunk. */
+const explainFixed = ({ target, drawn: plan }: Shrinking): Explained => {
+  const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
+  const { ending } = observe(target, plan)
+  return { counterexample, ...(ending && { ending, ...tryRepair(target, plan, ending) }) }
 }
 
 const explainingBy =
@@ -207,5 +218,6 @@ export const shrinkViolation = explainingBy(shrinkFully)
 export const explainViolation = explainingBy((shrinking) => {
   const { asDrawn = false, mayBeRough = false } = shrinking.violation
   if (asDrawn) return explainAsDrawn(shrinking)
+  if (isScripted(shrinking.drawn)) return explainFixed(shrinking)
   return (mayBeRough ? explainRoughly(shrinking) : undefined) ?? explainFully(shrinking)
 })

@@ -3,6 +3,7 @@
 import { dirname } from 'node:path'
 import * as v from 'valibot'
 import { VERDICTS } from '#checkers'
+import { profileSchema } from '../examination/profile.ts'
 import { InputError } from '../plan/errors.ts'
 import { openObject } from '../plan/issues.ts'
 import { statedSchema } from '../plan/plan.ts'
@@ -58,6 +59,12 @@ const verdicts = v.object({
   ),
   /** The names of its defects, and of the limits `forgets` and `failover`. Earlier versions of locksim did not record them. */
   endings: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
+  /** The rule, stage and trouble of each defect in its fixed runs. Missing in records of 0.2.0 and earlier. */
+  brokenRules: v.exactOptional(v.array(v.string('a text'), 'a list of texts')),
+  /** What its fixed runs measured. */
+  profile: v.exactOptional(profileSchema),
+  /** The limits that its module accepts. */
+  accepts: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
   /** The code of a user's lock, as in a counterexample. Earlier versions of locksim did not record it. */
   code: v.exactOptional(
     v.record(v.string(), v.string(), 'hashes by file, and versions by package'),

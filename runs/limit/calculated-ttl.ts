@@ -9,7 +9,10 @@ const SECOND_MS = 1_000
 const MESSAGES_OF_HOLD = 4
 
 /** A lease must outlast the pause, and the longest time for which its holder relies on it without a renewal. */
-export const calculatedTtl = (runs: PauseRuns, { ms, how }: BreakingPause): TtlAnswer => {
+export const calculatedTtl = (
+  runs: PauseRuns,
+  { ms, how, renewedLeaseMs }: BreakingPause,
+): TtlAnswer => {
   const { leaseMs, renews, workMs, longestMs, careful } = runs.setup
   if (how === 'other') return { outcome: ms <= longestMs ? 'none-helps' : 'nothing-to-set' }
   if (how !== 'expired' || (renews && ms === 0)) {
@@ -22,7 +25,10 @@ export const calculatedTtl = (runs: PauseRuns, { ms, how }: BreakingPause): TtlA
   }
   // The shortest pause shows that time, unless the lease is too short for the work.
   const isCut = !renews && (ms === 0 || careful)
-  const usedMs = Math.max(leaseMs - ms, isCut ? workMs + MESSAGES_OF_HOLD * LATENCY_MS : 0)
+  const usedMs = Math.max(
+    (renewedLeaseMs ?? leaseMs) - ms,
+    isCut ? workMs + MESSAGES_OF_HOLD * LATENCY_MS : 0,
+  )
   const ttlMs = SECOND_MS * (Math.floor((longestMs + usedMs) / SECOND_MS) + 1)
   return { outcome: 'calculated', ttlMs, renewalMs: renews ? runs.renewalMs : undefined }
 }

@@ -27,6 +27,8 @@ export interface BreakingPause {
    * `cut-short`: the servers ended the lease before its TTL was over. `other`: the lease played no part.
    */
   readonly how: 'expired' | 'given-up' | 'cut-short' | 'other'
+  /** The lease that expired, if a renewal had set a shorter one than the first. */
+  readonly renewedLeaseMs?: number
   /** The reason that the holder was told, if it gave up. */
   readonly told?: string | undefined
   readonly plan: Plan

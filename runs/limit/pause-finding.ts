@@ -24,7 +24,7 @@ const handOver = (
   runs: PauseRuns,
   harmful: HarmfulPause,
   { ofFirst, nextMs }: ReturnType<typeof grantsIn>,
-): Pick<BreakingPause, 'how' | 'told'> => {
+): Pick<BreakingPause, 'how' | 'told' | 'renewedLeaseMs'> => {
   const { leaseMs, renews } = runs.setup
   const { pauseMs, workMs, moment } = harmful
   const grantedMs = ofFirst.find(({ kind }) => kind.endsWith('granted'))?.atMs ?? nextMs
@@ -35,6 +35,13 @@ const handOver = (
   if (revoked.cause !== 'expired' && nextMs - grantedMs < mostOfLeaseMs) return { how: 'other' }
   const usedMs = renews ? runs.renewalMs : workMs
   if (pauseMs === 0 || usedMs + pauseMs >= mostOfLeaseMs) return { how: 'expired' }
+  const renewedMs = ofFirst.findLast(
+    ({ kind, atMs }) => kind === 'service-renewed' && atMs < revoked.atMs,
+  )?.atMs
+  const renewedLeaseMs = Number((revoked.atMs - (renewedMs ?? -Infinity)).toPrecision(3))
+  // A model has one TTL, which its parameter sets.
+  if (runs.setup.lock.isRealCode === true && renewedLeaseMs < mostOfLeaseMs)
+    return { how: 'expired', renewedLeaseMs }
   const hasRunOut = renews && usedMs + nextMs - (moment?.atMs ?? 0) >= mostOfLeaseMs
   const told = ofFirst.find((fact) => fact.kind === 'lost')?.why
   return hasRunOut ? { how: 'given-up', told } : { how: 'cut-short' }

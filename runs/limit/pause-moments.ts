@@ -2,7 +2,7 @@
 
 import type { TraceEvent } from '#sim'
 import type { RunOptions } from '../run/run-plan.ts'
-import { operationText } from '../story/message-rows.ts'
+import { operationText } from '../requests/message-rows.ts'
 
 /** The client that is paused. */
 export const PAUSED = 'client-1'

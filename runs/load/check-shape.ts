@@ -4,6 +4,7 @@ import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { claimableGuarantees } from '#checkers'
 import * as v from 'valibot'
+import { acceptsSchema } from '../endings/accepted-limits.ts'
 import { didYouMean, InputError } from '../plan/errors.ts'
 import { describeValue, explainIssue } from '../plan/issues.ts'
 import { isAlgorithmName, NAME_EXPECTED } from '../plan/names.ts'
@@ -79,6 +80,8 @@ const lockSchema = v.looseObject({
   answerTimeoutMs: v.optional(plain),
   fencing: v.optional(plain),
   reactsToStop: v.optional(v.boolean('true or false')),
+  staysAfterRelease: v.optional(v.boolean('true or false')),
+  accepts: v.optional(acceptsSchema),
   due: v.optional(dueSchema),
   worksWithoutDue: v.optional(v.boolean('true or false')),
   keepParameter: v.optional(v.string('the name of a parameter')),

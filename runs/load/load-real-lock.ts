@@ -32,19 +32,28 @@ const nameFrom = (file: string): string => {
  */
 export const loadRealLock = (path: string, file: string, exportName?: string) => {
   const { modules, patches } = theRealm()
-  const [{ declared, ...seen }, files] = modules.withFiles(() => {
-    const { declared, ...exported } = inspectModule(path, file, exportName)
+  const [{ declared, takesLost, ...seen }, files] = modules.withFiles(() => {
+    const { declared, takesLost, ...exported } = inspectModule(path, file, exportName)
     const name = declared.name ?? nameFrom(file)
     const lock = observeLock(path, file, declared, { name, exportName, ...exported })
     const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
-    return { ...lock, declared, reactsToStop: reacts }
+    return { ...lock, declared, takesLost, reactsToStop: reacts }
   })
-  const { service: statedOptions } = declared
+  const { service: statedOptions, staysAfterRelease, accepts } = declared
+  const holdMaxMs = declared.renews === false ? () => seen.leaseMs : undefined
   const drawnAs = declared.name === undefined && stemOf(file) === 'index' ? 'index' : undefined
-  const lock = { ...realLock(seen), ...seen.settings, ...given({ statedOptions, drawnAs }) }
+  const lock = {
+    ...realLock(seen),
+    ...seen.settings,
+    ...given({ statedOptions, drawnAs, staysAfterRelease, accepts, holdMaxMs }),
+  }
   checkStated(`${path}: locksim.service`, [lock], statedOptions)
   const realCode: RealCodeNotes = {
     ...backends[seen.place.service].advice,
+    backend: backends[seen.place.service].name,
+    takesLost,
+    expiresOnServer: seen.ttlMs === seen.leaseMs,
+    flaw: seen.flaw,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
     warnings: patches.missingIn(files).map(unpatchedText),
   }

@@ -2,7 +2,7 @@
 
 import { note, services } from '#sim'
 import type { AnyService, Line, Reply, ServiceName, Waiter } from '#sim'
-import { isUpkeep } from '../story/message-rows.ts'
+import { isUpkeep } from '../requests/message-rows.ts'
 import type { SocketEvent, Pipe } from './outside.ts'
 import { connectToDirectory } from './directory.ts'
 import type { NodeProcess } from './node-process.ts'

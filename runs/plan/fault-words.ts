@@ -31,3 +31,9 @@ export const briefFaultWords = (fault: AnyFaultPlan, leaseMs = Infinity): string
   isLongDelay(fault, leaseMs)
     ? withNumerals(`${faults[fault.kind].delay?.(fault)}, ${LONG}`)
     : faultWords(fault)
+
+/** A measured duration, without the noise of latencies: `10 s` for 10,003 ms. */
+export const roundedDuration = (ms: number): string => {
+  const step = ms < 950 ? 1 : 100
+  return spokenDuration(Math.round(ms / step) * step)
+}

@@ -70,6 +70,18 @@ export const dueSchema = v.strictObject(
     expected === 'Object' ? 'an object such as { everyMs: 60000 }' : 'a whole number of ms',
 )
 
+const turnSchema = v.strictObject({
+  /** The earliest time at which the client asks, in ms. */
+  atMs: v.optional(ms),
+  /** Time between reading the store and writing it. */
+  workMs: v.optional(ms),
+  /** Whether it gives up after the first refusal. */
+  once: v.optional(v.boolean('true or false')),
+})
+
+/** One job of a client with a script. */
+export type ScriptTurn = v.InferOutput<typeof turnSchema>
+
 const fault = v.variant(
   'kind',
   Object.values(faultKinds).map(({ schema }) => schema) as never,
@@ -131,6 +143,8 @@ export const planSchema = v.strictObject({
       roundsWorkMs: v.optional(msList),
       /** Clients ask for the lock only when work is due. Default: as a scheduler declares it; for other locks, all the time. */
       due: v.optional(dueSchema),
+      /** For each client, its jobs in order. They replace its `rounds`. */
+      scripts: v.optional(v.array(v.array(turnSchema, 'a list of jobs'), 'a list for each client')),
     }),
     {},
   ),

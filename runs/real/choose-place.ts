@@ -1,10 +1,21 @@
 /** Chooses the lock among the things that `acquire` has left on the servers, or says why that is not possible. */
 
 import { InputError } from '../plan/errors.ts'
+import { runTrial } from '../run/trial.ts'
+import { checkersFor } from '../workloads/index.ts'
 import { usualBackend } from './backends/endpoints.ts'
 import type { CalmResult } from './calm-run.ts'
-import type { Backend, CandidateWatch, FoundPlace, PlaceCandidate } from './backends/backend.ts'
+import type {
+  Backend,
+  BackendService,
+  CandidateWatch,
+  FoundPlace,
+  LockPlace,
+  PlaceCandidate,
+} from './backends/backend.ts'
+import { keyLine } from './module-exports.ts'
 import type { Declared } from './module-exports.ts'
+import { realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 
 /** All that `acquire` had taken still existed when `release` returned. */
@@ -17,6 +28,27 @@ const mostLikely = <One extends PlaceCandidate>(all: readonly One[]): readonly O
   return [named, expiring].find(({ length }) => length === 1) ?? all
 }
 
+/** The place of a lock that leaves nothing on its servers. */
+const nowhere = (service: BackendService): LockPlace => ({
+  service,
+  name: '',
+  text: 'nothing on its servers',
+  holders: () => [],
+  writers: () => [],
+  exists: () => false,
+})
+
+/** A lock that keeps a second client out is not broken: locksim has not found its place. */
+const letsTwoIn = (lock: RealLock): boolean => {
+  const algorithm = realLock(lock)
+  const checkers = checkersFor(algorithm, 'exclusion/belief')
+  const workload = { startMs: [0, 100], workMs: 500 }
+  return (
+    runTrial(algorithm, { workload, horizonMs: 5_000 }, { checkers }).verdicts[0]?.verdict ===
+    'violated'
+  )
+}
+
 /**
  * The place of the lock, and whether it is still there after the release.
  *
@@ -27,7 +59,7 @@ export const choosePlace = (
   calm: CalmResult<readonly (CandidateWatch & { readonly backend: Backend })[]>,
   declared: Declared,
   lock: RealLock,
-): FoundPlace & { readonly stays: boolean } => {
+): FoundPlace & Pick<RealLock, 'flaw' | 'freesLate'> & { readonly stays: boolean } => {
   const { watches, endpoints, events } = calm
   const { key } = declared
   const { isHandedOut = false } = lock.form
@@ -48,11 +80,28 @@ export const choosePlace = (
   const used = watches.findLast(({ backend }) => endpoints[backend.service].length > 0)?.backend
   const backend = shown.at(-1)?.of ?? used ?? usualBackend(lock)
   const words = backend.complaints
+  const missing = backend.missingIn?.(events)
+  if (lock.form.loadsBroken === true && key === undefined && missing === undefined) {
+    // A counter of tokens stays, too, but never expires.
+    const expiring = held.filter(({ expires }) => expires)
+    const [left, ...more] = mostLikely(expiring.length > 0 ? expiring : held)
+    if (left === undefined && used !== undefined) {
+      const flaw = { rule: 'one-holder', hint: words.none }
+      const unseen = { place: nowhere(used.service), leaseMs: Infinity, endpoints }
+      if (letsTwoIn({ ...lock, ...unseen })) return { ...unseen, flaw, stays: false }
+    }
+    if (left !== undefined && more.length + freed.length === 0 && lock.freesLate === true) {
+      const flaw = { rule: 'release-frees', hint: words.stays(left.name) }
+      return { ...left.choose(), flaw, freesLate: false, stays: true }
+    }
+  }
   const problem = (): string => {
     if (key !== undefined) return words.unknown(key, names)
     const [first] = names
-    if (first === undefined) return backend.missingIn?.(events) ?? words.none
-    return names.length === 1 ? words.stays(first) : words.several(names)
+    if (first === undefined) return missing ?? words.none
+    return names.length === 1
+      ? `${words.stays(first)} To test the lock as it is, add ${keyLine(first)}`
+      : words.several(names)
   }
   const stays = key === undefined && !isHandedOut && held.length > 0 && candidates.length === 0
   const why = lock.form.whyUnclear?.(backend, names, declared) ?? problem()

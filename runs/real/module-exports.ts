@@ -2,6 +2,7 @@
 
 import * as v from 'valibot'
 import { claimableGuarantees } from '#checkers'
+import { acceptsSchema } from '../endings/accepted-limits.ts'
 import { didYouMean, InputError } from '../plan/errors.ts'
 import { explainIssue } from '../plan/issues.ts'
 import { isAlgorithmName, NAME_EXPECTED } from '../plan/names.ts'
@@ -29,6 +30,10 @@ export const settingsSchema = v.strictObject({
   leaseMs: v.optional(v.pipe(v.number('a number of ms'), v.gtValue(0, 'more than 0 ms'))),
   /** Whether the lease is renewed while the lock is held. */
   renews: v.optional(v.boolean('true or false')),
+  /** Whether the lock is meant to stay after the release, until it expires. */
+  staysAfterRelease: v.optional(v.boolean('true or false')),
+  /** The limits that its owner lives with. */
+  accepts: v.optional(acceptsSchema),
   /** SQL that PostgreSQL executes before the clients start. */
   tables: v.optional(
     v.pipe(

@@ -94,5 +94,6 @@ export const inspectModule = (path: string, file: string, exportName?: string) =
     )
   }
   const declared = checkedExport(path, 'locksim', settingsSchema, exports['locksim'] ?? {})
-  return { declared, form, settings, functions }
+  const takesLost = functions.has('acquire') && (exports['acquire'] as () => unknown).length > 1
+  return { declared, form, settings, functions, takesLost }
 }

@@ -2,6 +2,7 @@
 
 import { SimulationError } from '#sim'
 import { InputError } from '../plan/errors.ts'
+import { STORE } from '../plan/lock-setup.ts'
 import { byService } from './backends/backend.ts'
 import { backends, theRealm } from './backends/index.ts'
 import { calmFailure } from './calm-failure.ts'
@@ -31,8 +32,16 @@ const isRenewed = (lock: RealLock): boolean => {
   const functions = new Set([...lock.functions].filter((name) => name !== 'work'))
   const workMs = Math.ceil(lock.leaseMs * 1.5)
   const { events } = runCalm({ ...lock, functions }, () => [watch], { workMs })
+  const [fromMs = 0, toMs = 0] = events.flatMap(({ kind, atMs }) =>
+    kind === 'granted' || kind === 'releasing' ? atMs : [],
+  )
+  // A key with a deadline in its value outlasts its lease without any request.
+  const isActive = events.some(
+    (one) =>
+      one.kind === 'request-sent' && one.to !== STORE && one.atMs > fromMs && one.atMs < toMs,
+  )
   // A queue that has given up on the job may have begun it again.
-  return exists && events.filter(({ kind }) => kind === 'granted').length === 1
+  return exists && isActive && events.filter(({ kind }) => kind === 'granted').length === 1
 }
 
 /** The beginning of an error message from a run: the lock, the node and the time. */

@@ -1,7 +1,7 @@
 /** A lock from real code: a module that runs unmodified in simulated processes. */
 
 import { basename } from 'node:path'
-import type { AnyLock, Gives } from '#algorithms'
+import type { AnyLock, Gives, RealCodeNotes } from '#algorithms'
 import { inMs } from '#checkers'
 import { note } from '#sim'
 import type { Process } from '#sim'
@@ -39,6 +39,9 @@ export interface RealLock {
   readonly place: LockPlace
   /** How long the lock stays granted without a sign of life from its holder. */
   readonly leaseMs: number
+  /** The TTL of its key, if it is one. */
+  readonly ttlMs?: number
+  readonly flaw?: RealCodeNotes['flaw']
   /** Whether it renews its lease. */
   readonly renews: boolean
   /** Whether clients on the same machine share a process. */
@@ -71,7 +74,9 @@ export interface ModuleForm {
   whyNoGrant(isDenied: boolean): string
   /** Whether the servers hand the lock out, so that a release may end in the next hold. */
   readonly isHandedOut?: boolean
-  /** Whether it is no mistake if the lock still exists after the release. */
+  /** Whether a lock that fails with one client is loaded all the same, for the examination. */
+  readonly loadsBroken?: boolean
+  /** Whether it is no defect if the lock still exists after the release. */
   mayStay?(lock: RealLock): boolean
   /** Its own message if the place of the lock is not clear. */
   whyUnclear?(backend: Backend, names: readonly string[], declared: Declared): string | undefined

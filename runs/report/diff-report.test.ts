@@ -68,6 +68,7 @@ const inputOf = (
     changes: [],
     tokens: undefined,
     undecided: [],
+    profileChanges: [],
     preparedLeftOut: 0,
     stopped: 'runs',
   }

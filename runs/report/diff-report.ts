@@ -3,6 +3,7 @@
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
 import { byNumbers, isAnswered } from '../answer/answer.ts'
+import { newlyAccepted } from '../endings/accepted-limits.ts'
 import { isDefect, isOfAnyLease } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { FoundDifference } from '../diff/diff-jobs.ts'
@@ -61,17 +62,20 @@ const LOST_TOKENS = {
   unchecked: 'its store no longer checks anything',
 } as const
 
-/** Defects and limits by their names: `the mistake ends-other`, `the limits late and clock`. */
+/** Defects and limits by their names: `the defect ends-other`, `the limits late and clock`. */
 const endingTexts = (endings: readonly EndingName[]): readonly string[] => {
   const names = [...new Set(endings)]
-  const groups = { mistake: names.filter(isDefect), limit: names.filter((name) => !isDefect(name)) }
+  const groups = { defect: names.filter(isDefect), limit: names.filter((name) => !isDefect(name)) }
   return Object.entries(groups).flatMap(([kind, group]) =>
     group.length === 0 ? [] : [`the ${kind}${group.length === 1 ? '' : 's'} ${listOf(group)}`],
   )
 }
 
 /** Why the new version is worse, by names. */
-export const whyWorse = ({ tokens }: DiffResult, worse: readonly FoundDifference[]): string => {
+export const whyWorse = (
+  { tokens, profileChanges }: DiffResult,
+  worse: readonly FoundDifference[],
+): string => {
   const named = worse.flatMap(({ byName, ending }) =>
     byName && ending !== undefined ? [ending.name] : [],
   )
@@ -80,6 +84,7 @@ export const whyWorse = ({ tokens }: DiffResult, worse: readonly FoundDifference
     ...(tokens === undefined || tokens === 'new' ? [] : [LOST_TOKENS[tokens]]),
     ...endingTexts(named).map((text) => `it has ${text}`),
     ...(violated.length === 0 ? [] : [`it violates ${listOf(violated)}`]),
+    ...profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? text : [])),
   ].join('; ')
 }
 
@@ -98,7 +103,7 @@ export const changeTexts = ({
   result,
   names,
 }: Pick<DiffReportInput, 'result' | 'names'>): readonly string[] => {
-  const { tokens, sums, changes, found } = result
+  const { tokens, sums, changes, found, profileChanges, versions } = result
   const isDoubtful = (sums.after.guarantees.fencing?.counts.violated ?? 0) > 0
   const isChecked = found.some(
     ({ failing, ending }) => failing === 'before' && isOfAnyLease(ending?.name),
@@ -112,9 +117,11 @@ export const changeTexts = ({
   ].join('; ')
   return [
     ...(tokens === 'new' ? [ofTokens] : []),
+    ...profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? [] : text)),
+    ...newlyAccepted(versions.before.accepts, versions.after.accepts),
     ...changes.map((one) => {
       const kind =
-        one.wasHidden === true ? `a mistake that was hidden in ${names.before}` : 'a new limit'
+        one.wasHidden === true ? `a defect that was hidden in ${names.before}` : 'a new limit'
       return `${kind}, ${aboutDifference(one)}: ${differenceText(result, one)}`
     }),
   ]
@@ -175,7 +182,9 @@ export const similarText = (
   difference: FoundDifference,
   names: DiffReportInput['names'],
 ): string => {
-  const { similar, byName } = difference
+  const { similar, byName, key } = difference
+  if (key !== undefined)
+    return `${aboutDifference(difference)} (${key}) occurred in a fixed run, with ${otherName(difference, names)} in none`
   return `${aboutDifference(difference)} ${byName ? 'occurred' : 'was violated'} in ${similar.violated} of ${similar.runs} similar runs, with ${otherName(difference, names)} in none`
 }
 

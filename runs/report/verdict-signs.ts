@@ -60,6 +60,7 @@ const SIGNS = {
     word: '~',
     meaning: `only undocumented guarantees ${violated}`,
   },
+  limited: { glyphs: ['failed'], colour: 'warn', word: 'limit' },
   unsure: {
     glyphs: ['unsure'],
     colour: 'warn',

@@ -79,7 +79,8 @@ export const runWithFacts = (plan: Plan, options: RecallOptions): RunWithFacts =
   return { result: run(plan, { ...options, fact: (event) => facts.push(event) }), facts }
 }
 
-const judgeAgain = (
+/** Judges the facts of a run again, for a plan that gives the same run. */
+export const judgeAgain = (
   { result, facts }: RunWithFacts,
   plan: Plan,
   { algorithm, checkers = checkersOf(algorithm) }: RecallOptions,

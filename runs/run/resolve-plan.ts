@@ -12,6 +12,7 @@ import type { LockSetup, LockWithClients, ServerGroup } from '../plan/lock-setup
 import type { Plan } from '../plan/plan.ts'
 import { algorithmNamed, parametersOf } from '../plan/resolve.ts'
 import { checkOption, checkStated } from '../plan/service-options.ts'
+import { isScripted } from '../plan/work.ts'
 import { workloadOf } from '../workloads/index.ts'
 import type { ResolvedPlan } from '../workloads/run-context.ts'
 
@@ -80,7 +81,11 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
   }
   checkStated('statedOptions', [algorithm], plan.statedOptions)
   const fencing = fencingOf(algorithm, parameters, plan.store.fencing)
-  const { refusal, settings } = workloadOf(algorithm, plan.workload)
+  const { refusal, settings, isExamined = false } = workloadOf(algorithm, plan.workload)
+  if (isScripted(plan) && !isExamined)
+    throw new InputError(
+      `workload.scripts: not for ${algorithm.name}; only the clients of a plain lock without due times follow scripts`,
+    )
   if (refusal !== undefined)
     throw new InputError(`workload.due: not for ${algorithm.name}; ${refusal}`)
   return { ...setup, plan, fencing, settings }

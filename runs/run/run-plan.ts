@@ -20,6 +20,7 @@ import type {
   FactOf,
   FaultPlan,
   Node,
+  Origin,
   StopReason,
   TraceEvent,
 } from '#sim'
@@ -49,6 +50,8 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly fact?: (event: FactEvent) => void
   /** Receives each step of a client right before it is taken: the moments at which `at: { node, step }` begins a fault. */
   readonly step?: (node: string, step: number) => void
+  /** Receives the hold for which a request is sent, right before its event. */
+  readonly requested?: (origin: Origin) => void
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
   /** The checkers; all if left out. The list may contain your own. */
@@ -134,7 +137,10 @@ export const run = <Guarantee extends string = GuaranteeName>(
       },
       changed: (server, cause, by, isStated) => workload.changed?.(server, cause, by, isStated),
       changing: (server, cause, by) => workload.changing?.(server, cause, by),
-      requested: (by) => workload.requested?.(by),
+      requested(by) {
+        workload.requested?.(by)
+        options.requested?.(by)
+      },
       handling: (server, by) => workload.handling?.(server, by),
       prolonged: (server, by, without) => workload.prolonged?.(server, by, without),
       handled: (server) => workload.handled?.(server),

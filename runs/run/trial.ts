@@ -4,19 +4,20 @@ import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import { referenceOf } from '../plan/loaded.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
-import type { PlanInput } from '../plan/plan.ts'
+import type { Plan, PlanInput } from '../plan/plan.ts'
 import { run } from './run-plan.ts'
 import type { RunOptions } from './run-plan.ts'
+
+/** The plan with these fields. */
+export const trialPlan = (algorithm: AnyAlgorithm, fields: Partial<PlanInput>): Plan =>
+  parsePlan({ format: PLAN_FORMAT, algorithm: referenceOf(algorithm), ...fields })
 
 /** Runs a plan with these fields, without checkers unless the options name some. */
 export const runTrial = (
   algorithm: AnyAlgorithm,
   fields: Partial<PlanInput>,
   options: RunOptions,
-) => {
-  const plan = parsePlan({ format: PLAN_FORMAT, algorithm: referenceOf(algorithm), ...fields })
-  return run(plan, { algorithm, checkers: [], ...options })
-}
+) => run(trialPlan(algorithm, fields), { algorithm, checkers: [], ...options })
 
 /** The same, ignoring errors of the lock: the first run that the user starts reports them. */
 export const tryTrial = (...trial: Parameters<typeof runTrial>): void => {

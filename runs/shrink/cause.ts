@@ -24,7 +24,7 @@ const driftWords = (node: string, driftPpm: number): string =>
 const offsetWords = (node: string, offsetMs: number): string =>
   `the wall clock of ${node} was ${inMs(Math.abs(offsetMs))} ${offsetMs < 0 ? 'behind' : 'ahead'}`
 
-const clockWords = ({ clocks }: Plan): readonly string[] =>
+export const clockWords = ({ clocks }: Plan): readonly string[] =>
   Object.entries(clocks).flatMap(([node, { offsetMs, driftPpm }]) => [
     ...(offsetMs === 0 ? [] : [offsetWords(node, offsetMs)]),
     ...(driftPpm === 0 ? [] : [driftWords(node, driftPpm)]),

@@ -2,7 +2,7 @@
 
 import type { GuaranteeName } from '#checkers'
 import type { TraceEvent } from '#sim'
-import { isUpkeep } from './message-rows.ts'
+import { isUpkeep } from '../requests/message-rows.ts'
 
 /** For an event, the requests that explain it. All by their index in the trace. */
 export type ExplainingRequests = ReadonlyMap<number, readonly number[]>

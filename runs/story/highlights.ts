@@ -53,10 +53,32 @@ const lastRowOf = (
   return next < 0 ? rows.length : next
 }
 
+/** The end of the grant that let a second client in, and the row in which its holder had got it. */
+const causeRows = (
+  rows: readonly Row[],
+  { guarantee, nodes }: Clash,
+  last: number,
+): readonly number[] => {
+  if (!guarantee.startsWith('exclusion/')) return []
+  const entry = rows.findLastIndex(({ kind }, at) => kind === 'granted' && at <= last)
+  const end = rows.findLastIndex(
+    (row, at) =>
+      at < entry && isOneOf(['service-revoked'], row) && nodes.includes(row.client ?? ''),
+  )
+  const grant = rows.findLastIndex(
+    ({ kind, actor }, at) => at < end && kind === 'granted' && actor === rows[end]?.client,
+  )
+  const fault = rows.findLastIndex(
+    (row, at) => at < end && row.tone === 'fault' && rankOfFault(row) === 1,
+  )
+  return end < 0 ? [] : [grant, fault, end, entry]
+}
+
 const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
   const clashing = clashingRows(rows, clash)
   const isMissed = clashing.some((index) => rows[index]?.kind === 'due')
   const last = lastRowOf(rows, clash, clashing, isMissed)
+  const cause = causeRows(rows, clash, last)
   // The grant that stood when work was due, and those that failed attempts got.
   const standing = rows.findLastIndex(
     ({ kind }, at) => kind === 'service-granted' && at < (clashing[0] ?? 0),
@@ -69,7 +91,7 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
         at > index && at < last && kind === 'granted' && other === actor,
     )
   return (row, index) => {
-    if (clashing.includes(index)) return 0
+    if (clashing.includes(index) || cause.includes(index)) return 0
     // Writes that the store refuses afterwards did no harm.
     if (index > last) return isOneOf(['store-refused'], row) ? 2 : undefined
     if (isSignalToOthers(row, clash)) return 4
@@ -115,7 +137,7 @@ const ROWS_MAX = 12
 
 /**
  * The same story with at most `rowsMax` rows: those that explain how this guarantee was violated, or the first clash if left out. Every
- * clashing event is among them, however many there are, and so are the requests that explain them. Times are true times only.
+ * clashing event is among them, however many there are, and so are their cause and their requests. Times are true times only.
  */
 export const highlightsOf = (
   story: Story,

@@ -14,8 +14,8 @@ import {
   NO_ANSWER,
   requestText,
   volleyText,
-} from './message-rows.ts'
-import type { Answers } from './message-rows.ts'
+} from '../requests/message-rows.ts'
+import type { Answers } from '../requests/message-rows.ts'
 import { overwritesOf } from './overwrites.ts'
 import { PROMPT_MS, sentenceOf } from './sentences.ts'
 import type { SentenceContext, Sentence, Tone } from './sentences.ts'

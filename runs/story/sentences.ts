@@ -4,7 +4,7 @@ import { numeral, withNumerals } from '#checkers'
 import { faults } from '#sim'
 import type { AnyFaultPlan, TraceEvent } from '#sim'
 import type { Board } from './board.ts'
-import { requestText } from './message-rows.ts'
+import { requestText } from '../requests/message-rows.ts'
 import { does, its, states } from './wording.ts'
 import type { Wording } from './wording.ts'
 
@@ -231,7 +231,7 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
         tone: 'quiet',
       }
     case 'withdrew':
-      return { ...does(node, 'takes no more work'), tone: 'quiet' }
+      return { ...does(node, 'no longer asks for the lock'), tone: 'quiet' }
     case 'restarted':
       return { ...does(node, 'restarts'), tone: 'fault' }
     case 'push-arrived':

@@ -1,6 +1,6 @@
 /** Short names of nodes, for narrow columns: `client-12` is `c12`, `redis-3` is `r3`, `store` is `st`. */
 
-import { stemAndNumber } from './nodes-text.ts'
+import { stemAndNumber } from '../requests/nodes-text.ts'
 
 /**
  * A different short name for each node. Nodes whose names differ only in their number get the same letters. Earlier nodes get fewer letters:

@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { GuaranteeName, Verdict } from '#checkers'
 import { isAnswered } from '../answer/answer.ts'
-import type { Finding } from '../answer/answer.ts'
+import type { AnsweredFinding, Finding } from '../answer/answer.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { FoundDifference } from '../diff/diff-jobs.ts'
 import type { DiffResult } from '../diff/diff-versions.ts'
@@ -13,9 +13,11 @@ import type { Explained } from '../explore/smallest.ts'
 import type { LockError } from '../explore/sum.ts'
 import { repeatPlan } from '../load/defined-at.ts'
 import type { Plan } from '../plan/plan.ts'
+import { isScripted } from '../plan/work.ts'
 import { whyWorse } from '../report/diff-report.ts'
 import { isInWorkflow, withoutCommands } from '../report/ci/workflow-commands.ts'
 import { answerText, fixLines, INSTALLED_DOCS } from '../report/text/answer-text.ts'
+import { evidenceLines } from '../report/text/evidence-text.ts'
 import { storyText } from '../report/text/story-text.ts'
 import { plainStyle, printable, wrap } from '../report/text/style.ts'
 import type { RunResult } from '../run/run-plan.ts'
@@ -87,11 +89,15 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
   ].join(' ')
 }
 
-/** Whether it is a mistake or a limit, and its repair. */
-const repairText = (algorithm: AnyAlgorithm, found: Required<Finding>): string => {
-  const kind = isDefect(found.ending.name) ? 'A mistake of this lock' : 'A limit of its kind'
+/** Whether it is a defect or a limit, and its repair. */
+const repairText = (algorithm: AnyAlgorithm, found: AnsweredFinding): string => {
+  const kind = isDefect(found.ending.name) ? 'A defect of this lock' : 'A limit of its kind'
   const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
-  return [said, ...fixLines(found.repair, INSTALLED_DOCS, plainStyle)].join('\n')
+  return [
+    said,
+    ...evidenceLines(found.evidence, plainStyle),
+    ...fixLines(found.repair, INSTALLED_DOCS, plainStyle),
+  ].join('\n')
 }
 
 /** The smallest run that violates a guarantee: its cause, its events, its faults, and how to repeat it. */
@@ -112,7 +118,7 @@ export const brokenText = (
 ): string => {
   const often =
     found.runs === 0
-      ? `a probe ${triedText(request)}`
+      ? `a ${isScripted(found.plan) ? 'fixed run' : 'probe'} ${triedText(request)}`
       : `${numeral(found.runs)} of ${countOf(runs, 'run')} ${triedText(request)}, first in run ${numeral(found.firstAtRun)}`
   return page(
     heading(
@@ -192,17 +198,20 @@ export const worseText = (
   worse: FoundDifference & ShownRun,
 ): string => {
   const { guarantee, similar, byName, ending } = worse
+  const often = isScripted(worse.counterexample.plan)
+    ? 'a fixed run'
+    : `${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}`
   const what = byName ? `violates ${guarantee} (${ending?.name})` : `violates ${guarantee}`
   return page(
     heading(
-      `${printable(after.name)} ${what} in ${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}, the old version in none. Counterexample:`,
+      `${printable(after.name)} ${what} in ${often}, the old version in none. Counterexample:`,
     ),
     counterexampleText(after, worse),
   )
 }
 
-/** The new version of a lock has lost the protection of its tokens. */
-export const lostTokensText = (result: DiffResult): string =>
+/** The new version of a lock has lost its tokens, or has a worse profile. */
+export const worseWithoutRunText = (result: DiffResult): string =>
   page(
     heading(
       `${printable(result.versions.after.name)} is worse than the old version: ${whyWorse(result, [])}.`,

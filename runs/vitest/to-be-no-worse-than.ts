@@ -1,12 +1,11 @@
 /** `toBeNoWorseThan`: a new version of a lock has no defect that the old one does not have, and keeps its tokens and its guarantees. */
 
-import { hasLostTokens } from '../answer/compare-answers.ts'
 import { worseHere } from '../diff/diff-here.ts'
-import { diffOutcome } from '../diff/diff-outcome.ts'
+import { diffOutcome, isWorseWithoutRun } from '../diff/diff-outcome.ts'
 import { comparedPlans } from '../diff/compare.ts'
 import { planForVersion } from '../diff/version-plan.ts'
 import { EXIT } from '../run/outcome.ts'
-import { errorText, lostTokensText, noWorseText, worseText } from './failure-texts.ts'
+import { errorText, noWorseText, worseText, worseWithoutRunText } from './failure-texts.ts'
 import { runCounterexample } from './shown-run.ts'
 import { lockIn, requestOf } from './to-hold.ts'
 import type { MatcherResult, HoldOptions } from './to-hold.ts'
@@ -32,7 +31,7 @@ export const toBeNoWorseThan = (
     const message = () => worseText(result, runCounterexample(versions.after, worse))
     return { pass: false, message }
   }
-  if (hasLostTokens(result)) return { pass: false, message: () => lostTokensText(result) }
+  if (isWorseWithoutRun(result)) return { pass: false, message: () => worseWithoutRunText(result) }
   const { exitCode, whyInconclusive } = diffOutcome(result)
   const [error] = result.sums.after.firstErrors
   if (exitCode === EXIT.input && error !== undefined) {

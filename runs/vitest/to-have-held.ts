@@ -25,7 +25,11 @@ export const toHaveHeld = (received: unknown, guarantee: string): MatcherResult 
   const verdict = received.verdicts.find((one) => one.guarantee === asked)
   if (verdict === undefined) throw new InputError(`no checker covers ${asked}`)
   const message = (): string =>
-    runText(received.algorithm.name, verdict, rerunToShow(received, verdict))
+    runText(
+      received.algorithm.name,
+      verdict,
+      rerunToShow(received, { guarantee: verdict.guarantee }),
+    )
   if (verdict.verdict !== 'held' && verdict.verdict !== 'violated') throw new Error(message())
   return { pass: verdict.verdict === 'held', message }
 }

@@ -152,6 +152,8 @@ export const toHold = (
     const message = () => brokenText(request, result, runCounterexample(algorithm, violated))
     return { pass: false, message }
   }
+  const { whyIncomplete } = result.examination
+  if (whyIncomplete !== undefined) throw new Error(printable(`${algorithm.name}: ${whyIncomplete}`))
   if ((coverage.verdicts[asked]?.held ?? 0) === 0 || !tookEffect(result, request)) {
     const first = run(planOfRun(algorithm, sourceOf(request), 0), { algorithm })
     throw new Error(untestedText(asked, request, result, first))

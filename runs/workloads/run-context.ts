@@ -4,7 +4,7 @@ import type { Fencing } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { FactEvent, Node, Observer, Origin, Process, Stream, World } from '#sim'
 import type { LockWithClients } from '../plan/lock-setup.ts'
-import type { Plan } from '../plan/plan.ts'
+import type { Plan, ScriptTurn } from '../plan/plan.ts'
 import { startOf } from '../plan/work.ts'
 import type { WorkloadSettings } from '../plan/workload-settings.ts'
 
@@ -53,6 +53,8 @@ export interface ClientProgress {
   readonly name: string
   readonly node: Node
   readonly startMs: number
+  /** Its jobs, if the plan names each. */
+  readonly script: readonly ScriptTurn[] | undefined
   roundsDone: number
   /** Attempts so far, to give each hold or transaction a unique name. */
   attempts: number
@@ -61,7 +63,14 @@ export interface ClientProgress {
 /** The client with this index before it begins. */
 export const newClient = (node: Node, index: number, { workload }: Plan): ClientProgress => {
   const startMs = startOf(workload.startMs, index)
-  return { name: node.name, node, startMs, roundsDone: 0, attempts: 0 }
+  return {
+    name: node.name,
+    node,
+    startMs,
+    script: workload.scripts?.[index],
+    roundsDone: 0,
+    attempts: 0,
+  }
 }
 
 /** Checks that a function of a lock returned a generator. JavaScript code may return anything. */

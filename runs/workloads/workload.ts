@@ -3,8 +3,9 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { Checker, GuaranteeName, Witness } from '#checkers'
 import type { Aim, Choice, FactKind, Stream } from '#sim'
-import type { Ending, EndingName, Repair, WayName } from '../endings/endings.ts'
-import type { FailedRun, LockNature } from '../endings/lost-grant.ts'
+import type { Ending, EndingName, Repair } from '../endings/endings.ts'
+import type { FailedRun, LockNature } from '../endings/failed-run.ts'
+import type { WayName } from '../endings/limit-ways.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
 import type { Plan, PlanInput, ScenarioPlan, Skip } from '../plan/plan.ts'
@@ -42,6 +43,8 @@ export interface Probe {
   readonly under: string
   /** A plan or a scenario that aims the fault at the grant. For a limit, drawn plans follow. */
   readonly aimed?: string | { readonly name: string; plan(setup: LockSetup): ScenarioPlan | Skip }
+  /** Whether it tries a setting of the servers: only its plan, and only if all faults are tried. */
+  readonly isSetting?: boolean
   /** The number of seeds for that plan; 1 by default. */
   readonly seeds?: number
   /** Whether a lock of this kind can have the ending; any can if left out. */
@@ -96,6 +99,8 @@ export interface Workload {
   /** The fewest servers to which a plan is shrunk, if it does not need a majority of them. */
   readonly serversMin?: number
 
+  /** Whether its clients can follow scripts, so that the fixed runs of the examination apply. */
+  readonly isExamined?: boolean
   readonly probes: readonly Probe[]
   /** How the hold ended that violated a guarantee. Left out if it has no holds. */
   readonly readEnding?: (

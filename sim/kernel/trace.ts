@@ -233,7 +233,7 @@ export const FACTS = {
   },
   /** The process of the node got SIGTERM. */
   stopping: {},
-  /** The client no longer asks for the lock, because its process is going to end. */
+  /** The client no longer asks for the lock: its process is going to end, or its script gives up. */
   withdrew: {},
   /** The wall clock of the client has reached a due time (stated by the world; the client may be paused or busy). */
   due: { dueMs: number },

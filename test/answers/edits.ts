@@ -24,7 +24,7 @@ export const describeEdits = (runs: DiffRuns & { readonly check: number }): void
   describe('diff', () => {
     it('does not fail for a defect that the repair uncovers, nor for the limits of a lease', async () => {
       const { code, out } = await diff('dynamo-nowait.mjs#published', 'dynamo-nowait.mjs#repaired')
-      expect(out).toMatch(/a mistake that was hidden in \S+ not-renewed/)
+      expect(out).toMatch(/a defect that was hidden in \S+ not-renewed/)
       expect(out).toContain('a new limit, cut-off')
       expect(code).toBe(0)
     })
@@ -52,7 +52,7 @@ export const describeEdits = (runs: DiffRuns & { readonly check: number }): void
     it('finishes examining its candidate when the time is over', async () => {
       const versions = ['renewing.sim.mjs', 'plain-del.sim.mjs'].map(referenceIn)
       const { code, out } = await locksim(['diff', ...versions, '--time', '1ms', '--workers', '1'])
-      expect(unwrapped(out)).toContain('it has the mistake ends-other')
+      expect(unwrapped(out)).toContain('it has the defect ends-other')
       expect(code).toBe(1)
     })
   })
@@ -101,14 +101,14 @@ export const describeEdits = (runs: DiffRuns & { readonly check: number }): void
         'redbeat-error.mjs#repaired',
         'redbeat-error.mjs#published',
       )
-      expect(out).toMatch(/a new mistake, without-lock: .* fix: do not work without the lock/)
+      expect(out).toMatch(/a new defect, without-lock: .* fix: do not work without the lock/)
       expect(code).toBe(1)
     })
 
     it('names the repair, and does not blame the defect that it uncovers', () => {
       const { out } = checkAfterEdit('dynamo-nowait.mjs#published', 'dynamo-nowait.mjs#repaired')
-      expect(out).toContain('the mistake never-expires is no longer found')
-      expect(out).not.toMatch(/a new (mistake|limit)|Fix the lock/)
+      expect(out).toContain('the defect never-expires is no longer found')
+      expect(out).not.toMatch(/a new (defect|limit)|Fix the lock/)
     })
   })
 }

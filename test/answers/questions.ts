@@ -28,7 +28,7 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
       })
       expect([namesOf(defects), namesOf(limits)]).toEqual([[], ['forgets', 'failover']])
       expect(unwrapped(screen)).toMatch(
-        /^✗ tokens: no mistake found, but two clients get in when redis restarts/,
+        /^✗ tokens: no defect found, but two clients get in when redis restarts/,
       )
       expect(limits.map(({ repair }) => repair.text).join()).not.toContain('token')
       expect(limits.some(({ anyLease }) => anyLease)).toBe(false)
@@ -42,7 +42,7 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
         const { defects, screen } = answerOf(await lockNamed(name), { runs: 200 })
         expect(defects).toMatchObject([{ ending: { name: 'not-renewed' }, anyLease: false }])
         expect(screen).toMatch(
-          /^✗ \S+ has a mistake: the lease of client-\d expires while it works\.\n {2}without any fault/,
+          /^✗ \S+ has a defect: the lease of client-\d expires while it works\.\n {2}without any fault/,
         )
       },
     )
@@ -50,7 +50,7 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
     it('shows the bare PEXPIRE with its line and its reply', async () => {
       const { screen } = answerOf(await lockNamed('bare-pexpire.sim.mjs'), { runs: 50 })
       expect(screen).toMatch(
-        /^✗ bare-pexpire has a mistake: client-\d renews the lock of client-\d\./,
+        /^✗ bare-pexpire has a defect: client-\d renews the lock of client-\d\./,
       )
       expect(screen).toMatch(/pexpire → redis: 1 \(lock\.mjs:\d+\)/)
     })

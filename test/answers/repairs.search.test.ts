@@ -17,13 +17,13 @@ const save = async ({ published, repaired, defect }: (typeof PAIRS)[number]): Pr
 describe.each(PAIRS)('$published and its repair', ({ published, repaired, defect }) => {
   it('is no worse with the repair, which is named', async () => {
     const { code, out } = await diff(published, repaired)
-    expect(out).toMatch(new RegExp(`no longer has the mistakes? [\\w, -]*${defect}`))
+    expect(out).toMatch(new RegExp(`no longer has the defects? [\\w, -]*${defect}`))
     expect(code).toBe(0)
   })
 
   it('is worse without it', async () => {
     const { code, out } = await diff(repaired, published)
-    expect(out).toMatch(new RegExp(`is worse than \\S+ it has the mistakes? [\\w, -]*${defect}`))
+    expect(out).toMatch(new RegExp(`is worse than \\S+ it has the defects? [\\w, -]*${defect}`))
     expect(code).toBe(1)
     if (isSaving) await save({ published, repaired, defect })
   })

@@ -13,6 +13,7 @@ import { sourceOf } from '../../runs/campaign/campaign-options.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { FuzzState } from '../../runs/campaign/fuzz-state.ts'
 import { partJob } from '../../runs/campaign/schedule.ts'
+import { examine } from '../../runs/examination/examine.ts'
 import { planOfRun, RUNS_MIN } from '../../runs/explore/campaign.ts'
 import { explainViolation } from '../../runs/explore/smallest.ts'
 import type { Violation } from '../../runs/explore/smallest.ts'
@@ -20,6 +21,7 @@ import { isSame } from '../../runs/plan/defaults.ts'
 import { currentHost } from '../../runs/plan/host.ts'
 import { referenceOf } from '../../runs/plan/loaded.ts'
 import type { Plan } from '../../runs/plan/plan.ts'
+import { isScripted } from '../../runs/plan/work.ts'
 import { counterexampleOf } from '../../runs/shrink/explain.ts'
 import { seeds } from '../helpers/seeds.ts'
 import { answerIn, wholeAnswerOf } from './answer-of.ts'
@@ -65,15 +67,17 @@ const falseAccusations = (
 
 const runsToSave = (result: FuzzResult, request: FuzzRequest): readonly SavedRun[] => {
   const drawn = seeds(result.runs).map((run) => planOfRun(result.algorithm, sourceOf(request), run))
-  const shown = result.found.map(({ guarantee, ending, repair, plan, counterexample }) => {
-    const run = drawn.findIndex((one) => isSame(one, plan))
-    return {
-      run: run < 0 ? undefined : run,
-      guarantee,
-      ending: repair && ending?.name,
-      smallest: savedPlanOf(counterexample.plan),
-    }
-  })
+  const shown = result.found
+    .filter(({ plan }) => !isScripted(plan))
+    .map(({ guarantee, ending, repair, plan, counterexample }) => {
+      const run = drawn.findIndex((one) => isSame(one, plan))
+      return {
+        run: run < 0 ? undefined : run,
+        guarantee,
+        ending: repair && ending?.name,
+        smallest: savedPlanOf(counterexample.plan),
+      }
+    })
   return [...shown, ...falseAccusations(result, drawn)]
 }
 
@@ -95,7 +99,7 @@ const explainedBy = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, violat
   const { smallest } =
     saved.find((one) => one.guarantee === guarantee && one.ending === violation.ending) ?? {}
   const isNamed = violation.ending !== undefined
-  if (smallest === undefined)
+  if (smallest === undefined || isScripted(violation.plan ?? {}))
     return explainViolation(algorithm, { ...violation, asDrawn: !isNamed })
   const target = { algorithm, guarantee }
   const plan = restoredPlan(smallest, algorithm)
@@ -107,6 +111,7 @@ const explainedBy = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, violat
 
 const resultOf = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, request: FuzzRequest) => {
   const state = new FuzzState(algorithm, request)
+  state.takeExamined(examine(algorithm, state.examining))
   const first = seeds(Math.min(RUNS_MIN, request.runs))
   for (const from of new Set([...first, ...saved.flatMap(({ run }) => run ?? [])])) {
     const part = { from, to: from + 1, ...state.wanted, source: state.source }
@@ -121,7 +126,7 @@ const resultOf = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, request: 
   )
 }
 
-/** Draws only the saved runs of a campaign, and its first few. The probes run as usual. */
+/** Draws only the saved runs of a campaign, and its first few. The fixed runs and the probes are made as usual. */
 export const savedAnswers =
   (topic: string): AnswerOf =>
   (algorithm, request) => {

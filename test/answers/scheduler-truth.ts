@@ -7,25 +7,25 @@ export interface SchedulerTruth {
   /** A built-in lock, or a module in `locks/`. */
   readonly lock: string
   readonly parameters?: Readonly<Record<string, number | boolean | string>>
-  /** Its mistake with due work, if it has one. No other may be reported. */
-  readonly mistake?: 'runs-twice' | 'misses-run'
-  /** Whether it makes that mistake without any fault. Otherwise `once` must hold in all runs without faults. */
+  /** Its defect with due work, if it has one. No other may be reported. */
+  readonly defect?: 'runs-twice' | 'misses-run'
+  /** Whether it makes that defect without any fault. Otherwise `once` must hold in all runs without faults. */
   readonly needsNoFault?: true
-  /** The repair of the mistake. */
+  /** The repair of the defect. */
   readonly fix?: RegExp
 }
 
-const TOO_SOON = { mistake: 'runs-twice', needsNoFault: true, fix: /keep the lock/ } as const
-const TOO_LONG = { mistake: 'misses-run', fix: /before the next due time/ } as const
+const TOO_SOON = { defect: 'runs-twice', needsNoFault: true, fix: /keep the lock/ } as const
+const TOO_LONG = { defect: 'misses-run', fix: /before the next due time/ } as const
 
-/** Each scheduler with a mistake is followed by its repair. */
+/** Each scheduler with a defect is followed by its repair. */
 export const SCHEDULER_TRUTH: readonly SchedulerTruth[] = [
   { lock: 'schedulers.mjs#deletes', ...TOO_SOON },
   { lock: 'schedulers.mjs#keepsForPeriod', ...TOO_LONG, needsNoFault: true },
   { lock: 'schedulers.mjs#keeps' },
   {
     lock: 'schedulers.mjs#readsThenWrites',
-    mistake: 'runs-twice',
+    defect: 'runs-twice',
     needsNoFault: true,
     fix: /in one step/,
   },
@@ -50,15 +50,15 @@ export const SCHEDULER_TRUTH: readonly SchedulerTruth[] = [
   { lock: 'shedlock', parameters: { lockAtLeastForMs: 10_000 } },
 
   // sibson/redbeat#127 and #208: two leaders read last_run_at at the same due time.
-  { lock: 'redbeat', parameters: { extend: 'any' }, mistake: 'runs-twice', fix: /extend=own/ },
-  { lock: 'redbeat', parameters: { onError: 'go-on' }, mistake: 'runs-twice', fix: /onError=exit/ },
+  { lock: 'redbeat', parameters: { extend: 'any' }, defect: 'runs-twice', fix: /extend=own/ },
+  { lock: 'redbeat', parameters: { onError: 'go-on' }, defect: 'runs-twice', fix: /onError=exit/ },
   { lock: 'redbeat' },
 
   // laravel/framework#50330, and #15750.
   {
     lock: 'laravel-scheduler',
     parameters: { expiresAtMs: 30_000 },
-    mistake: 'misses-run',
+    defect: 'misses-run',
     needsNoFault: true,
     fix: /exists=read|withoutOverlapping=false/,
   },

@@ -1,4 +1,4 @@
-/** `fuzz` on schedulers whose right answer is known: the mistake, whether it needs a fault, and the repair. */
+/** `fuzz` on schedulers whose right answer is known: the defect, whether it needs a fault, and the repair. */
 
 import { describe, expect, it } from 'vitest'
 import { isMiss } from '../../runs/endings/endings.ts'
@@ -35,11 +35,11 @@ export const describeSchedulers = (
       expect(violated > 0).toBe(truth.needsNoFault === true)
       expect(held).toBeGreaterThan(0)
       // Several misses in a row are a wait.
-      const waits = truth.mistake === 'misses-run' ? undefined : guarantees['deadlock-freedom']
+      const waits = truth.defect === 'misses-run' ? undefined : guarantees['deadlock-freedom']
       expect(waits?.counts.violated).toBeUndefined()
     })
 
-    it(`gets the answer: ${truth.mistake ?? 'no mistake'}`, async () => {
+    it(`gets the answer: ${truth.defect ?? 'no defect'}`, async () => {
       const lock = await lockNamed(name)
       const { defects } = answerOf(lock, {
         parameters,
@@ -50,12 +50,12 @@ export const describeSchedulers = (
         ({ guarantee }) => guarantee !== 'ownership' || name.includes('.mjs'),
       )
       const found = own.map(({ ending, repair }) => ({
-        mistake: isMiss(ending.name) ? 'misses-run' : ending.name,
+        defect: isMiss(ending.name) ? 'misses-run' : ending.name,
         fix: adviceText(repair, ''),
       }))
-      const { mistake, fix = /./ } = truth
-      const expected = { mistake, fix: expect.stringMatching(fix) }
-      expect(found).toEqual(mistake ? [expected] : [])
+      const { defect, fix = /./ } = truth
+      const expected = { defect, fix: expect.stringMatching(fix) }
+      expect(found).toEqual(defect ? [expected] : [])
     })
   })
 

@@ -52,7 +52,12 @@ const ON_CONNECTION = /write on the connection that has the lock; .* tokens/
 
 /** Real code on PostgreSQL. */
 const ON_POSTGRES: readonly Truth[] = [
-  { lock: 'pg-sessions.sim.mjs#advisory', ...OF_SESSION, fix: ON_CONNECTION },
+  {
+    lock: 'pg-sessions.sim.mjs#advisory',
+    ...OF_SESSION,
+    limits: 'connection stuck setting',
+    fix: ON_CONNECTION,
+  },
   { lock: 'pg-sessions.sim.mjs#xact', ...OF_SESSION, fix: ON_CONNECTION },
   { lock: 'pg-sessions.sim.mjs#forUpdate', ...OF_SESSION, fix: ON_CONNECTION },
   // Jobs of one process get the same connection, on which the lock is reentrant.
@@ -61,7 +66,7 @@ const ON_POSTGRES: readonly Truth[] = [
     defects: 'not-renewed not-released granted-twice',
     also: 'ends-other without-lock',
     may: ANY,
-    fix: /keep the connection that has the lock|unlock on the connection/,
+    fix: /keep the connection that has the lock|a release must free the lock/,
   },
   { lock: 'pg-rows.sim.mjs#lease', ...OF_LEASE, fix: /tokens/ },
   { lock: 'pg-rows.sim.mjs#aged', ...OF_LEASE, fix: /tokens/ },
@@ -84,21 +89,21 @@ const ON_POSTGRES: readonly Truth[] = [
     defects: 'granted-twice',
     also: 'never-expires not-released',
     may: ANY,
-    fix: /check and take the lock in one step/,
+    fix: /only if it has taken a free lock/,
   },
   {
     lock: 'pg-rows.sim.mjs#flag',
     defects: 'without-lock granted-twice',
     also: 'ends-other never-expires not-released',
     may: ANY,
-    fix: /check and take the lock in one statement/,
+    fix: /only if it has taken a free lock/,
   },
   {
     lock: 'pg-rows.sim.mjs#ignoresExpiry',
     defects: 'never-expires',
     also: 'not-released',
     may: ANY,
-    fix: /take over a row whose expiry date has passed/,
+    fix: /let the lock expire/,
   },
 ]
 
@@ -111,7 +116,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'never-expires',
     also: 'not-released',
     may: 'late cut-off stuck clock',
-    fix: /do not count the lease anew/,
+    fix: /lock of a dead client must end/,
   },
   {
     lock: 'dynamo-nowait.mjs#repaired',
@@ -134,7 +139,7 @@ export const TRUTH: readonly Truth[] = [
     also: 'granted-twice',
     limits: 'connection stuck',
     may: 'late failover clock cut-off',
-    fix: /unlock as often as/,
+    fix: /a release must free the lock/,
   },
   {
     lock: 'goodjob-twice.mjs#repaired',
@@ -148,7 +153,7 @@ export const TRUTH: readonly Truth[] = [
     also: 'granted-twice',
     limits: 'connection stuck',
     may: 'late failover clock cut-off',
-    fix: /unlock on the connection/,
+    fix: /a release must free the lock/,
   },
   {
     lock: 'que-pool.mjs#repaired',
@@ -161,7 +166,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'not-renewed',
     limits: 'late forgets',
     may: 'cut-off clock failover',
-    fix: /until the work is done; or use a TTL/,
+    fix: /until its work is done; or use a TTL/,
   },
   {
     lock: 'redbeat-error.mjs#published',
@@ -169,7 +174,7 @@ export const TRUTH: readonly Truth[] = [
     also: 'not-renewed',
     limits: 'late cut-off forgets',
     may: 'clock failover',
-    fix: /do not work without the lock/,
+    fix: /only if it has taken a free lock/,
   },
   {
     lock: 'redbeat-error.mjs#repaired',
@@ -195,7 +200,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'not-renewed',
     limits: 'late cut-off forgets',
     may: 'clock failover',
-    fix: /renew the lease in every hold/,
+    fix: /must last until its work is done/,
   },
   {
     lock: 'renewed-once.mjs#repaired',
@@ -208,7 +213,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'ends-other',
     limits: 'late forgets',
     may: 'cut-off clock stuck failover',
-    fix: /spare young locks/,
+    fix: /must not end or renew another hold/,
   },
   {
     lock: 'sidekiq-reaper.mjs#repaired',
@@ -221,7 +226,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'without-lock',
     limits: 'late forgets failover',
     may: 'clock',
-    fix: /do not work without the lock/,
+    fix: /only if it has taken a free lock/,
   },
   {
     lock: 'sim-fallopen.sim.mjs#repaired',
@@ -303,7 +308,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'without-lock nobody-gets-it',
     limits: 'late',
     may: ANY,
-    fix: /do not work without the lock|ask again/,
+    fix: /only if it has taken a free lock|asks for a free lock/,
   },
   { lock: 'redis-semaphore', limits: 'late', may: ANY, fix: /tokens/ },
   { lock: 'mysql-get-lock', limits: 'connection', may: ANY, fix: /tokens/ },
@@ -341,7 +346,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'ends-other without-lock not-renewed',
     also: 'granted-twice',
     may: ANY,
-    fix: /delete in one step|do not work without the lock|renew the lease/,
+    fix: /delete in one step|only if it has taken a free lock|must last until/,
   },
   { lock: 'redis-token-list', defects: 'never-expires', may: ANY, fix: /let the lock expire/ },
   { lock: 'db-insert-blocking', defects: 'never-expires', may: ANY, fix: /let the lock expire/ },
@@ -357,20 +362,20 @@ export const TRUTH: readonly Truth[] = [
     defects: 'ends-other not-renewed',
     also: 'nobody-gets-it',
     may: ANY,
-    fix: /delete in one step|renew the lease/,
+    fix: /delete in one step|must last until/,
   },
   {
     lock: 'zk-sequential-published',
     defects: 'without-lock ends-other not-released',
     may: ANY,
-    fix: /do not work without the lock|delete in one step|release/,
+    fix: /only if it has taken a free lock|delete in one step|release/,
   },
   {
     lock: 'zk-ephemeral',
     defects: 'nobody-gets-it not-released',
     also: 'ends-other',
     may: ANY,
-    fix: /ask again|release/,
+    fix: /asks for a free lock|release/,
   },
   {
     lock: 'db-queue',
@@ -379,5 +384,5 @@ export const TRUTH: readonly Truth[] = [
     may: ANY,
     fix: /let the lock expire/,
   },
-  { lock: 'no-lock', defects: 'without-lock', may: ANY, fix: /do not work without the lock/ },
+  { lock: 'no-lock', defects: 'without-lock', may: ANY, fix: /only if it has taken a free lock/ },
 ]

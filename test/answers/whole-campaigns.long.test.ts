@@ -23,7 +23,7 @@ describe('a whole campaign', () => {
     const { screen } = wholeAnswerOf(await lockNamed('renewing.sim.mjs'), { runs: 100 })
     const lines = screen.trimEnd().split('\n')
     expect(lines[0]).toBe(
-      '✗ renewing: no mistake found, but it does not protect your data on its own.',
+      '✗ renewing: no defect found, but it does not protect your data on its own.',
     )
     expect(lines[1]).toMatch(/^ {2}client-1 was paused for /)
     expect(unwrapped(screen)).toMatch(

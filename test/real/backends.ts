@@ -16,15 +16,20 @@ export interface StartedServer {
 export interface RealBackend {
   readonly needs: Needs
   readonly framing: () => Framing
-  /** Starts a new server for the lock in this module. */
-  start(module: string): Promise<StartedServer>
+  /** Starts a new server for the lock in this module. With a folder as its disk, it keeps its data. */
+  start(module: string, disk?: string): Promise<StartedServer>
 }
 
 export const REDIS: RealBackend = {
   needs: { 'redis-server': 'redis-server' },
   framing: redisFraming,
-  async start() {
-    const { port, child } = await startRedis({ environment: process.env }, temporaryFolder(), [])
+  async start(_module, disk) {
+    const options = disk === undefined ? [] : ['--appendonly', 'yes', '--appendfsync', 'always']
+    const { port, child } = await startRedis(
+      { environment: process.env },
+      disk ?? temporaryFolder(),
+      options,
+    )
     return { port, end: () => endProgram(child) }
   },
 }

@@ -46,6 +46,12 @@ const isLostAtOnce = ({ facts }: Outcome): boolean =>
       ),
   )
 
+/** Whether the third client gets in while the second one works. */
+const letsThirdIn = ({ facts }: Outcome): boolean =>
+  facts.find(({ kind, node }) =>
+    ['granted client-3', 'releasing client-2'].includes(`${kind} ${node}`),
+  )?.kind === 'granted'
+
 const isReleasedForEver = ({ facts }: Outcome): boolean =>
   facts.some(({ kind }) => kind === 'releasing') && !facts.some(({ kind }) => kind === 'released')
 
@@ -249,6 +255,52 @@ export const findings: Readonly<Record<string, Finding>> = {
       ],
     ],
     isShownBy: endsProcess,
+  },
+  'node-redisson-unlock': {
+    in: 'node-redisson',
+    repair: [
+      [
+        'const unlockResult = await this.unlockInner(this.clientId, requestId, 10);',
+        'const unlockResult = await this.unlockInner(this.clientId, requestId, 10)\n' +
+          '.catch((error) => { this.cancelExpirationRenewal(true); throw error; });',
+      ],
+    ],
+    isShownBy: violates('deadlock-freedom'),
+  },
+  'node-redisson-renewal': {
+    in: 'node-redisson',
+    repair: [['// TODO std logger', 'this.renewExpiration();']],
+    isShownBy: violates('exclusion/effect'),
+  },
+  'node-redisson-notification': {
+    in: 'node-redisson',
+    repair: [
+      [
+        'Number(_waitTime > 0 ? _waitTime : 1000)',
+        'Math.min(1000, Number(_waitTime > 0 ? _waitTime : 1000))',
+      ],
+    ],
+    isShownBy: violates('deadlock-freedom'),
+  },
+  'redfour-restart': {
+    in: 'redfour',
+    repair: [
+      [
+        'local index = redis.call("INCR", KEYS[2]);',
+        'redis.call("SETNX", KEYS[2], redis.call("TIME")[1] .. "000");\nlocal index = redis.call("INCR", KEYS[2]);',
+      ],
+    ],
+    isShownBy: letsThirdIn,
+  },
+  'node-resque-end': {
+    in: 'node-resque',
+    repair: [
+      [
+        'this.poll().catch((e) => this.emit("error", e));',
+        'this.poll().catch((e) => { this.processing = false; this.pollAgainLater(); this.emit("error", e); });',
+      ],
+    ],
+    isShownBy: isReleasedForEver,
   },
   'node-resque-late-release': {
     in: 'node-resque',

@@ -87,6 +87,7 @@ export class Link {
   readonly answered: (words: readonly string[], reply: unknown) => void
   private readonly connections: Connection[] = []
   private readonly listener: Server
+  private port = 0
   private closed: Promise<void> | undefined
   private reopen: () => void = () => undefined
 
@@ -108,8 +109,14 @@ export class Link {
 
   /** Returns the port that replaces that of the server. */
   async listen(): Promise<number> {
-    await new Promise<void>((resolve) => this.listener.listen(0, '127.0.0.1', resolve))
-    return (this.listener.address() as AddressInfo).port
+    await new Promise<void>((resolve) => this.listener.listen(this.port, '127.0.0.1', resolve))
+    this.port = (this.listener.address() as AddressInfo).port
+    return this.port
+  }
+
+  /** Refuses connections, as a server that is down does, until it listens again. */
+  refuse(): void {
+    this.listener.close()
   }
 
   get conversations(): readonly Conversation[] {

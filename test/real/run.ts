@@ -9,6 +9,7 @@ import type { Fact, FactEvent } from '#sim'
 import type { Plan } from '../../runs/plan/plan.ts'
 import type { RunSetup } from '../../runs/run/setup.ts'
 import { endProgram } from '../conformance/servers.ts'
+import { temporaryFolder } from '../conformance/servers.ts'
 import type { RealBackend, StartedServer } from './backends.ts'
 import { beginFault } from './faults.ts'
 import type { Fault, Scene } from './faults.ts'
@@ -44,6 +45,7 @@ export class RealRun implements Scene {
   readonly clients = new Map<string, ChildProcess>()
   /** By server and the first client of a process. */
   private readonly links = new Map<string, Link>()
+  private readonly disks = new Map<string, string>()
   private readonly holds = new Map<string, string>()
   private readonly aimed: { readonly node: string; readonly event: string; run: () => void }[] = []
   private readonly timers = new Set<NodeJS.Timeout>()
@@ -66,7 +68,7 @@ export class RealRun implements Scene {
   static async prepare(plan: Plan, { nodes }: RunSetup, backend: RealBackend): Promise<RealRun> {
     const run = new RealRun(plan, backend)
     const names = nodes.servers.flatMap((group) => group.nodes)
-    for (const name of names) run.processes.set(name, await backend.start(resolve(plan.algorithm)))
+    for (const name of names) run.processes.set(name, await run.startedServer(name))
     const { startMs, clientsPerProcess } = plan.workload
     const clients = nodes.clients.map((name, index) => ({
       name,
@@ -117,12 +119,24 @@ export class RealRun implements Scene {
   }
 
   stopServer(name: string): void {
+    for (const link of this.linksTo(name)) link.refuse()
     void this.server(name).end()
   }
 
+  private linksTo(server: string): readonly Link[] {
+    return [...this.links].flatMap(([name, link]) => (name.endsWith(` ${server}`) ? link : []))
+  }
+
+  private startedServer(name: string) {
+    const isDurable = this.plan.services['redis']?.['persistence'] === 'always'
+    if (isDurable && !this.disks.has(name)) this.disks.set(name, temporaryFolder())
+    return this.backend.start(resolve(this.plan.algorithm), this.disks.get(name))
+  }
+
   startServer(name: string): void {
-    void this.backend.start(resolve(this.plan.algorithm)).then((server) => {
+    void this.startedServer(name).then((server) => {
       this.processes.set(name, server)
+      for (const link of this.linksTo(name)) void link.listen()
       this.state(name, { kind: 'restarted' })
     })
   }

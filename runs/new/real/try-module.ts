@@ -56,6 +56,10 @@ const tried = async (path: string): Promise<TriedModule & { readonly runs: boole
   try {
     const reference = relativeReference(resolve(path))
     const [lock] = await loadUntrusted([reference], { typed: [reference] })
+    // Another way to call the lock may work.
+    const flaw = lock?.realCode?.flaw
+    if (flaw !== undefined)
+      return { lock: undefined, problem: `${reference}: ${flaw.hint}`, runs: false }
     const problem = problemWith(lock as AnyAlgorithm)
     return { lock: problem === undefined ? lock : undefined, problem, runs: true }
   } catch (error) {

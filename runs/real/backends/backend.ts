@@ -22,6 +22,7 @@ type Options = Readonly<Record<string, string | number>>
 
 /** The messages if nothing behaves like a lock, or more than one thing. */
 export interface Complaints {
+  /** These two are also the hints for a lock that is broken in this way. */
   readonly none: string
   stays(name: string): string
   several(names: readonly string[]): string
@@ -120,6 +121,8 @@ export interface FoundPlace {
   readonly place: LockPlace
   /** How long it stays granted without a sign of life from its holder. */
   readonly leaseMs: number
+  /** The TTL of its key, if it is one. */
+  readonly ttlMs?: number
   readonly endpoints: Endpoints
 }
 

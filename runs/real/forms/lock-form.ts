@@ -1,11 +1,13 @@
 /** The form of a lock with `acquire` and `release`, observed with clients in one process. */
 
 import type { FactEvent } from '#sim'
+import { ALMOST_OVER } from '../../endings/failed-run.ts'
 import type { PlanInput } from '../../plan/plan.ts'
 import { tryTrial } from '../../run/trial.ts'
 import type { Declared } from '../module-exports.ts'
 import { realLock } from '../real-lock.ts'
 import type { ModuleForm, RealLock } from '../real-lock.ts'
+import { searchAge } from '../takeover.ts'
 import { acquiringClient } from './acquiring-client.ts'
 
 const CLIENTS = 3
@@ -92,6 +94,16 @@ const withSharing = (lock: RealLock, declared: Declared): RealLock => {
   return { ...lock, sharesProcess: declared.sharesProcess ?? !isQueued }
 }
 
+/** The time that a new process gets to take a lock. */
+const PROMPT_MS = 40
+
+/** A key may keep its deadline in its value. Its lease is then shorter than its TTL. */
+const withMeasuredLease = (lock: RealLock, declared: Declared): RealLock => {
+  if (lock.ttlMs === undefined || declared.leaseMs !== undefined) return lock
+  const ageMs = searchAge(lock, PROMPT_MS / 4, PROMPT_MS, ALMOST_OVER * lock.ttlMs - PROMPT_MS)
+  return { ...lock, leaseMs: Math.min(lock.leaseMs, ageMs ?? Infinity) }
+}
+
 export const lockForm: ModuleForm = {
   applies: () => true,
   needed: [
@@ -101,5 +113,6 @@ export const lockForm: ModuleForm = {
   client: acquiringClient,
   whyNoGrant: (isDenied) =>
     isDenied ? 'acquire did not get the lock, which was free,' : 'acquire did not return',
-  observe: withSharing,
+  loadsBroken: true,
+  observe: (lock, declared) => withSharing(withMeasuredLease(lock, declared), declared),
 }

@@ -12,6 +12,7 @@ const PER_DUE_TIME = 'It is taken for one due time, and stays after the work.'
 
 export const schedulerForm: ModuleForm = {
   ...lockForm,
+  loadsBroken: false,
   // A function of that name is something else.
   applies: ({ due }) => due !== undefined && typeof due !== 'function',
   // It may leave its key until that expires.

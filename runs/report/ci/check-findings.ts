@@ -2,8 +2,8 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import type { CheckResult } from '../../check/check-folder.ts'
-import type { LockCheck } from '../../check/check-lock.ts'
 import type { CheckDifference } from '../../check/differences.ts'
+import type { LockCheck } from '../../check/lock-task.ts'
 import { splitPath } from '../../files/json-file.ts'
 import { isPathReference } from '../../plan/reference.ts'
 import type { Story } from '../../story/story.ts'

@@ -1,8 +1,8 @@
 /** The result of a check as JUnit XML: a suite for each lock, a case for each counterexample and each guarantee. */
 
 import type { CheckResult } from '../../check/check-folder.ts'
-import type { LockCheck } from '../../check/check-lock.ts'
 import type { CheckDifference } from '../../check/differences.ts'
+import type { LockCheck } from '../../check/lock-task.ts'
 import { splitPath } from '../../files/json-file.ts'
 import { printableLines } from '../../plan/printable.ts'
 import type { Stories } from '../text/check-text.ts'

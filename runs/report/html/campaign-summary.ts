@@ -2,7 +2,8 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf } from '#checkers'
-import { isMistake } from '../../answer/answer.ts'
+import { isDefectFound } from '../../answer/answer.ts'
+import { isAccepted } from '../../campaign/fuzz-outcome.ts'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { CampaignPage } from '../../explore/campaign-page.ts'
 import { EXIT } from '../../run/outcome.ts'
@@ -30,12 +31,13 @@ export interface CampaignPageInput {
 
 /** How a lock did, from the worst to the best. */
 const STANDINGS = {
-  mistake: 'with a mistake',
+  defect: 'with a defect',
   failed: 'whose own code failed',
-  violated: 'with a violation but no mistake found',
+  violated: 'with a violation but no defect found',
   inconclusive: 'inconclusive',
   untested: 'untested',
   aside: 'with only undocumented guarantees violated',
+  accepted: 'with only accepted limits',
   held: 'without a violation (evidence, not proof)',
   canary: 'wrong on purpose',
 } as const
@@ -44,11 +46,12 @@ type Standing = keyof typeof STANDINGS
 
 const standingOf = (result: AnsweredCampaign, everyLock: boolean): Standing => {
   if (everyLock && result.algorithm.canary === true) return 'canary'
-  if (result.answer.findings.some(isMistake)) return 'mistake'
+  if (result.answer.findings.some(isDefectFound)) return 'defect'
   const { exitCode, undocumented } = result.answer
   if (exitCode === EXIT.broken) return 'violated'
   if (exitCode === EXIT.input || exitCode === EXIT.bug) return 'failed'
   if (exitCode === EXIT.inconclusive || result.stopped === 'interrupted') return 'inconclusive'
+  if (result.answer.findings.some((one) => isAccepted(result, one))) return 'accepted'
   return undocumented.length > 0 ? 'aside' : 'held'
 }
 

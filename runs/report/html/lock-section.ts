@@ -1,7 +1,7 @@
 /** The result of one lock for the page of a campaign, in the words of the terminal. */
 
 import { basename } from 'node:path'
-import { isAnswered, isMistake } from '../../answer/answer.ts'
+import { isAnswered, isDefectFound } from '../../answer/answer.ts'
 import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import type { ListedViolation, LockSection, SignedText } from '../../explore/campaign-page.ts'
 import { EXIT } from '../../run/outcome.ts'
@@ -9,7 +9,14 @@ import type { Picture } from '../../story/picture/picture.ts'
 import { capitalised } from '../../story/wording.ts'
 import { adviceText, answerText } from '../text/answer-text.ts'
 import { conclusionText } from '../text/conclusion.ts'
-import { headlineOf, reassuranceOf } from '../text/fuzz-answer.ts'
+import { evidenceLines } from '../text/evidence-text.ts'
+import {
+  acceptingTexts,
+  hasOnlyLimits,
+  headlineOf,
+  longWorkNotes,
+  reassuranceOf,
+} from '../text/fuzz-answer.ts'
 import {
   againLine,
   concluded,
@@ -20,6 +27,7 @@ import {
   troublesOf,
 } from '../text/fuzz-text.ts'
 import type { FuzzReportInput } from '../text/fuzz-text.ts'
+import { profileRows, profileTitle } from '../text/profile-text.ts'
 import { plainStyle } from '../text/style.ts'
 import { isAlarming, signed, signOfOutcome } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
@@ -37,14 +45,15 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
   const aside = one.decides ? '' : `; ${algorithm.name} does not document it`
   return {
     ...withSign(
-      signOfFound(one),
+      isAnswered(one) && !isDefectFound(one) ? 'limited' : signOfFound(one),
       isAnswered(one) ? capitalised(answerText(algorithm, one)) : one.guarantee,
     ),
     hasEnding: isAnswered(one),
+    evidence: evidenceLines(one.evidence, { ...plainStyle, columns: 110 }),
     cause: one.counterexample.sentence,
     // Runs are counted by guarantee, so a number would be the same for all causes.
     note: isAnswered(one)
-      ? `violates ${one.guarantee}${aside}`
+      ? `${one.ending.name}${one.ending.rule === undefined ? '' : `, rule ${one.ending.rule}`}; violates ${one.guarantee}${aside}`
       : `violated ${oftenText(one, runs)}${aside}`,
     // The page is read on other machines too, so it does not name the folder of this installation.
     fix:
@@ -55,8 +64,8 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
 }
 
 const GROUPS: readonly (readonly [string, (one: ViolatedGuarantee) => boolean])[] = [
-  ['Mistakes of this lock', isMistake],
-  ['Limits of its kind', (one) => isAnswered(one) && !isMistake(one)],
+  ['Defects of this lock', isDefectFound],
+  ['Limits of its kind', (one) => isAnswered(one) && !isDefectFound(one)],
   ['Other violations', (one) => !isAnswered(one)],
 ]
 
@@ -90,6 +99,8 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
   const { algorithm, answer } = input.result
   const { name } = algorithm
   const [top] = answer.findings
+  const { profile } = input.result.examination
+  const accepting = hasOnlyLimits(input.result) ? acceptingTexts(input.result) : []
   const conclusion = conclusionOf(input)
   const reassurance = reassuranceOf(input.result)
   const isConcluded = top === undefined || (top.decides && answer.exitCode === EXIT.broken)
@@ -98,13 +109,18 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
   const headline =
     top === undefined
       ? { ...conclusion, text: `${isNamed ? '' : `${name}: `}${conclusion.text}` }
-      : withSign(signOfFound(top), headlineOf(input, top)[0] ?? '')
+      : withSign(...headlineOf(input.result, top))
   return {
     name,
     headline: reassurance === undefined ? headline : withSign('good', reassurance),
     caveats: [...(isConcluded ? [] : [conclusion]), ...caveatsOf(input)],
     worst: reassurance === undefined ? top && listedViolation(input, top) : undefined,
     picture: reassurance === undefined ? picture : undefined,
+    profile: profile && { title: profileTitle(algorithm), rows: profileRows(profile) },
+    notes: [
+      ...longWorkNotes(input.result),
+      ...(accepting.length === 0 ? [] : [accepting.join(' ')]),
+    ],
     groups: GROUPS.map(([title, belongs]) => ({
       title,
       violations: answer.findings.filter(belongs).map((one) => listedViolation(input, one)),
@@ -124,6 +140,8 @@ export const untestedSection = (name: string, why: string): LockSection => ({
   caveats: [],
   worst: undefined,
   picture: undefined,
+  profile: undefined,
+  notes: [],
   groups: [],
   coverage: [],
   again: undefined,

@@ -3,7 +3,10 @@
 import * as v from 'valibot'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Finding } from '../../answer/answer.ts'
-import { ENDING_NAMES, endingText, isDefect } from '../../endings/endings.ts'
+import { ENDING_NAMES, HOLD_STAGES, isDefect } from '../../endings/endings.ts'
+import { endingText } from '../../endings/limit-ways.ts'
+import { given } from '../../plan/defaults.ts'
+import { evidenceSchema } from '../../requests/evidence.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
 import type { Counterexample } from '../../shrink/counterexample.ts'
 
@@ -16,10 +19,16 @@ export const ANSWER_FIELDS = {
       name: v.picklist(ENDING_NAMES),
       /** Whether it is a defect of this lock, and not a limit of its kind. */
       isDefect: v.boolean(),
+      /** The rule that a defect breaks; left out for a limit. */
+      rule: v.exactOptional(v.string()),
+      /** The stage of the hold in which it does. */
+      stage: v.exactOptional(v.picklist(HOLD_STAGES)),
       /** What happens, in words. */
       text: v.string(),
     }),
   ),
+  /** For a defect: the steps of its run, with the requests that break the rule. */
+  evidence: v.exactOptional(evidenceSchema),
   /** The repair, given once for each defect and limit; otherwise null. */
   fix: v.nullable(
     v.object({
@@ -29,20 +38,33 @@ export const ANSWER_FIELDS = {
       options: v.nullable(v.string()),
       /** The number of failing runs in which it was tried and held; 0 if it was only named. */
       triedIn: v.number(),
+      /** What to declare instead, if the lock does this on purpose. */
+      declaration: v.exactOptional(v.string()),
     }),
   ),
 }
 
 /** The fields for one violation. */
-export const answerJson = (algorithm: AnyAlgorithm, { ending, repair }: Finding) => ({
+export const answerJson = (algorithm: AnyAlgorithm, { ending, repair, evidence }: Finding) => ({
+  ...given({ evidence }),
   ending:
     ending === undefined
       ? null
-      : { name: ending.name, isDefect: isDefect(ending.name), text: endingText(algorithm, ending) },
+      : {
+          name: ending.name,
+          isDefect: isDefect(ending.name),
+          ...given({ rule: ending.rule, stage: ending.breach?.stage }),
+          text: endingText(algorithm, ending),
+        },
   fix:
     repair === undefined || ending === undefined
       ? null
-      : { text: repair.text, options: repair.options ?? null, triedIn: repair.triedIn ?? 0 },
+      : {
+          text: repair.text,
+          options: repair.options ?? null,
+          triedIn: repair.triedIn ?? 0,
+          ...given({ declaration: repair.declaration }),
+        },
 })
 
 const { sentence, necessary, minimal, hash } = counterexampleSchema.entries

@@ -4,10 +4,12 @@ import { VERDICTS } from '#checkers'
 import * as v from 'valibot'
 import type { CheckResult } from '../../check/check-folder.ts'
 import { DIFFERENCES } from '../../check/differences.ts'
+import { given } from '../../plan/defaults.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { EXIT } from '../../run/outcome.ts'
 import type { ExitCode } from '../../run/outcome.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
+import { ANSWER_FIELDS } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
 
 /** The exit code: 0 if all is as recorded or was recorded now, 1 for any difference. */
@@ -68,13 +70,14 @@ export const checkJsonSchema = v.object({
       differences: v.array(
         v.object({
           kind: v.picklist(DIFFERENCES),
-          /** Null if the difference is about the lock's own code. */
+          /** Null if the difference is about the lock's own code, or its profile. */
           guarantee: v.nullable(v.string()),
           /** The file of the counterexample that the difference is about, or null. */
           file: v.nullable(v.string()),
           message: v.string(),
           /** The smallest run that violates the guarantee, or null. */
           counterexample: v.nullable(counterexampleSchema),
+          evidence: ANSWER_FIELDS.evidence,
         }),
       ),
     }),
@@ -113,13 +116,16 @@ export const checkJson = (result: CheckResult): CheckJson => ({
       })),
       edits,
       notes,
-      differences: differences.map(({ kind, guarantee, file, message, counterexample }) => ({
-        kind,
-        guarantee: guarantee ?? null,
-        file: file ?? null,
-        message,
-        counterexample: counterexample ?? null,
-      })),
+      differences: differences.map(
+        ({ kind, guarantee, file, message, counterexample, evidence }) => ({
+          ...given({ evidence }),
+          kind,
+          guarantee: guarantee ?? null,
+          file: file ?? null,
+          message,
+          counterexample: counterexample ?? null,
+        }),
+      ),
     }),
   ),
   changes: result.changes,

@@ -5,6 +5,7 @@ import { TOKEN_CHANGES } from '../../answer/compare-answers.ts'
 import type { FoundDifference } from '../../diff/diff-jobs.ts'
 import { diffOutcome } from '../../diff/diff-outcome.ts'
 import type { Side } from '../../diff/compare.ts'
+import { newlyAccepted } from '../../endings/accepted-limits.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema } from '../../plan/plan.ts'
 import { diffSummary } from '../diff-report.ts'
@@ -80,6 +81,8 @@ export const diffJsonSchema = v.object({
   changes: v.array(difference),
   /** Whether its fencing tokens are new, lost, or no longer checked; null if they are as before. It is worse unless they are new. */
   tokens: v.nullable(v.picklist(TOKEN_CHANGES)),
+  /** How its profile and its `accepts` have changed, a sentence each. */
+  profileChanges: v.exactOptional(v.array(text)),
   /** Guarantees that both versions violate. */
   violatedByBoth: v.array(text),
   /** Reasons why the runs prove little. */
@@ -131,6 +134,10 @@ export const diffJson = (input: DiffReportInput): DiffJson => {
     better: summary.better.map(differenceJson),
     changes: summary.changes.map(differenceJson),
     tokens: result.tokens ?? null,
+    profileChanges: [
+      ...result.profileChanges.map((one) => one.text),
+      ...newlyAccepted(result.versions.before.accepts, result.versions.after.accepts),
+    ],
     violatedByBoth: summary.shared,
     whyInconclusive: isUnchanged ? [] : diffOutcome(result).whyInconclusive,
   }

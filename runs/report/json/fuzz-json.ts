@@ -3,7 +3,8 @@
 import * as v from 'valibot'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../campaign/fuzz-request.ts'
-import { omitted } from '../../plan/defaults.ts'
+import { profileSchema } from '../../examination/profile.ts'
+import { given, omitted } from '../../plan/defaults.ts'
 import type { ReadonlyDeep } from '../../plan/issues.ts'
 import { planSchema, statedSchema } from '../../plan/plan.ts'
 import type { ExitCode } from '../../run/outcome.ts'
@@ -28,7 +29,7 @@ const found = v.object({
   ...ANSWER_FIELDS,
   /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   anyLease: v.boolean(),
-  /** The first run that violated it, counted from 1; 0 if only a probe did. */
+  /** The first run that violated it, counted from 1; 0 if only a fixed run or a probe did. */
   firstAtRun: count,
   /** How many runs violated it. */
   runs: count,
@@ -44,6 +45,12 @@ const found = v.object({
 const coverage = v.object({
   algorithm: text,
   runs: count,
+  /** The fixed runs that came before the random ones. */
+  fixedRuns: v.exactOptional(count),
+  /** What the fixed runs measured. */
+  profile: v.exactOptional(profileSchema),
+  /** The limits that do not fail the campaign. */
+  accepts: v.exactOptional(v.array(text)),
   /** Runs in which clients competed. */
   contended: count,
   /** How many faults of each kind were planned, and how many took effect. */
@@ -99,12 +106,15 @@ export const fuzzJsonSchema = v.object({
 type FuzzJson = ReadonlyDeep<v.InferInput<typeof fuzzJsonSchema>>
 
 const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] => {
-  const { algorithm, coverage: seen, neverReleased, processEnded, stopped } = result
-  const warnings = result.answer.warnings
+  const { algorithm, coverage: seen, neverReleased, processEnded, stopped, examination } = result
+  const warnings = [...result.answer.warnings, ...[examination.whyIncomplete ?? []].flat()]
   const faults = Object.entries(seen.landed)
   return {
     algorithm: algorithm.name,
     runs: seen.runs,
+    fixedRuns: examination.runs,
+    ...given({ profile: examination.profile }),
+    accepts: result.accepts,
     contended: seen.contended,
     faults: Object.fromEntries(
       faults.map(([kind, { planned, landed }]) => [kind, { planned, tookEffect: landed }]),

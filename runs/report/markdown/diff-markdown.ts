@@ -14,8 +14,9 @@ import {
 import type { DiffReportInput } from '../diff-report.ts'
 import { adviceText } from '../text/answer-text.ts'
 import { plansText } from '../text/diff-text.ts'
+import { evidenceLines } from '../text/evidence-text.ts'
 import { signed } from '../verdict-signs.ts'
-import { plainStyle } from '../text/style.ts'
+import { pageOf, plainStyle } from '../text/style.ts'
 
 /** A text in which everything that could be markup, a link or a mention is an entity. A lock can put any text into it. */
 const escaped = (text: string): string =>
@@ -53,6 +54,9 @@ const storyText = (difference: FoundDifference, input: DiffReportInput): readonl
   const show = showCommand(difference, input.references)
   return [
     block('mermaid', mermaidOf(input.stories.get(difference) as Story, difference.guarantee)),
+    ...(difference.evidence === undefined
+      ? []
+      : [block('text', pageOf(evidenceLines(difference.evidence, plainStyle)))]),
     ...(difference.repair === undefined
       ? []
       : [escaped(`Fix: ${adviceText(difference.repair, 'docs/')}.`)]),

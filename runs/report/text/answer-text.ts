@@ -2,12 +2,11 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
-import type { Finding } from '../../answer/answer.ts'
-import { endingText, isDefect } from '../../endings/endings.ts'
+import type { AnsweredFinding } from '../../answer/answer.ts'
+import { isDefect } from '../../endings/endings.ts'
 import type { Advice } from '../../endings/endings.ts'
-import { signed, statement } from '../verdict-signs.ts'
-import type { Sign } from '../verdict-signs.ts'
-import { hanging, indented, printable } from './style.ts'
+import { endingText } from '../../endings/limit-ways.ts'
+import { hanging } from './style.ts'
 import type { Style } from './style.ts'
 
 /** The harm of a limit. */
@@ -19,7 +18,7 @@ const harmOf = (guarantee: string): string => {
 /** What happens, with the harm if it is a limit: "two clients get in when a clock jumps". */
 export const answerText = (
   algorithm: AnyAlgorithm,
-  { guarantee, ending }: Omit<Required<Finding>, 'repair'>,
+  { guarantee, ending }: Omit<AnsweredFinding, 'repair'>,
 ): string => {
   const what = endingText(algorithm, ending)
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
@@ -34,7 +33,7 @@ const triedText = (runs: number, isBrief: boolean): string =>
 
 /** The advice in one line. `docs` is the folder of the documentation, e.g. `docs/`. */
 export const adviceText = (
-  { text, options, page, triedIn }: Advice,
+  { text, options, page, triedIn, declaration }: Advice,
   docs: string,
   { isBrief = false } = {},
 ): string =>
@@ -43,6 +42,7 @@ export const adviceText = (
     ...(options === undefined ? [] : [`: ${options}`]),
     ...(page === undefined ? [] : [`, see ${docs}${page}`]),
     ...(triedIn === undefined ? [] : [triedText(triedIn, isBrief)]),
+    ...(declaration === undefined ? [] : [`.\n${declaration}`]),
   ].join('')
 
 /** The line with a repair. `docs` is the folder of the documentation. */
@@ -55,26 +55,3 @@ export const fixLines = (
   advice === undefined
     ? []
     : hanging(style.paint.dim('fix:   '), adviceText(advice, docs, options), style)
-
-/** The columns of a sign with its space, and between a limit and its repair. */
-const SIGN = 2
-const GAP = 2
-
-/** Limits in one line each, with their repairs in a column. On a narrow page a repair has its own line. */
-export const limitLines = (
-  algorithm: AnyAlgorithm,
-  limits: readonly (Required<Finding> & { readonly sign: Sign })[],
-  style: Style,
-): readonly string[] => {
-  const rows = limits.map(({ ending, repair: { brief, triedIn }, sign }) => ({
-    sign,
-    when: printable(endingText(algorithm, ending)),
-    fix: printable(`fix: ${brief}${triedIn === undefined ? '' : ' (tried)'}`),
-  }))
-  const columns = Math.max(...rows.map(({ when }) => when.length)) + GAP
-  return rows.flatMap(({ sign, when, fix }) =>
-    SIGN + columns + fix.length <= style.columns
-      ? [`${signed(sign, style)} ${when.padEnd(columns)}${fix}`]
-      : [...statement(sign, when, style), ...indented(SIGN + GAP, fix, style)],
-  )
-}

@@ -3,18 +3,20 @@
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
 import type { CheckResult } from '../../check/check-folder.ts'
-import type { LockCheck } from '../../check/check-lock.ts'
 import { FRESH_RUNS } from '../../check/differences.ts'
 import type { CheckDifference, Rechecked } from '../../check/differences.ts'
+import type { LockCheck } from '../../check/lock-task.ts'
 import { parsePlan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { serviceFlags, withStatedText } from '../../plan/service-options.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
+import { isScripted } from '../../plan/work.ts'
 import type { Story } from '../../story/story.ts'
 import { gapBehind, signed, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { fixLines } from './answer-text.ts'
+import { evidenceLines } from './evidence-text.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -55,9 +57,15 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
   const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
   const tested = `${countOf(files.length, 'counterexample')}, ${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}`
   const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
+  const first = check.needsUpdate === true ? 'its record needs --update; ' : ''
   const line = (sign: Sign, told: string): string =>
     pageOf(
-      hanging(`${signed(sign, style)}${gapBehind(sign)}${name}  `, told, style, style.paint.dim),
+      hanging(
+        `${signed(sign, style)}${gapBehind(sign)}${name}  `,
+        `${first}${told}`,
+        style,
+        style.paint.dim,
+      ),
     )
   if (differences.length > 0) {
     const count = countOf(differences.length, 'difference')
@@ -112,13 +120,18 @@ const differenceOf = (
   { stories, pages, docs }: Shown,
   style: Style,
 ): readonly string[] => {
-  const { message, counterexample, repair } = difference
+  const { message, counterexample, repair, evidence } = difference
+  const isFixed =
+    counterexample !== undefined && isScripted(counterexample.plan) && evidence !== undefined
   const story = stories.get(difference)
   const html = pages.get(difference)
   return [
     ...statement(signOfDifferences([difference]), message, style),
-    ...(counterexample === undefined ? [] : indented(2, counterexample.sentence, style)),
-    ...(story === undefined ? [] : ['', storyText(highlightsOf(story), style).trimEnd()]),
+    ...(counterexample === undefined || isFixed ? [] : indented(2, counterexample.sentence, style)),
+    ...(story === undefined || evidence !== undefined
+      ? []
+      : ['', storyText(highlightsOf(story), style).trimEnd()]),
+    ...(evidence === undefined ? [] : ['', ...evidenceLines(evidence, style), '']),
     ...fixLines(repair, docs, style),
     ...(html === undefined ? [] : [`${style.paint.dim('html:')}  ${printable(html)}`]),
     `${style.paint.dim('again:')} ${printable(repeatCommand(folder, lock, difference))}`,

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest'
 import type { GuaranteeName, Verdict, VerdictName } from '#checkers'
+import type { LockCheck } from '../../check/lock-task.ts'
 import { parsePlan, PLAN_FORMAT } from '../../plan/plan.ts'
 import { outcomeOf } from '../../run/outcome.ts'
 import type { ExitCode } from '../../run/outcome.ts'
-import type { LockCheck } from '../../check/check-lock.ts'
 import { checkLine } from './check-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
 import type { ConclusionInput } from './conclusion.ts'

@@ -13,6 +13,8 @@ export interface ConclusionInput {
   readonly outcome: WeighedVerdicts & { readonly exitCode: ExitCode }
   /** Whether it is about many runs. */
   readonly many?: boolean
+  /** The limits that were found and are accepted. */
+  readonly accepted?: readonly string[]
   /** The only guarantee that was checked. */
   readonly guarantee?: string | undefined
 }
@@ -24,7 +26,7 @@ const undocumentedText = ({ name, outcome: { undocumented } }: ConclusionInput):
 
 /** The conclusion in words. */
 export const conclusionText = (input: ConclusionInput): string => {
-  const { name, outcome, many = false, guarantee } = input
+  const { name, outcome, many = false, guarantee, accepted = [] } = input
   const { exitCode, broken, undocumented, whyInconclusive } = outcome
   const runs = many ? 'these runs' : 'this run'
   const others = undocumented.length === 0 ? undefined : undocumentedText(input)
@@ -32,6 +34,7 @@ export const conclusionText = (input: ConclusionInput): string => {
     case EXIT.broken:
       return `${name} violated ${broken.map((one) => one.guarantee).join(', ')}`
     case EXIT.held:
+      if (accepted.length > 0) return `no defect found; accepted limits: ${accepted.join(', ')}`
       return others ?? `${guarantee ?? ''} held in ${runs} (evidence, not proof)`.trimStart()
     case EXIT.inconclusive: {
       const little = `${runs} ${many ? 'are' : 'is'} inconclusive: ${whyInconclusive.join('; ')}`

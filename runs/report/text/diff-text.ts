@@ -3,6 +3,7 @@
 import { countOf } from '#checkers'
 import type { FoundDifference } from '../../diff/diff-jobs.ts'
 import type { DiffResult } from '../../diff/diff-versions.ts'
+import { isScripted } from '../../plan/work.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import type { Story } from '../../story/story.ts'
 import {
@@ -17,6 +18,7 @@ import {
 import type { DiffReportInput } from '../diff-report.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
+import { evidenceLines } from './evidence-text.ts'
 import { GUARANTEE_COLUMNS } from './fuzz-text.ts'
 import { eventTable, storyText } from './story-text.ts'
 import { fitsScreen, indented, listed, pageOf } from './style.ts'
@@ -60,10 +62,12 @@ const storyLines = (
     ),
     ...(byName ? indented(2, counterexample.sentence, style) : []),
     '',
-    (rows === undefined ? storyText : eventTable)(
-      highlightsOf(stories.get(difference) as Story, guarantee, rows),
-      style,
-    ),
+    isScripted(counterexample.plan)
+      ? pageOf(evidenceLines(difference.evidence, style))
+      : (rows === undefined ? storyText : eventTable)(
+          highlightsOf(stories.get(difference) as Story, guarantee, rows),
+          style,
+        ),
   ]
 }
 

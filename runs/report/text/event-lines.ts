@@ -2,7 +2,7 @@
 
 import { numeral } from '#checkers'
 import type { TraceEvent } from '#sim'
-import { requestText } from '../../story/message-rows.ts'
+import { requestText } from '../../requests/message-rows.ts'
 import { pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
 

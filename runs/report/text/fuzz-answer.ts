@@ -1,33 +1,76 @@
 /** The answer of a campaign in words, which the brief report and the page share. */
 
 import { countOf } from '#checkers'
-import { isAnswered, isMistake } from '../../answer/answer.ts'
+import { listOf } from '#sim'
+import { isAnswered, isDefectFound } from '../../answer/answer.ts'
+import type { Finding } from '../../answer/answer.ts'
+import { isAccepted } from '../../campaign/fuzz-outcome.ts'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
+import { isDefect, LIMITS } from '../../endings/endings.ts'
+import { roundedDuration } from '../../plan/fault-words.ts'
+import { decides, EXIT } from '../../run/outcome.ts'
+import type { Sign } from '../verdict-signs.ts'
 import { answerText } from './answer-text.ts'
-import { incompleteTexts, runsText } from './fuzz-text.ts'
-import type { FuzzReportInput } from './fuzz-text.ts'
+import { incompleteTexts, runsText, signOfFound } from './fuzz-text.ts'
 import { listed } from './style.ts'
 
-/** The first line for a violation, and the cause of its story if that is another sentence. */
-export const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): readonly string[] => {
-  const { algorithm, answer, stopped } = input.result
+/** Whether the answer on a campaign is that it found limits and no defect. */
+export const hasOnlyLimits = ({ answer, stopped }: AnsweredCampaign): boolean => {
+  const [top] = answer.findings
+  // A campaign that ends at the first violation may end before it finds a defect.
+  return top !== undefined && isAnswered(top) && !isDefectFound(top) && stopped !== 'found'
+}
+
+/** The first line for a violation. A lock without a defect never gets the sign of a broken one. */
+export const headlineOf = (
+  result: AnsweredCampaign,
+  one: ViolatedGuarantee,
+): readonly [Sign, string] => {
+  const { algorithm, answer } = result
   const { name } = algorithm
-  const { sentence } = one.counterexample
-  if (!isAnswered(one)) return [`${name}: ${sentence}`]
+  const sign = signOfFound(one)
+  if (!isAnswered(one)) return [sign, `${name}: ${one.counterexample.sentence}`]
   const what = answerText(algorithm, one)
-  if (isMistake(one)) {
-    return [
-      `${name} has ${one === answer.findings[0] ? 'a' : 'another'} mistake: ${what}.`,
-      sentence,
-    ]
-  }
-  // The campaign ended before it could find a defect.
-  if (stopped === 'found') return [`${name}: ${what}. This is a limit of its kind.`, sentence]
-  const { kind } = one.repair
-  const data = kind === 'tokens' ? 'your data on its own' : 'data outside its own connection'
-  const risk = kind === undefined ? what : `it does not protect ${data}`
-  return [`${name}: no mistake found, but ${risk}.`, sentence]
+  if (isDefectFound(one))
+    return [sign, `${name} has ${one === answer.findings[0] ? 'a' : 'another'} defect: ${what}.`]
+  if (!hasOnlyLimits(result)) return [sign, `${name}: ${what}. This is a limit of its kind.`]
+  return answer.exitCode === EXIT.held && isAccepted(result, one)
+    ? ['good', `${name}: no defect found, and its limits are accepted.`]
+    : ['limited', `${name}: no defect found in its code, but such locks have limits.`]
+}
+
+/** Why limits give the exit code 1, and how to accept them; nothing if that would not help. */
+export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
+  const { answer, accepts, algorithm } = result
+  const open = answer.findings.filter((one) => one.decides && !isAccepted(result, one))
+  const isLimit = ({ ending }: Finding): boolean => ending !== undefined && !isDefect(ending.name)
+  if (answer.exitCode !== EXIT.broken || !open.every(isLimit)) return []
+  const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))
+  const names = LIMITS.filter((name) => missing.includes(name) || accepts.includes(name))
+  const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limits' : listOf(missing)}. To accept them, add`
+  return algorithm.isRealCode === true
+    ? [
+        `${why} this to the export \`locksim\` of the module, or use --accept:`,
+        `accepts: [${names.map((name) => `'${name}'`).join(', ')}]`,
+      ]
+    : [`${why}:`, `--accept ${names.join(',')}`]
+}
+
+/** The note on long work, if it is not among the findings. */
+export const longWorkNotes = ({ examination, answer }: AnsweredCampaign): readonly string[] => {
+  const { lostAfterMs, firstLeaseMs, renewsAfterMs } = examination.profile ?? {}
+  const isTold = answer.findings.some(
+    (one) => isDefectFound(one) || one.ending?.name === 'long-work',
+  )
+  if (typeof lostAfterMs !== 'number' || lostAfterMs === 0 || isTold) return []
+  const after = roundedDuration(
+    Math.min(lostAfterMs, (renewsAfterMs ?? 0) > 0 ? Infinity : (firstLeaseMs ?? Infinity)),
+  )
+  const advice = renewsAfterMs === undefined ? 'renew the lease' : 'is that intended?'
+  return [
+    `note: without any fault, a job of more than ${after} loses the lock (long-work); ${advice}`,
+  ]
 }
 
 /**
@@ -36,18 +79,23 @@ export const headlineOf = (input: FuzzReportInput, one: ViolatedGuarantee): read
  */
 export const reassuranceOf = (result: AnsweredCampaign): string | undefined =>
   result.answer.findings.length > 0 && result.answer.hasProtectedData
-    ? `${result.algorithm.name}: no mistake found, and it protected your data in these runs (evidence, not proof).`
+    ? `${result.algorithm.name}: no defect found, and it protected your data in these runs (evidence, not proof).`
     : undefined
 
 /** The coverage in one sentence. */
 export const coverageText = (result: AnsweredCampaign): string => {
-  const { untested } = result.answer
+  // Nobody can act on a guarantee that the lock does not claim.
+  const untested = result.answer.untested.filter((name) =>
+    decides(result.algorithm, name, result.guarantee),
+  )
   const { neverLanded } = result.coverage
   const stuck = result.neverReleased.runs
   return [
     runsText(result),
     ...(stuck === 0 ? [] : [`a release never returned in ${countOf(stuck, 'run')}`]),
-    ...(neverLanded.length === 0 ? [] : [`never took effect: ${listed(neverLanded)}`]),
+    ...(neverLanded.length === 0 || result.runs === 0
+      ? []
+      : [`never took effect: ${listed(neverLanded)}`]),
     ...(untested.length === 0 ? [] : [`untested: ${listed(untested)}`]),
     ...incompleteTexts(result),
   ].join('; ')

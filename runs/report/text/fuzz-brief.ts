@@ -1,15 +1,24 @@
-/** A campaign on one screen: is the lock safe, what is the worst that happens, and what should change. Each further defect adds its story. */
+/** A campaign on one screen: whether the lock has a defect, what was measured, and what should change. */
 
-import { isAnswered, isMistake } from '../../answer/answer.ts'
+import { isAnswered, isDefectFound } from '../../answer/answer.ts'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import { settingsIn } from '../../plan/workload-settings.ts'
+import { EXIT } from '../../run/outcome.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import type { Story } from '../../story/story.ts'
 import { statement } from '../verdict-signs.ts'
-import { fixLines, limitLines } from './answer-text.ts'
+import { fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
-import { coverageText, headlineOf, reassuranceOf } from './fuzz-answer.ts'
+import { evidenceLines } from './evidence-text.ts'
+import {
+  acceptingTexts,
+  coverageText,
+  hasOnlyLimits,
+  headlineOf,
+  longWorkNotes,
+  reassuranceOf,
+} from './fuzz-answer.ts'
 import {
   againLine,
   concluded,
@@ -20,97 +29,131 @@ import {
   signOfFound,
 } from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
-import { eventTable, storyText } from './story-text.ts'
+import { limitLines } from './limits-text.ts'
+import { profileLines, profileSentence } from './profile-text.ts'
+import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
-/** How much of a report is shown. */
-interface Room {
-  readonly rows: number
-  readonly hasLegend: boolean
-  /** What else is left out. `--full` has it all. */
-  readonly without?: readonly Part[]
-}
+/** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
+const OPTIONAL = ['details', 'hints', 'gaps'] as const
 
-type Part = 'details' | 'hints' | 'gaps' | 'limits'
+type Without = readonly (typeof OPTIONAL)[number][]
 
-const isWithout = ({ without = [] }: Room, part: Part): boolean => without.includes(part)
+/** With fewer rows, a story would lose its cause. */
+const STORY_ROWS = 9
 
-/** For a terminal that has to scroll anyway. Fewer rows explain nothing. */
-const SMALL: Room = { rows: 5, hasLegend: false }
-
-/** From the most to the least. */
-const ROOMS: readonly Room[] = [
-  { rows: 9, hasLegend: true },
-  { rows: 7, hasLegend: true },
-  { rows: 7, hasLegend: false },
-  { rows: 6, hasLegend: false },
-  SMALL,
-  { ...SMALL, without: ['details'] },
-  { ...SMALL, without: ['details', 'hints'] },
-  { ...SMALL, without: ['details', 'hints', 'gaps'] },
-  { ...SMALL, without: ['details', 'hints', 'limits'] },
-  { ...SMALL, without: ['details', 'hints', 'limits', 'gaps'] },
-]
-
-/** A violation with its story and its repair. */
-const storyLines = (
-  input: FuzzReportInput,
-  one: ViolatedGuarantee,
-  room: Room,
-  style: Style,
-): readonly string[] => {
-  const { rows, hasLegend } = room
-  const [headline = '', cause] = headlineOf(input, one)
-  const story = highlightsOf(input.stories.get(one) as Story, one.guarantee, rows)
+/** A defect with its evidence and its repair. */
+const defectLines = ({ result, docs }: FuzzReportInput, one: ViolatedGuarantee, style: Style) => {
+  const { faults = [], clocks } = one.counterexample.plan
+  const calm = faults.length === 0 && clocks === undefined ? ' No fault is needed.' : ''
   return [
-    ...statement(signOfFound(one), headline, style),
-    ...(cause === undefined ? [] : indented(2, cause, style)),
+    ...statement(...headlineOf(result, one), style),
+    ...indented(2, `It breaks the rule ${one.ending?.rule} (${one.ending?.name}).${calm}`, style),
     '',
-    (hasLegend ? storyText : eventTable)(story, style),
-    ...fixLines(one.repair, input.docs, style, { isBrief: isWithout(room, 'details') }),
+    ...evidenceLines(one.evidence, style),
+    '',
+    ...fixLines(one.repair, docs, style),
     '',
   ]
 }
 
-/** The limits that have no story here, and the guarantees that decide and that no ending explains. */
-const otherLines = (
-  { algorithm }: AnsweredCampaign,
-  others: readonly ViolatedGuarantee[],
-  { isAfterLimit, room }: { readonly isAfterLimit: boolean; readonly room: Room },
+/** Further defects may follow from the first one, so they get no evidence here. */
+const furtherDefectLines = (
+  { result, docs }: FuzzReportInput,
+  one: ViolatedGuarantee,
   style: Style,
-): readonly string[] => {
-  const { dim } = style.paint
-  const limits = others.filter(isAnswered).map((one) => ({ ...one, sign: signOfFound(one) }))
-  const names = [...new Set(limits.map(({ ending }) => ending.name))]
-  const title = `${isAfterLimit ? 'Other limits' : 'Limits'} of its kind:`
-  const unexplained = others.filter(({ decides, ending }) => decides && ending === undefined)
+) => {
+  const [sign, headline] = headlineOf(result, one)
+  const line = one.evidence?.findLast(({ request }) => request !== undefined)?.request?.line
   return [
+    ...statement(sign, typeof line === 'string' ? `${headline} See ${line}.` : headline, style),
+    ...fixLines(one.repair, docs, style),
+  ]
+}
+
+/** Any other violation with its story and its repair. */
+const storyLines = (input: FuzzReportInput, one: ViolatedGuarantee, style: Style) => [
+  ...statement(...headlineOf(input.result, one), style),
+  ...(isAnswered(one) ? indented(2, one.counterexample.sentence, style) : []),
+  '',
+  storyText(highlightsOf(input.stories.get(one) as Story, one.guarantee, STORY_ROWS), style),
+  ...fixLines(one.repair, input.docs, style),
+  '',
+]
+
+const limitsIn = (findings: readonly ViolatedGuarantee[]) =>
+  findings.filter(isAnswered).filter((one) => !isDefectFound(one))
+
+/** A lock with limits and no defect. */
+const limitedLines = ({ result, docs }: FuzzReportInput, top: ViolatedGuarantee, style: Style) => [
+  ...statement(...headlineOf(result, top), style),
+  '',
+  ...profileLines(result.algorithm, result.examination.profile, style),
+  '',
+  ...limitLines(result.algorithm, limitsIn(result.answer.findings), docs, style),
+  '',
+]
+
+/** A lock that protected the data: what else it violated needs no story. */
+const reassuringLines = ({ result }: FuzzReportInput, headline: string, style: Style) => [
+  ...statement('good', headline, style),
+  '',
+  ...profileLines(result.algorithm, result.examination.profile, style),
+  '',
+  conclusion(concluded(result), style).trimEnd(),
+  ...result.answer.findings.flatMap(({ guarantee, counterexample }) =>
+    hanging(`  ${guarantee.padEnd(GUARANTEE_COLUMNS)}`, counterexample.sentence, style),
+  ),
+]
+
+/** The first finding in full, and the others in brief. */
+const violatedLines = (input: FuzzReportInput, top: ViolatedGuarantee, style: Style) => {
+  const {
+    answer,
+    examination: { profile },
+  } = input.result
+  const rest = answer.findings.slice(1)
+  const limits = limitsIn(rest).map(({ ending }) => ending.name)
+  return [
+    ...(isDefectFound(top) ? defectLines : storyLines)(input, top, style),
+    ...rest.filter(isDefectFound).flatMap((one) => furtherDefectLines(input, one, style)),
+    '',
+    ...(profile === undefined ? [] : indented(0, profileSentence(profile), style)),
     ...(limits.length === 0
       ? []
-      : isWithout(room, 'limits')
-        ? indented(0, `${title} ${names.join(', ')} (see --full)`, style)
-        : [dim(title), ...limitLines(algorithm, limits, style)]),
-    ...(unexplained.length === 0 ? [] : [dim('Also violated:')]),
-    ...unexplained.flatMap((one) =>
+      : indented(0, `Limits of such locks: ${limits.join(', ')} (see --full)`, style)),
+  ]
+}
+
+/** Guarantees that decide, and that no ending explains. */
+const unexplainedLines = ({ answer }: AnsweredCampaign, style: Style): readonly string[] => {
+  const lines = answer.findings
+    .filter(({ decides, ending }, index) => index > 0 && decides && ending === undefined)
+    .flatMap((one) =>
       statement(
         signOfFound(one),
         `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${one.counterexample.sentence}`,
         style,
       ),
-    ),
-  ]
+    )
+  return lines.length === 0 ? [] : [style.paint.dim('Also violated:'), ...lines]
 }
 
-const coverageLines = (
-  { result }: FuzzReportInput,
-  room: Room,
-  style: Style,
-): readonly string[] => {
-  const ended = endedText(result, { isBrief: isWithout(room, 'details') })
+const findingLines = (input: FuzzReportInput, style: Style): readonly string[] => {
+  const { result } = input
+  const [top] = result.answer.findings
+  const ending = conclusion(concluded(result), style).trimEnd()
+  if (top === undefined)
+    return [ending, ...profileLines(result.algorithm, result.examination.profile, style)]
+  const reassurance = reassuranceOf(result)
+  if (reassurance !== undefined) return reassuringLines(input, reassurance, style)
+  // The first line has said it, unless that violation does not decide the exit code.
+  const isSaid = isAnswered(top) && top.decides && result.answer.exitCode !== EXIT.inconclusive
   return [
-    ...indented(0, coverageText(result), style, style.paint.dim),
-    ...(ended === undefined ? [] : statement('failed', ended, style)),
+    ...(hasOnlyLimits(result) ? limitedLines : violatedLines)(input, top, style),
+    ...unexplainedLines(result, style),
+    ...(isSaid ? [] : [ending]),
   ]
 }
 
@@ -120,77 +163,51 @@ const isOverwriteAfterPause = ({ guarantee, counterexample }: ViolatedGuarantee)
   settingsIn(counterexample.plan.workload) === undefined &&
   (counterexample.plan.faults ?? []).some(({ kind }) => kind === 'pause')
 
-/** The lines that lead to more: the page, the next option, and the command itself. */
-const lastLines = (input: FuzzReportInput, hasHints: boolean, style: Style): readonly string[] => {
+const moreText = ({ answer: { findings } }: AnsweredCampaign): string =>
+  findings.some(isOverwriteAfterPause) && !findings.some(isDefectFound)
+    ? '--full shows each counterexample; `limit` finds the shortest pause'
+    : '--full shows each counterexample with its command, and the coverage'
+
+const footerLines = (input: FuzzReportInput, without: Without, style: Style): readonly string[] => {
+  const { result, reference, index } = input
   const { dim } = style.paint
-  const [top] = input.result.answer.findings
-  const isCutShort =
-    top !== undefined && isAnswered(top) && input.result.stopped === 'found' && !isMistake(top)
+  const [top] = result.answer.findings
+  const hasHints = !without.includes('hints')
+  const isAnswer = top !== undefined && isAnswered(top)
+  const isCutShort = isAnswer && result.stopped === 'found' && !isDefectFound(top)
   const more = isCutShort
-    ? 'more:  --until defect goes on until it finds a mistake of this lock'
-    : top !== undefined && isOverwriteAfterPause(top)
-      ? 'more:  --full shows each counterexample; `limit` finds the shortest pause'
-      : 'more:  --full shows each counterexample with its command, and the coverage'
+    ? '--until defect goes on until it finds a defect of this lock'
+    : moreText(result)
+  // The command with a whole plan takes several lines, and the page leads to the same run.
+  const isShown =
+    top !== undefined &&
+    reassuranceOf(result) === undefined &&
+    (!isAnswer || top.file !== undefined) &&
+    (hasHints || index === undefined)
+  const ended = endedText(result, { isBrief: without.includes('details') })
+  const accepting = hasOnlyLimits(result) ? acceptingTexts(result) : []
   return [
-    ...indexLines(input.index, style),
-    ...(hasHints || isCutShort ? indented(0, more, style, dim) : []),
+    ...(result.stopped === 'found' ? [] : longWorkNotes(result)).flatMap((text) =>
+      indented(0, text, style),
+    ),
+    ...indented(0, coverageText(result), style, dim),
+    ...(ended === undefined ? [] : statement('failed', ended, style)),
+    ...accepting.flatMap((text, line) => indented(2 * line, text, style)),
+    ...(isShown ? [`${dim('show:')}  ${showLine(top, reference)}`] : []),
+    ...indexLines(index, style),
+    ...(hasHints || isCutShort ? indented(0, `more:  ${more}`, style, dim) : []),
     `${dim('again:')} ${againLine(input)}`,
   ]
 }
 
-const footerLines = (input: FuzzReportInput, room: Room, style: Style): readonly string[] => {
-  const { result, reference, index } = input
-  const [top] = result.answer.findings
-  const isAnswer = top !== undefined && isAnswered(top)
-  const hasHints = !isWithout(room, 'hints')
-  // The command with a whole plan takes several lines, and the page leads to the same run.
-  const isShown =
-    top !== undefined && (!isAnswer || top.file !== undefined) && (hasHints || index === undefined)
-  return [
-    ...coverageLines(input, room, style),
-    // The first line has said it, unless the violation does not decide the exit code.
-    ...(isAnswer && top.decides ? [] : [conclusion(concluded(result), style).trimEnd()]),
-    ...(isShown ? [`${style.paint.dim('show:')}  ${showLine(top, reference)}`] : []),
-    ...lastLines(input, hasHints, style),
-  ]
-}
-
-/** The report of a lock that protected the data: what else it violated needs no story. */
-const reassuringPage = (input: FuzzReportInput, headline: string, style: Style): string =>
-  pageOf([
-    ...statement('good', headline, style),
-    '',
-    conclusion(concluded(input.result), style).trimEnd(),
-    ...input.result.answer.findings.flatMap(({ guarantee, counterexample }) =>
-      hanging(`  ${guarantee.padEnd(GUARANTEE_COLUMNS)}`, counterexample.sentence, style),
-    ),
-    ...coverageLines(input, SMALL, style),
-    ...lastLines(input, true, style),
-  ])
-
 /** The brief report of one lock. */
 export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
-  const [top, ...rest] = input.result.answer.findings
-  if (top === undefined) return pageOf(footerLines(input, SMALL, style))
-  const reassurance = reassuranceOf(input.result)
-  if (reassurance !== undefined) return reassuringPage(input, reassurance, style)
-  const others = rest.filter((one) => !isMistake(one))
-  const page = (told: readonly ViolatedGuarantee[], room: Room): string => {
-    const text = pageOf([
-      ...told.flatMap((one) => storyLines(input, one, room, style)),
-      ...otherLines(
-        input.result,
-        others,
-        { isAfterLimit: isAnswered(top) && !isMistake(top), room },
-        style,
-      ),
-      ...footerLines(input, room, style),
-    ])
-    return isWithout(room, 'gaps') ? text.replaceAll(/\n+/g, '\n') : text
-  }
-  const room = ROOMS.find((one) => fitsScreen(page([top], one), style)) ?? SMALL
-  const mistakes = rest.filter(isMistake)
-  // Several stories need more than a screen anyway.
-  const isLong = mistakes.length > 0 && room.without !== undefined
-  return page([top, ...mistakes], isLong ? SMALL : room)
+  const findings = findingLines(input, style)
+  const page = (without: Without): string =>
+    pageOf([...findings, ...footerLines(input, without, style)]).replaceAll(
+      /\n\n+/g,
+      without.includes('gaps') ? '\n' : '\n\n',
+    )
+  const shorter = OPTIONAL.map((_part, index) => page(OPTIONAL.slice(0, index + 1)))
+  return [page([]), ...shorter].find((text) => fitsScreen(text, style)) ?? page([])
 }

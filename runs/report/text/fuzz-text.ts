@@ -11,6 +11,7 @@ import type { Plan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { withStatedText } from '../../plan/service-options.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
+import { isScripted } from '../../plan/work.ts'
 import type { Story } from '../../story/story.ts'
 import {
   aboutOf,
@@ -26,6 +27,8 @@ import { answerText, fixLines } from './answer-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
 import type { ConclusionInput } from './conclusion.ts'
 import { highlightsOf } from '../../story/highlights.ts'
+import { evidenceLines } from './evidence-text.ts'
+import { profileLines } from './profile-text.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
@@ -36,7 +39,7 @@ export interface FuzzReportInput {
   readonly reference: string
   /** Options of the command that affect the runs, e.g. `['--faults', 'pause']`. */
   readonly options: readonly string[]
-  /** The stories of the first finding, and of each further defect. */
+  /** The story of the first finding. */
   readonly stories: ReadonlyMap<Finding, Story>
   /** The folder of the documentation, e.g. `docs/`. */
   readonly docs: string
@@ -77,12 +80,12 @@ const showLines = (one: ViolatedGuarantee, reference: string): readonly string[]
 ]
 
 const kindText = ({ ending }: ViolatedGuarantee): string =>
-  isDefect(ending?.name) ? 'a mistake' : 'a limit of its kind'
+  isDefect(ending?.name) ? 'a defect' : 'a limit of its kind'
 
 /** In how many runs its guarantee was violated. */
 export const oftenText = (one: ViolatedGuarantee, runs: number): string =>
   one.runs === 0
-    ? 'in a probe'
+    ? `in a ${isScripted(one.plan) ? 'fixed run' : 'probe'}`
     : `in ${numeral(one.runs)} of ${countOf(runs, 'run')}, first in run ${numeral(one.firstAtRun)}`
 
 /** One counterexample: its defect or limit, how often its guarantee was violated, its cause, its repair, and its command. */
@@ -97,14 +100,16 @@ const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style)
       ? indented(4, `${one.ending.name}: ${answerText(algorithm, one)}`, style, style.paint.strong)
       : []),
     ...indented(4, counterexample.sentence, style),
-    ...fixLines(one.repair, input.docs, inner).map((line) => `    ${line}`),
+    ...[...evidenceLines(one.evidence, inner), ...fixLines(one.repair, input.docs, inner)].map(
+      (line) => `    ${line}`,
+    ),
     ...showLines(one, input.reference),
   ]
 }
 
 const groupOf = (one: ViolatedGuarantee): string => {
   if (!isAnswered(one)) return 'violated guarantees'
-  return isDefect(one.ending.name) ? 'mistakes of this lock' : 'limits of its kind'
+  return isDefect(one.ending.name) ? 'defects of this lock' : 'limits of its kind'
 }
 
 /** Everything that was violated: the defects, the limits, and other guarantees. */
@@ -148,8 +153,20 @@ const STOPPED = {
 } as const
 
 /** How many runs there were, why they ended, and in how many of them clients competed. */
-export const runsText = ({ runs, answer, coverage, stopped }: AnsweredCampaign): string =>
-  `${countOf(runs, 'run')}${withStatedText(answer.assumed.service)}${STOPPED[stopped]}; clients competed in ${share(coverage.contended, runs)} of them`
+export const runsText = ({
+  runs,
+  examination,
+  answer,
+  coverage,
+  stopped,
+}: AnsweredCampaign): string => {
+  const fixed = countOf(examination.runs, 'fixed run')
+  const end = `${withStatedText(answer.assumed.service)}${STOPPED[stopped]}`
+  if (runs === 0 && examination.runs > 0) return `${fixed}${end}`
+  const all =
+    examination.runs === 0 ? countOf(runs, 'run') : `${fixed}, then ${countOf(runs, 'run')}`
+  return `${all}${end}; clients competed in ${share(coverage.contended, runs)} of them`
+}
 
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
 export const endedText = (
@@ -157,7 +174,12 @@ export const endedText = (
   { isBrief = false } = {},
 ): string | undefined => {
   const { first, runs } = result.processEnded
-  if (first === undefined) return undefined
+  if (first === undefined) {
+    const { endsProcess = null } = result.examination.profile ?? {}
+    return endsProcess === null
+      ? undefined
+      : `its own code ended a process in a fixed run: ${endsProcess}`
+  }
   const { message, reason = message } = first
   const [, hint] = result.algorithm.realCode?.errorHints.find(([error]) => error.test(reason)) ?? []
   // The class of an error says enough, unless it is a plain `Error`.
@@ -168,11 +190,14 @@ export const endedText = (
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
 export const incompleteTexts = (result: AnsweredCampaign): readonly string[] => {
   const { unprobed, unfinished, answer } = result
+  const { whyIncomplete, cutOff } = result.examination
   const unshrunk = answer.findings.filter(
-    (one) => !one.counterexample.minimal && one.isRough !== true,
+    (one) => !one.counterexample.minimal && one.isRough !== true && !isScripted(one.plan),
   ).length
   return [
     ...result.answer.warnings,
+    ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
+    ...(cutOff === 0 ? [] : [`${countOf(cutOff, 'fixed run')} reached the limit of events`]),
     ...(unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]),
     ...(unfinished.length === 0 ? [] : [`no time was left to probe for ${listed(unfinished)}`]),
     ...(unshrunk === 0 ? [] : [`not fully shrunk: ${countOf(unshrunk, 'counterexample')}`]),
@@ -239,7 +264,10 @@ const failureTexts = (input: FuzzReportInput, style: Style): string[] =>
 /** The input for the conclusion of a campaign. */
 export const concluded = (result: AnsweredCampaign): ConclusionInput => {
   const { algorithm, guarantee } = result
-  return { name: algorithm.name, outcome: result.answer, many: true, guarantee }
+  const accepted = result.accepts.filter((name) =>
+    result.answer.findings.some(({ ending }) => ending?.name === name),
+  )
+  return { name: algorithm.name, outcome: result.answer, many: true, guarantee, accepted }
 }
 
 /** The command that repeats the campaign. It contains the number of runs, even if a time limit ended the campaign. */
@@ -252,6 +280,7 @@ export const againLine = ({ result, reference, options }: FuzzReportInput): stri
     String(Math.max(1, result.runs)),
     '--seed',
     String(result.seed),
+    ...(result.runs === 0 && result.stopped === 'found' ? ['--until', 'defect'] : []),
     ...options,
   ])
 
@@ -277,6 +306,7 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
           'the same plan gives different runs, so these results are not reliable; the reason is below',
           style,
         )),
+    ...profileLines(algorithm, result.examination.profile, style),
     ...allFoundText(input, style),
     ...(legend.length === 0 ? [] : ['', ...indented(0, listed(legend), style, paint.dim)]),
     ...failureTexts(input, style),
@@ -307,7 +337,9 @@ export const fuzzLine = (result: AnsweredCampaign, style: Style): string => {
   const [failed] = mishaps
   const said = [
     countOf(runs, 'run'),
-    ...(sign === 'good' ? ['nothing was violated'] : []),
+    ...(sign === 'good'
+      ? [outcome.findings.length === 0 ? 'nothing was violated' : 'its limits are accepted']
+      : []),
     ...(sign === 'good' || sign === 'failed'
       ? []
       : [conclusionText({ name: 'it', outcome, many: true })]),

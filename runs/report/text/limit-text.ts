@@ -29,9 +29,12 @@ export const settingText = (
   { careful }: PauseAnswer,
   { leaseMs, workMs, shortest }: PauseFinding,
 ): string => {
+  const { renewedLeaseMs } = shortest ?? {}
+  const renewed =
+    renewedLeaseMs === undefined ? '' : `, ${spokenDuration(renewedLeaseMs)} after a renewal`
   const lease = leaseMs === Infinity ? 'no lease' : `lease ${spokenDuration(leaseMs)}`
   const clients = shortest?.plan.clients ?? 2
-  return `(${lease}, ${careful ? 'up to ' : ''}${spokenDuration(workMs)} of work${clients > 2 ? `, ${clients} clients` : ''})`
+  return `(${lease}${renewed}, ${careful ? 'up to ' : ''}${spokenDuration(workMs)} of work${clients > 2 ? `, ${clients} clients` : ''})`
 }
 
 /** Why a lock breaks without a pause. */

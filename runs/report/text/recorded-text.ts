@@ -2,16 +2,17 @@
 
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
+import type { LockCheck } from '../../check/lock-task.ts'
 import { isDefect } from '../../endings/endings.ts'
 import type { EndingName } from '../../endings/endings.ts'
-import type { LockCheck } from '../../check/check-lock.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { serviceFlags, withStatedText } from '../../plan/service-options.ts'
 import { signOfViolated, statement } from '../verdict-signs.ts'
+import { profileSentence } from './profile-text.ts'
 import { indented } from './style.ts'
 import type { Style } from './style.ts'
 
-/** The lines about a lock that was just recorded. Mistakes are named, so that nobody accepts one unknowingly. */
+/** The lines about a lock that was just recorded. Defects are named, so that nobody accepts one unknowingly. */
 export const recordedLines = (
   { algorithm, budget, verdicts, update }: LockCheck,
   style: Style,
@@ -20,20 +21,21 @@ export const recordedLines = (
     Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === verdict)
   const held = having('held').filter((guarantee) => guarantee !== 'contention')
   const violated = having('violated')
-  const mistakes = (update?.record.endings ?? []).filter((name) => isDefect(name as EndingName))
+  const defects = (update?.record.endings ?? []).filter((name) => isDefect(name as EndingName))
+  const profile = update?.record.profile
   const fuzz = commandLine(['fuzz', algorithm, ...serviceFlags(budget.service)])
   return [
     ...indented(
       0,
-      `${algorithm} is recorded: the check now fails if it gets a new mistake, or violates what holds today.`,
+      `${algorithm} is recorded: the check now fails if it gets a new defect, or violates what holds today.`,
       style,
     ),
-    ...(mistakes.length === 0
+    ...(defects.length === 0
       ? []
       : [
           ...statement(
             'failed',
-            `accepted, but better fix ${mistakes.length === 1 ? 'this mistake' : 'these mistakes'}: ${listOf(mistakes)}`,
+            `accepted, but better fix ${defects.length === 1 ? 'this defect' : 'these defects'}: ${listOf(defects)}`,
             style,
           ),
           `  ${fuzz}`,
@@ -47,10 +49,20 @@ export const recordedLines = (
         )),
     ...(violated.length === 0
       ? []
-      : statement(
-          signOfViolated(violated),
-          `violated today, and accepted: ${violated.join(', ')}`,
-          style,
-        )),
+      : defects.length > 0
+        ? statement(
+            signOfViolated(violated),
+            `violated today, and accepted: ${violated.join(', ')}`,
+            style,
+          )
+        : [
+            ...statement(
+              'limited',
+              'no defect found in its code, but such locks have limits. To see them:',
+              style,
+            ),
+            `  ${fuzz}`,
+          ]),
+    ...(profile === undefined ? [] : indented(0, profileSentence(profile), style)),
   ]
 }

@@ -1,5 +1,6 @@
 /** One run on one screen: a sentence on what happened, the events that explain it, the verdicts, advice, and how to repeat it. */
 
+import { isScripted } from '../../plan/work.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { nearMissText } from '../../story/near-miss.ts'
 import type { Story } from '../../story/story.ts'
@@ -7,6 +8,7 @@ import { signOfOutcome, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
 import { conclusionText } from './conclusion.ts'
+import { evidenceLines } from './evidence-text.ts'
 import type { RunReportInput } from './run-report.ts'
 import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, listed, pageOf } from './style.ts'
@@ -87,7 +89,9 @@ export const briefPage = (
     else if (leftOut < optional) leftOut++
     else break
   }
-  return page(rowsMax, leftOut)
+  const text = page(rowsMax, leftOut)
+  const dense = text.replaceAll(/\n+/g, '\n')
+  return !fitsScreen(text, style) && fitsScreen(dense, style) ? dense : text
 }
 
 /** The brief report. */
@@ -95,7 +99,12 @@ export const runBrief = (input: RunReportInput, style: Style): string =>
   briefPage(
     input,
     {
-      show: (highlights) => storyText(highlights, style),
+      show(highlights) {
+        const evidence = isScripted(input.plan) ? input.answer.findings[0]?.evidence : undefined
+        return evidence === undefined
+          ? storyText(highlights, style)
+          : pageOf(evidenceLines(evidence, style))
+      },
       more:
         input.isSaved === true && input.answer.broken.length > 0
           ? '--full shows every event; `replay` runs the lock to find a repair'

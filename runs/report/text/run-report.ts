@@ -12,6 +12,7 @@ import type { Story } from '../../story/story.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
+import { evidenceLines } from './evidence-text.ts'
 import { storyText } from './story-text.ts'
 import { indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -121,6 +122,9 @@ export const runReport = (input: RunReportInput, style: Style): string => {
     verdictTable({ algorithm, verdicts, asked, defective }, style),
     ...answer.warnings.map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),
+    ...(findings[0]?.evidence === undefined
+      ? []
+      : [pageOf(evidenceLines(findings[0].evidence, style))]),
     measured(input, style),
     `${conclusion({ name: algorithm.name, outcome: answer }, style)}${fix}${style.paint.dim('again:')} ${repeat}\n`,
   ].join('\n')

@@ -78,7 +78,8 @@ const calculatedWords = (
   // Without the time that the answer to a renewal takes.
   const everyMs = ROUND_MS * Math.round((renewalMs ?? 0) / ROUND_MS)
   const interval = everyMs === 0 ? '' : `, if it still renews every ${spokenDuration(everyMs)}`
-  const calculated = `a TTL of ${spokenDuration(ttlMs)}${interval} (calculated, not run)`
+  const where = finding.shortest?.renewedLeaseMs === undefined ? '' : ' in each renewal'
+  const calculated = `a TTL of ${spokenDuration(ttlMs)}${where}${interval} (calculated, not run)`
   const now = breaksText(answer, finding)
   const tried = triedText(answer)
   if (pauseVerdict(finding) === 'held') {

@@ -1,7 +1,7 @@
 /** The requests of a run, each with its reply. */
 
 import type { TraceEvent } from '#sim'
-import { requestText } from '../message-rows.ts'
+import { requestText } from '../../requests/message-rows.ts'
 
 /** A request. */
 export interface Message {

@@ -43,12 +43,35 @@ const Fix = ({ of: { fix } }: { readonly of: ListedViolation }) =>
     </p>
   )
 
+const Requests = ({ of: { evidence } }: { readonly of: ListedViolation }) =>
+  evidence.length === 0 ? null : (
+    <pre class="evidence" tabIndex={0}>
+      {evidence.join('\n')}
+    </pre>
+  )
+
+const Profile = ({ profile }: Pick<LockSection, 'profile'>) =>
+  profile === undefined ? null : (
+    <table class="profile">
+      <caption>{profile.title}</caption>
+      <tbody>
+        {profile.rows.map(([label, text]) => (
+          <tr>
+            <th scope="row">{label}</th>
+            <td>{text}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+
 const Violation = ({ one }: { readonly one: ListedViolation }) => (
   <li>
     <b>
       <Signed said={one} {...linkTo(one)} />
     </b>
     <p>{pageSentence(one.cause)}.</p>
+    <Requests of={one} />
     <Fix of={one} />
     <p class="note">{one.note}</p>
   </li>
@@ -56,7 +79,7 @@ const Violation = ({ one }: { readonly one: ListedViolation }) => (
 
 /** The section of a lock. `level` is that of its heading. */
 export const LockAnswer = ({
-  lock: { headline, caveats, worst, picture, groups, coverage, again },
+  lock: { headline, caveats, worst, picture, profile, notes, groups, coverage, again },
   id,
   level,
 }: {
@@ -65,17 +88,21 @@ export const LockAnswer = ({
   readonly level: 1 | 2
 }) => {
   const [Title, Heading] = level === 1 ? (['h1', 'h2'] as const) : (['h2', 'h3'] as const)
+  const isDefective = (worst?.evidence.length ?? 0) > 0
   return (
     <article id={id}>
       <Title class="answer">
         <Signed said={headline} />
       </Title>
+      {!isDefective && <Profile profile={profile} />}
       {worst !== undefined && (
         <>
-          {worst.hasEnding && <p class="detail">{pageSentence(worst.cause)}.</p>}
+          <Requests of={worst} />
+          {worst.hasEnding && !isDefective && <p class="detail">{pageSentence(worst.cause)}.</p>}
           <Fix of={worst} />
         </>
       )}
+      {isDefective && <Profile profile={profile} />}
       <Caveats caveats={caveats} />
       {picture !== undefined && <FixedPicture picture={picture} id={id} />}
       {worst?.file !== undefined && (
@@ -92,6 +119,9 @@ export const LockAnswer = ({
             ))}
           </ul>
         </>
+      ))}
+      {notes.map((text) => (
+        <p>{capitalised(text)}</p>
       ))}
       {coverage.length > 0 && (
         <>

@@ -1,5 +1,6 @@
 /** What each client does with the lock: acquire, read, work, write with the token, release. */
 
+import { leaseMsOf } from '#algorithms'
 import { clock, mark, monotonic, sleep } from '#sim'
 import type { Activity, Alarm, Fact, Node, Origin, Process, ServiceClients, World } from '#sim'
 import type { AnyGrant, AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
@@ -135,6 +136,8 @@ export const retryDelay = ({ plan, stream }: Shared, { name }: ClientState): num
   return retryMs + (retryMs > 0 ? stream('retry', name).pick(Math.floor(retryMs) + 1) : 0)
 }
 
+const scriptedWorkMs = ({ script, roundsDone }: ClientState) => script?.[roundsDone]?.workMs
+
 /** A hold for work that is due. */
 interface DueHold {
   /** The latest due time by the clock of the client. */
@@ -161,7 +164,13 @@ export function* holdLock(
   let use: StoreUse = 'written'
   if (algorithm.work === undefined) {
     use = yield* useStore(member, store, hold, held, shared, () => enterAgain(shared, me, hold))
-  } else yield* checkedGenerator('work', algorithm.work(me, held, parameters))
+  } else {
+    const ownMs = algorithm.observedWork?.ms ?? 0
+    const restMs = (scriptedWorkMs(member) ?? 0) - ownMs
+    // Work that outlasts a lease may renew the lock itself, so it cannot wait.
+    if (restMs > 0 && ownMs < leaseMsOf(algorithm, parameters)) yield* sleep(restMs)
+    yield* checkedGenerator('work', algorithm.work(me, held, parameters))
+  }
   due?.worked(use === 'written')
 
   // A worker of a queue may have begun another hold meanwhile.
@@ -185,9 +194,16 @@ export function* runClient(shared: Shared, member: ClientState, first: boolean):
   if (first && member.startMs > 0) yield* sleep(member.startMs)
   const client = yield* opened(shared, member)
   const { me } = client
-  const { node } = member
+  const { node, script } = member
+  const rounds = script?.length ?? plan.rounds
+  while (member.roundsDone < rounds && !node.isStopping) {
+    const turn = script?.[member.roundsDone]
+    const earlyMs = (turn?.atMs ?? 0) - shared.world.kernel.nowMs
+    if (earlyMs > 0) {
+      yield* sleep(earlyMs)
+      if (node.isStopping) break
+    }
 
-  while (member.roundsDone < plan.rounds && !node.isStopping) {
     node.isWorking = true
     const hold = yield* askForLock(member)
     const held = checkedGrant(yield* checkedGenerator('acquire', algorithm.acquire(me, parameters)))
@@ -195,15 +211,18 @@ export function* runClient(shared: Shared, member: ClientState, first: boolean):
       yield* mark({ kind: 'denied', hold })
       if (node.isStopping) break
       rest(node)
-      yield* sleep(retryDelay(shared, member))
+      if (turn?.once === true) {
+        member.roundsDone++
+        yield* mark({ kind: 'withdrew' })
+      } else yield* sleep(retryDelay(shared, member))
       continue
     }
     if (yield* holdLock(shared, client, hold, held)) member.roundsDone++
-    if (member.roundsDone >= plan.rounds || node.isStopping) break
+    if (member.roundsDone >= rounds || node.isStopping) break
     rest(node)
     if (thinkMs > 0) yield* sleep(thinkMs)
   }
-  yield* leave(node, member.roundsDone >= plan.rounds)
+  yield* leave(node, member.roundsDone >= rounds)
 }
 
 const grantedFact = (hold: string, grant: Grant): Extract<Fact, { kind: 'granted' }> => {
@@ -264,7 +283,7 @@ function* useStore(
   again: () => Process,
 ): Process<StoreUse> {
   const { storeTimeoutMs, careful, nested } = plan.workload
-  const workMs = workMsOfRound(plan.workload, member.roundsDone)
+  const workMs = scriptedWorkMs(member) ?? workMsOfRound(plan.workload, member.roundsDone)
   const read = yield* store.read(held.token, storeTimeoutMs)
   if (!read.ok) {
     yield* mark({ kind: 'read-failed', hold, why: read.code })

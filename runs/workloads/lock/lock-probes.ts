@@ -1,6 +1,7 @@
 /** The probes: for each kind of fault, a plan that aims it at the grant, and the ending that it looks for. */
 
-import type { LockNature } from '../../endings/lost-grant.ts'
+import { isDefect } from '../../endings/endings.ts'
+import type { LockNature } from '../../endings/failed-run.ts'
 import type { Probe } from '../workload.ts'
 
 const GRANTED = { node: 'client-1', event: 'granted' } as const
@@ -100,6 +101,18 @@ const signalBeforeWrite: Probe['aimed'] = {
   },
 }
 
+/** A pooler gives the session that has the lock to the next client. */
+const pooled: Probe['aimed'] = {
+  name: 'pooler',
+  plan: ({ algorithm }) =>
+    algorithm.realCode?.optionHints?.['pooler'] === undefined
+      ? { skip: 'its servers have no pooler' }
+      : {
+          services: { sql: { pooler: 'transaction' } },
+          workload: { startMs: [0, 100], workMs: 500 },
+        },
+}
+
 const reacts = ({ reactsToStop }: LockNature): boolean => reactsToStop
 const renews = (nature: LockNature): boolean => nature.renews
 const hasNoLease = ({ carrier }: LockNature): boolean => carrier !== 'lease'
@@ -117,11 +130,7 @@ export const PROBES: readonly Probe[] = [
   { finds: 'failover', under: 'failover', aimed: 'failover' },
   { finds: 'clock', under: 'clock-jump', aimed: 'clock-jump' },
   { finds: 'stuck', under: 'client-crash', aimed: powerLoss, affects: hasNoLease },
-  { finds: 'not-renewed', under: 'none', aimed: renewals, seeds: 8, affects: renews },
-  { finds: 'not-renewed', under: 'lost-reply', aimed: lostRenewal, affects: renews },
-  { finds: 'ends-other', under: 'client-pause', aimed: overtaken },
-  { finds: 'stops-early', under: 'client-stop', aimed: 'rolling-deploy', affects: reacts },
-  { finds: 'stops-early', under: 'client-stop', aimed: signalWithSlowReply, affects: reacts },
+  { finds: 'setting', under: 'none', aimed: pooled, affects: hasNoLease, isSetting: true },
   {
     finds: 'stops-early',
     under: 'client-stop',
@@ -129,4 +138,15 @@ export const PROBES: readonly Probe[] = [
     seeds: 40,
     affects: reacts,
   },
+]
+
+/** For workloads that are not examined. */
+export const PROBES_WITH_DEFECTS: readonly Probe[] = [
+  ...PROBES.filter(({ finds }) => !isDefect(finds)),
+  { finds: 'not-renewed', under: 'none', aimed: renewals, seeds: 8, affects: renews },
+  { finds: 'not-renewed', under: 'lost-reply', aimed: lostRenewal, affects: renews },
+  { finds: 'ends-other', under: 'client-pause', aimed: overtaken },
+  { finds: 'stops-early', under: 'client-stop', aimed: 'rolling-deploy', affects: reacts },
+  { finds: 'stops-early', under: 'client-stop', aimed: signalWithSlowReply, affects: reacts },
+  ...PROBES.filter(({ finds }) => isDefect(finds)),
 ]

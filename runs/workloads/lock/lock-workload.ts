@@ -48,8 +48,9 @@ export const workloadOfLock = (lock: AnyLock): Workload => ({
   aims: ({ clients }) => clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event }))),
   drawAim,
   drawShape: drawLockShape,
+  isExamined: lock.observedWork?.ms !== Infinity,
   probes: PROBES,
-  readEnding: (run, guarantee, witness) => READERS[guarantee]?.(run, witness),
+  readEnding: (run, guarantee, witness) => READERS[guarantee]?.(run, witness, guarantee),
 })
 
 export const lockWorkload: WorkloadDefinition = (lock) =>

@@ -1,11 +1,12 @@
 /** The workload of a job queue: its lock is one job, and its clients are workers. */
 
+import { ALMOST_OVER, hasWrongClock } from '../../endings/failed-run.ts'
+import type { FailedRun, Revoked } from '../../endings/failed-run.ts'
 import { READERS } from '../../endings/hold-readers.ts'
 import type { HoldRecord } from '../../endings/hold-records.ts'
-import { ALMOST_OVER, hasWrongClock } from '../../endings/lost-grant.ts'
-import type { FailedRun, Revoked } from '../../endings/lost-grant.ts'
 import { omitted } from '../../plan/defaults.ts'
 import { withLaterFaults } from '../../plan/plan.ts'
+import { PROBES_WITH_DEFECTS } from '../lock/lock-probes.ts'
 import { workloadOfLock } from '../lock/lock-workload.ts'
 import { startLock } from '../lock/start-lock.ts'
 import type { WorkloadDefinition } from '../workload.ts'
@@ -62,11 +63,9 @@ export const queueWorkload: WorkloadDefinition = (lock, asked) => {
     whyNoRequest: 'it is a job queue, whose workers take the job with no particular request',
     // Workers that poll without a delay would keep the search busy for hours.
     limitEventsMax: 50_000,
-    readEnding(run, guarantee, witness) {
-      // No worker has the job between the end of its lease and the check for stalled jobs.
-      const whyUnused = (isGrantedLater: boolean) =>
-        isGrantedLater && run.spans.length > 0 ? 'slow-takeover' : 'job-stuck'
-      return READERS[guarantee]?.({ ...run, interpret, whyUnused }, witness)
-    },
+    isExamined: false,
+    probes: PROBES_WITH_DEFECTS,
+    readEnding: (run, guarantee, witness) =>
+      READERS[guarantee]?.({ ...run, interpret, isHandedOut: true }, witness, guarantee),
   }
 }

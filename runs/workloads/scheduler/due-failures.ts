@@ -1,13 +1,15 @@
 /** Why work that was due was done twice, or by nobody. */
 
 import type { GuaranteeName, Witness } from '#checkers'
-import { endingBy, isDefect } from '../../endings/endings.ts'
+import { isDefect } from '../../endings/endings.ts'
 import type { Ending } from '../../endings/endings.ts'
+import { hasWrongClock } from '../../endings/failed-run.ts'
+import type { FailedRun } from '../../endings/failed-run.ts'
 import type { FaultSpan } from '../../endings/hindrances.ts'
 import { holdNames, READERS, whoWasWithout } from '../../endings/hold-readers.ts'
 import { holdRecordsAt, isGranted } from '../../endings/hold-records.ts'
-import { hasWrongClock } from '../../endings/lost-grant.ts'
-import type { FailedRun } from '../../endings/lost-grant.ts'
+import { endingBy } from '../../endings/limit-ways.ts'
+import { allRefused, endsTooSoon, outlastsPeriod, sharedDueTime } from './due-once.ts'
 
 /** A run with due times. */
 interface DueRun extends FailedRun {
@@ -50,7 +52,7 @@ const whyTwice = (run: DueRun, holds: readonly string[], overlap?: Ending): Endi
   // After a lease, or a period, no client may rely on what it knew before the fault.
   const recoveryMs = Math.min(run.nature.leaseMs, run.everyMs)
   if (isDisturbed(run, fromMs - recoveryMs, toMs)) return endingBy('repeated')
-  return endingBy(run.isPerDueTime ? 'due-time-shared' : 'ends-too-soon', { client: first.client })
+  return run.isPerDueTime ? sharedDueTime(second) : endsTooSoon(first, second)
 }
 
 /** From the first client that had a due time to the last refusal for it. An attempt that never returned has no end. */
@@ -75,11 +77,13 @@ const whyMissed = (run: DueRun, { events }: Witness): Ending => {
   )
   const canOutlast = carrier !== 'connection' && leaseMs >= run.everyMs && !run.isPerDueTime
   if (blocker !== undefined && canOutlast && !hasWrongClock(run, toMs)) {
-    return endingBy('outlasts-period', { client: blocker.client })
+    return outlastsPeriod(blocker, toMs)
   }
   const isLeftByFault = blocker !== undefined && carrier === 'connection' && run.spans.length > 0
   const sinceMs = fromMs - PERIODS_TO_RECOVER * run.everyMs
-  return endingBy(isLeftByFault || isDisturbed(run, sinceMs, toMs) ? 'missed' : 'all-refused')
+  return isLeftByFault || isDisturbed(run, sinceMs, toMs)
+    ? endingBy('missed')
+    : allRefused(refused[0])
 }
 
 /** Work was repeated if the witness has grants, and missed otherwise. */
@@ -91,7 +95,7 @@ const dueWork = (run: DueRun, witness: Witness): Ending => {
   return whyTwice(
     run,
     holdNames(witness),
-    isAtOnce ? whoWasWithout(run, events, [second.atMs]) : undefined,
+    isAtOnce ? whoWasWithout(run, events, [second.atMs], 'once') : undefined,
   )
 }
 
@@ -103,7 +107,7 @@ export const readWithDue = (
 ): Ending | undefined => {
   if (guarantee === 'once') return dueWork(run, witness)
   if (guarantee === 'deadlock-freedom') return whyMissed(run, witness)
-  const ending = READERS[guarantee]?.(run, witness)
+  const ending = READERS[guarantee]?.(run, witness, guarantee)
   if (!run.isPerDueTime || !guarantee.startsWith('exclusion/')) return ending
   const holds = holdNames(witness)
   const isShared = new Set(dueTimesOfHolds(run, holds)).size === 1

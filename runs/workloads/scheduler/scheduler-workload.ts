@@ -2,14 +2,15 @@
 
 import { givesOf, isLock } from '#algorithms'
 import type { Due } from '#algorithms'
-import { namedRepair } from '../../endings/endings.ts'
-import type { Ending, EndingName, WayName } from '../../endings/endings.ts'
+import type { Ending, EndingName } from '../../endings/endings.ts'
+import { namedRepair } from '../../endings/limit-ways.ts'
+import type { WayName } from '../../endings/limit-ways.ts'
 import { spokenDuration } from '../../plan/fault-words.ts'
 import type { LockSetup } from '../../plan/lock-setup.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { parametersOf } from '../../plan/resolve.ts'
 import { ttlOf } from '../../plan/ttl-parameter.ts'
-import { PROBES } from '../lock/lock-probes.ts'
+import { PROBES_WITH_DEFECTS } from '../lock/lock-probes.ts'
 import { workloadOfLock } from '../lock/lock-workload.ts'
 import { startLock } from '../lock/start-lock.ts'
 import type { Probe, Workload, WorkloadDefinition } from '../workload.ts'
@@ -18,7 +19,7 @@ import { drawDuePlan, dueEndMs, firstDueMs, scaledToPeriod, withDueTimes } from 
 import { runScheduledClient } from './scheduled-client.ts'
 
 const DUE_PROBES: readonly Probe[] = [
-  ...PROBES,
+  ...PROBES_WITH_DEFECTS,
   { finds: 'repeated', under: 'client-pause' },
   { finds: 'repeated', under: 'server-loss' },
   { finds: 'missed', under: 'lost-reply' },
@@ -64,6 +65,7 @@ export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {
   const isOptional = asked.due === undefined && lock.worksWithoutDue === true
   const drawn: Workload = {
     ...workloadOfLock(lock),
+    isExamined: false,
     probes: DUE_PROBES,
     drawPlan(choice, setup, draw) {
       const stream = choice.stream('plan-of-due-times')

@@ -1,7 +1,6 @@
 /** PostgreSQL for real code: all endpoints are one database, and the lock is an advisory lock, a locked table or a row. */
 
 import type { TraceEvent } from '#sim'
-import type { WayName } from '../../../endings/endings.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
 import { POSTGRES_ATTRIBUTION } from '../../../node/patches/postgres-attribution.ts'
 import { keyLine, lineFor } from '../../module-exports.ts'
@@ -9,24 +8,6 @@ import type { Backend, Complaints } from '../backend.ts'
 import { DATABASE_CLIENTS, POSTGRES_TEMPLATES } from './postgres-templates.ts'
 import type { DatabaseClient } from './postgres-templates.ts'
 import { watchPostgres } from './postgres-watch.ts'
-
-const ONE_STATEMENT =
-  'check and take the lock in one statement, such as UPDATE … WHERE it is free, and go on only if that succeeds'
-
-/** For a lock that is a committed row. */
-const ROW_FIXES: { readonly [Way in WayName]?: string } = {
-  // A client that sets a flag which is set already changes nothing, so it seems to have no grant.
-  'never-had-it': `${ONE_STATEMENT}: count an error or a timeout as a refusal`,
-  'taken-early': `${ONE_STATEMENT}; a row is free only if it has no owner or its lease is over`,
-  'no-lease':
-    'let acquire take over a row whose expiry date has passed (add such a column if there is none), or use an advisory lock',
-  'still-counted':
-    'wait for the statement that frees the row, check its result, and repeat it until it succeeds',
-}
-
-/** For a free lock that is refused again and again. */
-const LEFT_ROW =
-  'look for a row that an earlier attempt has left; if clients create the row of the lock, give it a unique key, so that two cannot both insert it'
 
 /** Its own port and the next one, PgBouncer's, and Supavisor's; or its Unix socket. */
 const ENDPOINT = /:(?:5432|5433|6432|6543)$|\.s\.PGSQL\./
@@ -43,7 +24,7 @@ const listed = (names: readonly string[]): string =>
 const complaints: Complaints = {
   none: 'when acquire returned, the database had no advisory lock, no locked row or table, and no row that it had written. Is an `await` missing? FOR UPDATE and pg_advisory_xact_lock need an open transaction: send BEGIN first, on the same client of the pool',
   stays: (name) =>
-    `acquire took ${name}, but release did not free it; does release use the same connection, or the same owner value? To test the lock as it is, add ${keyLine(name)}`,
+    `acquire took ${name}, but release did not free it; does release use the same connection, or the same owner value?`,
   several: (names) =>
     `it is not clear which of these is the lock: ${listed(names)}. Name it, for example with ${keyLine(names[0] as string)}`,
   unknown: (key, names) =>
@@ -89,10 +70,11 @@ export const postgresBackend: Backend = {
     statefulFiles: STATEFUL_FILE,
   },
   advice: {
-    repairFor(way, isOfConnection, isStillRefused) {
-      // Clients that wait for a notification need other advice than those that keep asking.
-      if (way === 'nobody-gets-it') return isStillRefused() ? LEFT_ROW : undefined
-      return isOfConnection ? undefined : ROW_FIXES[way as WayName]
+    replyHints: [
+      [/25P02/, 'roll back the failed transaction first, or use a lock of the transaction'],
+    ],
+    optionHints: {
+      pooler: 'behind this pooler, use a direct connection or a lock of the transaction',
     },
     writesWithLock: true,
     waitsForEver: true,

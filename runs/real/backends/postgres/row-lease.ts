@@ -1,56 +1,19 @@
 /** Observes the lease of a row: how long after the crash of its holder another client can take it over. */
 
 import { SimulationError } from '#sim'
-import type { FactEvent } from '#sim'
-import type { PlanInput } from '../../../plan/plan.ts'
 import { roundMsOf } from '../../../plan/work.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
-import { runTrial } from '../../../run/trial.ts'
 import { lineFor } from '../../module-exports.ts'
-import { realLock } from '../../real-lock.ts'
 import type { RealLock } from '../../real-lock.ts'
+import { isTakenOver, LEASE_MAX_MS, PRECISION, searchAge } from '../../takeover.ts'
 import { rowPlace } from './postgres-rows.ts'
 import type { FoundPlace } from '../backend.ts'
-import { roundestIn } from './row-reading.ts'
 import type { RowReading } from './row-reading.ts'
 
-const LEASE_MIN_MS = 100
-const LEASE_MAX_MS = 30 * 86_400_000
 /** How long a client keeps trying, in case a timer of its process removes old rows. */
 const PATIENCE_MS = 120_000
-const ATTEMPTS = 4
-/** The search ends when its bounds differ by less than this factor. */
-const PRECISION = 1.005
 /** Time for a further attempt, besides that which the first hold has needed. */
 const SPARE_MS = 20
-
-/** Whether a client that starts `afterMs` after the first one, which has crashed with the lock, gets it within `forMs`. */
-const isTakenOver = (lock: RealLock, afterMs: number, forMs: number): boolean => {
-  const plan: Partial<PlanInput> = {
-    workload: { startMs: [0, Math.ceil(afterMs)], retryMs: Math.ceil(forMs / ATTEMPTS) },
-    faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
-    horizonMs: Math.ceil(afterMs + forMs),
-  }
-  let isTaken = false
-  const until = ({ kind, node }: FactEvent): boolean =>
-    (isTaken ||= kind === 'granted' && node === 'client-2')
-  runTrial(realLock(lock), plan, { until })
-  return isTaken
-}
-
-/** The age at which a row is taken over at once; undefined if it never is. */
-const searchAge = (lock: RealLock, grantMs: number, forMs: number): number | undefined => {
-  let [early, late] = [LEASE_MIN_MS + grantMs, LEASE_MAX_MS]
-  if (!isTakenOver(lock, late, forMs)) return undefined
-  // Nothing keeps the second client out. That is a defect, and not a lease.
-  if (isTakenOver(lock, early, forMs)) return Infinity
-  while (late > early * PRECISION + 1) {
-    const middle = Math.sqrt(early * late)
-    if (isTakenOver(lock, middle, forMs)) late = middle
-    else early = middle
-  }
-  return roundestIn(early - grantMs, late + forMs)
-}
 
 /** Whether a row of the first hold is taken over at this age because the next due time has come, and not because it has a lease. */
 const isNextDueTime = ({ settings = {} }: RealLock, ageMs: number, promptMs: number): boolean => {

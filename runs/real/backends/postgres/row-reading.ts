@@ -1,5 +1,6 @@
 /** Reads a row as a lock, by comparing its values in several holds and after their releases. */
 
+import { roundestIn } from '../../takeover.ts'
 import type { SeenHold, SeenRow, TableShape } from './postgres-holds.ts'
 import type { RowChoice, RowMark, RowRule, RowValues } from './postgres-rows.ts'
 
@@ -62,15 +63,6 @@ export const choiceOf = (samples: Samples<SeenRow>): RowChoice => {
   const names = (keys.find((key) => key.every(isStable)) ?? keys[0] ?? []).filter(isStable)
   const identity = Object.entries(columns).filter(([name]) => names.includes(name))
   return { table: table.name, identity: Object.fromEntries(identity) }
-}
-
-/** The number in this range that a person would write: the smallest with the most zeros at its end. */
-export const roundestIn = (fromMs: number, toMs: number): number => {
-  for (let step = 10 ** 9; step > 1; step /= 10) {
-    const ms = Math.ceil(fromMs / step) * step
-    if (ms <= toMs) return ms
-  }
-  return Math.ceil(fromMs)
 }
 
 const SECOND_MS = 1_000

@@ -3,7 +3,7 @@
 import { EPOCH_MS } from '../../../node/node-process.ts'
 import { CLIENT_CLASSES } from '../../../node/patches/client-classes.ts'
 import { REDIS_ATTRIBUTION } from '../../../node/patches/redis-attribution.ts'
-import { ANY_KEY, keyLine } from '../../module-exports.ts'
+import { ANY_KEY } from '../../module-exports.ts'
 import type { Backend, Complaints } from '../backend.ts'
 import { QUEUE_TEMPLATES } from './queue-templates.ts'
 import { isDirectory, isSingle } from './redis-places.ts'
@@ -11,9 +11,9 @@ import { LOCK_TEMPLATES, redisClients } from './redis-templates.ts'
 import { watchRedis } from './redis-watch.ts'
 
 const complaints: Complaints = {
-  none: `acquire left no key on the servers; is an \`await\` missing? If not, add ${ANY_KEY}`,
+  none: 'acquire left no key on the servers; is an `await` missing?',
   stays: (name) =>
-    `acquire created the key ${name}, but release did not delete it; does release get what it needs, such as the token? If the key is meant to stay, add ${keyLine(name)}`,
+    `acquire created the key ${name}, but release did not delete it; does release get what it needs, such as the token?`,
   several: (names) =>
     `acquire created the keys ${names.join(', ')}, and it is not clear which one is the lock; add ${ANY_KEY}`,
   unknown: (key, names) =>
@@ -33,6 +33,9 @@ export const redisBackend: Backend = {
     patches: { ...REDIS_ATTRIBUTION, ...CLIENT_CLASSES },
     stateless:
       /^(?:@?(?:io)?redis|redis-(?:parser|errors|semaphore)|denque|cluster-key-slot|debug)$/,
+  },
+  advice: {
+    replyHints: [[/NOSCRIPT/, 'after NOSCRIPT, load the script again or send it with EVAL']],
   },
   templates: [...LOCK_TEMPLATES, ...QUEUE_TEMPLATES],
   clientLines: (library, how) =>

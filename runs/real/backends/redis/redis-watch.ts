@@ -32,7 +32,7 @@ export const watchRedis = ({ form }: RealLock, { field }: Declared): CandidateWa
       : all.redis.filter((_, index) => made.get(key)?.has(index))
     const endpoints = [...new Set([...voters, ...all.redis])]
     const place = keyPlace({ key, field, endpoints, voters: voters.length })
-    return { place, leaseMs, endpoints: { ...all, redis: endpoints } }
+    return { place, leaseMs, ttlMs: leaseMs, endpoints: { ...all, redis: endpoints } }
   }
 
   return {

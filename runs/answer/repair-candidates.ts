@@ -1,0 +1,164 @@
+/** The repairs that the simulator can apply to a plan or a lock. */
+
+import type { AnyAlgorithm, AnyGrant, AnyLock, Client, Needs } from '#algorithms'
+import { checkers } from '#checkers'
+import type { GuaranteeName } from '#checkers'
+import type { Process } from '#sim'
+import { isDefect } from '../endings/endings.ts'
+import type { Ending, EndingName, Repair } from '../endings/endings.ts'
+import { namedRepair, SERVER_KEEPALIVE, TOKENS } from '../endings/limit-ways.ts'
+import { changedLock } from '../plan/changed-lock.ts'
+import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
+import type { Plan } from '../plan/plan.ts'
+import { parametersOf } from '../plan/resolve.ts'
+import { ttlOf } from '../plan/ttl-parameter.ts'
+import { lockSetupWith } from '../run/resolve-plan.ts'
+import { workloadOf } from '../workloads/index.ts'
+import type { ParameterRepair } from '../workloads/workload.ts'
+import { durableOptions, withDurableServers, withKeepalive } from './sturdier-plans.ts'
+
+/** A change that the simulator can apply. */
+export interface RepairCandidate extends Repair {
+  readonly plan: (plan: Plan) => Plan
+  /** The changed lock for one run. */
+  readonly lock?: () => AnyAlgorithm
+}
+
+/** A plan that violates a guarantee, and how its hold ends. */
+export interface FailingPlan {
+  readonly guarantee: GuaranteeName
+  readonly lock: AnyLock
+  readonly plan: Plan
+  readonly ending: Ending
+}
+
+type Candidates = (failing: FailingPlan) => readonly RepairCandidate[]
+
+/** A grant with a token of its own. */
+interface Numbered {
+  readonly token: number
+  readonly inner: AnyGrant
+}
+
+/** Gives a lock the tokens of a counter that never fails. */
+class Counter {
+  private last = 0
+  private readonly lock: AnyLock
+
+  constructor(lock: AnyLock) {
+    this.lock = lock
+  }
+
+  *acquire(me: Client<Needs, unknown>, parameters: never): Process<Numbered | undefined> {
+    const inner = yield* this.lock.acquire(me, parameters)
+    return inner && { ...inner, token: ++this.last, inner }
+  }
+}
+
+const numbered = (lock: AnyLock): AnyLock => {
+  const counter = new Counter(lock)
+  return changedLock(lock, {
+    gives: (parameters) => ({ ...lock.gives(parameters), token: true }),
+    acquire: (me, parameters) => counter.acquire(me, parameters as never),
+    release: (me, held, parameters) => lock.release(me, (held as Numbered).inner, parameters),
+  })
+}
+
+const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined): Plan => ({
+  ...plan,
+  parameters: { ...plan.parameters, ...parameters },
+})
+
+const tokens: Candidates = ({ lock, plan, guarantee }) => {
+  // A token counter moves the requests of a lock, so a guarantee that tokens cannot protect may hold by luck.
+  const canHelp = checkers.some((one) => one.guarantee === guarantee && one.fencingHelps === true)
+  // Work of the lock's own sends no token.
+  if (!canHelp || lock.work !== undefined) return []
+  const parameters = parametersOf(lock, plan.parameters)
+  const options = optionsForFencing(lock, parameters)
+  const checked = (one: Plan): Plan => ({
+    ...withParameters(one, settingsForFencing(lock, parameters)),
+    store: { fencing: 'all' },
+  })
+  if (options === undefined) return [{ ...TOKENS, plan: checked, lock: () => numbered(lock) }]
+  const what = plan.store.fencing === 'writes' ? 'the tokens of reads, too' : 'tokens'
+  const text = `let the store check ${what}`
+  return [{ brief: 'check its tokens', kind: 'tokens', plan: checked, text, options }]
+}
+
+/** Only if the servers of the lock can choose that: a cache beside them does not count. */
+const disk: Candidates = ({ lock, plan: failing }) =>
+  lock.scales !== undefined && !(lock.scales in durableOptions(lock, failing))
+    ? []
+    : [
+        {
+          text: 'let the server write to disk before it answers (in Redis: appendfsync always)',
+          brief: 'appendfsync always',
+          options: '--service persistence=always',
+          plan: (plan) => withDurableServers(lock, plan),
+        },
+      ]
+
+const KEEPALIVE_MS = 10_000
+
+const keepalive: Candidates = () => [
+  { ...SERVER_KEEPALIVE, plan: (plan) => withKeepalive(plan, KEEPALIVE_MS) },
+]
+
+const withParameter = ({ name, value, ...repair }: ParameterRepair): RepairCandidate => ({
+  ...repair,
+  options: `--set ${name}=${value}`,
+  plan: (plan) => withParameters(plan, { [name]: value }),
+})
+
+const ofWorkload: Candidates = ({ lock, plan, ending }) => {
+  const setup = lockSetupWith(lock, plan.parameters)
+  return workloadOf(lock, plan.workload).repairsFor?.(ending, setup).map(withParameter) ?? []
+}
+
+/** Each other value of a parameter that is a flag or a choice. */
+export const otherSettings: Candidates = ({ lock, plan, ending }) => {
+  const parameters = parametersOf(lock, plan.parameters)
+  const change = isDefect(ending.name) ? `${namedRepair(ending).text}; or change` : 'change'
+  return Object.entries(lock.parameters).flatMap(([name, definition]) =>
+    wordsOfParameter(definition)
+      .filter((value) => value !== parameters[name])
+      .map((value) => ({ name, value, text: `${change} ${name}`, brief: `${name}=${value}` }))
+      .map(withParameter),
+  )
+}
+
+const LONGER_TIMES = 10
+
+/** Only without faults: a pause can always be longer than the lease. */
+const longerLease: Candidates = ({ lock, plan, ending }) => {
+  const ttl = ttlOf(lock, plan.parameters)
+  if (ttl === undefined || plan.faults.length > 0) return []
+  const { name, unitMs, ms } = ttl
+  const value = (LONGER_TIMES * ms) / unitMs
+  const brief = 'renew, or a longer TTL'
+  const text = `${namedRepair(ending).text}; or use a TTL that is longer than the longest work`
+  return [withParameter({ name, value, text, brief })]
+}
+
+/** What to try, in this order. Other defects try the settings of the lock; for `not-renewed` a setting may only delay the next client. */
+const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
+  'long-work': [longerLease],
+  late: [tokens],
+  'cut-off': [tokens],
+  connection: [tokens],
+  forgets: [disk],
+  failover: [],
+  clock: [tokens, otherSettings],
+  stuck: [keepalive],
+  setting: [],
+  'not-renewed': [longerLease],
+  'lasts-too-long': [],
+  repeated: [],
+  missed: [],
+}
+
+export const sourcesFor = ({ name }: Ending): readonly Candidates[] => [
+  ofWorkload,
+  ...(CANDIDATES[name] ?? [otherSettings]),
+]

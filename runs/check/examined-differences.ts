@@ -1,0 +1,120 @@
+/** Compares the examination of a lock with its record: the profile, and the rules that it breaks. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { HoldFailure } from '../answer/hold-failures.ts'
+import { newlyAccepted } from '../endings/accepted-limits.ts'
+import { explainedBy } from '../endings/hold-readers.ts'
+import { endingText } from '../endings/limit-ways.ts'
+import { isCovered } from '../examination/defect-keys.ts'
+import { defectsBeyond, keysOf } from '../examination/examined.ts'
+import type { Examined, ExaminedFailure } from '../examination/examined.ts'
+import { profileChanges } from '../examination/profile.ts'
+import { explainViolation } from '../explore/smallest.ts'
+import { given } from '../plan/defaults.ts'
+import { difference } from './differences.ts'
+import type { Case, CheckDifference } from './differences.ts'
+import type { LockCheck, LockTask } from './lock-task.ts'
+
+/** What a record keeps of an examination. */
+export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examined) => ({
+  brokenRules: [...keysOf(examined)],
+  ...given({ profile: examined.profile, accepts: accepts && [...accepts] }),
+})
+
+/** Whether the record is older than the examination, and the lock is not known to have changed. */
+export const isOnlyLocksimNew = ({
+  record,
+  sinceRecord,
+}: Pick<LockTask, 'record' | 'sinceRecord'>): boolean =>
+  record !== undefined &&
+  record.brokenRules === undefined &&
+  (sinceRecord?.edits?.length ?? 0) === 0
+
+/** The note that takes the place of a difference for such a record. */
+const asNote = ({ message }: CheckDifference): string => `locksim finds more now: ${message}`
+
+/** Whether a record cannot tell if its lock has changed. A broken rule then cannot fail the check. */
+export const lacksDigests = (task: LockTask): boolean =>
+  isOnlyLocksimNew(task) && task.sinceRecord !== undefined && task.sinceRecord.edits === undefined
+
+const NEEDS_UPDATE =
+  'the record has no digests of the code, so a broken rule is only a note until --update'
+
+const explainFixedRun = (algorithm: AnyAlgorithm, failure: HoldFailure) =>
+  explainViolation(algorithm, { ...failure, source: { seed: 0 } }, () => undefined)
+
+const differenceOfDefect = (
+  algorithm: AnyAlgorithm,
+  { key, ...failure }: ExaminedFailure,
+): CheckDifference => {
+  const made = explainFixedRun(algorithm, failure)
+  if ('unrepeatable' in made) return difference('fails', undefined, made.unrepeatable)
+  const { guarantee, ending: name } = failure
+  const what = made.ending && endingText(algorithm, made.ending)
+  return difference(
+    'broken',
+    guarantee,
+    `${guarantee} is violated by a new defect, ${name}: ${what} (${key})`,
+    made,
+  )
+}
+
+/** A guarantee that only a fixed run violates has not held. An older record cannot know that. */
+export const withFixedViolation = (
+  algorithm: AnyAlgorithm,
+  { record, update }: LockTask,
+  one: Case,
+  { defects, limits }: Examined,
+): Case => {
+  const fixed = [...defects, ...limits].find(
+    ({ guarantee, ending }) => guarantee === explainedBy(one.guarantee) && ending !== 'long-work',
+  )
+  const isCompared = update || record?.brokenRules !== undefined
+  if (fixed === undefined || one.now === 'violated' || !isCompared) return one
+  // Its times fit only this version of the lock, so it is not saved.
+  return {
+    ...one,
+    now: 'violated',
+    smallest: update ? undefined : () => explainFixedRun(algorithm, fixed),
+  }
+}
+
+/** What the fixed runs show and the record does not. */
+export const compareExamination = (
+  algorithm: AnyAlgorithm,
+  task: LockTask,
+  examined: Examined,
+): Pick<LockCheck, 'differences' | 'notes'> => {
+  const { record } = task
+  const { brokenRules, endings = [], profile } = record ?? {}
+  // An older record has only the names of its defects.
+  const known =
+    brokenRules ??
+    examined.defects.flatMap(({ key, ending }) => (endings.includes(ending) ? key : []))
+  // While nobody could take over the lock, a lease that was not renewed did no harm.
+  const added = defectsBeyond(examined, known).filter(
+    ({ ending }) => ending !== 'not-renewed' || profile?.afterCrashMs !== null,
+  )
+  const defects = added.map((one) => differenceOfDefect(algorithm, one))
+  if (isOnlyLocksimNew(task)) {
+    return {
+      differences: [],
+      notes: [...(lacksDigests(task) ? [NEEDS_UPDATE] : []), ...defects.map(asNote)],
+    }
+  }
+  const changes = profileChanges(profile, examined.profile)
+  const gone = (brokenRules ?? []).filter((key) => !isCovered(key, keysOf(examined)))
+  return {
+    differences: [
+      ...defects,
+      ...changes.flatMap(({ weight, text }) =>
+        weight === 'note' ? [] : difference('changed', undefined, text),
+      ),
+    ],
+    notes: [
+      ...changes.flatMap(({ weight, text }) => (weight === 'note' ? text : [])),
+      ...(record === undefined ? [] : newlyAccepted(record.accepts, algorithm.accepts)),
+      ...(gone.length === 0 ? [] : [`no longer broken: ${gone.join('; ')}`]),
+    ],
+  }
+}

@@ -1,0 +1,41 @@
+/** The limits that the owner of a lock lives with: `accepts` in its module, or `--accept`. */
+
+import * as v from 'valibot'
+import type { AnyAlgorithm } from '#algorithms'
+import { didYouMean, InputError } from '../plan/errors.ts'
+import { isDefect, LIMITS } from './endings.ts'
+import type { EndingName, LimitName } from './endings.ts'
+
+const expectedFor = (input: unknown): string =>
+  isDefect(input as EndingName)
+    ? 'a limit: a defect cannot be accepted'
+    : `a limit${didYouMean(String(input), LIMITS)}: ${LIMITS.join(', ')}`
+
+export const acceptsSchema = v.array(
+  v.picklist(LIMITS, ({ input }) => expectedFor(input)),
+  "a list of limits, such as ['late', 'failover']",
+)
+
+/**
+ * The limits that a lock accepts, with those of a request.
+ *
+ * @throws InputError for a name that is no limit
+ */
+export const acceptedBy = (
+  { accepts = [] }: AnyAlgorithm,
+  asked: readonly string[] = [],
+): readonly LimitName[] => {
+  const wrong = asked.find((name) => !LIMITS.includes(name as LimitName))
+  if (wrong !== undefined)
+    throw new InputError(`--accept: found "${wrong}", expected ${expectedFor(wrong)}`)
+  return LIMITS.filter((name) => accepts.includes(name) || asked.includes(name))
+}
+
+/** The note on limits that only the new version of a lock accepts. */
+export const newlyAccepted = (
+  before: readonly string[] = [],
+  after: readonly string[] = [],
+): readonly string[] => {
+  const added = after.filter((name) => !before.includes(name))
+  return added.length === 0 ? [] : [`its \`accepts\` has grown by ${added.join(', ')}`]
+}

@@ -1,0 +1,68 @@
+/** hands-off: no request ends or renews a valid hold that is not its own. */
+
+import { isClient } from '../../plan/lock-setup.ts'
+import type { FailedRun, Revoked } from '../failed-run.ts'
+import { isTakeover, isUnlockRepeated } from '../lost-grant.ts'
+import { requestBehind } from './rule.ts'
+import type { Broken, ForeignChange, Rule } from './rule.ts'
+
+/** The repair if a driver has sent an unlock twice. */
+export const NO_REPEATED_UNLOCK =
+  'send each unlock only once, because it releases whatever the connection has by then; after an error, close the connection'
+
+/** Whether the request that ended a grant was made for a hold that began later. */
+const isByLaterHold = ({ facts }: FailedRun, { hold, by }: Revoked): boolean => {
+  const begin = (name: string | undefined): number =>
+    facts.findIndex((one) => one.kind === 'acquiring' && one.hold === name)
+  return begin(by?.hold) > begin(hold)
+}
+
+const ended = (run: FailedRun, revoked: Revoked): Broken => {
+  const found = { name: 'ends-other', ...requestBehind(run, revoked) } as const
+  const { client, by } = found
+  // A lock that belongs to a connection has no owner value.
+  const hint =
+    run.nature.carrier === 'connection'
+      ? undefined
+      : 'compare the owner and delete in one step, with a new owner value for each acquire'
+  if ((revoked.by?.activity === 'acquiring' && by !== client) || isTakeover(run, revoked)) {
+    const verb = isClient(by) && isTakeover(run, revoked) ? 'overwrites' : 'removes'
+    const text = `${by} ${verb} the lock of ${client} before its lease is over`
+    return { ...found, way: 'taken-early', text }
+  }
+  if (by !== client)
+    return {
+      ...found,
+      way: 'ends-of-other-client',
+      text: `${by} removes the lock of ${client}`,
+      hint,
+    }
+  if (isByLaterHold(run, revoked)) {
+    const text = `${client} uses and removes the lock that an earlier hold of its own left`
+    return { ...found, way: 'ends-own-earlier', text, hint }
+  }
+  const text = `a late request of ${client} removes the lock of its next hold`
+  return isUnlockRepeated(run, revoked)
+    ? { ...found, way: 'unlocks-own-next', text, hint: NO_REPEATED_UNLOCK }
+    : { ...found, way: 'ends-own-next', text, hint }
+}
+
+const changed = (run: FailedRun, change: ForeignChange): Broken => {
+  if (change.kind === 'service-revoked') return ended(run, change)
+  const request = requestBehind(run, change)
+  return {
+    name: 'renews-other',
+    way: 'renews-other',
+    ...request,
+    text: `${request.by} renews the lock of ${request.client}`,
+    hint: request.stage === 'work' ? 'compare the owner and renew in one step' : undefined,
+  }
+}
+
+export const handsOff: Rule = {
+  name: 'hands-off',
+  demand: 'a request must not end or renew another hold',
+  foreignRequest: changed,
+  lostGrant: (run, { end, revoked }) => (end === 'foreign' ? ended(run, revoked) : undefined),
+  longWait: (run, { blocker }) => blocker?.prolonged && changed(run, blocker.prolonged),
+}

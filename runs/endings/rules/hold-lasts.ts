@@ -1,0 +1,91 @@
+/** hold-lasts: a hold lasts for its lease; if it is renewed or on a connection, for its work. */
+
+import { roundedDuration } from '../../plan/fault-words.ts'
+import type { FailedRun, Revoked } from '../failed-run.ts'
+import { followsSignal, hindrancesOfLease, isUnlockRepeated } from '../lost-grant.ts'
+import type { LostGrant } from '../lost-grant.ts'
+import { NO_REPEATED_UNLOCK } from './hands-off.ts'
+import { ownRequests } from './rule.ts'
+import type { Broken, Rule } from './rule.ts'
+
+const NOT_RENEWING = {
+  intent: 'these requests are not meant to renew',
+  inModule: 'renews: false',
+  inModel: 'holdMaxMs: () => <its lease>',
+}
+
+type Loss = Pick<Broken, 'name' | 'way' | 'text' | 'hint' | 'declaration'>
+
+const afterSignal = (
+  { nature }: FailedRun,
+  { end, hold, revoked }: LostGrant,
+): Loss | undefined => {
+  const early = (way: string, what: string, hint: string): Loss => ({
+    name: 'stops-early',
+    way,
+    text: `after SIGTERM, ${what}`,
+    hint: `on SIGTERM, ${hint}`,
+  })
+  const { client } = hold
+  if (end === 'signal') {
+    const what = `${client} releases the lock before its work ends`
+    return early('released-on-signal', what, 'let the work end before you release the lock')
+  }
+  if (revoked?.cause === 'session-ended') {
+    const what = `the session of ${client} ends before its work`
+    return early('closed-on-signal', what, 'let the work end before you close the session')
+  }
+  const what = `the heartbeat of ${client} ends before its work`
+  const hint = 'stop the heartbeat last, and keep its connection open'
+  return end === 'expired' && nature.renews ? early('heartbeat-ends', what, hint) : undefined
+}
+
+const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
+  const { client } = lost.hold
+  if (hindrancesOfLease(run, lost).length > 0) {
+    return {
+      name: 'not-renewed',
+      way: 'renewal-stopped',
+      text: `${client} does not renew its lease after a fault, although there is time`,
+      hint: 'go on after a renewal that failed or got no answer',
+    }
+  }
+  const isGuess = run.nature.intent?.renewal === 'tries'
+  return {
+    name: 'not-renewed',
+    way: 'no-renewal',
+    text: `${client} loses the lock ${after} into its work`,
+    declaration: isGuess ? NOT_RENEWING : undefined,
+  }
+}
+
+const lossOf = (run: FailedRun, lost: LostGrant, revoked: Revoked): Loss | undefined => {
+  const { client, enteredMs = revoked.atMs } = lost.hold
+  const after = roundedDuration(Math.max(0, revoked.atMs - enteredMs))
+  if (lost.end === 'expired') return expired(run, lost, after)
+  if (lost.end === 'session') {
+    return {
+      name: 'not-renewed',
+      way: 'idle-connection',
+      text: `the connection that has the lock of ${client} ends ${after} into its work`,
+      hint: 'keep the connection that has the lock open, and in use',
+    }
+  }
+  if (lost.end !== 'own') return undefined
+  const text = `${client} gives the lock back and goes on working`
+  return isUnlockRepeated(run, revoked)
+    ? { name: 'without-lock', way: 'unlocked-twice', text, hint: NO_REPEATED_UNLOCK }
+    : { name: 'without-lock', way: 'gave-it-back', text }
+}
+
+export const holdLasts: Rule = {
+  name: 'hold-lasts',
+  demand: 'a hold must last until its work is done',
+  lostGrant(run, lost) {
+    const { hold, revoked, excuse } = lost
+    if (revoked === undefined || excuse !== undefined) return undefined
+    const ofSignal = followsSignal(run, revoked) ? afterSignal(run, lost) : undefined
+    const loss = ofSignal ?? lossOf(run, lost, revoked)
+    return loss && { ...loss, ...ownRequests(hold, 'work', revoked.atMs) }
+  },
+}

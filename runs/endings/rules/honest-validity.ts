@@ -1,0 +1,24 @@
+/** honest-validity: a client does not count on its lock for longer than the servers keep it. */
+
+import { ALMOST_OVER, hasWrongClock } from '../failed-run.ts'
+import { ownRequests } from './rule.ts'
+import type { Rule } from './rule.ts'
+
+export const honestValidity: Rule = {
+  name: 'honest-validity',
+  demand: 'validUntil must not be later than the expiry on the servers',
+  lostGrant(run, { end, hold, revoked, usedMs }, guarantee) {
+    const { intent, leaseMs } = run.nature
+    if (guarantee !== 'exclusion/validity' || end !== 'expired' || intent === undefined)
+      return undefined
+    const excessMs = (hold.validUntilMs ?? 0) - revoked.atMs
+    if (hasWrongClock(run, usedMs) || excessMs <= (1 - ALMOST_OVER) * leaseMs) return undefined
+    return {
+      name: 'late-validity',
+      way: 'late-validity',
+      ...ownRequests(hold, 'acquire', revoked.atMs),
+      text: `${hold.client} counts on the lock after it has expired`,
+      hint: run.spans.length > 0 ? 'count the lease from before the request' : undefined,
+    }
+  },
+}

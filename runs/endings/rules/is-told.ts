@@ -1,0 +1,46 @@
+/** is-told: a lock that takes `lost` calls it once the servers can say that the hold is gone. */
+
+import { roundedDuration } from '../../plan/fault-words.ts'
+import { isClient } from '../../plan/lock-setup.ts'
+import type { FaultSpan } from '../hindrances.ts'
+import { finalRecordOf } from '../hold-records.ts'
+import { ownRequests } from './rule.ts'
+import type { Rule } from './rule.ts'
+
+/** After these faults, the holder surely hears from its servers again. */
+const isNoticeable = ({ fault }: FaultSpan, isSession: boolean): boolean => {
+  if (fault.kind === 'crash') return !isClient(fault.node) && fault.silent !== true
+  if (fault.kind === 'message') return fault.action === 'lose' && !isSession
+  return !isSession && (fault.kind === 'pause' || fault.kind === 'partition')
+}
+
+/** Clients wait longer and longer before they connect again, but no longer than this. */
+const RECONNECT_MAX_MS = 6_000
+
+const reconnectedMs = ({ fault, fromMs, toMs, lingersMs = 0 }: FaultSpan): number =>
+  fault.kind === 'pause'
+    ? toMs
+    : toMs + lingersMs + Math.min(RECONNECT_MAX_MS, 2 * (toMs - fromMs) + 300)
+
+export const isTold: Rule = {
+  name: 'is-told',
+  demand: 'a holder that has lost the lock must be told, by a call of lost()',
+  lostGrant({ nature, spans, facts }, { hold, revoked, excuse }, guarantee) {
+    const { intent, renews, carrier } = nature
+    const isSession = carrier === 'connection'
+    if (guarantee !== 'exclusion/belief' || excuse === undefined || revoked === undefined)
+      return undefined
+    if (intent?.takesLost !== true || !(renews || isSession)) return undefined
+    if (!spans.every((span) => isNoticeable(span, isSession))) return undefined
+    const { enteredMs = 0, toldMs = Infinity, releasingMs = 0 } = finalRecordOf(facts, hold)
+    const untilMs = Math.min(toldMs, releasingMs)
+    const overMs = Math.max(revoked.atMs, enteredMs, ...spans.map(reconnectedMs))
+    if (untilMs - overMs <= intent.scaleMs) return undefined
+    return {
+      name: 'never-told',
+      way: 'never-told',
+      ...ownRequests(hold, 'work', untilMs),
+      text: `${hold.client} has lost the lock, and works on for ${roundedDuration(untilMs - revoked.atMs)} without being told`,
+    }
+  },
+}

@@ -1,0 +1,41 @@
+/** leaves-nothing: after a failed acquire or release, nothing takes, keeps or renews the lock. */
+
+import { ownRequests } from './rule.ts'
+import type { Rule } from './rule.ts'
+
+export const leavesNothing: Rule = {
+  name: 'leaves-nothing',
+  demand: 'nothing may take or keep the lock for a caller that has left',
+  longWait(_run, { blocker, endMs }) {
+    if (blocker === undefined) return undefined
+    const { client, left, grantedMs = 0, releasingMs } = blocker
+    if (releasingMs !== undefined) {
+      return {
+        name: 'not-released',
+        way: 'release-failed',
+        ...ownRequests(blocker, 'release', endMs),
+        text: `the release of ${client} fails, and its lock stays`,
+        hint: 'repeat the release until it is answered',
+      }
+    }
+    const found = {
+      name: 'not-released',
+      way: 'attempt-left-it',
+      ...ownRequests(blocker, 'acquire', endMs),
+    } as const
+    if (grantedMs > (left?.atMs ?? Infinity)) {
+      return {
+        ...found,
+        text: `the acquire of ${client} fails, and then takes the lock for nobody`,
+        hint: 'stop its retries, and release a grant that comes late',
+      }
+    }
+    return left === undefined
+      ? { ...found, text: `the acquire of ${client} takes the lock, and never returns` }
+      : {
+          ...found,
+          text: `a failed attempt of ${client} leaves a lock behind`,
+          hint: 'release what a failed attempt may have got',
+        }
+  },
+}

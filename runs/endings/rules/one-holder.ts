@@ -1,0 +1,59 @@
+/** one-holder: acquire succeeds only if nobody else has a valid hold. */
+
+import { isClient } from '../../plan/lock-setup.ts'
+import type { FailedRun, Revoked } from '../failed-run.ts'
+import { hindrancesOf, RACE_MS } from '../hindrances.ts'
+import { isTakeover, isUnlockRepeated } from '../lost-grant.ts'
+import type { LostGrant } from '../lost-grant.ts'
+import { ownRequests, requestBehind } from './rule.ts'
+import type { Broken, Rule } from './rule.ts'
+
+const withoutGrant = (run: FailedRun, { hold, usedMs }: LostGrant): Broken => {
+  const { client, askedMs, enteredMs = usedMs } = hold
+  const hasMetError = hindrancesOf(run, client, askedMs, enteredMs).some(
+    ({ how, fromMs, toMs }) => how === 'cut-off' && (toMs === fromMs || toMs - fromMs > RACE_MS),
+  )
+  return {
+    name: 'without-lock',
+    way: 'never-had-it',
+    ...ownRequests(hold, 'acquire', usedMs),
+    text: `${client} works without the lock`,
+    hint: hasMetError ? 'count an error, a timeout or a late answer as a refusal' : undefined,
+  }
+}
+
+/** An attempt that replaces a valid grant by its own. */
+const takenOver = (run: FailedRun, revoked: Revoked): Broken | undefined => {
+  const request = requestBehind(run, revoked)
+  const { by, client, stage } = request
+  if (stage !== 'acquire' || !isClient(by) || !isTakeover(run, revoked)) return undefined
+  const text = `${by} takes the lock of ${client} before its lease is over`
+  return { name: 'ends-other', way: 'taken-early', ...request, text }
+}
+
+const grantedTwice = ({ facts }: FailedRun, { hold, usedMs }: LostGrant): Broken => ({
+  name: 'granted-twice',
+  way: 'granted-twice',
+  ...ownRequests(hold, 'acquire', usedMs),
+  hold: facts.filter((one) => one.kind === 'granted').findLast(({ atMs }) => atMs <= usedMs)?.hold,
+  text: 'two clients get the lock at once, although no server has failed',
+})
+
+export const oneHolder: Rule = {
+  name: 'one-holder',
+  demand: 'acquire may succeed only if it has taken a free lock',
+  lostGrant(run, lost) {
+    const { end, revoked, excuse } = lost
+    const { grantedMs = 0, enteredMs = 0 } = lost.hold
+    if (excuse !== undefined) return undefined
+    if (end === 'foreign') return takenOver(run, revoked)
+    if (end === 'standing' || end === 'lost') return grantedTwice(run, lost)
+    // An attempt that removes its own grant has failed.
+    const hasFailed =
+      end === 'own' &&
+      revoked.by?.activity === 'acquiring' &&
+      !isUnlockRepeated(run, revoked) &&
+      (requestBehind(run, revoked).stage === 'acquire' || grantedMs > enteredMs)
+    return end === 'never-granted' || hasFailed ? withoutGrant(run, lost) : undefined
+  },
+}

@@ -1,0 +1,28 @@
+/** recovers: when the faults are over and nobody works, a client that asks gets in. */
+
+import { roundedDuration } from '../../plan/fault-words.ts'
+import { RACE_MS } from '../hindrances.ts'
+import type { Rule } from './rule.ts'
+
+export const recovers: Rule = {
+  name: 'recovers',
+  demand: 'a client that asks for a free lock must get it',
+  longWait(run, { blocker, waiter, endMs }) {
+    if (blocker !== undefined) return undefined
+    const found = {
+      name: 'nobody-gets-it',
+      hold: waiter?.name,
+      stage: 'acquire',
+      atMs: endMs && endMs - RACE_MS,
+    } as const
+    if (run.isHandedOut === true) {
+      const text = 'no worker has the job, and the queue gives it to none'
+      return { ...found, way: 'job-stuck', text, hint: 'put back a job whose worker is gone' }
+    }
+    const text =
+      endMs !== undefined
+        ? `the lock is free, but the clients that wait get it only at ${roundedDuration(endMs)}`
+        : 'clients that wait never get the free lock'
+    return { ...found, way: 'nobody-gets-it', text }
+  },
+}

@@ -1,0 +1,36 @@
+/** release-frees: a release that nothing disturbs frees the lock. */
+
+import { demandsHandOver, wasHindered } from '../kept-grant.ts'
+import { ownRequests } from './rule.ts'
+import type { Rule } from './rule.ts'
+
+const WAYS = {
+  ok: 'still-counted',
+  'not-held': 'release-missed',
+  unknown: 'release-failed',
+} as const
+
+const STAYING = {
+  intent: 'the lock is meant to stay until it expires',
+  inModule: 'staysAfterRelease: true',
+  inModel: 'staysAfterRelease: true',
+}
+
+export const releaseFrees: Rule = {
+  name: 'release-frees',
+  demand: 'a release must free the lock',
+  longWait(run, { blocker, endMs }) {
+    if (blocker?.releasingMs === undefined) return undefined
+    const { client, left } = blocker
+    const isHandOver = demandsHandOver(run.nature, run.plan)
+    if (!isHandOver && wasHindered(run, blocker)) return undefined
+    const outcome = left?.kind === 'released' ? left.outcome : 'unknown'
+    return {
+      name: 'not-released',
+      way: WAYS[outcome],
+      ...ownRequests(blocker, 'release', endMs),
+      text: `the lock stays with ${client} after its release`,
+      declaration: isHandOver ? STAYING : undefined,
+    }
+  },
+}

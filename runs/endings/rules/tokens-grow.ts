@@ -1,0 +1,41 @@
+/** tokens-grow: a later grant has a higher fencing token. */
+
+import type { Ending } from '../endings.ts'
+import { holdRecordsAt } from '../hold-records.ts'
+import { defectBy, ownRequests } from './rule.ts'
+import type { Rule } from './rule.ts'
+
+const SAME_TOKEN = {
+  name: 'same-token',
+  way: 'same-token',
+  text: 'two holds get the same fencing token, so the store accepts both',
+} as const
+
+export const tokensGrow: Rule = {
+  name: 'tokens-grow',
+  demand: 'give each grant a higher token, in the step that takes the lock',
+  wrongTokens({ facts }) {
+    const holds = [...holdRecordsAt(facts, Infinity).values()]
+      .flatMap(({ token, grantedMs, ...hold }) =>
+        token === undefined || grantedMs === undefined ? [] : { ...hold, token, grantedMs },
+      )
+      .sort((one, other) => one.grantedMs - other.grantedMs)
+    for (const [index, first] of holds.entries()) {
+      const next = holds[index + 1]
+      if (next === undefined || next.token > first.token) continue
+      const requests = ownRequests(
+        first,
+        'acquire',
+        Math.max(first.enteredMs ?? 0, next.enteredMs ?? 0),
+      )
+      if (next.token === first.token) return { ...SAME_TOKEN, ...requests }
+      const text = `${first.client} gets the token ${first.token}, and the later grant of ${next.client} gets ${next.token}`
+      return { name: 'token-order', way: 'token-order', ...requests, text }
+    }
+    return undefined
+  },
+}
+
+/** The defect if a store that checks every token has let two holds interfere. */
+export const sameToken = (hold: string | undefined): Ending =>
+  defectBy(tokensGrow, { ...SAME_TOKEN, hold, stage: 'acquire' })

@@ -1,0 +1,189 @@
+/** The examination: a fixed list of runs, from no fault to each request with each single trouble. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { isLiveness } from '#checkers'
+import type { GuaranteeName } from '#checkers'
+import { SimulationError } from '#sim'
+import type { AnyFaultPlan } from '#sim'
+import { diagnose } from '../answer/diagnose.ts'
+import { answeringCheckers, failuresIn } from '../answer/hold-failures.ts'
+import type { HoldFailure } from '../answer/hold-failures.ts'
+import { endingOf } from '../answer/how-it-ended.ts'
+import { measureNature } from '../answer/lock-nature.ts'
+import type { PlanOptions } from '../draw/draw.ts'
+import { usualKindsOf } from '../draw/kinds.ts'
+import { isDefect } from '../endings/endings.ts'
+import type { Ending } from '../endings/endings.ts'
+import { RACE_MS } from '../endings/hindrances.ts'
+import { given } from '../plan/defaults.ts'
+import { currentHost } from '../plan/host.ts'
+import type { LockSetup } from '../plan/lock-setup.ts'
+import type { Plan } from '../plan/plan.ts'
+import { traceRequests } from '../requests/traced-requests.ts'
+import type { TracedRun } from '../requests/traced-requests.ts'
+import { judgeAgain, runOrRecall, withRecall } from '../run/recall.ts'
+import type { RunWithFacts } from '../run/recall.ts'
+import { leaseOf, lockSetupWith } from '../run/resolve-plan.ts'
+import { isTimeUp } from '../run/time-up.ts'
+import { workloadOf } from '../workloads/index.ts'
+import { votersIn } from './call-requests.ts'
+import { defectKeyOf, isCovered } from './defect-keys.ts'
+import { NOT_EXAMINED, TIME_WAS_UP } from './examined.ts'
+import type { Examined, ExaminedFailure } from './examined.ts'
+import { calmScenes, faultScenes, outageScene } from './fixed-scenes.ts'
+import { measureProfile } from './measure-profile.ts'
+import type { Measured, TraceScene } from './measure-profile.ts'
+import { planScene } from './scene.ts'
+import type { Scene } from './scene.ts'
+import { sweepScenes } from './sweep.ts'
+
+/** The request for an examination. It does not depend on a seed. */
+export interface ExamineOptions extends PlanOptions {
+  /** The only guarantee to check. */
+  readonly guarantee?: GuaranteeName | undefined
+  /** Whether the first defect ends it. The profile is still measured. */
+  readonly endsAtDefect?: boolean
+}
+
+/** A free lock must be handed over within this share of a lease, if nothing disturbs that. */
+const HAND_OVER_LEASES = 0.5
+
+const isRace = (fault: AnyFaultPlan): boolean =>
+  (fault.kind === 'pause' && fault.forMs <= RACE_MS) ||
+  (fault.kind === 'message' && (fault.byMs ?? Infinity) <= RACE_MS)
+
+/** Runs scenes, and collects what they show. */
+class Examiner {
+  readonly defects: ExaminedFailure[] = []
+  readonly limits: HoldFailure[] = []
+  runs = 0
+  cutOff = 0
+  endsProcess: string | null = null
+  private readonly lock: AnyAlgorithm
+  private readonly options: ExamineOptions
+
+  constructor(lock: AnyAlgorithm, options: ExamineOptions) {
+    this.lock = lock
+    this.options = options
+  }
+
+  get isOver(): boolean {
+    return this.options.endsAtDefect === true && this.defects.length > 0
+  }
+
+  /** A scene that measures is also run if its faults are ruled out, but is not judged then. */
+  trace(scene: Scene): TracedRun {
+    const plan = planScene(this.lock, scene, this.options)
+    const traced = traceRequests(plan, { ...this.runOptions(plan), lines: 'none' })
+    if (this.isAllowed(plan)) this.take(traced)
+    return traced
+  }
+
+  play(scene: Scene): void {
+    const plan = planScene(this.lock, scene, this.options)
+    if (this.isAllowed(plan)) this.take(runOrRecall(plan, this.runOptions(plan)))
+  }
+
+  private runOptions(plan: Plan) {
+    return {
+      algorithm: this.lock,
+      checkers: answeringCheckers(this.lock, this.options.guarantee, plan),
+    }
+  }
+
+  private isAllowed({ faults, clocks }: Plan): boolean {
+    const { faults: kinds = usualKindsOf(this.lock) } = this.options
+    const hasClocks = Object.keys(clocks).length > 0
+    return (
+      faults.every(({ kind }) => kinds.includes(kind)) && (!hasClocks || kinds.includes('clock'))
+    )
+  }
+
+  private take(done: RunWithFacts): void {
+    const { plan, why, remarks } = done.result
+    this.endsProcess ??= remarks.find(({ kind }) => kind === 'process-ended')?.reason ?? null
+    this.runs++
+    if (why === 'event-budget') this.cutOff++
+    const failures = failuresIn(done.result, done.facts, this.options.guarantee)
+    for (const failure of failures) {
+      if (isDefect(failure.ending)) this.confirm(failure, done)
+      else this.addLimit(failure)
+    }
+    const isUndisturbed = plan.faults.every(isRace) && Object.keys(plan.clocks).length === 0
+    if (!isUndisturbed || failures.some(({ guarantee }) => isLiveness(guarantee))) return
+    const progressWithinMs = HAND_OVER_LEASES * leaseOf(this.lock, plan.parameters)
+    const strict = judgeAgain(done, { ...plan, progressWithinMs }, this.runOptions(plan))
+    for (const failure of failuresIn(strict.result, strict.facts, 'deadlock-freedom'))
+      if (isDefect(failure.ending)) this.confirm(failure, strict)
+  }
+
+  private addLimit(failure: HoldFailure): void {
+    const { ending, guarantee } = failure
+    if (!this.limits.some((one) => one.ending === ending && one.guarantee === guarantee))
+      this.limits.push(failure)
+  }
+
+  private isKnown(ending: Ending, plan: Plan): boolean {
+    return isCovered(
+      defectKeyOf(ending, plan),
+      this.defects.map(({ key }) => key),
+    )
+  }
+
+  private confirm({ guarantee, plan }: HoldFailure, { result, facts }: RunWithFacts): void {
+    const seen = endingOf(result, facts, guarantee)
+    if (this.isOver || seen === undefined || this.isKnown(seen, plan)) return
+    const found = diagnose({ algorithm: this.lock, guarantee }, plan)
+    if (
+      found === undefined ||
+      !isDefect(found.ending.name) ||
+      this.isKnown(found.ending, found.plan)
+    )
+      return
+    const key = defectKeyOf(found.ending, found.plan)
+    this.defects.push({ guarantee, ending: found.ending.name, plan: found.plan, key })
+  }
+}
+
+function* scenesOf(setup: LockSetup, measured: Measured, trace: TraceScene): Generator<Scene> {
+  yield* calmScenes(measured.times, setup.algorithm.sharesProcess === true)
+  yield* faultScenes(measured.times, setup, votersIn(measured.alone, measured.times.readyMs))
+  yield* sweepScenes(measured, trace)
+  yield outageScene(measured.times, setup)
+}
+
+const examineLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {
+  const { parameters = {} } = options
+  const nature = measureNature(lock, parameters)
+  const examiner = new Examiner(lock, options)
+  const trace: TraceScene = (scene) => examiner.trace(scene)
+  let whyIncomplete: string | undefined
+  const attempt = <Result>(work: () => Result): Result | undefined => {
+    try {
+      return work()
+    } catch (error) {
+      if (!(error instanceof SimulationError)) throw error
+      whyIncomplete ??= `its own code failed in a fixed run: ${error.message}`
+      return undefined
+    }
+  }
+  const measured = attempt(() => nature.intent && measureProfile(trace, nature, nature.intent))
+  attempt(() => {
+    for (const scene of measured
+      ? scenesOf(lockSetupWith(lock, parameters), measured, trace)
+      : []) {
+      if (isTimeUp()) whyIncomplete ??= TIME_WAS_UP
+      if (examiner.isOver || isTimeUp()) break
+      attempt(() => examiner.play(scene))
+    }
+  })
+  const { runs, cutOff, defects, limits, endsProcess } = examiner
+  const profile = measured && { ...measured.profile, endsProcess }
+  return { runs, cutOff, defects, limits, ...given({ profile, whyIncomplete }) }
+}
+
+/** Examines a lock, within what the options allow. */
+export const examine = (lock: AnyAlgorithm, options: ExamineOptions): Examined =>
+  workloadOf(lock, options).isExamined === true
+    ? currentHost().guarded(() => withRecall(lock, () => examineLock(lock, options)))
+    : NOT_EXAMINED

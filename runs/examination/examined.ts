@@ -1,0 +1,46 @@
+/** The result of an examination, as plain data. */
+
+import type { HoldFailure } from '../answer/hold-failures.ts'
+import { isCovered } from './defect-keys.ts'
+import type { LockProfile } from './profile.ts'
+
+/** A defect or a limit that a fixed run shows. */
+export interface ExaminedFailure extends HoldFailure {
+  /** For a defect: its rule, stage and trouble. */
+  readonly key: string
+}
+
+/** How far an examination got, and what it has measured. */
+export interface ExaminationSummary {
+  /** The number of fixed runs; 0 for a scheduler, a job queue or a commit protocol. */
+  readonly runs: number
+  /** Those that reached their limit of events. */
+  readonly cutOff: number
+  readonly profile?: LockProfile | undefined
+  /** Why runs are missing: the time was up, or the lock's own code failed. */
+  readonly whyIncomplete?: string | undefined
+}
+
+export interface Examined extends ExaminationSummary {
+  /** One for each key, the simplest scene first. */
+  readonly defects: readonly ExaminedFailure[]
+  /** One for each guarantee and limit. */
+  readonly limits: readonly HoldFailure[]
+}
+
+export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
+
+/** The defects that a lock with these keys lacks, one for each rule and stage. */
+export const defectsBeyond = (
+  { defects }: Examined,
+  known: readonly string[],
+): readonly ExaminedFailure[] => {
+  const added = defects.filter(({ key }) => !isCovered(key, known))
+  const placeOf = ({ key }: ExaminedFailure): string => key.split(',', 2).join()
+  return added.filter((one) => added.find((other) => placeOf(other) === placeOf(one)) === one)
+}
+
+export const keysOf = ({ defects }: Examined): readonly string[] =>
+  defects.map(({ key }) => key).sort()
+
+export const TIME_WAS_UP = 'the time was up before all fixed runs were made'

@@ -1,0 +1,54 @@
+/** Measures a lease by when a second client gets the lock of one that has crashed. */
+
+import type { FactEvent } from '#sim'
+import type { PlanInput } from '../plan/plan.ts'
+import { runTrial } from '../run/trial.ts'
+import { realLock } from './real-lock.ts'
+import type { RealLock } from './real-lock.ts'
+
+const LEASE_MIN_MS = 100
+export const LEASE_MAX_MS = 30 * 86_400_000
+const ATTEMPTS = 4
+/** The search ends when its bounds differ by less than this factor. */
+export const PRECISION = 1.005
+/** Whether a client that starts `afterMs` after the first one, which has crashed with the lock, gets it within `forMs`. */
+export const isTakenOver = (lock: RealLock, afterMs: number, forMs: number): boolean => {
+  const plan: Partial<PlanInput> = {
+    workload: { startMs: [0, Math.ceil(afterMs)], retryMs: Math.ceil(forMs / ATTEMPTS) },
+    faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
+    horizonMs: Math.ceil(afterMs + forMs),
+  }
+  let isTaken = false
+  const until = ({ kind, node }: FactEvent): boolean =>
+    (isTaken ||= kind === 'granted' && node === 'client-2')
+  runTrial(realLock(lock), plan, { until })
+  return isTaken
+}
+
+/** The age at which a lock is taken over at once; undefined if it never is. */
+export const searchAge = (
+  lock: RealLock,
+  grantMs: number,
+  forMs: number,
+  maxMs = Infinity,
+): number | undefined => {
+  let [early, late] = [LEASE_MIN_MS + grantMs, Math.min(maxMs, LEASE_MAX_MS)]
+  if (late <= early || !isTakenOver(lock, late, forMs)) return undefined
+  // Nothing keeps the second client out. That is a defect, and not a lease.
+  if (isTakenOver(lock, early, forMs)) return Infinity
+  while (late > early * PRECISION + 1) {
+    const middle = Math.sqrt(early * late)
+    if (isTakenOver(lock, middle, forMs)) late = middle
+    else early = middle
+  }
+  return roundestIn(early - grantMs, late + forMs)
+}
+
+/** The number in this range that a person would write: the smallest with the most zeros at its end. */
+export const roundestIn = (fromMs: number, toMs: number): number => {
+  for (let step = 10 ** 9; step > 1; step /= 10) {
+    const ms = Math.ceil(fromMs / step) * step
+    if (ms <= toMs) return ms
+  }
+  return Math.ceil(fromMs)
+}

@@ -1,0 +1,60 @@
+/** The limits of a lock on the first screen: what can still happen, what helps, and how to accept it. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { isLiveness } from '#checkers'
+import type { GuaranteeName } from '#checkers'
+import type { AnsweredFinding } from '../../answer/answer.ts'
+import type { Repair } from '../../endings/endings.ts'
+import { explainedBy } from '../../endings/hold-readers.ts'
+import { endingText } from '../../endings/limit-ways.ts'
+import { printable } from '../../plan/printable.ts'
+import { statement } from '../verdict-signs.ts'
+import { indented } from './style.ts'
+import type { Style } from './style.ts'
+
+const harmOf = ({ guarantee, ending }: AnsweredFinding): string => {
+  if (ending.name === 'repeated' || ending.name === 'missed')
+    return 'Due work may not run exactly once:'
+  if (isLiveness(guarantee)) return 'Nobody gets the lock for a long time, if'
+  if (guarantee === 'ownership') return 'A client can end the hold of another, if'
+  return explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
+    ? "Two jobs can still run at once, and overwrite each other's data, if"
+    : `It violates ${guarantee}, if`
+}
+
+/** What the repair with tokens means, for somebody who has not read the manual. */
+const tokensText = ({ kind, options }: Repair, docs: string): string => {
+  if (options !== undefined)
+    return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must.`
+  const own =
+    kind === 'own-connection' ? 'Writes on the connection that has the lock are safe. ' : ''
+  return `${own}A fencing token is a number that grows with each holder. Your database refuses writes with an old one: ${docs}fencing.md`
+}
+
+/** Limits in one line each below their harm. On a narrow page a repair has its own line. */
+export const limitLines = (
+  algorithm: AnyAlgorithm,
+  limits: readonly AnsweredFinding[],
+  docs: string,
+  style: Style,
+): readonly string[] => {
+  const nameColumns = Math.max(...limits.map(({ ending }) => ending.name.length)) + 1
+  const whenOf = ({ ending }: AnsweredFinding): string =>
+    `${ending.name.padEnd(nameColumns)} ${printable(endingText(algorithm, ending))}`
+  const columns = Math.max(...limits.map((one) => whenOf(one).length))
+  const linesOf = (one: AnsweredFinding): readonly string[] => {
+    const fix = `→ ${printable(one.repair.brief)}`
+    const line = `  ${whenOf(one).padEnd(columns)} ${fix}`
+    return line.length <= style.columns
+      ? [line]
+      : [...indented(2, whenOf(one), style), ...indented(nameColumns + 3, fix, style)]
+  }
+  const tokens = limits.find(({ repair }) => repair.kind !== undefined)?.repair
+  return [
+    ...[...new Set(limits.map(harmOf))].flatMap((harm) => [
+      ...statement('limited', harm, style),
+      ...limits.filter((one) => harmOf(one) === harm).flatMap(linesOf),
+    ]),
+    ...(tokens === undefined ? [] : indented(2, tokensText(tokens, docs), style, style.paint.dim)),
+  ]
+}

@@ -1,0 +1,39 @@
+/** A request in the words of its protocol: `EVAL <script> 1 lock bcfe… 10000`. */
+
+import { requestText } from './message-rows.ts'
+
+const LONG_ID = /\b(?!\d+\b)([\da-f]{4})[\da-f-]{16,}…?/g
+
+/** The words for the fields that hold a number. Other commands than SET take it without any. */
+const OPTIONS = new Map([
+  ['pxMs', 'PX'],
+  ['exSeconds', 'EX'],
+  ['pxAtMs', 'PXAT'],
+  ['by', ''],
+])
+
+const KEYS_MAX = 3
+
+const wordsOf = (body: unknown): readonly unknown[] => {
+  const { op, keys, args, script = '<script>' } = (body ?? {}) as Record<string, unknown>
+  if (typeof op !== 'string') return [requestText(body)]
+  if (Array.isArray(keys) && Array.isArray(args)) {
+    const shown: readonly unknown[] = keys.length > KEYS_MAX ? [keys[0], '…'] : keys
+    return [op.toUpperCase(), script, keys.length, ...shown, ...args]
+  }
+  const [, ...rest] = requestText(body).split(' ')
+  const words =
+    op === 'set'
+      ? rest.map((word) => OPTIONS.get(word) ?? word)
+      : rest.filter((word) => !OPTIONS.has(word))
+  return [op.toUpperCase(), ...words]
+}
+
+const LENGTH_MAX = 280
+
+/** The text of a request, with random values shortened. */
+export const quotedText = (body: unknown): string => {
+  const text = wordsOf(body).join(' ').replaceAll(LONG_ID, '$1…').replaceAll(/\s+/g, ' ').trim()
+  const half = LENGTH_MAX / 2
+  return text.length <= LENGTH_MAX ? text : `${text.slice(0, half)} … ${text.slice(-half)}`
+}

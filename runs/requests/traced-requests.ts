@@ -1,0 +1,154 @@
+/** Runs a plan, and follows each request to the lock's servers: its hold, its reply and its effect. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { FactEvent, FactKind, Origin, TraceEvent } from '#sim'
+import type { HoldStage } from '../endings/endings.ts'
+import { STORE } from '../plan/lock-setup.ts'
+import type { Plan } from '../plan/plan.ts'
+import type { RunWithFacts } from '../run/recall.ts'
+import { run } from '../run/run-plan.ts'
+import type { RunOptions } from '../run/run-plan.ts'
+import { answersOf, isUpkeep } from './message-rows.ts'
+
+/** Who has the lock on one server, and until when, if the server knows that. */
+export interface LockState {
+  readonly client: string
+  readonly hold: string
+  readonly untilMs?: number
+}
+
+export interface TracedRequest {
+  readonly atMs: number
+  readonly client: string
+  readonly to: string
+  readonly body: unknown
+  /** The same for requests that differ only in their values. */
+  readonly shape: string
+  readonly line: string | undefined
+  /** The hold for which it was sent. */
+  readonly hold: string
+  /** What the client of that hold was doing; `idle` outside of its calls and its work. */
+  readonly stage: HoldStage | 'idle'
+  reply?: string
+  /** When the server executed it, and the lock on that server before and after. */
+  handledMs?: number
+  before?: LockState | undefined
+  after?: LockState | undefined
+}
+
+export interface TracedRun extends RunWithFacts {
+  readonly requests: readonly TracedRequest[]
+}
+
+const VALUES = /'[^']*'|[\da-f-]{8,}|\d+/g
+
+const shapeOf = (body: unknown): string => {
+  const { op, kind, type, script, text, sha, statement, key } = (body ?? {}) as Record<
+    string,
+    unknown
+  >
+  const target = [statement, key].find((one) => typeof one === 'string')?.replaceAll(VALUES, '?')
+  return [op ?? kind ?? type, script ?? text ?? sha ?? target].join(' ')
+}
+
+const READ = /^(?:h?get|hgetall|p?ttl|exists|time|select) |^query \s*select(?![^]*\w\()/i
+
+/** Whether a request can only read. */
+export const isRead = ({ shape }: TracedRequest): boolean => READ.test(shape)
+
+const STAGE_AFTER: { readonly [Kind in FactKind]?: TracedRequest['stage'] } = {
+  acquiring: 'acquire',
+  granted: 'work',
+  denied: 'idle',
+  releasing: 'release',
+  released: 'idle',
+}
+
+/** Knows the hold and the stage of each request. */
+const followStages = () => {
+  const stages = new Map<string, TracedRequest['stage']>()
+  const latest = new Map<string, string>()
+  return {
+    see(fact: FactEvent): void {
+      const stage = STAGE_AFTER[fact.kind]
+      if (stage === undefined || !('hold' in fact)) return
+      stages.set(fact.hold, stage)
+      latest.set(fact.node, fact.hold)
+    },
+    of(origin: Origin): Pick<TracedRequest, 'hold' | 'stage'> {
+      // A loop that the process has started acts for the current hold.
+      const hold = stages.has(origin.hold)
+        ? origin.hold
+        : (latest.get(origin.client) ?? origin.hold)
+      return {
+        hold,
+        stage: origin.activity === 'releasing' ? 'release' : (stages.get(hold) ?? 'idle'),
+      }
+    },
+  }
+}
+
+/** Adds to each request how it changed the lock. A server states that right after its step. */
+const followEffects = (requests: ReadonlyMap<number, TracedRequest>) => {
+  const states = new Map<string, LockState>()
+  const handling = new Map<string, { request: TracedRequest | undefined; atMs: number }>()
+  return (event: TraceEvent): void => {
+    const { kind, node, atMs } = event
+    if (kind === 'request-arrived' || kind === 'reply-sent') {
+      const request = requests.get(event.message)
+      handling.set(node, { request, atMs })
+      if (request === undefined) return
+      if (kind === 'request-arrived') request.before = states.get(node)
+      else request.handledMs = atMs
+      request.after = states.get(node)
+    } else if (kind === 'server-granted' || kind === 'server-revoked') {
+      if (kind === 'server-granted') states.set(node, event)
+      else if (states.get(node)?.hold === event.hold) states.delete(node)
+      const { request, atMs: sinceMs } = handling.get(node) ?? {}
+      if (request !== undefined && sinceMs === atMs) request.after = states.get(node)
+    }
+  }
+}
+
+/** Runs a plan with a full trace. */
+export const traceRequests = (
+  plan: Plan,
+  options: Pick<RunOptions, 'checkers' | 'lines'> & { readonly algorithm: AnyAlgorithm },
+): TracedRun => {
+  const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
+  const requests = new Map<number, TracedRequest>()
+  const stages = followStages()
+  const seeEffect = followEffects(requests)
+  let origin: Origin | undefined
+  const result = run(plan, {
+    ...options,
+    requested: (by) => void (origin = by),
+    fact(fact) {
+      facts.push(fact)
+      stages.see(fact)
+    },
+    record(event) {
+      events.push(event)
+      seeEffect(event)
+      if (event.kind !== 'request-sent' || origin === undefined) return
+      const { atMs, node: client, to, body, source: line, message } = event
+      if (to === STORE || isUpkeep(body)) return
+      requests.set(message, {
+        atMs,
+        client,
+        to,
+        body,
+        line,
+        shape: shapeOf(body),
+        ...stages.of(origin),
+      })
+    },
+  })
+  for (const [message, reply] of answersOf(events))
+    Object.assign(requests.get(message) ?? {}, { reply })
+  return { result, facts, requests: [...requests.values()] }
+}
+
+/** Whether its client got an answer from the server. */
+export const hasReply = ({ reply }: TracedRequest): boolean =>
+  reply?.startsWith('no reply') === false

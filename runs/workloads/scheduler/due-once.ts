@@ -1,0 +1,45 @@
+/** due-once, the rule of schedulers: without a fault, due work runs exactly once. */
+
+import type { Ending } from '../../endings/endings.ts'
+import type { HoldRecord } from '../../endings/hold-records.ts'
+import { defectBy, ownRequests } from '../../endings/rules/rule.ts'
+import type { Rule } from '../../endings/rules/rule.ts'
+
+const dueOnce: Rule = { name: 'due-once', demand: 'due work must run once' }
+
+export const endsTooSoon = (first: HoldRecord, second: HoldRecord): Ending =>
+  defectBy(dueOnce, {
+    name: 'runs-twice',
+    way: 'ends-too-soon',
+    ...ownRequests(first, 'release', second.enteredMs),
+    text: `the lock of ${first.client} ends while others still ask for the same due time`,
+    hint: 'keep the lock after the work until all clients have asked, or lock a key that names the due time and leave it there',
+  })
+
+export const sharedDueTime = (second: HoldRecord): Ending =>
+  defectBy(dueOnce, {
+    name: 'runs-twice',
+    way: 'due-time-shared',
+    ...ownRequests(second, 'acquire', second.enteredMs),
+    text: 'two clients take the same due time',
+    hint: 'compare and write the last due time in one step',
+  })
+
+export const outlastsPeriod = (blocker: HoldRecord, atMs: number): Ending =>
+  defectBy(dueOnce, {
+    name: 'lasts-too-long',
+    way: 'outlasts-period',
+    ...ownRequests(blocker, 'acquire', atMs),
+    text: `the lock of ${blocker.client} lasts until the next due time, which is missed`,
+    hint: 'let the lock expire well before the next due time, and renew it during longer work',
+  })
+
+export const allRefused = (hold: string | undefined): Ending =>
+  defectBy(dueOnce, {
+    name: 'misses-run',
+    way: 'all-refused',
+    hold,
+    stage: 'acquire',
+    text: 'all clients are refused at a due time, although none of them works',
+    hint: 'let a client that is refused leave nothing that stops another one, or ask again until the work is done',
+  })

@@ -1,0 +1,166 @@
+/** What the examination changes in the commands: limits that are accepted, records, and versions. */
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { LIMITS } from '../../runs/endings/endings.ts'
+import { commandIn } from '../helpers/command-in.ts'
+import { sourceOfLock } from './examined-locks.ts'
+
+const WORKS = sourceOfLock('renewal-works')
+const SWAPPED = sourceOfLock('renewal-swapped')
+const accepting = (source: string, names: string) =>
+  `${source}\nexport const locksim = { accepts: [${names}] }`
+
+const NO_RENEWAL = WORKS.replace(
+  /const timer = [^]*?\n {2}return/,
+  'const timer = undefined\n  return',
+)
+/** Two defects of the name `ends-other`: in the release, and in a failed acquire. */
+const BLIND_RELEASE = WORKS.replace('redis.eval(RELEASE, 1, name, owner)', 'redis.del(name)')
+const BLIND_TWICE = BLIND_RELEASE.replace(
+  'return false',
+  'return redis.del(name).then(() => false)',
+)
+
+const recorded = (source: string) => {
+  const { folder, locksim } = commandIn({ 'my.sim.mjs': source })
+  mkdirSync(join(folder, 'records'))
+  expect(locksim('check records --only ./my.sim.mjs --runs 20 --update').code).toBe(0)
+  const checkWith = (text: string) => {
+    writeFileSync(join(folder, 'my.sim.mjs'), text)
+    return locksim('check records')
+  }
+  /** Makes the record one of 0.2.0, which has digests only in its counterexamples. */
+  const age = ({ hasDigests }: { hasDigests: boolean }): void => {
+    const path = join(folder, 'records/my.sim.json')
+    const record = JSON.parse(readFileSync(path, 'utf8'))
+    const { seed, runs, guarantees } = record.verdicts
+    record.verdicts = { locksim: '0.2.0', seed, runs, guarantees, endings: ['forgets', 'failover'] }
+    if (!hasDigests) record.counterexamples = {}
+    writeFileSync(path, JSON.stringify(record))
+  }
+  return { checkWith, age }
+}
+
+const diffOf = (before: string, after: string) =>
+  commandIn({ 'old.sim.mjs': before, 'new.sim.mjs': after }).locksim(
+    'diff ./old.sim.mjs ./new.sim.mjs --runs 30 --faults pause --workers 1',
+  )
+
+describe('a correct lock', () => {
+  it('gets the exit code 0 with the line that its first screen shows', () => {
+    const { folder, locksim } = commandIn({ 'my.sim.mjs': NO_RENEWAL })
+    const first = locksim('fuzz ./my.sim.mjs --runs 30')
+    expect(first.code).toBe(1)
+    expect(first.text).toMatch(
+      /^! my: no defect found .* lease 10 s.* if long-work .* → renew the lease late /,
+    )
+    writeFileSync(
+      join(folder, 'my.sim.mjs'),
+      accepting(NO_RENEWAL, /accepts: \[(.*?)]/.exec(first.text)?.[1] ?? ''),
+    )
+    const second = locksim('fuzz ./my.sim.mjs --runs 30')
+    expect(second.text).toMatch(/^✓ my: no defect found, and its limits are accepted/)
+    expect(second.code).toBe(0)
+  })
+
+  it('fails for a limit that is not accepted, also with --until found', () => {
+    const { code, text } = commandIn({}).locksim(
+      'fuzz redis-set-px --runs 50 --until found --accept long-work,late,clock,forgets',
+    )
+    expect(text).toContain('Exit code 1, because of failover')
+    expect(code).toBe(1)
+  })
+
+  it('gets a note on long work if the faults are chosen', () => {
+    const { code, text } = commandIn({}).locksim('fuzz redis-set-px --runs 100 --faults disk')
+    expect(text).toContain('a job of more than 10 s loses the lock (long-work); renew the lease')
+    expect(code).toBe(0)
+  })
+})
+
+describe('a defect', () => {
+  it('cannot be accepted', () => {
+    const { locksim } = commandIn({ 'my.sim.mjs': accepting(SWAPPED, "'not-renewed'") })
+    for (const line of ['fuzz ./my.sim.mjs', 'fuzz redlock --accept ends-other'])
+      expect(locksim(line)).toMatchObject({
+        code: 2,
+        err: expect.stringContaining('a defect cannot be accepted'),
+      })
+    expect(locksim(`fuzz redis-blind-delete --runs 20 --accept ${LIMITS.join()}`).code).toBe(1)
+  })
+
+  it('does not hide another of the same name from check, and may move', () => {
+    const { checkWith } = recorded(BLIND_RELEASE)
+    const moved = `\n\n${BLIND_RELEASE.replace('redis.del(name)', "redis.incr('count').then(() => redis.del(name))")}`
+    expect(checkWith(moved)).toMatchObject({ code: 0 })
+    expect(checkWith(BLIND_TWICE)).toMatchObject({
+      code: 1,
+      text: expect.stringContaining('(hands-off, acquire, no fault)'),
+    })
+  })
+
+  it('does not hide another of the same name from diff', () => {
+    expect(diffOf(BLIND_RELEASE, BLIND_TWICE)).toMatchObject({
+      code: 1,
+      text: expect.stringContaining('(hands-off, acquire, no fault)'),
+    })
+  })
+})
+
+describe('check', () => {
+  it('fails if the profile changes, and names an accepts that has grown', () => {
+    const { checkWith } = recorded(WORKS)
+    for (const [source, code, words] of [
+      [NO_RENEWAL, 1, 'long work no longer keeps the lock'],
+      [
+        WORKS.replace('owner, 10_000', 'owner, 5_000'),
+        1,
+        'the lease after a renewal has changed from 10 s to 5 s',
+      ],
+      [accepting(WORKS, "'late'"), 0, 'its `accepts` has grown by late'],
+    ] as const)
+      expect(checkWith(source)).toMatchObject({ code, text: expect.stringContaining(words) })
+  })
+
+  it('fails for a broken rule and a record of 0.2.0 only if the code has changed', () => {
+    const { checkWith, age } = recorded(SWAPPED)
+    age({ hasDigests: true })
+    expect(checkWith(SWAPPED)).toMatchObject({
+      code: 0,
+      text: expect.stringMatching(/locksim finds more now: .*not-renewed/),
+    })
+    expect(checkWith(`${SWAPPED}// edited`)).toMatchObject({
+      code: 1,
+      text: expect.stringContaining('your lock has changed'),
+    })
+    age({ hasDigests: false })
+    expect(checkWith(SWAPPED).out.split('\n')[0]).toContain('needs --update')
+  })
+})
+
+describe('diff', () => {
+  it('fails if long work no longer keeps the lock', () => {
+    expect(diffOf(WORKS, NO_RENEWAL)).toMatchObject({
+      code: 1,
+      text: expect.stringContaining('long work no longer keeps the lock'),
+    })
+  })
+
+  it('does not call a repair worse because of long work, and names another lease', () => {
+    const blind = NO_RENEWAL.replace('redis.eval(RELEASE, 1, name, owner)', 'redis.del(name)')
+    const { code, text } = diffOf(blind, NO_RENEWAL.replace('10_000', '8_000'))
+    expect(text).toMatch(
+      /no longer has the defect ends-other.* the lease has changed from 10 s to 8 s/,
+    )
+    expect(code).toBe(0)
+  })
+})
+
+it('limit names the lease that a renewal sets', () => {
+  const { text } = commandIn({ 'my.sim.mjs': sourceOfLock('short-renewal') }).locksim(
+    'limit ./my.sim.mjs --pause 10s',
+  )
+  expect(text).toMatch(/a TTL of 1[23] s in each renewal.* 5 s after a renewal/)
+})

@@ -1,0 +1,57 @@
+/** Real locks with their right answers, which are model-labelled. The first line of each file says why. */
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { AnyAlgorithm } from '#algorithms'
+import { loadAlgorithms } from '../../runs/load/load-locks.ts'
+
+const pathOf = (name: string): string =>
+  join(import.meta.dirname, 'locks', name.replace(/(#|$)/, '.sim.mjs$1'))
+
+export const examinedLock = async (name: string): Promise<AnyAlgorithm> =>
+  (await loadAlgorithms([pathOf(name)]))[0] as AnyAlgorithm
+
+export const sourceOfLock = (name: string): string => readFileSync(pathOf(name), 'utf8')
+
+/** A lock, the rule that it breaks, and what its first screen must show. */
+export const BROKEN: readonly (readonly [string, string, RegExp])[] = [
+  [
+    'renewal-swapped',
+    'hold-lasts',
+    /mjs:\d+\): EVAL <script> 1 lock 10000 \S+ → 0 .* move the expiry .* renews: false/,
+  ],
+  ['renew-in-ms', 'hold-lasts', /until 10 s; after: held by client-1 until 3 s/],
+  ['options-ignored', 'one-holder', /SET lock \S+ → OK before: held by client-1 without expiry/],
+  ['script-cache', 'recovers', /NOSCRIPT.* times\) .*load the script again/],
+  ['frozen-now', 'recovers', /BEGIN → BEGIN .* → UPDATE 0 before and after: free/],
+  ['race-timeout', 'leaves-nothing', /after its call has returned .* SET lock .* stop its retries/],
+  ['timer-after-release', 'leaves-nothing', /release threw .* stop the renewal/],
+  ['token-second-request', 'tokens-grow', /INCRBY lock:fence 1 → 2/],
+  ['client-clock', 'server-clock', /the wall clock of client-2 was .* ahead/],
+  ['shared-slot#published', 'release-frees', /staysAfterRelease: true/],
+  ['never-steps-down#published', 'is-told', /→ 0 before and after: held by client-2/],
+  ['noscript#published', 'recovers', /load the script again/],
+  ['leader-exists#published', 'hands-off', /PEXPIRE lock 10000 → 1 before: held by client-2/],
+  ['failed-work#publishedFailing', 'release-frees', /→ 25P02 .* roll back/],
+  ['../../answers/locks/pooler#published', 'one-holder', /use a direct connection/],
+  ['../../answers/locks/gives-up#published', 'leaves-nothing', /stop its retries/],
+  ['plainly-broken#noAwait', 'one-holder', /SET lock .* is an `await` missing\?/],
+  ['plainly-broken#noBegin', 'one-holder', /pg_advisory_xact_lock\(1\) .* send BEGIN first/],
+  ['plainly-broken#wrongKey', 'release-frees', /DEL locks → 0 .* does release get what it needs/],
+  ['unusual#throttle', 'release-frees', /staysAfterRelease: true/],
+  ['unusual#watchdog', 'hold-lasts', /renews: false/],
+]
+
+export const CORRECT: readonly string[] = [
+  'renewal-works',
+  'short-renewal',
+  'cool-down',
+  'deadline-in-value',
+  'shared-slot#repaired',
+  'never-steps-down#repaired',
+  'noscript#repaired',
+  'failed-work#repairedFailing',
+  'plainly-broken#inTransaction',
+  ...['lazyRelease', 'capped', 'timid', 'backsOff', 'handsOver'].map((name) => `unusual#${name}`),
+  ...['Throttle', 'Watchdog', 'Progress'].map((name) => `unusual#declared${name}`),
+]

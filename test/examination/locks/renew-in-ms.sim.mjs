@@ -1,0 +1,29 @@
+// Mistake: the renewal gives seconds to PEXPIRE, so it cuts the lease to 10 ms. Repair: EXPIRE.
+import { randomUUID } from 'node:crypto'
+import { Redis } from 'ioredis'
+
+const redis = new Redis('redis://redis', { commandTimeout: 2_000, socketTimeout: 5_000 }).on(
+  'error',
+  () => {},
+)
+const RELEASE = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0`
+const RENEW = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('pexpire', KEYS[1], ARGV[2]) end return 0`
+
+const TTL = 10
+export const acquire = async (name, lost) => {
+  const owner = randomUUID()
+  if (!(await redis.set(name, owner, 'EX', TTL, 'NX'))) return false
+  const timer = setInterval(
+    () =>
+      redis.eval(RENEW, 1, name, owner, TTL).then(
+        (ok) => ok || lost('taken'),
+        () => {},
+      ),
+    3_000,
+  )
+  return { name, owner, timer }
+}
+export const release = ({ name, owner, timer }) => {
+  clearInterval(timer)
+  return redis.eval(RELEASE, 1, name, owner)
+}

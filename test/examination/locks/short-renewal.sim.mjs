@@ -1,0 +1,28 @@
+// The first TTL is 30 s, each renewal (every 2 s) sets 5 s. The shortest harmful pause is 3 s. Pauses of 10 s need renewals of more than 12 s.
+import { randomUUID } from 'node:crypto'
+import { Redis } from 'ioredis'
+
+const redis = new Redis('redis://redis', { commandTimeout: 2_000, socketTimeout: 5_000 }).on(
+  'error',
+  () => {},
+)
+const RELEASE = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0`
+const RENEW = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('pexpire', KEYS[1], ARGV[2]) end return 0`
+
+export const acquire = async (name, lost) => {
+  const owner = randomUUID()
+  if (!(await redis.set(name, owner, 'PX', 30_000, 'NX'))) return false
+  const timer = setInterval(
+    () =>
+      redis.eval(RENEW, 1, name, owner, 5_000).then(
+        (ok) => ok || lost('taken'),
+        () => {},
+      ),
+    2_000,
+  )
+  return { name, owner, timer }
+}
+export const release = ({ name, owner, timer }) => {
+  clearInterval(timer)
+  return redis.eval(RELEASE, 1, name, owner)
+}

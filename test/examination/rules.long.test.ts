@@ -1,0 +1,64 @@
+/** The fixed runs find each broken rule, quote its request, and accuse no correct lock. */
+
+import { describe, expect, it } from 'vitest'
+import { answerRun } from '../../runs/answer/run-answer.ts'
+import { examine } from '../../runs/examination/examine.ts'
+import { keysOf } from '../../runs/examination/examined.ts'
+import { parsePlan } from '../../runs/plan/plan.ts'
+import { algorithmNamed } from '../../runs/plan/resolve.ts'
+import { run } from '../../runs/run/run-plan.ts'
+import { unwrapped, wholeAnswerOf } from '../answers/answer-of.ts'
+import { BROKEN, CORRECT, examinedLock } from './examined-locks.ts'
+
+describe('the examination', () => {
+  it.each(BROKEN)(
+    'shows how %s breaks %s, with a plan that repeats it',
+    async (name, rule, shown) => {
+      const algorithm = await examinedLock(name)
+      const { result, defects, screen } = wholeAnswerOf(algorithm, { runs: 9, until: 'defect' })
+      expect(result.runs).toBe(0)
+      expect(defects.map(({ ending }) => ending.rule)).toEqual([rule])
+      expect(screen).toMatch(/^[✗⊘] \S+ has a defect: /)
+      expect(unwrapped(screen)).toMatch(shown)
+      const again = answerRun(run(parsePlan(defects[0]?.counterexample.plan), { algorithm }))
+      expect(again).toMatchObject({ exitCode: 1 })
+      expect(again.findings[0]?.evidence).toEqual(defects[0]?.evidence)
+    },
+  )
+
+  it.each(CORRECT)('finds no defect in %s', async (name) => {
+    const { defects, runs, whyIncomplete } = examine(await examinedLock(name), {})
+    expect({ defects, whyIncomplete }).toEqual({ defects: [], whyIncomplete: undefined })
+    expect(runs).toBeGreaterThan(40)
+  })
+
+  it('stays within the faults and the guarantee that were asked for', async () => {
+    const lock = await examinedLock('token-second-request')
+    expect(keysOf(examine(lock, { faults: ['pause'] }))).toEqual(['tokens-grow, acquire, delay'])
+    expect(keysOf(examine(lock, { faults: ['clock'] }))).toEqual([])
+    expect(keysOf(examine(lock, { guarantee: 'ownership' }))).toEqual([])
+  })
+
+  it('judges a model by the same rules', () => {
+    expect(keysOf(examine(algorithmNamed('redis-setnx-expire'), {}))).toContain(
+      'dead-holder, acquire, crash',
+    )
+    for (const name of ['redis-set-px', 'redlock', 'zk-sequential', 'etcd-mutex', 'db-version'])
+      expect(examine(algorithmNamed(name), {}).defects).toEqual([])
+  })
+})
+
+describe('the profile', () => {
+  it.each([
+    [
+      'renewal-works',
+      { firstLeaseMs: 10_000, renewsAfterMs: 3_000, lostAfterMs: null, afterReleaseMs: 0 },
+    ],
+    ['short-renewal', { firstLeaseMs: 30_000, renewedLeaseMs: 5_000 }],
+    ['deadline-in-value', { firstLeaseMs: 10_000, lostAfterMs: 10_000, afterCrashMs: 10_000 }],
+    ['failed-work#repaired', { firstLeaseMs: 0, afterCrashMs: 0, lostAfterMs: null }],
+    ['frozen-now', { afterCrashMs: null }],
+  ])('of %s is measured, also if no fault is allowed', async (name, expected) => {
+    expect(examine(await examinedLock(name), { faults: [] }).profile).toMatchObject(expected)
+  })
+})

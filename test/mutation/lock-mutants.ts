@@ -1,0 +1,107 @@
+/** Changes one thing in a correct real lock, and checks it against the record of the original. */
+
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { execPath } from 'node:process'
+import type { Evidence } from '../../runs/requests/evidence.ts'
+
+const ROOT = join(import.meta.dirname, '../..')
+const LOCKS = join(ROOT, 'test/mutation/locks')
+
+export interface LockMutant {
+  readonly name: string
+  /** `harmful`, `harmless`, or a harmless `refactoring`. */
+  readonly label: string
+  readonly source: string
+  /** The first and the last line of the changed function. */
+  readonly lines: readonly [number, number]
+}
+
+const countLines = (text: string): number => text.split('\n').length
+
+/** The mutants of a lock, from the list beside it. */
+export const mutantsOf = (lock: string): readonly LockMutant[] => {
+  const original = readFileSync(join(LOCKS, `${lock}.sim.mjs`), 'utf8')
+  const rows = readFileSync(join(LOCKS, `${lock}.mutants.txt`), 'utf8').split('\n')
+  return rows
+    .filter((row) => /^\w/.test(row))
+    .map((row) => {
+      const [part, label = '', code = '', replacement = ''] = row
+        .replaceAll('\\n', '\n')
+        .split(/ \|(?: |$)/)
+      const begin = original.indexOf(`const ${part} =`)
+      const end = original.indexOf('\n}\n', begin)
+      const pieces = original.slice(begin, end + 1).split(code)
+      if (begin < 0 || pieces.length !== 2)
+        throw new Error(`${lock}: not exactly one match: ${row}`)
+      const head = original.slice(0, begin) + pieces.join(replacement)
+      const lines = [countLines(original.slice(0, begin)), countLines(head)] as const
+      return { name: row.trim(), label, source: head + original.slice(end + 1), lines }
+    })
+}
+
+interface Difference {
+  readonly message: string
+  readonly kind: string
+  readonly guarantee: string | null
+  readonly evidence?: Evidence
+}
+
+/** Whether a difference quotes a request of the changed function, or a value of the profile. */
+const pointsAt = (
+  { lines: [first, last] }: LockMutant,
+  { kind, guarantee, evidence = [] }: Difference,
+) =>
+  (kind === 'changed' && guarantee === null) ||
+  evidence.some(({ request }) => {
+    const line = Number(request?.line?.split(':')[1])
+    return line >= first && line <= last
+  })
+
+/** A project in which the lock is recorded with so many random runs. */
+export const recordedLock = (lock: string, runs: number) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'locksim-mutants-'))
+  writeFileSync(join(cwd, 'package.json'), '{}')
+  for (const folder of ['node_modules', 'records']) mkdirSync(join(cwd, folder))
+  for (const name of ['ioredis', 'redis', 'pg'])
+    symlinkSync(join(ROOT, 'node_modules', name), join(cwd, 'node_modules', name))
+  cpSync(join(LOCKS, `${lock}.sim.mjs`), join(cwd, 'my.sim.mjs'))
+  const check = (...options: readonly string[]) => {
+    const words = [
+      'check',
+      'records',
+      '--only',
+      './my.sim.mjs',
+      '--workers',
+      '1',
+      '--json',
+      ...options,
+    ]
+    return spawnSync(execPath, [join(ROOT, 'bin/locksim.js'), ...words], { cwd, encoding: 'utf8' })
+  }
+  const { status: recorded, stderr } = check('--update', '--runs', String(runs))
+  if (recorded !== 0) throw new Error(stderr)
+  const record = JSON.parse(readFileSync(join(cwd, 'records/my.sim.json'), 'utf8'))
+  return {
+    endings: record.verdicts.endings as readonly string[],
+    check(mutant: LockMutant) {
+      writeFileSync(join(cwd, 'my.sim.mjs'), mutant.source)
+      const { status, stdout } = check()
+      const differences: readonly Difference[] =
+        status === 1 ? JSON.parse(stdout).locks[0].differences : []
+      const said = differences.map(({ message }) => message)
+      return { status, said, isQuoted: differences.some((one) => pointsAt(mutant, one)) }
+    },
+    remove: () => rmSync(cwd, { recursive: true, force: true }),
+  }
+}
