@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { unwrapped } from '../test/answers/answer-of.ts'
 import { asProject } from '../test/helpers/as-project.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
 import type { Printed } from '../test/helpers/on-a-page.ts'
@@ -53,14 +54,7 @@ describe('a module that cannot be run', () => {
       'line 3, column 1: top-level `await` is not supported',
     ],
     ['syntax.sim.ts', 'export const acquire = (( => 1', 'line 1, column 27: Unexpected token'],
-    [
-      'host.sim.ts',
-      `import pg from 'pg'
-const pool = new pg.Pool({ host: 'db' })
-export const acquire = () => pool.connect()
-export const release = (client) => client.release()`,
-      'the database had no advisory lock, no locked row or table',
-    ],
+
     [
       'unmodelled.sim.ts',
       `${REDIS}${RELEASE}export const acquire = (name) => redis.zscan(name, 0)`,
@@ -92,11 +86,7 @@ export const release = (client) => client.release()`,
 export const release = () => redis.del('x', 'y')`,
       "it is not clear which one is the lock; add `export const locksim = { key: '…' }`",
     ],
-    [
-      'kept.sim.ts',
-      `${REDIS}${ACQUIRE}export const release = () => undefined`,
-      "acquire created the key lock, but release did not delete it; does release get what it needs, such as the token? If the key is meant to stay, add `export const locksim = { key: 'lock' }`",
-    ],
+
     [
       'other-key.sim.ts',
       `${REDIS}${ACQUIRE}${RELEASE}export const locksim = { key: 'locks' }`,
@@ -117,6 +107,28 @@ export const release = () => redis.del('x', 'y')`,
     const told = mistake(await locksim(['run', path]))
     expect(told).toContain(path)
     expect(told).toContain(message)
+  })
+
+  it('is a finding if it takes no lock', async () => {
+    const path = written(
+      'host.sim.ts',
+      `import pg from 'pg'
+const pool = new pg.Pool({ host: 'db' })
+export const acquire = () => pool.connect()
+export const release = (client) => client.release()`,
+    )
+    const { code, out } = await locksim(['run', path])
+    expect(unwrapped(out)).toContain('the database had no advisory lock, no locked row or table')
+    expect(code).toBe(1)
+  })
+
+  it('is a finding if its release does nothing, and a warning where the TTL hides that', async () => {
+    const path = written('kept.sim.ts', `${REDIS}${ACQUIRE}export const release = () => undefined`)
+    const hint = 'acquire created the key lock, but release did not delete it'
+    const { code, out } = await locksim(['fuzz', path, '--until', 'defect'])
+    expect(unwrapped(out)).toContain(hint)
+    expect(code).toBe(1)
+    expect(unwrapped((await locksim(['run', path])).out)).toContain(hint)
   })
 
   it('is reported in the same words by every command', async () => {

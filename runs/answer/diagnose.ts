@@ -184,7 +184,7 @@ export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined
       clocks: {},
       faults: plan.faults.filter(({ kind }) => kind !== 'clock'),
     }
-    if (isDefect(observe(target, exact).ending?.name)) return diagnose(target, exact)
+    if (observe(target, exact).ending !== undefined) return diagnose(target, exact)
   }
   if (isDefect(ending.name)) return confirmed(target, plan, landed, ending)
   // The holder crashed before it could release anything.

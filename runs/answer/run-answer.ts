@@ -81,6 +81,12 @@ const explainFinding = (algorithm: AnyAlgorithm, plan: Plan, guarantee: Guarante
   }
 }
 
+/** A TTL hides a release that does nothing from an ordinary run. */
+const flawWarnings = (algorithm: AnyAlgorithm | undefined): readonly string[] => {
+  const flaw = algorithm?.realCode?.flaw
+  return flaw === undefined ? [] : [`\`fuzz\` tells whether this is a defect: ${flaw.hint}`]
+}
+
 export const answerRun = (
   run: RunToAnswer,
   { effort = 'repair', known }: AnswerOptions = {},
@@ -105,7 +111,10 @@ export const answerRun = (
   })
   const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
   const assumed = { service: plan.statedOptions ?? {}, processes: sharingWords(plan, algorithm) }
-  const warnings = warningsOn(algorithm, effect && effect.verdict === 'untested')
+  const warnings = [
+    ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
+    ...(outcome.broken.length === 0 ? flawWarnings(algorithm) : []),
+  ]
   return { ...outcome, findings, assumed, warnings, ...given({ defective }) }
 }
 

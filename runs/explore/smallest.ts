@@ -60,7 +60,7 @@ export const planOfViolation = (
 export const violationText = (algorithm: AnyAlgorithm, violation: Violation): string => {
   const { run, guarantee } = violation
   const { seed } = planOfViolation(algorithm, violation)
-  return `${algorithm.name}, seed ${seed}: violated ${guarantee} in ${run === undefined ? 'a probe' : `run ${run + 1}`}`
+  return `${algorithm.name}, seed ${seed}: violated ${guarantee} in ${run === undefined ? 'a fixed run' : `run ${run + 1}`}`
 }
 
 /** The reason why a run has no counterexample: it did not violate the guarantee again. */

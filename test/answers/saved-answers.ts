@@ -3,12 +3,12 @@
 import { basename } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import { advise } from '../../runs/answer/advise.ts'
 import { diagnose } from '../../runs/answer/diagnose.ts'
 import { isDefect } from '../../runs/endings/endings.ts'
 import type { EndingName } from '../../runs/endings/endings.ts'
 import { confirmFailure, runForFailures } from '../../runs/answer/hold-failures.ts'
 import { probe } from '../../runs/answer/probes.ts'
-import { findRepair } from '../../runs/answer/repair.ts'
 import { sourceOf } from '../../runs/campaign/campaign-options.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { FuzzState } from '../../runs/campaign/fuzz-state.ts'
@@ -106,7 +106,7 @@ const explainedBy = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, violat
   const counterexample = counterexampleOf({ ...target, plan, minimal: true, everyFault: isNamed })
   const ending = isNamed ? diagnose(target, plan)?.ending : undefined
   if (ending === undefined) return { counterexample }
-  return { counterexample, ending, repair: findRepair(target, plan, ending) }
+  return { counterexample, ending, ...advise(target, plan, ending) }
 }
 
 const resultOf = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, request: FuzzRequest) => {

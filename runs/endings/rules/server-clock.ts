@@ -22,6 +22,8 @@ export const serverClock: Rule = {
   demand: 'the clock of the server must decide when a lease ends, not that of a client',
   lostGrant(run, { end, hold, revoked, excuse }) {
     if (run.nature.intent === undefined || !hasOnlyClientOffsets(run.plan)) return undefined
+    // A job that removes orphans goes by more than their age. Its clock stays a limit.
+    if (revoked?.by !== undefined && !isClient(revoked.by.client)) return undefined
     const isByClock =
       excuse === 'clock' || (end === 'foreign' && revoked.by?.activity === 'acquiring')
     if (!isByClock || revoked === undefined || !isYoung(run, hold, revoked)) return undefined

@@ -8,6 +8,7 @@ import { SimulationError } from '#sim'
 import { relativeReference } from '../../files/module-path.ts'
 import { writeWhole } from '../../files/text-file.ts'
 import { InputError } from '../../plan/errors.ts'
+import { forgetLoaded } from '../../plan/loaded.ts'
 import { theRealm } from '../../real/backends/index.ts'
 import { runTrial } from '../../run/trial.ts'
 import { loadUntrusted } from '../../threads/load-untrusted.ts'
@@ -49,6 +50,7 @@ const problemWith = (lock: AnyAlgorithm): string | undefined => {
 export const writeModule = (path: string, text: string): void => {
   writeWhole(path, text)
   theRealm().modules.forget(resolve(path))
+  forgetLoaded(resolve(path))
 }
 
 /** Loads a module and runs its lock. */
