@@ -317,13 +317,13 @@ describe('check of a lock in the project', () => {
     const lines = out.split('\n').filter((one) => one.startsWith('::'))
     const places = lines.map((one) => /^::error file=([^,]+),line=(\d+),title=/.exec(one)?.slice(1))
     expect(places).toEqual([
-      [lock, String(lineOf('setIfAbsent'))],
       [lock, String(lineOf('del(me.lock)'))],
+      [lock, String(lineOf('setIfAbsent'))],
       [lock, '1'],
     ])
     expect(out.match(/^✗ exclusion\/effect should hold/gm)?.length).toBeGreaterThan(1)
-    expect(lines[0]).toMatch(/%0AAlso at this line:%0A- exclusion\/effect violated: /)
-    expect(lines[1]).toContain('ownership violated::')
+    expect(lines[1]).toMatch(/%0AAlso at this line:%0A- exclusion\/effect violated: /)
+    expect(lines[0]).toContain('ownership violated::')
     expect(lines[2]).toContain('fencing untested::fencing should hold, but not offered now')
   })
 

@@ -38,11 +38,15 @@ describe('a terminal', () => {
   it('names each phase, and what has been seen', async () => {
     const all = await activitiesOf('redis-blind-delete', { runs: 60, seed: 0 })
     const phases = all.map(({ phase }) => phase.replace(/ \d+ of \d+/, ''))
-    expect([...new Set(phases)]).toEqual(['run', 'probing', 'shrinking', 'trying the fix'])
-    expect(all[0]).toMatchObject({ phase: 'run 1 of 60', seen: undefined, hint: undefined })
-    expect(all).toContainEqual(
-      expect.objectContaining({ phase: 'run 60 of 60', seen: 'two clients got in' }),
-    )
+    expect([...new Set(phases)]).toEqual([
+      'fixed runs',
+      'run',
+      'probing',
+      'shrinking',
+      'trying the fix',
+    ])
+    expect(all[0]).toMatchObject({ phase: 'fixed runs', seen: undefined, hint: undefined })
+    expect(all).toContainEqual(expect.objectContaining({ phase: 'run 60 of 60', seen: 'a defect' }))
     expect(all.at(-1)).toMatchObject({ seen: 'a defect', hint: 'Ctrl-C shows it now' })
   })
 
@@ -70,7 +74,8 @@ describe('a terminal', () => {
         interrupt: () => controller.signal,
       })
       expect(code).toBe(130)
-      expect(out).toMatch(/^✗ renewing: [^]*runs? until interrupted/)
+      expect(out).toMatch(/^! renewing: [^]*runs? until interrupted/)
+      expect(out).not.toContain('Exit code 1')
     },
   )
 })

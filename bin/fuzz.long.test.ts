@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { unwrapped } from '../test/answers/answer-of.ts'
 import { COLUMNS_MIN } from './io.ts'
 import { duration } from './option-values.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
@@ -53,7 +54,7 @@ describe('locksim fuzz', () => {
 
   it('fits on one screen unless everything is asked for', async () => {
     const { out } = await locksim(`fuzz redis-set-px ${small}`)
-    expect(out).toMatch(/^✗ redis-set-px: \S/)
+    expect(out).toMatch(/^! redis-set-px: no defect found/)
     expect(out.split('\n').length).toBeLessThanOrEqual(24)
     expect(out).toMatch(
       /\nmore: {2}--full shows each counterexample; `limit` finds the shortest pause\n/,
@@ -71,7 +72,7 @@ describe('locksim fuzz', () => {
       )
     expect(out).toContain('until the time was up')
     const again = await locksim(`${line?.[1]} --full`)
-    expect(again.out).toBe(out.replace(' until the time was up', ''))
+    expect(unwrapped(again.out)).toBe(unwrapped(out).replace(' until the time was up', ''))
   })
 
   it('says of a lock that held how much that is worth', async () => {

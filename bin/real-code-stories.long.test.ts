@@ -79,7 +79,7 @@ describe('jobs of one process', () => {
   it('get the usual fix if separate processes have the defect too', async () => {
     const { text } = await said(...overtaken(blind))
     expect(text).toContain(JOBS)
-    expect(text).toContain('fix: compare the owner and delete in one step')
+    expect(text).toContain('hold: compare the owner and delete in one step')
   })
 
   it('are named in a run without a violation, and in the full report', async () => {
@@ -164,7 +164,7 @@ describe('a module whose work reads an invoice and charges it', () => {
 
   it('has the pause named by fuzz', async () => {
     const { text } = await said('fuzz', invoice, '--runs', '10', '--workers', '1')
-    expect(text).toMatch(/no defect found.*client-1 was paused/)
+    expect(text).toMatch(/no defect found.*a client is paused/)
   })
 })
 

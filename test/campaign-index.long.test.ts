@@ -112,7 +112,8 @@ describePages('the index of a campaign', (pages) => {
     for (const link of links) {
       const sign = await link.locator('..').locator('.verdict').innerText()
       await link.click()
-      expect(await page.locator('h1 .sign-of-tone').innerText()).toBe(sign)
+      // A limit has its own sign in the list. Its run is a violation.
+      expect(await page.locator('h1 .sign-of-tone').innerText()).toBe(sign.replace('!', '✗'))
       await page.getByRole('link', { name: 'All results' }).click()
     }
   })

@@ -152,6 +152,7 @@ const startup: WorkloadDefinition = (algorithm) => {
   return {
     ...workloadOfLock(algorithm),
     start: (context) => startLock(algorithm, context, askOnce),
+    isExamined: false,
     drawShape: () => ({
       clients: 7,
       rounds: 1,

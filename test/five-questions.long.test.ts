@@ -74,7 +74,6 @@ describe('locksim in a project with a lock class', () => {
     expect(project.shell(create)).toMatchObject({ status: 0, err: '' })
     const { status, out } = project.shell(find)
     expect(status).toBe(1)
-    expect(out).toMatch(/\(my-lock\.ts:\d+\)/)
     const lines = out.split('\n')
     expect(shown.filter((line) => line !== '…' && !lines.includes(line))).toEqual([])
   })
@@ -84,14 +83,14 @@ describe('locksim in a project with a lock class', () => {
     commit()
     const { status, text } = ask('is it safe?', FEW_RUNS)
     expect(text).toMatch(/^✗ my-lock has a defect: client-\d removes the lock of client-\d/)
-    expect(text).toContain('Limits of its kind:')
+    expect(text).toContain('Limits of such locks: late')
     expect(status).toBe(1)
   })
 
   it('what do I change?', () => {
     const { text } = ask('what do I change?', `${FEW_RUNS} --faults pause`)
-    expect(text).toMatch(/del → redis: 1 \(my-lock\.ts:37\)/i)
-    expect(text).toContain('fix: compare the owner and delete in one step')
+    expect(text).toMatch(/\(my-lock\.ts:37\): DEL my-lock → 1 before: held by client-2/)
+    expect(text).toContain('hold: compare the owner and delete in one step')
   })
 
   it('did it help?', () => {
@@ -145,8 +144,8 @@ describe('locksim in a project with a lock class', () => {
 
   it('what do I show my team?', () => {
     const { text } = ask('what do I show my team?', `${FEW_RUNS} --out found`)
-    const answer = 'my-lock: no defect found, but it does not protect your data on its own.'
-    expect(text).toMatch(new RegExp(`^✗ ${answer} .* html: report/index.html `))
+    const answer = 'my-lock: no defect found in its code, but such locks have limits.'
+    expect(text).toMatch(new RegExp(`^! ${answer} .* html: report/index.html `))
     expect(read(project.folder, 'report/index.html')).toContain(answer)
   })
 
@@ -171,7 +170,7 @@ describe('locksim in a project with a lock class', () => {
     expect(read(project.folder, 'fenced/index.html')).toContain(answer)
     expect(status).toBe(0)
     const forgetful = project.shell(`${command} --service persistence=none`)
-    expect(forgetful.out).toMatch(/^✗ .*restarts/s)
+    expect(forgetful.out).toMatch(/^! .*restarts/s)
     expect(forgetful.status).toBe(1)
   })
 

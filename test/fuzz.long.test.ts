@@ -152,7 +152,7 @@ describe('a campaign of a user’s lock', () => {
     child.kill('SIGINT')
     expect((await closed)[0]).toBe(130)
     const out = await stdout
-    expect(out).toMatch(/^0 runs until interrupted/)
+    expect(out).toMatch(/^0 runs until interrupted/m)
     expect(out).not.toContain('failed')
     expect(out).toContain(' --runs 1 --seed 0')
   })

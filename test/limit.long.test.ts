@@ -35,7 +35,7 @@ describe('limit for a module', () => {
     )
   })
 
-  it('asks for the lease of real code that keeps it in the value of its key', () => {
+  it('measures the lease of real code that keeps it in the value of its key', () => {
     const source = `import { Redis } from 'ioredis'
       const redis = new Redis('redis://redis')
       export const acquire = async (name) => {
@@ -47,9 +47,7 @@ describe('limit for a module', () => {
       export const release = (name) => redis.del(name)\n`
     const answerFor = (more: string) =>
       limit(realModule({ 'my.sim.ts': source + more }), '--pause', '20s').text
-    expect(answerFor('')).toMatch(
-      /^\? .*no TTL of my was tested, because its key has none.*leaseMs/,
-    )
+    expect(answerFor('')).toContain('a TTL of 21 s')
     expect(answerFor('export const locksim = { leaseMs: 10_000 }')).toContain('a TTL of 21 s')
   })
 

@@ -254,7 +254,7 @@ describe('toBeNoWorseThan', () => {
     expect(careless).not.toBeNoWorseThan(myLock, options)
     const message = said(() => expect(careless).toBeNoWorseThan(myLock, options))
     expect(unwrapped(message)).toMatch(
-      /^my-lock violates ownership \(ends-other\) in \d+ of \d+ similar runs, the old version in none\. Counterexample: /,
+      /^my-lock violates ownership \(ends-other\) in a fixed run, the old version in none\. Counterexample: /,
     )
     expect(message).toMatch(/ ✗ /)
     expect(repeatOf(message)).toMatch(/^again: run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)

@@ -11,6 +11,7 @@ import type { Plan } from '../plan/plan.ts'
 import { sharingWords } from '../plan/shared-process.ts'
 import { decidingRequests, effectOf } from '../requests/deciding-requests.ts'
 import { evidenceOf } from '../requests/evidence.ts'
+import { quotedText } from '../requests/quoted-text.ts'
 import { isRead, traceRequests } from '../requests/traced-requests.ts'
 import type { TracedRequest } from '../requests/traced-requests.ts'
 import { clockWords } from '../shrink/cause.ts'
@@ -39,6 +40,16 @@ const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: 
     : 'a renewal must set a lease that lasts until the next one'
 }
 
+/** What the answer to an advisory unlock shows, if the lock stays. */
+const unlockHint = (requests: readonly TracedRequest[], { rule }: Ending) => {
+  const unlock = requests.findLast(({ body }) => /advisory.unlock/i.test(quotedText(body)))
+  const [answer] = /\b(?:true|false)\b/.exec(unlock?.reply ?? '') ?? []
+  if (rule !== 'release-frees' || answer === undefined) return undefined
+  return answer === 'true'
+    ? 'unlock as often as you have locked'
+    : 'unlock on the connection that has the lock, with the same key and mode'
+}
+
 const isGoneWithout = (target: CheckTarget, plan: Plan, option: string): boolean =>
   observe(target, { ...plan, statedOptions: omitted(plan.statedOptions ?? {}, option) }).verdict ===
   'held'
@@ -59,7 +70,9 @@ const hintIn = (
         plan.statedOptions?.[option] !== undefined && isGoneWithout(target, plan, option),
     ) ?? []
   const ofFlaw = flaw !== undefined && flaw.rule === ending.rule ? flaw.hint : undefined
-  return ofOption ?? ofReply ?? ofFlaw ?? renewalHint(requests, ending)
+  return (
+    ofOption ?? ofReply ?? unlockHint(requests, ending) ?? ofFlaw ?? renewalHint(requests, ending)
+  )
 }
 
 const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) =>

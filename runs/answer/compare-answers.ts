@@ -57,7 +57,8 @@ export const compareAnswers = <One extends OwnFinding>(
   { failsIfLimitHarmsStore }: { readonly failsIfLimitHarmsStore: boolean },
 ) => {
   const isRepaired = before.findings.some(({ ending }) => isDefect(ending?.name))
-  const isWorse = ({ guarantee, ending, byName, wasHidden = false }: One): boolean => {
+  const isWorse = ({ guarantee, ending, byName, key, wasHidden = false }: One): boolean => {
+    if (key !== undefined && !wasHidden) return true
     if (byName && after.accepts?.includes(ending?.name ?? '') === true) return false
     if (!byName || ending === undefined || (isRegression(ending.name) && !wasHidden)) return true
     const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'

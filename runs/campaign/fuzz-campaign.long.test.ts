@@ -132,7 +132,7 @@ describe('a campaign of a lock that keeps state between runs', () => {
       expect(result.found).toEqual([])
       expect(result.nondeterminism).toEqual([
         expect.stringMatching(
-          /^forgetful, seed \d+: violated exclusion\/belief in run \d+, but not every time .*\nlikely cause: the module keeps/,
+          /^forgetful, seed \d+: violated exclusion\/belief in a fixed run, but not every time .*\nlikely cause: the module keeps/,
         ),
       ])
       expect(campaignAnswer(result).exitCode).toBe(2)
@@ -157,11 +157,12 @@ describe('the outcome of a campaign', () => {
     expect(campaignAnswer({ ...calm, mishapCount: 1 }).exitCode).toBe(2)
   })
 
-  it('begins with the paused client, names the other limits, and ends with the other guarantees', () => {
+  it('begins with long work and the paused client, names the other limits, and ends with the other guarantees', () => {
     const { found } = result
-    expect(found[0]).toMatchObject({ decides: true, anyLease: true, ending: { way: 'paused' } })
+    expect(found[1]).toMatchObject({ decides: true, anyLease: true, ending: { way: 'paused' } })
     const answered = found.filter(({ repair }) => repair !== undefined)
     expect(answered.map(({ ending }) => ending?.name)).toEqual([
+      'long-work',
       'late',
       'forgets',
       'failover',

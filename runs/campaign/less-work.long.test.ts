@@ -18,15 +18,16 @@ describe('a result for a brief report', () => {
   const briefOf = async (lock: typeof correct, request: FuzzRequest) =>
     (await fuzzEach([lock], request, { isBrief: true }))[0] as FuzzResult
 
-  it('has the smallest plan only of the first limit, and does not call the others unfinished', async () => {
+  it('has the smallest plan only of the first drawn limit, and does not call the others unfinished', async () => {
     const { result, screen } = answerIn(await briefOf(correct, { runs: 100, seed: 0 }))
     expect(result.found.map((one) => [one.ending?.name, one.counterexample.minimal])).toEqual([
+      ['long-work', false],
       ['late', true],
       ['forgets', false],
       ['failover', false],
       ['clock', false],
     ])
-    expect(screen).toContain('appendfsync always (tried)')
+    expect(screen).toContain('appendfsync always')
     expect(screen).not.toContain('shrunk')
   })
 
@@ -56,32 +57,35 @@ describe('a failure that cannot be shrunk, because the lock hangs with a smaller
 })
 
 describe('a campaign until a defect', () => {
-  const request = { runs: 1_000, seed: 0, until: 'defect' } as const
+  // No fixed run suspends a machine, so only a random run finds its defect.
+  const racy = algorithmNamed('redis-setnx-getset')
+  const faults = ['suspend'] as const
+  const request = { runs: 1_000, seed: 0, faults, until: 'defect' } as const
 
   it.each([0, 1, 2])(
     'ends with the first run that shows one, and that many runs repeat its findings: seed %i',
     (seed) => {
-      const { runs, stopped, found } = fuzzHere(defective, { ...request, seed })
+      const { runs, stopped, found } = fuzzHere(racy, { ...request, seed })
       const hasDefect = (to: number) =>
-        runNaming(defective, { seed }, { from: 0, to }).endings?.some(({ ending }) =>
+        runNaming(racy, { seed, faults }, { from: 0, to }).endings?.some(({ ending }) =>
           isDefect(ending),
         ) === true
       expect([stopped, hasDefect(runs - 1), hasDefect(runs)]).toEqual(['found', false, true])
-      expect(fuzzHere(defective, { runs, seed }).found).toEqual(found)
+      expect(fuzzHere(racy, { runs, seed, faults }).found).toEqual(found)
     },
   )
 
   it('ends there with any number of threads, and in a folder that has more runs', async () => {
-    const alone = fuzzHere(defective, request)
-    expect(await fuzz(defective, { ...request, workers: 3 })).toEqual(alone)
+    const alone = fuzzHere(racy, request)
+    expect(await fuzz(racy, { ...request, workers: 3 })).toEqual(alone)
     const folder = join(dirname(realModule({ '.keep': '' })), 'found')
-    await fuzz(defective, { runs: 200, seed: 0, folder })
-    expect((await fuzz(defective, { ...request, folder })).runs).toBe(alone.runs)
+    await fuzz(racy, { runs: 200, seed: 0, faults, folder })
+    expect((await fuzz(racy, { ...request, folder })).runs).toBe(alone.runs)
   })
 
   it('makes all runs if the lock has only limits', async () => {
     expect(await fuzz(correct, { ...request, runs: 450, workers: 2 })).toEqual(
-      fuzzHere(correct, { runs: 450, seed: 0 }),
+      fuzzHere(correct, { runs: 450, seed: 0, faults }),
     )
   })
 })

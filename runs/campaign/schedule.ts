@@ -6,7 +6,7 @@ import type { Probed, ProbeOptions } from '../answer/probes.ts'
 import { LIMITS } from '../endings/endings.ts'
 import { examine } from '../examination/examine.ts'
 import type { ExamineOptions } from '../examination/examine.ts'
-import { NOT_EXAMINED, TIME_WAS_UP } from '../examination/examined.ts'
+import { ENDED_EARLY, NOT_EXAMINED } from '../examination/examined.ts'
 import type { Examined } from '../examination/examined.ts'
 import { planOfRun, runCampaign } from '../explore/campaign.ts'
 import type { PlanSource, RunRange } from '../explore/campaign.ts'
@@ -90,7 +90,7 @@ export const examinedBy = async (
   const { kind, message } = ended.lockError
   return {
     ...NOT_EXAMINED,
-    whyIncomplete: kind === 'closed' ? TIME_WAS_UP : `in a fixed run, its code ${message}`,
+    whyIncomplete: kind === 'closed' ? ENDED_EARLY : `in a fixed run, its code ${message}`,
   }
 }
 

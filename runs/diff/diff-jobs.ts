@@ -88,7 +88,8 @@ const explainGroup = (
   if (group.fixed !== undefined) {
     const { guarantee, plan, key } = group.fixed
     const difference = { plan, minimal: false, similar: { runs: 1, violated: 1 } }
-    const found = { ...foundDifference(group, contrastIn(guarantee), difference), key }
+    const byName = options.guarantee === undefined
+    const found = { ...foundDifference(group, contrastIn(guarantee), difference), key, byName }
     const wasHidden = ending === 'not-renewed' && stopsRenewing(contrastIn(guarantee), [plan])
     return wasHidden ? { ...found, wasHidden } : found
   }

@@ -3,8 +3,10 @@
 import { ENDING_NAMES, isRegression } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { HoldFailure } from '../answer/hold-failures.ts'
+import { NO_FAULT } from '../examination/defect-keys.ts'
 import { defectsBeyond, keysOf } from '../examination/examined.ts'
 import type { Examined, ExaminedFailure } from '../examination/examined.ts'
+import { longWorkChange } from '../examination/profile.ts'
 import { guaranteesComparedWhole, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
@@ -20,7 +22,7 @@ export interface SuspectGroup {
   readonly ending?: EndingName
   /** The run that shows the ending best, if no run of the other version has it. */
   readonly own?: Chosen | undefined
-  /** A fixed run with a defect that the other version does not have in any. */
+  /** A fixed run with a failure that the other version does not have in any. */
   readonly fixed?: ExaminedFailure
   /** The likeliest first. */
   readonly suspects: readonly Pick<Suspect, 'run' | 'guarantee'>[]
@@ -80,8 +82,18 @@ const suspectsIn = (
 
 const otherSide = (side: Side): Side => (side === 'after' ? 'before' : 'after')
 
+/** The long job that only the new version loses, unless a defect explains that. */
+const newLongWork = ({ before, after }: DiffEvidence['examined']): readonly ExaminedFailure[] => {
+  const lost = after.limits.find(({ ending }) => ending === 'long-work')
+  const isNew = before.profile && after.profile && longWorkChange(before.profile, after.profile)
+  return lost === undefined || isNew === undefined ? [] : [{ ...lost, key: NO_FAULT }]
+}
+
 const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
-  defectsBeyond(examined[failing], keysOf(examined[otherSide(failing)])).map((fixed) => ({
+  [
+    ...defectsBeyond(examined[failing], keysOf(examined[otherSide(failing)])),
+    ...(failing === 'after' ? newLongWork(examined) : []),
+  ].map((fixed) => ({
     failing,
     about: fixed.ending,
     ending: fixed.ending,
@@ -114,7 +126,7 @@ export const suspectGroupsOf = (
   evidence: DiffEvidence,
 ): readonly SuspectGroup[] =>
   SIDES.flatMap((failing) => [
-    ...groupsOfFixedRuns(evidence, failing),
+    ...(asked === undefined ? groupsOfFixedRuns(evidence, failing) : []),
     ...groupsOfEndings(evidence, failing),
     ...guaranteesComparedWhole(versions, asked).map((about): SuspectGroup => ({
       failing,
@@ -125,4 +137,6 @@ export const suspectGroupsOf = (
         (one) => one.ending === undefined && one.guarantee === about,
       ),
     })),
+    // A requested guarantee is shown once, and a run that can be shrunk shows it best.
+    ...(asked === undefined ? [] : groupsOfFixedRuns(evidence, failing)),
   ]).filter(({ own, fixed, suspects }) => (own ?? fixed) !== undefined || suspects.length > 0)

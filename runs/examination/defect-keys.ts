@@ -13,7 +13,7 @@ const troubleOfFault = (fault: AnyFaultPlan): string => {
   return isDelay(fault) ? 'delay' : 'error'
 }
 
-const NO_FAULT = 'no fault'
+export const NO_FAULT = 'no fault'
 
 const troubleOf = ({ faults, clocks, workload }: Plan): string => {
   const last = faults.at(-1)

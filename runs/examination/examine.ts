@@ -28,7 +28,7 @@ import { isTimeUp } from '../run/time-up.ts'
 import { workloadOf } from '../workloads/index.ts'
 import { votersIn } from './call-requests.ts'
 import { defectKeyOf, isCovered } from './defect-keys.ts'
-import { NOT_EXAMINED, TIME_WAS_UP } from './examined.ts'
+import { ENDED_EARLY, NOT_EXAMINED } from './examined.ts'
 import type { Examined, ExaminedFailure } from './examined.ts'
 import { calmScenes, faultScenes, outageScene } from './fixed-scenes.ts'
 import { measureProfile } from './measure-profile.ts'
@@ -172,7 +172,7 @@ const examineLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {
     for (const scene of measured
       ? scenesOf(lockSetupWith(lock, parameters), measured, trace)
       : []) {
-      if (isTimeUp()) whyIncomplete ??= TIME_WAS_UP
+      if (isTimeUp()) whyIncomplete ??= ENDED_EARLY
       if (examiner.isOver || isTimeUp()) break
       attempt(() => examiner.play(scene))
     }

@@ -43,4 +43,4 @@ export const defectsBeyond = (
 export const keysOf = ({ defects }: Examined): readonly string[] =>
   defects.map(({ key }) => key).sort()
 
-export const TIME_WAS_UP = 'the time was up before all fixed runs were made'
+export const ENDED_EARLY = 'not all fixed runs were made'

@@ -71,7 +71,7 @@ export function* faultScenes(
   { algorithm, servers }: LockSetup,
   voters: readonly string[],
 ): Generator<Scene> {
-  const { leaseMs, readyMs: atMs, heldMs, usualMs, fullMs, lasts } = times
+  const { leaseMs, readyMs: atMs, heldMs, shortMs, usualMs, fullMs, lasts } = times
   const waiting = (workMs: number) => [[{ atMs, workMs }], [{ atMs: heldMs, workMs: usualMs }]]
   yield { scripts: waiting(usualMs), clocks: { [SECOND]: { offsetMs: 2 * leaseMs } } }
   yield { scripts: waiting(usualMs), clocks: { [FIRST]: { offsetMs: -0.8 * leaseMs } } }
@@ -82,6 +82,7 @@ export function* faultScenes(
   if (lasts && servers.length > 0) {
     const scripts = [[{ atMs, workMs: 5 * leaseMs }], [{ atMs: heldMs + leaseMs, workMs: fullMs }]]
     const pause = { kind: 'pause', node: FIRST, ...away } as const
+    yield { scripts: waiting(shortMs), faults: [pause] }
     yield { scripts, faults: [pause] }
     yield { scripts, faults: [{ kind: 'partition', groups: [[FIRST], [...servers]], ...away }] }
     yield {

@@ -54,7 +54,8 @@ const timeChange = (what: string, was: MeasuredMs, is: MeasuredMs): string | und
     ? `${what} has changed from ${roundedDuration(was)} to ${roundedDuration(is)} (tolerance: ${100 * LEASE_TOLERANCE} %)`
     : undefined
 
-const longWorkChange = (before: LockProfile, { lostAfterMs, longWorkMs }: LockProfile) =>
+/** The text if long work kept the lock, and no longer does. */
+export const longWorkChange = (before: LockProfile, { lostAfterMs, longWorkMs }: LockProfile) =>
   // A lock that never ended kept any work. That it no longer does is the price of a TTL.
   before.lostAfterMs === null && before.afterCrashMs !== null && isTime(lostAfterMs)
     ? `long work no longer keeps the lock: a job of ${roundedDuration(longWorkMs)} loses it after ${roundedDuration(lostAfterMs)}`

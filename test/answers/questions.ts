@@ -12,7 +12,7 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
   describe('is my ordinary Redis lock safe?', () => {
     it('has the pause even if the campaign is too short to meet it', async () => {
       const { limits } = answerOf(await lockNamed('redis-set-px'), { runs: 1 })
-      expect(namesOf(limits)).toEqual(['late', 'forgets', 'failover', 'clock'])
+      expect(namesOf(limits)).toEqual(['long-work', 'late', 'forgets', 'failover', 'clock'])
     })
 
     it('has only the limits that the faults allow', async () => {
@@ -28,7 +28,7 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
       })
       expect([namesOf(defects), namesOf(limits)]).toEqual([[], ['forgets', 'failover']])
       expect(unwrapped(screen)).toMatch(
-        /^✗ tokens: no defect found, but two clients get in when redis restarts/,
+        /^! tokens: no defect found .* data, if forgets redis restarts/,
       )
       expect(limits.map(({ repair }) => repair.text).join()).not.toContain('token')
       expect(limits.some(({ anyLease }) => anyLease)).toBe(false)
@@ -42,7 +42,7 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
         const { defects, screen } = answerOf(await lockNamed(name), { runs: 200 })
         expect(defects).toMatchObject([{ ending: { name: 'not-renewed' }, anyLease: false }])
         expect(screen).toMatch(
-          /^✗ \S+ has a defect: the lease of client-\d expires while it works\.\n {2}without any fault/,
+          /^✗ \S+ has a defect: client-\d loses the lock 10 s into its work\.\n.* No fault is needed/,
         )
       },
     )
@@ -52,7 +52,7 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
       expect(screen).toMatch(
         /^✗ bare-pexpire has a defect: client-\d renews the lock of client-\d\./,
       )
-      expect(screen).toMatch(/pexpire → redis: 1 \(lock\.mjs:\d+\)/)
+      expect(screen).toMatch(/\(lock\.mjs:\d+\):\s+PEXPIRE my-lock 10000 → 1/)
     })
 
     it('is found although a store that checks tokens hides the harm', async () => {
@@ -84,11 +84,8 @@ export const describeQuestions = (answerOf: AnswerOf): void => {
 
   describe('what do I change?', () => {
     it.each([
-      ['que-pool', /advisory unlock → database: false.* fix: unlock on the connection/],
-      [
-        'goodjob-twice',
-        /advisory unlock → database: true.* fix: release all that was taken: unlock as often/,
-      ],
+      ['que-pool', /advisory unlock → database: false.* fix: .* unlock on the connection/],
+      ['goodjob-twice', /advisory unlock → database: true.* fix: .* unlock as often/],
     ])(
       'for %s is not a TTL, and the story of a run has the reply that explains it',
       async (name, expected) => {

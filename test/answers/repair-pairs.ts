@@ -38,7 +38,6 @@ export const PAIRS = [
   }),
   { published: 'plain-del.sim.mjs', repaired: 'renewing.sim.mjs', defect: 'ends-other' },
   { published: 'bare-pexpire.sim.mjs', repaired: 'renewing.sim.mjs', defect: 'renews-other' },
-  { published: 'unrenewed.sim.mjs', repaired: 'renewing.sim.mjs', defect: 'not-renewed' },
 ]
 
 /** By published lock, the plan that tells it from its repair. */

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
+import { isDefect } from '../../runs/endings/endings.ts'
 import type { RunPage } from '../../runs/explore/run-page.ts'
 import { EVENTS_MAX } from '../../runs/explore/play/limits.ts'
 import { playRun } from '../../runs/explore/play/play-run.ts'
@@ -125,7 +126,9 @@ export const testSameRepair = (locks: readonly AnyAlgorithm[]): void => {
         )
         const repaired = found.filter((one: { fix: unknown }) => one.fix !== null)
         expect(repaired.length).toBeGreaterThan(1)
-        expect(inText(inProject(words).out)).toBe(lineOf(found[0].fix))
+        // The first screen gives limits only a few words each.
+        const first = isDefect(found[0].ending.name) ? lineOf(found[0].fix) : undefined
+        expect(inText(inProject(words).out)).toBe(first)
         for (const { fix, hash } of repaired) {
           expect(text).toContain(lineOf(fix))
           const own = pictures.filter((one) => one.hash === hash)

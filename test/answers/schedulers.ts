@@ -66,7 +66,7 @@ export const describeSchedulers = (
       const fixes = defects
         .filter(({ ending }) => ending.name === 'runs-twice')
         .map(({ repair }) => adviceText(repair, ''))
-      expect(fixes).toEqual([expect.stringMatching(/^keep the lock after the work/)])
+      expect(fixes).toEqual([expect.stringMatching(/: keep the lock after the work/)])
       expect(fixes[0]).not.toContain('releasedBy')
     })
   })

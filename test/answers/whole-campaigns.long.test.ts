@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { lockNamed, namesOf, unwrapped, wholeAnswerOf } from './answer-of.ts'
+import { lockNamed, namesOf, wholeAnswerOf } from './answer-of.ts'
 import { mistakesIn } from './mistakes.ts'
 import { TRUTH } from './truth.ts'
 import type { Truth } from './truth.ts'
@@ -19,22 +19,14 @@ describe('a whole campaign', () => {
     expect(mistakesIn(truth, wholeAnswerOf(await lockNamed(name), { runs }))).toEqual([])
   })
 
-  it('answers correct code on Redis on one screen: the pause first, then a line and a repair for each other limit', async () => {
+  it('answers correct code on Redis on one screen: its profile, then a line and a repair for each limit', async () => {
     const { screen } = wholeAnswerOf(await lockNamed('renewing.sim.mjs'), { runs: 100 })
     const lines = screen.trimEnd().split('\n')
-    expect(lines[0]).toBe(
-      '✗ renewing: no defect found, but it does not protect your data on its own.',
-    )
-    expect(lines[1]).toMatch(/^ {2}client-1 was paused for /)
-    expect(unwrapped(screen)).toMatch(
-      /fix: give fencing tokens.* \(tried on this run and \d+ similar ones\)/,
-    )
-    expect(screen).toMatch(
-      /^✗ redis restarts without its data +fix: appendfsync always \(tried\)$/m,
-    )
-    expect(screen).toMatch(
-      /^✗ a replica is promoted in a failover +fix: replicate before answering$/m,
-    )
+    expect(lines[0]).toBe('! renewing: no defect found in its code, but such locks have limits.')
+    expect(screen).toMatch(/^ {2}lease +10 s, renewed after 3.3 s/m)
+    expect(screen).toMatch(/ if\n {2}late +a client is paused .* → fencing tokens$/m)
+    expect(screen).toMatch(/ redis restarts without its data +→ appendfsync always$/m)
+    expect(screen).toMatch(/ a replica is promoted in a failover +→ etcd or ZooKeeper$/m)
     expect(lines.length).toBeLessThan(24)
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80)
   })

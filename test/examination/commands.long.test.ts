@@ -29,7 +29,7 @@ const recorded = (source: string) => {
   expect(locksim('check records --only ./my.sim.mjs --runs 20 --update').code).toBe(0)
   const checkWith = (text: string) => {
     writeFileSync(join(folder, 'my.sim.mjs'), text)
-    return locksim('check records')
+    return locksim('check records --trust')
   }
   /** Makes the record one of 0.2.0, which has digests only in its counterexamples. */
   const age = ({ hasDigests }: { hasDigests: boolean }): void => {
@@ -144,7 +144,9 @@ describe('diff', () => {
   it('fails if long work no longer keeps the lock', () => {
     expect(diffOf(WORKS, NO_RENEWAL)).toMatchObject({
       code: 1,
-      text: expect.stringContaining('long work no longer keeps the lock'),
+      text: expect.stringMatching(
+        /long work no longer keeps the lock.* fix: renew .* show: .* --plan /,
+      ),
     })
   })
 

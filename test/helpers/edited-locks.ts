@@ -65,11 +65,15 @@ export const withLongerLease = edited({
 export const repaired = edited({
   gives: () => ({ token: true, validity: false }),
   fencing: () => 'all',
+  services: () => ({ redis: { persistence: 'always' } }),
   *acquire(me, parameters) {
     const held = yield* original.acquire(me, parameters)
     if (held === undefined) return undefined
     const counted = yield* redisOf(me).incr(`${me.lock}/token`)
-    return counted.ok ? { ...held, token: counted.value } : undefined
+    // The token counts only if the lease has not ended before it was drawn.
+    const owner = yield* redisOf(me).get(me.lock)
+    const isOwn = owner.ok && 'value' in held && owner.value === held.value
+    return counted.ok && isOwn ? { ...held, token: counted.value } : undefined
   },
 })
 

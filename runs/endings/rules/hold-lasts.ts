@@ -55,6 +55,7 @@ const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
     name: 'not-renewed',
     way: 'no-renewal',
     text: `${client} loses the lock ${after} into its work`,
+    hint: run.nature.renews ? 'renew the lease in every hold, before it ends' : undefined,
     declaration: isGuess ? NOT_RENEWING : undefined,
   }
 }

@@ -62,7 +62,7 @@ const storyLines = (
     ),
     ...(byName ? indented(2, counterexample.sentence, style) : []),
     '',
-    isScripted(counterexample.plan)
+    isScripted(counterexample.plan) && difference.evidence !== undefined
       ? pageOf(evidenceLines(difference.evidence, style))
       : (rows === undefined ? storyText : eventTable)(
           highlightsOf(stories.get(difference) as Story, guarantee, rows),

@@ -42,10 +42,11 @@ export const headlineOf = (
 
 /** Why limits give the exit code 1, and how to accept them; nothing if that would not help. */
 export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
-  const { answer, accepts, algorithm } = result
+  const { answer, accepts, algorithm, stopped } = result
   const open = answer.findings.filter((one) => one.decides && !isAccepted(result, one))
   const isLimit = ({ ending }: Finding): boolean => ending !== undefined && !isDefect(ending.name)
-  if (answer.exitCode !== EXIT.broken || !open.every(isLimit)) return []
+  if (answer.exitCode !== EXIT.broken || stopped === 'interrupted' || !open.every(isLimit))
+    return []
   const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))
   const names = LIMITS.filter((name) => missing.includes(name) || accepts.includes(name))
   const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limits' : listOf(missing)}. To accept them, add`

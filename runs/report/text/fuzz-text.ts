@@ -174,17 +174,16 @@ export const endedText = (
   { isBrief = false } = {},
 ): string | undefined => {
   const { first, runs } = result.processEnded
-  if (first === undefined) {
-    const { endsProcess = null } = result.examination.profile ?? {}
-    return endsProcess === null
-      ? undefined
-      : `its own code ended a process in a fixed run: ${endsProcess}`
-  }
-  const { message, reason = message } = first
+  const { endsProcess } = result.examination.profile ?? {}
+  const message = first?.message ?? endsProcess
+  if (typeof message !== 'string') return undefined
+  const reason = first?.reason ?? message
+  const where =
+    first === undefined ? 'a fixed run' : `${numeral(runs)} of ${countOf(result.runs, 'run')}`
   const [, hint] = result.algorithm.realCode?.errorHints.find(([error]) => error.test(reason)) ?? []
   // The class of an error says enough, unless it is a plain `Error`.
   const why = isBrief ? reason.replace(/^(\w+Error): .*/s, '$1') : message
-  return `its own code ended a process in ${numeral(runs)} of ${countOf(result.runs, 'run')}: ${why}${hint === undefined ? '' : ` (${hint})`}`
+  return `its own code ended a process in ${where}: ${why}${hint === undefined ? '' : ` (${hint})`}`
 }
 
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */

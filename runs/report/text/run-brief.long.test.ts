@@ -144,10 +144,11 @@ describe('highlights', () => {
     }
   })
 
-  it('are in the order of the run, and at most as many as asked for', () => {
+  it('are in the order of the run, and more than asked for only to keep the clash and its cause', () => {
     for (const { result } of violations) {
       const { rows } = highlightsOf(result.story, undefined, 6)
-      expect(rows.length).toBeLessThanOrEqual(6)
+      const needed = highlightsOf(result.story, undefined, 0).rows
+      expect(rows.length).toBeLessThanOrEqual(Math.max(6, needed.length))
       expect(rows).toEqual(rows.toSorted((one, other) => one.atMs - other.atMs))
     }
   })

@@ -1,6 +1,7 @@
 /** Real code on PostgreSQL: what is observed of its lock, what is said if that is unclear, and whose its requests are. */
 
 import { describe, expect, it } from 'vitest'
+import { fuzzHere } from '../../../campaign/fuzz-campaign.ts'
 import type { AnyLock } from '#algorithms'
 import type { FactEvent } from '#sim'
 import { keyLock, realModule } from '../../../../test/helpers/real-module.ts'
@@ -171,6 +172,11 @@ describe('the error for real code on PostgreSQL', () => {
       TWO,
       "advisory lock 1; advisory lock 2. Name it, for example with `export const locksim = { key: 'advisory lock 1' }`",
     ],
+  ])('says what to do about %s', (_, code, message) => {
+    expect(() => lockOf(code)).toThrow(message)
+  })
+
+  it.each<readonly [string, Code, string]>([
     [
       'a row that stays',
       { ...EXISTS, free: 'SELECT 1' },
@@ -181,8 +187,9 @@ describe('the error for real code on PostgreSQL', () => {
       { take: 'SELECT pg_advisory_xact_lock(1)', free: 'COMMIT' },
       'send BEGIN first',
     ],
-  ])('says what to do about %s', (_, code, message) => {
-    expect(() => lockOf(code)).toThrow(message)
+  ])('is a finding for %s', (_, code, message) => {
+    const { found } = fuzzHere(lockOf(code), { runs: 1, seed: 0, until: 'defect' })
+    expect(found[0]?.repair?.text).toContain(message)
   })
 
   it('is gone with the line that it names', () => {
