@@ -50,6 +50,13 @@ const unlockHint = (requests: readonly TracedRequest[], { rule }: Ending) => {
     : 'unlock on the connection that has the lock, with the same key and mode'
 }
 
+/** What a lock with a lease lacks if a request has taken it without an expiry. */
+const expiryHint = (requests: readonly TracedRequest[], { way }: Ending) =>
+  way === 'outlives-lease' &&
+  requests.some((one) => effectOf(one) === 'takes' && one.after?.untilMs === Infinity)
+    ? 'let the lock expire, by the same request that takes it'
+    : undefined
+
 const isGoneWithout = (target: CheckTarget, plan: Plan, option: string): boolean =>
   observe(target, { ...plan, statedOptions: omitted(plan.statedOptions ?? {}, option) }).verdict ===
   'held'
@@ -71,7 +78,12 @@ const hintIn = (
     ) ?? []
   const ofFlaw = flaw !== undefined && flaw.rule === ending.rule ? flaw.hint : undefined
   return (
-    ofOption ?? ofReply ?? unlockHint(requests, ending) ?? ofFlaw ?? renewalHint(requests, ending)
+    ofOption ??
+    ofReply ??
+    unlockHint(requests, ending) ??
+    ofFlaw ??
+    renewalHint(requests, ending) ??
+    expiryHint(requests, ending)
   )
 }
 

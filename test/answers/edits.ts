@@ -101,7 +101,7 @@ export const describeEdits = (runs: DiffRuns & { readonly check: number }): void
         'redbeat-error.mjs#repaired',
         'redbeat-error.mjs#published',
       )
-      expect(out).toMatch(/a new defect, without-lock: .* fix: do not work without the lock/)
+      expect(out).toMatch(/a new defect, without-lock: .* fix: acquire may succeed only if/)
       expect(code).toBe(1)
     })
 

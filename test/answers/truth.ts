@@ -362,7 +362,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'ends-other not-renewed',
     also: 'nobody-gets-it',
     may: ANY,
-    fix: /delete in one step|must last until/,
+    fix: /must not end or renew another hold|must last until/,
   },
   {
     lock: 'zk-sequential-published',

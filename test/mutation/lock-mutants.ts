@@ -4,12 +4,13 @@ import {
   cpSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { execPath } from 'node:process'
@@ -22,12 +23,19 @@ export interface LockMutant {
   readonly name: string
   /** `harmful`, `harmless`, or a harmless `refactoring`. */
   readonly label: string
+  /** For a harmful one that `check` passes: the reason. */
+  readonly whySurvives: string | undefined
   readonly source: string
   /** The first and the last line of the changed function. */
   readonly lines: readonly [number, number]
 }
 
 const countLines = (text: string): number => text.split('\n').length
+
+/** The locks that have a list of mutants. */
+export const MUTATED_LOCKS = readdirSync(LOCKS).flatMap(
+  (file) => /(.*)\.mutants\.txt$/.exec(file)?.[1] ?? [],
+)
 
 /** The mutants of a lock, from the list beside it. */
 export const mutantsOf = (lock: string): readonly LockMutant[] => {
@@ -36,9 +44,9 @@ export const mutantsOf = (lock: string): readonly LockMutant[] => {
   return rows
     .filter((row) => /^\w/.test(row))
     .map((row) => {
-      const [part, label = '', code = '', replacement = ''] = row
+      const [part, label = '', code = '', replacement = '', whySurvives] = row
         .replaceAll('\\n', '\n')
-        .split(/ \|(?: |$)/)
+        .split(/ \|(?: (?!\| )|(?= \| )|$)/)
       const begin = original.indexOf(`const ${part} =`)
       const end = original.indexOf('\n}\n', begin)
       const pieces = original.slice(begin, end + 1).split(code)
@@ -46,7 +54,7 @@ export const mutantsOf = (lock: string): readonly LockMutant[] => {
         throw new Error(`${lock}: not exactly one match: ${row}`)
       const head = original.slice(0, begin) + pieces.join(replacement)
       const lines = [countLines(original.slice(0, begin)), countLines(head)] as const
-      return { name: row.trim(), label, source: head + original.slice(end + 1), lines }
+      return { name: row.trim(), label, whySurvives, source: head + original.slice(end + 1), lines }
     })
 }
 
@@ -69,7 +77,7 @@ const pointsAt = (
   })
 
 /** A project in which the lock is recorded with so many random runs. */
-export const recordedLock = (lock: string, runs: number) => {
+export const recordedLock = async (lock: string, runs: number) => {
   const cwd = mkdtempSync(join(tmpdir(), 'locksim-mutants-'))
   writeFileSync(join(cwd, 'package.json'), '{}')
   for (const folder of ['node_modules', 'records']) mkdirSync(join(cwd, folder))
@@ -87,19 +95,26 @@ export const recordedLock = (lock: string, runs: number) => {
       '--json',
       ...options,
     ]
-    return spawnSync(execPath, [join(ROOT, 'bin/locksim.js'), ...words], { cwd, encoding: 'utf8' })
+    return new Promise<{ status: number | null; stdout: string; stderr: string }>((resolve) => {
+      const child = execFile(
+        execPath,
+        [join(ROOT, 'bin/locksim.js'), ...words],
+        { cwd, maxBuffer: Infinity },
+        (_error, stdout, stderr) => resolve({ status: child.exitCode, stdout, stderr }),
+      )
+    })
   }
-  const { status: recorded, stderr } = check('--update', '--runs', String(runs))
+  const { status: recorded, stderr } = await check('--update', '--runs', String(runs))
   if (recorded !== 0) throw new Error(stderr)
   const record = JSON.parse(readFileSync(join(cwd, 'records/my.sim.json'), 'utf8'))
   return {
-    endings: record.verdicts.endings as readonly string[],
-    check(mutant: LockMutant) {
+    brokenRules: record.verdicts.brokenRules as readonly string[],
+    async check(mutant: LockMutant) {
       writeFileSync(join(cwd, 'my.sim.mjs'), mutant.source)
-      const { status, stdout } = check()
+      const { status, stdout, stderr } = await check()
       const differences: readonly Difference[] =
         status === 1 ? JSON.parse(stdout).locks[0].differences : []
-      const said = differences.map(({ message }) => message)
+      const said = differences.map(({ message }) => message).join('; ') || stderr.trim()
       return { status, said, isQuoted: differences.some((one) => pointsAt(mutant, one)) }
     },
     remove: () => rmSync(cwd, { recursive: true, force: true }),
