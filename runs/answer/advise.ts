@@ -6,86 +6,19 @@ import type { Breach, Ending } from '../endings/endings.ts'
 import { RACE_MS } from '../endings/hindrances.ts'
 import { explainedBy } from '../endings/hold-readers.ts'
 import { namedRepair } from '../endings/limit-ways.ts'
-import { given, omitted } from '../plan/defaults.ts'
+import { given } from '../plan/defaults.ts'
 import type { Plan } from '../plan/plan.ts'
 import { sharingWords } from '../plan/shared-process.ts'
-import { decidingRequests, effectOf } from '../requests/deciding-requests.ts'
+import { decidingRequests } from '../requests/deciding-requests.ts'
 import { evidenceOf } from '../requests/evidence.ts'
-import { quotedText } from '../requests/quoted-text.ts'
-import { isRead, traceRequests } from '../requests/traced-requests.ts'
-import type { TracedRequest } from '../requests/traced-requests.ts'
+import { traceRequests } from '../requests/traced-requests.ts'
 import { clockWords } from '../shrink/cause.ts'
 import { checkersFor } from '../workloads/index.ts'
 import type { Finding } from './answer.ts'
-import { observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 import { findRepair } from './repair.ts'
 import type { RepairOptions } from './repair.ts'
-
-/** What the requests show of a renewal. */
-const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: Ending) => {
-  const renewal = requests.findLast((one) => one.stage === 'work' && !isRead(one))
-  const isStillRenewed = requests.some(
-    (one) => one.stage === 'idle' && effectOf(one) === 'prolongs',
-  )
-  if (isStillRenewed && breach?.stage === 'release')
-    return 'stop the renewal, even if the release fails'
-  if (rule !== 'hold-lasts' || way !== 'no-renewal' || renewal === undefined) return undefined
-  if ((renewal.handledMs ?? renewal.atMs) >= (breach?.atMs ?? Infinity))
-    return 'renew before the lease ends'
-  const effect = effectOf(renewal)
-  if (effect === 'prolongs') return 'each renewal must be followed by another before the lease ends'
-  return effect === 'none'
-    ? 'a renewal must move the expiry of the lock'
-    : 'a renewal must set a lease that lasts until the next one'
-}
-
-/** What the answer to an advisory unlock shows, if the lock stays. */
-const unlockHint = (requests: readonly TracedRequest[], { rule }: Ending) => {
-  const unlock = requests.findLast(({ body }) => /advisory.unlock/i.test(quotedText(body)))
-  const [answer] = /\b(?:true|false)\b/.exec(unlock?.reply ?? '') ?? []
-  if (rule !== 'release-frees' || answer === undefined) return undefined
-  return answer === 'true'
-    ? 'unlock as often as you have locked'
-    : 'unlock on the connection that has the lock, with the same key and mode'
-}
-
-/** What a lock with a lease lacks if a request has taken it without an expiry. */
-const expiryHint = (requests: readonly TracedRequest[], { way }: Ending) =>
-  way === 'outlives-lease' &&
-  requests.some((one) => effectOf(one) === 'takes' && one.after?.untilMs === Infinity)
-    ? 'let the lock expire, by the same request that takes it'
-    : undefined
-
-const isGoneWithout = (target: CheckTarget, plan: Plan, option: string): boolean =>
-  observe(target, { ...plan, statedOptions: omitted(plan.statedOptions ?? {}, option) }).verdict ===
-  'held'
-
-/** A more specific repair than the rule, if the run shows its condition. */
-const hintIn = (
-  target: CheckTarget,
-  plan: Plan,
-  ending: Ending,
-  requests: readonly TracedRequest[],
-) => {
-  const { replyHints = [], optionHints = {}, flaw } = target.algorithm.realCode ?? {}
-  const last = requests.findLast(({ reply }) => reply !== 'ROLLBACK')
-  const [, ofReply] = replyHints.find(([error]) => error.test(last?.reply ?? '')) ?? []
-  const [, ofOption] =
-    Object.entries(optionHints).find(
-      ([option]) =>
-        plan.statedOptions?.[option] !== undefined && isGoneWithout(target, plan, option),
-    ) ?? []
-  const ofFlaw = flaw !== undefined && flaw.rule === ending.rule ? flaw.hint : undefined
-  return (
-    ofOption ??
-    ofReply ??
-    unlockHint(requests, ending) ??
-    ofFlaw ??
-    renewalHint(requests, ending) ??
-    expiryHint(requests, ending)
-  )
-}
+import { hintIn } from './run-hints.ts'
 
 const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) =>
   declaration &&

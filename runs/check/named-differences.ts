@@ -70,12 +70,17 @@ export const compareWithRecord = (
   const added = now.filter((name) => !recorded.includes(name))
   // While nobody could take over the lock, a lease that was not renewed did no harm.
   const hidden = added.filter((name) => name === 'not-renewed' && gone.includes('never-expires'))
+  // It is luck whether few runs show a recorded limit under a further guarantee.
+  const known = [
+    ...hidden,
+    ...(record?.endings === undefined ? [] : recorded.filter((name) => !isDefect(name))),
+  ]
   const findings = [
     ...added.map(named),
     ...cases.flatMap((one) => newViolations(one, endings)),
   ].map((one): OwnFinding => ({
     ...one,
-    wasHidden: hidden.some((name) => name === one.ending?.name),
+    wasHidden: known.some((name) => name === one.ending?.name),
   }))
   const fencing = cases.find(({ guarantee }) => guarantee === 'fencing')
   const tokensBy = (verdict = fencing?.now) => ({ gives: verdict !== 'not offered' })
