@@ -55,8 +55,8 @@ export const command = defineCommand<FuzzOptions>({
       .option(
         '--accept <limits>',
         'limits that do not fail it, e.g. late,failover',
-        (text: string, before: readonly string[] = []) => [
-          ...before,
+        (text: string, before: readonly string[] | undefined) => [
+          ...(before ?? []),
           ...text.split(',').map((name) => name.trim()),
         ],
       )

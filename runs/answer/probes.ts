@@ -56,7 +56,7 @@ const HORIZON_WAITS = 3
 const EVENTS_MAX = 40_000
 
 /** The plan with which a probe aims at the grant; undefined if it has none for this lock. */
-export const aimedPlan = (lock: AnyAlgorithm, { aimed }: Probe, overrides?: ClassOverrides) => {
+const aimedPlan = (lock: AnyAlgorithm, { aimed }: Probe, overrides?: ClassOverrides) => {
   const scenario = typeof aimed === 'string' ? scenarioNamed(aimed) : aimed
   const plan =
     scenario && planScenario({ summary: '', source: '', ...scenario }, lock, 0, overrides)

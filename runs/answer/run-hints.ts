@@ -31,9 +31,9 @@ const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: 
 /** What the answer to an advisory unlock shows, if the lock stays. */
 const unlockHint = (requests: readonly TracedRequest[], { rule }: Ending) => {
   const unlock = requests.findLast(({ body }) => /advisory.unlock/i.test(quotedText(body)))
-  const [answer] = /\b(?:true|false)\b/.exec(unlock?.reply ?? '') ?? []
+  const [answer] = /^(?:t|f|true|false)$/.exec(unlock?.reply ?? '') ?? []
   if (rule !== 'release-frees' || answer === undefined) return undefined
-  return answer === 'true'
+  return answer.startsWith('t')
     ? 'unlock as often as you have locked'
     : 'unlock on the connection that has the lock, with the same key and mode'
 }

@@ -3,7 +3,6 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { planDrawer } from '../draw/draw.ts'
 import { acceptedBy } from '../endings/accepted-limits.ts'
-import { examine } from '../examination/examine.ts'
 import { PART_RUNS, partsOf, planOfRun } from '../explore/campaign.ts'
 import { explainViolation } from '../explore/smallest.ts'
 import type { Violation } from '../explore/smallest.ts'
@@ -30,7 +29,14 @@ import { StatusBoard } from './fuzz-status.ts'
 import type { FuzzStatus } from './fuzz-status.ts'
 import { examineAndRun } from './make-runs.ts'
 import type { Resources } from './make-runs.ts'
-import { counterexampleOfRun, inOrder, partJob, probedBy, probeJob } from './schedule.ts'
+import {
+  counterexampleOfRun,
+  examineJob,
+  inOrder,
+  partJob,
+  probedBy,
+  probeJob,
+} from './schedule.ts'
 import { startTimeLimits } from './time-limits.ts'
 import { openWorkers, thisThread, workerOf } from './workers.ts'
 
@@ -216,7 +222,9 @@ export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzRes
   const state = new FuzzState(algorithm, request)
   const limits = startTimeLimits(request)
   try {
-    state.takeExamined(until(limits.examination, () => examine(algorithm, state.examining)))
+    state.takeExamined(
+      until(limits.examination, () => examineJob.work(algorithm, state.examining, [])),
+    )
     for (const part of partsOf({ from: 0, to: request.runs }, state)) {
       if (state.isOver()) break
       const input = { ...part, ...state.wanted, source: state.source }

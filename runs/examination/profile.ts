@@ -34,7 +34,7 @@ export const profileSchema = v.object({
 export type LockProfile = Readonly<v.InferOutput<typeof profileSchema>>
 
 /** A lease counts as changed beyond this share, because clients poll and some locks add jitter. */
-export const LEASE_TOLERANCE = 0.15
+const LEASE_TOLERANCE = 0.15
 
 /** How the profile of a new version differs. */
 export interface ProfileChange {

@@ -5,7 +5,7 @@ import { FIRST } from './scene.ts'
 import type { Scene } from './scene.ts'
 
 /** A request of the first client: when it is sent, and the servers at which it meets trouble. */
-export interface AimedRequest {
+interface AimedRequest {
   readonly atMs: number
   readonly servers: readonly string[]
 }

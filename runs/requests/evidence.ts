@@ -133,7 +133,7 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
     case 'denied':
       return `the acquire of ${node} fails`
     case 'released':
-      return `the release of ${node} returns`
+      return `the release of ${node} ends`
     default:
       return undefined
   }

@@ -97,7 +97,8 @@ const followEffects = (requests: ReadonlyMap<number, TracedRequest>) => {
     if (kind === 'request-arrived' || kind === 'reply-sent') {
       const request = requests.get(event.message)
       handling.set(node, { request, atMs })
-      if (request === undefined) return
+      // The end of a connection also answers a request that has never arrived.
+      if (request === undefined || (kind === 'reply-sent' && !('before' in request))) return
       if (kind === 'request-arrived') request.before = states.get(node)
       else request.handledMs = atMs
       request.after = states.get(node)
@@ -105,7 +106,8 @@ const followEffects = (requests: ReadonlyMap<number, TracedRequest>) => {
       if (kind === 'server-granted') states.set(node, event)
       else if (states.get(node)?.hold === event.hold) states.delete(node)
       const { request, atMs: sinceMs } = handling.get(node) ?? {}
-      if (request !== undefined && sinceMs === atMs) request.after = states.get(node)
+      if (request !== undefined && 'before' in request && sinceMs === atMs)
+        request.after = states.get(node)
     }
   }
 }

@@ -4,8 +4,11 @@ import { describe, expect, it } from 'vitest'
 import { answerRun } from '../../runs/answer/run-answer.ts'
 import { examine } from '../../runs/examination/examine.ts'
 import { keysOf } from '../../runs/examination/examined.ts'
+import { FIRST, planScene } from '../../runs/examination/scene.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { algorithmNamed } from '../../runs/plan/resolve.ts'
+import { effectOf } from '../../runs/requests/deciding-requests.ts'
+import { traceRequests } from '../../runs/requests/traced-requests.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { unwrapped, wholeAnswerOf } from '../answers/answer-of.ts'
 import { BROKEN, CORRECT, examinedLock } from './examined-locks.ts'
@@ -30,6 +33,16 @@ describe('the examination', () => {
     const { defects, runs, whyIncomplete } = examine(await examinedLock(name), {})
     expect({ defects, whyIncomplete }).toEqual({ defects: [], whyIncomplete: undefined })
     expect(runs).toBeGreaterThan(40)
+  })
+
+  it('claims no effect for a request that never reached its server', async () => {
+    const algorithm = await examinedLock('renewal-works')
+    const lost = { kind: 'message', action: 'lose', from: FIRST, to: 'redis', at: 500 } as const
+    const plan = planScene(algorithm, { scripts: [[{ workMs: 1_000 }]], faults: [lost] }, {})
+    const releases = traceRequests(plan, { algorithm }).requests.filter(
+      ({ stage }) => stage === 'release',
+    )
+    expect(releases.map(effectOf)).toEqual(['none', 'frees'])
   })
 
   it('stays within the faults and the guarantee that were asked for', async () => {

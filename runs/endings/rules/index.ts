@@ -16,7 +16,7 @@ import { serverClock } from './server-clock.ts'
 import { tokensGrow } from './tokens-grow.ts'
 
 /** The first rule that is broken names a defect, so the more specific ones come first. */
-export const RULES: readonly Rule[] = [
+const RULES: readonly Rule[] = [
   serverClock,
   oneHolder,
   handsOff,
