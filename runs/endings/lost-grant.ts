@@ -79,6 +79,16 @@ const isToldBy = ({ nature, facts }: FailedRun, hold: HoldRecord, atMs: number):
   nature.intent?.takesLost === true &&
   (finalRecordOf(facts, hold).toldMs ?? Infinity) <= atMs + RACE_MS
 
+/** A client may end its lease during the work: if the holder is told, or the lease is over. */
+const endsOwnLease = (run: FailedRun, hold: HoldRecord, revoked: Revoked): boolean =>
+  run.nature.carrier === 'lease' &&
+  revoked.by?.client === hold.client &&
+  revoked.atMs < (hold.releasingMs ?? Infinity) &&
+  (isToldBy(run, hold, revoked.atMs) ||
+    (run.nature.intent?.renewal === 'none' &&
+      revoked.by.hold === hold.name &&
+      !isYoung(run, hold, revoked)))
+
 const endOf = (run: FailedRun, hold: HoldRecord, usedMs: number): GrantEnd => {
   const { name, client, releasingMs = Infinity } = hold
   if (hold.grantedMs === undefined) return { end: 'never-granted' }
@@ -87,14 +97,7 @@ const endOf = (run: FailedRun, hold: HoldRecord, usedMs: number): GrantEnd => {
     return { end: 'signal', revoked }
   if (hold.isCrashed === true) return { end: 'crashed' }
   if (revoked === undefined) return { end: 'standing' }
-  // A lock that tells its holder may end the lease itself.
-  if (
-    revoked.by?.client === client &&
-    isToldBy(run, hold, revoked.atMs) &&
-    run.nature.carrier === 'lease' &&
-    revoked.atMs < releasingMs
-  )
-    return { end: 'expired', revoked }
+  if (endsOwnLease(run, hold, revoked)) return { end: 'expired', revoked }
   if (isForeign(run, hold, revoked, usedMs)) return { end: 'foreign', revoked }
   const { cause, by } = revoked
   if (cause === 'lost') return { end: 'lost', revoked }

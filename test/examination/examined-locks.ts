@@ -6,7 +6,11 @@ import type { AnyAlgorithm } from '#algorithms'
 import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 
 const pathOf = (name: string): string =>
-  join(import.meta.dirname, 'locks', name.replace(/(#|$)/, '.sim.mjs$1'))
+  join(
+    import.meta.dirname,
+    'locks',
+    name.endsWith('.ts') ? name : name.replace(/(#|$)/, '.sim.mjs$1'),
+  )
 
 export const examinedLock = async (name: string): Promise<AnyAlgorithm> =>
   (await loadAlgorithms([pathOf(name)]))[0] as AnyAlgorithm

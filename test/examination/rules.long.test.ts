@@ -45,6 +45,14 @@ describe('the examination', () => {
     expect(releases.map(effectOf)).toEqual(['none', 'frees'])
   })
 
+  it('takes a lock that its own timer ends after its lease for one that has expired', async () => {
+    const { defects, limits } = examine(await examinedLock('../../packages/bottleneck.sim.ts'), {
+      faults: [],
+    })
+    expect(defects).toEqual([])
+    expect(limits[0]?.ending).toBe('long-work')
+  })
+
   it('stays within the faults and the guarantee that were asked for', async () => {
     const lock = await examinedLock('token-second-request')
     expect(keysOf(examine(lock, { faults: ['pause'] }))).toEqual(['tokens-grow, acquire, delay'])
