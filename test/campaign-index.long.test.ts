@@ -96,7 +96,7 @@ describePages('the index of a campaign', (pages) => {
     expect(await page.locator('.fix').first().innerText()).toContain(fix)
     expect(await page.locator('h2').allInnerTexts()).toEqual([
       'Defects of this lock',
-      'Limits of its kind',
+      'Limits of such locks',
       'Coverage (evidence, not proof)',
     ])
     for (const text of await page.locator('.fix').allInnerTexts()) expect(text).toContain('tried')

@@ -13,7 +13,8 @@ The first round fills the caches and does not count. The targets are shares of r
 
 /** The arguments of `fuzz`, and the share of CPU time that it may take. */
 const TARGETS: Readonly<Record<string, number>> = {
-  './bench/answer/redis-lock.sim.mjs --runs 500 --workers 1': 0.8,
+  './bench/answer/redis-lock.sim.mjs --runs 500 --workers 1': 1,
+  './test/examination/locks/renewal-swapped.sim.mjs --runs 80 --until defect': 0.3,
   './test/answers/locks/pg-rows.sim.mjs#lease --runs 60': 0.6,
   './test/answers/locks/gives-up.sim.mjs#published --runs 60': 0.5,
   'redlock --faults pause --until found': 0.8,

@@ -160,6 +160,8 @@ export interface Inside {
   ): void
   /** A promise of the realm; `start` gets the function that resolves it. */
   promise(start: (resolve: () => void) => void): Promise<void>
+  /** A function of the realm that calls ours. Ours, as the handler of a promise, would run late. */
+  callback<Result>(ours: (value?: unknown) => Result): (value?: unknown) => Result
   /** Creates the globals that each process has separately. */
   makeGlobals(): Readonly<Record<string, unknown>>
   /** Reports an uncaught error to the program. Its process ends if it has no handler. */

@@ -91,7 +91,7 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
 
 /** Whether it is a defect or a limit, and its repair. */
 const repairText = (algorithm: AnyAlgorithm, found: AnsweredFinding): string => {
-  const kind = isDefect(found.ending.name) ? 'A defect of this lock' : 'A limit of its kind'
+  const kind = isDefect(found.ending.name) ? 'A defect of this lock' : 'A limit of such locks'
   const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
   return [
     said,

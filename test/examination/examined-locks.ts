@@ -53,6 +53,7 @@ export const CORRECT: readonly string[] = [
   'deadline-in-value',
   'shared-slot#repaired',
   'never-steps-down#repaired',
+  'never-steps-down#byPromise',
   'noscript#repaired',
   'failed-work#repairedFailing',
   'plainly-broken#inTransaction',

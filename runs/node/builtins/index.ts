@@ -28,6 +28,7 @@ export const inside: Inside = {
   terminate,
   announceEnd,
   promise: (start) => new Promise((resolve) => start(() => resolve())),
+  callback: (ours) => (value) => ours(value),
   call(method, given, done) {
     const run = async (): Promise<unknown> => method(...given)
     run().then(

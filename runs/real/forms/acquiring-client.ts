@@ -43,7 +43,7 @@ export const acquiringClient = (source: ProgramSource) => ({
   *acquire(me: Me): Process<RealGrant | undefined> {
     const { program, reportLoss } = me.session
     const { hold } = me.origin()
-    const given = [me.lock, (why?: unknown): void => reportLoss(hold, why)]
+    const given = [me.lock, source.realm.inside.callback((why) => reportLoss(hold, why))]
     const { ok, value } = yield* callProgram(
       me,
       program,

@@ -66,10 +66,11 @@ export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
     const jobs = new WorkerJobs(() => me.origin())
     const program = yield* startProgram(me, source, jobs)
     const { nodeProcess } = program
+    const { inside } = source.realm
     const calls = me.machine.mailbox<HandlerCall>()
     // With more than one parameter, some queues would pass a callback and wait for it.
     const handler = (job: unknown): Promise<void> =>
-      nodeProcess.realm.inside.promise((finish) => {
+      inside.promise((finish) => {
         jobs.workerGoesOn()
         calls.put({ ...grantOf(program.exports, job), finish })
       })
@@ -77,7 +78,7 @@ export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
     // Nothing waits for the result: many workers return a promise that settles when they are closed.
     nodeProcess.call(
       me.origin(),
-      () => program.exports['register']?.(handler, lost),
+      () => program.exports['register']?.(inside.callback(handler), inside.callback(lost)),
       [],
       (ok, error) => (ok ? undefined : nodeProcess.died(error)),
     )

@@ -65,7 +65,7 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
 
 const GROUPS: readonly (readonly [string, (one: ViolatedGuarantee) => boolean])[] = [
   ['Defects of this lock', isDefectFound],
-  ['Limits of its kind', (one) => isAnswered(one) && !isDefectFound(one)],
+  ['Limits of such locks', (one) => isAnswered(one) && !isDefectFound(one)],
   ['Other violations', (one) => !isAnswered(one)],
 ]
 
@@ -123,7 +123,10 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
     ],
     groups: GROUPS.map(([title, belongs]) => ({
       title,
-      violations: answer.findings.filter(belongs).map((one) => listedViolation(input, one)),
+      // The evidence of the first one is at the top.
+      violations: answer.findings
+        .filter(belongs)
+        .map((one) => ({ ...listedViolation(input, one), ...(one === top && { evidence: [] }) })),
     })).filter(({ violations }) => violations.length > 0),
     coverage: [
       ...coverageTexts(input.result),

@@ -34,7 +34,7 @@ export const headlineOf = (
   const what = answerText(algorithm, one)
   if (isDefectFound(one))
     return [sign, `${name} has ${one === answer.findings[0] ? 'a' : 'another'} defect: ${what}.`]
-  if (!hasOnlyLimits(result)) return [sign, `${name}: ${what}. This is a limit of its kind.`]
+  if (!hasOnlyLimits(result)) return [sign, `${name}: ${what}. This is a limit of such locks.`]
   return answer.exitCode === EXIT.held && isAccepted(result, one)
     ? ['good', `${name}: no defect found, and its limits are accepted.`]
     : ['limited', `${name}: no defect found in its code, but such locks have limits.`]

@@ -80,7 +80,7 @@ const showLines = (one: ViolatedGuarantee, reference: string): readonly string[]
 ]
 
 const kindText = ({ ending }: ViolatedGuarantee): string =>
-  isDefect(ending?.name) ? 'a defect' : 'a limit of its kind'
+  isDefect(ending?.name) ? 'a defect' : 'a limit of such locks'
 
 /** In how many runs its guarantee was violated. */
 export const oftenText = (one: ViolatedGuarantee, runs: number): string =>
@@ -109,7 +109,7 @@ const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style)
 
 const groupOf = (one: ViolatedGuarantee): string => {
   if (!isAnswered(one)) return 'violated guarantees'
-  return isDefect(one.ending.name) ? 'defects of this lock' : 'limits of its kind'
+  return isDefect(one.ending.name) ? 'defects of this lock' : 'limits of such locks'
 }
 
 /** Everything that was violated: the defects, the limits, and other guarantees. */

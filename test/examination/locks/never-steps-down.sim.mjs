@@ -24,3 +24,10 @@ const version = (stepsDown) => ({
 })
 export const published = version(false)
 export const repaired = version(true)
+
+// Correct: `lost` is the handler of a promise.
+export const byPromise = {
+  ...repaired,
+  acquire: (name, lost) =>
+    repaired.acquire(name, (why) => Promise.reject(new Error(why)).catch(lost)),
+}
