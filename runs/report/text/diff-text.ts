@@ -54,15 +54,18 @@ const storyLines = (
 ): readonly string[] => {
   const { failing, guarantee, counterexample, byName } = difference
   const { name } = result.versions[failing]
+  const isQuoted = isScripted(counterexample.plan) && difference.evidence !== undefined
+  // Evidence cannot be shortened, and says all that the sentence says.
+  const hasSentence = byName && !(isQuoted && rows !== undefined)
   return [
     ...statement(
       signOfDifference(difference),
       `${name}: ${differenceText(result, difference)}`,
       style,
     ),
-    ...(byName ? indented(2, counterexample.sentence, style) : []),
+    ...(hasSentence ? indented(2, counterexample.sentence, style) : []),
     '',
-    isScripted(counterexample.plan) && difference.evidence !== undefined
+    isQuoted
       ? pageOf(evidenceLines(difference.evidence, style))
       : (rows === undefined ? storyText : eventTable)(
           highlightsOf(stories.get(difference) as Story, guarantee, rows),
