@@ -58,7 +58,7 @@ describe('a failure that cannot be shrunk, because the lock hangs with a smaller
 
 describe('a campaign until a defect', () => {
   // No fixed run suspends a machine, so only a random run finds its defect.
-  const racy = algorithmNamed('redis-setnx-getset')
+  const racy = algorithmNamed('db-insert-sweeper')
   const faults = ['suspend'] as const
   const request = { runs: 1_000, seed: 0, faults, until: 'defect' } as const
 

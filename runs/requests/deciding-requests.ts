@@ -99,9 +99,14 @@ export const decidingRequests = (
   if (client === undefined && waiter !== undefined) return [...ofOthers(past, waiter), ...waiting]
   const last = changes.findLast(({ before }) => before?.client === client)
   const isByOther = last !== undefined && last.client !== client && waiter === undefined
+  const own = ofBreach(requests, breach)
+  // A renewal may be sent after the release has begun, and so belong to another stage.
+  const isQuoted = own.some(
+    ({ volley: [one] }) => one.hold === last?.hold && one.shape === last.shape,
+  )
   const all = [
-    ...ofBreach(requests, breach),
-    ...(isByOther && last.hold !== breach.hold ? grouped([last]) : []),
+    ...own,
+    ...(isByOther && !isQuoted ? grouped([last]) : []),
     ...(rule === 'dead-holder' ? waiting.slice(-1) : []),
   ]
   return all.filter((one) => all.find(({ volley }) => volley[0] === one.volley[0]) === one)

@@ -174,8 +174,7 @@ export const endedText = (
   { isBrief = false } = {},
 ): string | undefined => {
   const { first, runs } = result.processEnded
-  const { endsProcess } = result.examination.profile ?? {}
-  const message = first?.message ?? endsProcess
+  const message = first?.message ?? result.examination.profile?.endsProcess
   if (typeof message !== 'string') return undefined
   const reason = first?.reason ?? message
   const where =
