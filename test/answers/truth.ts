@@ -166,7 +166,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'not-renewed',
     limits: 'late forgets',
     may: 'cut-off clock failover',
-    fix: /until its work is done; or use a TTL/,
+    fix: /renew the lease in every hold.*; or use a TTL/,
   },
   {
     lock: 'redbeat-error.mjs#published',
