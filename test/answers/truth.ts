@@ -332,7 +332,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'never-expires',
     also: 'ends-other not-released',
     may: ANY,
-    fix: /let the lock expire/,
+    fix: /must end by itself.*--set atomic=true/,
   },
   {
     lock: 'redis-setnx-published',
