@@ -46,7 +46,7 @@ export class ClientConnection implements Connection {
   isTroubled: boolean
   /** For a byte stream that the client's own code opened: called when the server has closed it. */
   readonly ended: (() => void) | undefined
-  /** The connection that the client library opened to replace it. */
+  /** A later connection that the client library opened in its place. */
   successor: ClientConnection | undefined
   /** The client's TCP keepalive, if its code has set one. */
   keepalive: Keepalive | undefined

@@ -320,6 +320,8 @@ export class Connections {
 const latest = (connection: ClientConnection): ClientConnection => {
   let last = connection
   while (last.successor !== undefined) last = last.successor
+  // A lock keeps its first connection, and in an outage each request opens another.
+  if (last !== connection) connection.successor = last
   return last
 }
 
