@@ -6,7 +6,7 @@ import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
 import { isDefect } from '../endings/endings.ts'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
-import { namedRepair, SERVER_KEEPALIVE, TOKENS } from '../endings/limit-ways.ts'
+import { SERVER_KEEPALIVE, TOKENS } from '../endings/limit-ways.ts'
 import { changedLock } from '../plan/changed-lock.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -15,7 +15,7 @@ import { ttlOf } from '../plan/ttl-parameter.ts'
 import { lockSetupWith } from '../run/resolve-plan.ts'
 import { workloadOf } from '../workloads/index.ts'
 import type { ParameterRepair } from '../workloads/workload.ts'
-import { durableOptions, withDurableServers, withKeepalive } from './sturdier-plans.ts'
+import { durableOptions, withDurableServers, withKeepalive } from '../diagnosis/sturdier-plans.ts'
 
 /** A change that the simulator can apply. */
 export interface RepairCandidate extends Repair {
@@ -30,6 +30,8 @@ export interface FailingPlan {
   readonly lock: AnyLock
   readonly plan: Plan
   readonly ending: Ending
+  /** The repair in words, beside which a setting is offered. */
+  readonly named: Repair
 }
 
 type Candidates = (failing: FailingPlan) => readonly RepairCandidate[]
@@ -117,9 +119,9 @@ const ofWorkload: Candidates = ({ lock, plan, ending }) => {
 }
 
 /** Each other value of a parameter that is a flag or a choice. */
-export const otherSettings: Candidates = ({ lock, plan, ending }) => {
+export const otherSettings: Candidates = ({ lock, plan, ending, named }) => {
   const parameters = parametersOf(lock, plan.parameters)
-  const change = isDefect(ending.name) ? `${namedRepair(ending).text}; or change` : 'change'
+  const change = isDefect(ending.name) ? `${named.text}; or change` : 'change'
   return Object.entries(lock.parameters).flatMap(([name, definition]) =>
     wordsOfParameter(definition)
       .filter((value) => value !== parameters[name])
@@ -131,13 +133,13 @@ export const otherSettings: Candidates = ({ lock, plan, ending }) => {
 const LONGER_TIMES = 10
 
 /** Only without faults: a pause can always be longer than the lease. */
-const longerLease: Candidates = ({ lock, plan, ending }) => {
+const longerLease: Candidates = ({ lock, plan, named }) => {
   const ttl = ttlOf(lock, plan.parameters)
   if (ttl === undefined || plan.faults.length > 0) return []
   const { name, unitMs, ms } = ttl
   const value = (LONGER_TIMES * ms) / unitMs
   const brief = 'renew, or a longer TTL'
-  const text = `${namedRepair(ending).text}; or use a TTL that is longer than the longest work`
+  const text = `${named.text}; or use a TTL that is longer than the longest work`
   return [withParameter({ name, value, text, brief })]
 }
 

@@ -7,13 +7,13 @@ import { withoutSettings } from '../plan/workload-settings.ts'
 import { isTimeUp } from '../run/time-up.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { workloadOf } from '../workloads/index.ts'
-import { measureNature } from './lock-nature.ts'
-import { endsLike, observe } from './observe-run.ts'
+import { measureNature } from '../diagnosis/lock-nature.ts'
+import { endsLike, observe } from '../diagnosis/observe-run.ts'
 import { otherSettings, sourcesFor } from './repair-candidates.ts'
 import type { FailingPlan, RepairCandidate } from './repair-candidates.ts'
 import { findSharingRepair } from './shared-state.ts'
-import type { CheckTarget } from './observe-run.ts'
-import { searchDefects } from './drawn-defects.ts'
+import type { CheckTarget } from '../diagnosis/observe-run.ts'
+import { searchDefects } from './search-defects.ts'
 import type { Ending, Repair } from '../endings/endings.ts'
 
 /** Whether a repair is only named, although the simulator can apply some to this plan. */
@@ -21,11 +21,11 @@ export const isUntried = (
   { algorithm: lock, guarantee }: CheckTarget,
   plan: Plan,
   ending: Ending,
-  { triedIn }: Repair,
+  named: Repair,
 ): boolean =>
-  triedIn === undefined &&
+  named.triedIn === undefined &&
   isLock(lock) &&
-  sourcesFor(ending).some((source) => source({ lock, plan, ending, guarantee }).length > 0)
+  sourcesFor(ending).some((source) => source({ lock, plan, ending, guarantee, named }).length > 0)
 
 /** Similar plans for a change of the surroundings. */
 const SIMILAR = { near: 7, far: 0 }
@@ -141,7 +141,7 @@ export const findRepair = (
     failingLike(target, plan, SIMILAR),
   )
   if (ofSharing !== undefined) return ofSharing
-  const failed = { lock, plan, ending, guarantee: target.guarantee }
+  const failed = { lock, plan, ending, guarantee: target.guarantee, named }
   const similar = isQuick ? FEW_SIMILAR : SIMILAR
   for (const source of sourcesFor(ending)) {
     const candidates = source(failed)

@@ -17,8 +17,8 @@ import type { CauseAndHarm } from '../shrink/cause.ts'
 import { advise } from './advise.ts'
 import { withRemedy } from './answer.ts'
 import type { Answer, Finding } from './answer.ts'
-import { diagnose } from './diagnose.ts'
-import { confirmFailure, runForFailures } from './hold-failures.ts'
+import { diagnose } from '../diagnosis/diagnose.ts'
+import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
 
 /** A run that has ended, or a saved trace. */
 export interface RunToAnswer extends EndedRun {

@@ -7,8 +7,8 @@ import { effectOf } from '../requests/deciding-requests.ts'
 import { quotedText } from '../requests/quoted-text.ts'
 import { isRead } from '../requests/traced-requests.ts'
 import type { TracedRequest } from '../requests/traced-requests.ts'
-import { observe } from './observe-run.ts'
-import type { CheckTarget } from './observe-run.ts'
+import { observe } from '../diagnosis/observe-run.ts'
+import type { CheckTarget } from '../diagnosis/observe-run.ts'
 
 /** What the requests show of a renewal. */
 const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: Ending) => {

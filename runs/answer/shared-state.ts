@@ -8,9 +8,9 @@ import type { Plan } from '../plan/plan.ts'
 import { isProcessShared } from '../plan/shared-process.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { Ending, Repair } from '../endings/endings.ts'
-import { measureNature } from './lock-nature.ts'
-import { observe } from './observe-run.ts'
-import type { CheckTarget } from './observe-run.ts'
+import { measureNature } from '../diagnosis/lock-nature.ts'
+import { observe } from '../diagnosis/observe-run.ts'
+import type { CheckTarget } from '../diagnosis/observe-run.ts'
 
 /** Whether the client whose request did the harm shares a process with its victim. */
 const arePartiesTogether = (plan: Plan, { client, by }: Ending): boolean =>

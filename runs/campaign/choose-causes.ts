@@ -3,7 +3,7 @@
 import type { GuaranteeName } from '#checkers'
 import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
-import type { HoldFailure } from '../answer/hold-failures.ts'
+import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { HARMFUL } from '../endings/hold-readers.ts'
 import type { Examined } from '../examination/examined.ts'
 import type { Violation } from '../explore/smallest.ts'

@@ -1,8 +1,8 @@
 /** The scheduler: distributes work to workers, takes the results in order, and continues without runs that crash their worker. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { NOT_PROBED, probe } from '../answer/probes.ts'
-import type { Probed, ProbeOptions } from '../answer/probes.ts'
+import { NOT_PROBED, probe } from '../diagnosis/probes.ts'
+import type { Probed, ProbeOptions } from '../diagnosis/probes.ts'
 import { LIMITS } from '../endings/endings.ts'
 import { examine } from '../examination/examine.ts'
 import type { ExamineOptions } from '../examination/examine.ts'

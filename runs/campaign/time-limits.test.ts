@@ -1,7 +1,7 @@
 /** Time limits: each search ends early with a result that is true, and the work after the runs has its own time. */
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { probe } from '../answer/probes.ts'
+import { probe } from '../diagnosis/probes.ts'
 import { runCampaign } from '../explore/campaign.ts'
 import { explainViolation } from '../explore/smallest.ts'
 import { parsePlan } from '../plan/plan.ts'

@@ -1,7 +1,7 @@
 /** Compares the examination of a lock with its record: the profile, and the rules that it breaks. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { HoldFailure } from '../answer/hold-failures.ts'
+import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { newlyAccepted } from '../endings/accepted-limits.ts'
 import { explainedBy } from '../endings/hold-readers.ts'
 import { endingText } from '../endings/limit-ways.ts'

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { observe } from '../answer/observe-run.ts'
+import { observe } from '../diagnosis/observe-run.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { disturbed } from './disturbed.ts'

@@ -1,7 +1,7 @@
 /** Compares two versions of a lock in this thread, also if they are in no file. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { probe } from '../answer/probes.ts'
+import { probe } from '../diagnosis/probes.ts'
 import { examine } from '../examination/examine.ts'
 import { examiningOf } from './compare-profiles.ts'
 import { comparedPlans, compareRuns } from './compare.ts'

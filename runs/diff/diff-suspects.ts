@@ -2,7 +2,7 @@
 
 import { ENDING_NAMES, isRegression } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
-import type { HoldFailure } from '../answer/hold-failures.ts'
+import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { NO_FAULT } from '../examination/defect-keys.ts'
 import { defectsBeyond, keysOf } from '../examination/examined.ts'
 import type { Examined, ExaminedFailure } from '../examination/examined.ts'

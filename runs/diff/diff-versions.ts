@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TokenChange } from '../answer/compare-answers.ts'
-import type { ProbeOptions } from '../answer/probes.ts'
+import type { ProbeOptions } from '../diagnosis/probes.ts'
 import { NOT_EXAMINED } from '../examination/examined.ts'
 import type { ProfileChange } from '../examination/profile.ts'
 import { partsOf } from '../explore/campaign.ts'

@@ -1,12 +1,12 @@
 /** Confirms a defect or a limit that the runs have shown for only one version. */
 
-import { diagnose } from '../answer/diagnose.ts'
-import { observe } from '../answer/observe-run.ts'
+import { diagnose } from '../diagnosis/diagnose.ts'
+import { observe } from '../diagnosis/observe-run.ts'
 import { isRegression } from '../endings/endings.ts'
 import type { Ending } from '../endings/endings.ts'
 import { holdRecordsAt } from '../endings/hold-records.ts'
-import { measureNature } from '../answer/lock-nature.ts'
-import { shrinkEnding } from '../answer/shrink-ending.ts'
+import { measureNature } from '../diagnosis/lock-nature.ts'
+import { shrinkEnding } from '../diagnosis/shrink-ending.ts'
 import type { Plan } from '../plan/plan.ts'
 import { similarPlans } from '../shrink/similar-plans.ts'
 import { otherVersionOf, showing } from './contrast.ts'

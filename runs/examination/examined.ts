@@ -1,6 +1,6 @@
 /** The result of an examination, as plain data. */
 
-import type { HoldFailure } from '../answer/hold-failures.ts'
+import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { isCovered } from './defect-keys.ts'
 import type { LockProfile } from './profile.ts'
 

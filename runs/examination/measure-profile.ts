@@ -1,7 +1,7 @@
 /** Measures the profile of a lock, by when a second client gets in. */
 
 import { majorityOf } from '#sim'
-import { LONG_WORK_LEASES, renewalsIn } from '../answer/lock-intent.ts'
+import { LONG_WORK_LEASES, renewalsIn } from '../diagnosis/lock-intent.ts'
 import type { LockIntent, LockNature } from '../endings/failed-run.ts'
 import { RACE_MS } from '../endings/hindrances.ts'
 import { holdRecordsAt } from '../endings/hold-records.ts'

@@ -2,8 +2,8 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { AnyFaultPlan, FaultPlan } from '#sim'
-import { STEADY_NETWORK } from '../answer/lock-intent.ts'
-import { withDurableServers } from '../answer/sturdier-plans.ts'
+import { STEADY_NETWORK } from '../diagnosis/lock-intent.ts'
+import { withDurableServers } from '../diagnosis/sturdier-plans.ts'
 import { progressOf } from '../draw/draw.ts'
 import { given } from '../plan/defaults.ts'
 import type { Plan, PlanInput, ScriptTurn } from '../plan/plan.ts'

@@ -1,7 +1,7 @@
 /** The sweep: each distinct request of a client, in each state of the lock, with each trouble. */
 
 import { majorityOf } from '#sim'
-import { whileWorking } from '../answer/lock-intent.ts'
+import { whileWorking } from '../diagnosis/lock-intent.ts'
 import { RACE_MS } from '../endings/hindrances.ts'
 import type { TracedRequest } from '../requests/traced-requests.ts'
 import { receiversOf, requestsOfStage } from './call-requests.ts'

@@ -9,8 +9,8 @@ import {
   EXAMINED_MAX,
   failuresIn,
   confirmEachEnding,
-} from '../answer/hold-failures.ts'
-import type { HoldFailure } from '../answer/hold-failures.ts'
+} from '../diagnosis/hold-failures.ts'
+import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { currentHost } from '../plan/host.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { withRecall } from '../run/recall.ts'

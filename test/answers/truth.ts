@@ -332,7 +332,7 @@ export const TRUTH: readonly Truth[] = [
     defects: 'never-expires',
     also: 'ends-other not-released',
     may: ANY,
-    fix: /must end by itself.*--set atomic=true/,
+    fix: /let the lock expire, by the same request.*--set atomic=true/,
   },
   {
     lock: 'redis-setnx-published',

@@ -72,7 +72,7 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
     return line(signOfDifferences(differences), `${count} in ${tested}`)
   }
   if (update !== undefined) return line('good', `checked: ${tested}`)
-  if (notes.length > 0) return line('aside', `changed, but no worse than recorded: ${tested}`)
+  if (notes.length > 0) return line('aside', `no worse than recorded: ${tested}`)
   if (recorded !== undefined) return line('good', `as recorded: ${tested}`)
   return violated.length === 0
     ? line('good', `held: ${tested}`)

@@ -10,7 +10,7 @@ import { algorithmNamed } from '../plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../scenarios/index.ts'
 import { diagnose } from './diagnose.ts'
 import type { Ending } from '../endings/endings.ts'
-import { findRepair } from './repair.ts'
+import { findRepair } from '../answer/repair.ts'
 
 type Written = string | Partial<PlanInput>
 

@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest'
+import { diagnose } from '../diagnosis/diagnose.ts'
+import { examine } from '../examination/examine.ts'
+import { algorithmNamed } from '../plan/resolve.ts'
+import { advise } from './advise.ts'
+
+/** The repair for the first fixed run that shows a defect. */
+const repairFor = (lock: string, defect: string) => {
+  const algorithm = algorithmNamed(lock)
+  const failure = examine(algorithm, {}).defects.find(({ ending }) => ending === defect)
+  const target = failure && { algorithm, guarantee: failure.guarantee }
+  const found = target && diagnose(target, failure.plan)
+  if (target === undefined || found === undefined) throw new Error(`${lock} lacks ${defect}`)
+  return advise(target, found.plan, found.ending).repair
+}
+
+describe('a setting of a lock', () => {
+  it('is advised beside the repair that the run shows', () => {
+    expect(repairFor('redis-setnx-expire', 'never-expires')).toMatchObject({
+      text: expect.stringContaining('by the same request that takes it; or change atomic'),
+      options: '--set atomic=true',
+    })
+  })
+
+  it('is not advised if a fixed run still shows the defect with it', () => {
+    expect(repairFor('redis-setnx-getset-published', 'not-released').options).toBeUndefined()
+  })
+})
