@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { beforeAll, expect, it } from 'vitest'
-import { algorithms } from '#algorithms'
 import { htmlReport } from '../runs/html-report.ts'
 import { planScenario, scenarioNamed } from '../runs/scenarios/index.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
@@ -15,7 +14,6 @@ import { run } from '../runs/run/run-plan.ts'
 import { locksim } from './helpers/on-a-page.ts'
 import { barriersIn, chartTexts, collisionsIn } from './helpers/page-checks.ts'
 import { describePages } from './helpers/pages.ts'
-import { everyScenario } from './helpers/pictures.ts'
 
 const resultOf = (lock: string, scenario: string) => {
   const plan = planScenario(scenarioNamed(scenario), algorithmNamed(lock), 42)
@@ -33,24 +31,6 @@ describePages('a report', (pages) => {
   beforeAll(() => {
     redlock = htmlReport(resultOf('redlock', 'gc-pause'), { compare: true })
   })
-
-  it.each(algorithms)(
-    'is drawn for $name under every scenario, without an error in the console',
-    async (lock) => {
-      // The whole page is laid out, but little of it is painted.
-      const page = await pages.open(redlock, '', { viewport: { width: 1280, height: 16 } })
-      const drawn: string[] = []
-      for (const { name, algorithm, plan } of everyScenario([42], [lock])) {
-        // Takes half as long as opening a file.
-        await page.setContent(htmlReport(run(plan, { algorithm })))
-        // For a locator, Playwright would load its own script into each page.
-        const hasChart = await page.evaluate("document.querySelector('svg.chart') !== null")
-        expect([name, hasChart, ...pages.problems]).toEqual([name, true])
-        drawn.push(name)
-      }
-      expect(drawn.length).toBeGreaterThan(3)
-    },
-  )
 
   it('is walked through with the keyboard, from the first to the last event', async () => {
     const page = await pages.open(redlock)

@@ -9,11 +9,8 @@ describeBriefAnswers(
     // The smallest plan of one of its limits is too small to test a repair.
     'consul-session-published',
     'redbeat-extend.mjs#published',
-    'que-pool.mjs#published',
     'release-on-cancel.mjs#early',
     'schedulers.mjs#deletes',
     'plain-del.sim.mjs',
-    'tokens.sim.mjs',
-    'pg-sessions.sim.mjs#advisory',
   ].map((lock) => ({ lock })),
 )

@@ -1,0 +1,3 @@
+import { describeScenarioPages } from './scenario-pages.ts'
+
+describeScenarioPages(2)
