@@ -98,7 +98,11 @@ const endOf = (run: FailedRun, hold: HoldRecord, usedMs: number): GrantEnd => {
   if (hold.isCrashed === true) return { end: 'crashed' }
   if (revoked === undefined) return { end: 'standing' }
   if (endsOwnLease(run, hold, revoked)) return { end: 'expired', revoked }
-  if (isForeign(run, hold, revoked, usedMs)) return { end: 'foreign', revoked }
+  if (isForeign(run, hold, revoked, usedMs)) {
+    // A release may leave the key for the next client to claim.
+    const isHandedOver = isTakeover(run, revoked) && isWriteLate(run, hold, revoked.atMs)
+    return { end: isHandedOver ? 'own' : 'foreign', revoked }
+  }
   const { cause, by } = revoked
   if (cause === 'lost') return { end: 'lost', revoked }
   if (cause === 'request' && (by?.hold ?? name) === name) return { end: 'own', revoked }

@@ -53,6 +53,20 @@ describe('the examination', () => {
     expect(limits[0]?.ending).toBe('long-work')
   })
 
+  it('does not blame the next client for a write that arrives after a release has passed the lock on', async () => {
+    const algorithm = await examinedLock('unusual#handsOver')
+    const write = { kind: 'message', at: 0, from: FIRST, to: 'store', nth: 2 }
+    const plan = parsePlan({
+      format: 'locksim-plan/1',
+      algorithm: algorithm.name,
+      seed: 310_592_004,
+      rounds: 2,
+      workload: { storeTimeoutMs: 2 },
+      faults: [{ ...write, action: 'delay', byMs: 56 }],
+    })
+    expect(answerRun(run(plan, { algorithm })).findings[0]?.ending?.name).toBe('late')
+  })
+
   it('stays within the faults and the guarantee that were asked for', async () => {
     const lock = await examinedLock('token-second-request')
     expect(keysOf(examine(lock, { faults: ['pause'] }))).toEqual(['tokens-grow, acquire, delay'])
