@@ -100,6 +100,6 @@ export function* removeAll(session: Session, directory: string, prefix: string):
       }
       return
     }
-    if (isOver(listed)) return
+    if (isOver(listed) || listed.code === 'NONODE') return
   }
 }

@@ -30,6 +30,22 @@ const servers = ['zookeeper-1', 'zookeeper-2', 'zookeeper-3']
 describe('zk-sequential', () => {
   const algorithm = 'zk-sequential'
 
+  it('asks again if it gave up before the directory of the lock existed', () => {
+    const at = { node: 'client-1', event: 'acquiring', afterMs: 10_600 } as const
+    const story: Story = {
+      seed: 1094053298,
+      clients: 1,
+      rounds: 1,
+      network: { latencyMs: { minMs: 0, maxMs: 23 } },
+      faults: [
+        { kind: 'pause', node: 'zookeeper-3', at: 0, forMs: 49_000 },
+        { kind: 'pause', node: 'zookeeper-1', at, forMs: 50_000 },
+      ],
+      progressWithinMs: 90_000,
+    }
+    expect(verdictsOf({ ...story, algorithm })['deadlock-freedom']).toBe('held')
+  })
+
   it('does not blame one client for the delete of another, if a new leader commits both at once', () => {
     const story: Story = {
       seed: 1745949938,
