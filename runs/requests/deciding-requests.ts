@@ -65,13 +65,13 @@ const ofBreach = (requests: readonly TracedRequest[], breach: Breach): readonly 
 }
 
 /** The last requests of a client that waits: a refusal or an error that repeats. */
-const ofWaiter = (requests: readonly TracedRequest[], client: string): readonly RequestGroup[] => {
-  const own = requests.filter((one) => one.client === client && one.stage === 'acquire')
-  const groups = grouped(own)
-  const lastShapes = [...new Set(own.map(({ shape }) => shape).toReversed())].slice(0, OF_CALL_MAX)
-  const last = lastShapes.map((shape) => groups.findLast(({ volley }) => volley[0].shape === shape))
-  return groups.filter((one) => last.includes(one))
-}
+const ofWaiter = (requests: readonly TracedRequest[], client: string): readonly RequestGroup[] =>
+  grouped(requests.filter((one) => one.client === client && one.stage === 'acquire'))
+    .filter(
+      (one, _index, all) =>
+        all.findLast(({ volley }) => volley[0].shape === one.volley[0].shape) === one,
+    )
+    .slice(-OF_CALL_MAX)
 
 /** The last request of each other client, if that has left something behind or got no reply. */
 const ofOthers = (requests: readonly TracedRequest[], waiter: string): readonly RequestGroup[] =>
