@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { commandIn } from '../../test/helpers/command-in.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { examine } from '../examination/examine.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
@@ -24,5 +25,22 @@ describe('a setting of a lock', () => {
 
   it('is not advised if a fixed run still shows the defect with it', () => {
     expect(repairFor('redis-setnx-getset-published', 'not-released').options).toBeUndefined()
+  })
+})
+
+describe('the advice for a lease that ends although the lock renews', () => {
+  const lockThatRenews = (everyMs: number, condition: string) => `import { Redis } from 'ioredis'
+const redis = new Redis()
+export const acquire = async () =>
+  (await redis.set('lock', crypto.randomUUID(), 'EX', 6, 'NX')) &&
+  setInterval(() => redis.expire('lock', 6, '${condition}'), ${everyMs})
+export const release = (timer) => (clearInterval(timer), redis.del('lock'))`
+
+  it.each([
+    ['a renewal must move the expiry', 1_500, 'LT'],
+    ['renew before the lease ends', 6_000, 'GT'],
+  ])('is "%s" for a renewal every %i ms with %s', (advice, everyMs, condition) => {
+    const project = commandIn({ 'a.sim.mjs': lockThatRenews(everyMs, condition) })
+    expect(project.locksim(['fuzz', './a.sim.mjs', '--until', 'defect']).text).toContain(advice)
   })
 })

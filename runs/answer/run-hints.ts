@@ -19,9 +19,12 @@ const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: 
   if (isStillRenewed && breach?.stage === 'release')
     return 'stop the renewal, even if the release fails'
   if (rule !== 'hold-lasts' || way !== 'no-renewal' || renewal === undefined) return undefined
-  if ((renewal.handledMs ?? renewal.atMs) >= (breach?.atMs ?? Infinity))
-    return 'renew before the lease ends'
-  const effect = effectOf(renewal)
+  const inTime = requests.findLast(
+    ({ shape, stage, atMs, handledMs = atMs }) =>
+      shape === renewal.shape && stage === 'work' && handledMs < (breach?.atMs ?? Infinity),
+  )
+  if (inTime === undefined) return 'renew before the lease ends'
+  const effect = effectOf(inTime)
   if (effect === 'prolongs') return 'each renewal must be followed by another before the lease ends'
   return effect === 'none'
     ? 'a renewal must move the expiry of the lock'
