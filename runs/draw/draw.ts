@@ -12,7 +12,7 @@ import { workloadOf } from '../workloads/index.ts'
 import type { Shape } from '../workloads/workload.ts'
 import { allFaultClasses, faultClassNamed } from './classes/index.ts'
 import type { FaultClass } from './classes/index.ts'
-import { FAULT_KINDS, usualKindsOf } from './kinds.ts'
+import { DRAWN_KINDS, FAULT_KINDS, usualKindsOf } from './kinds.ts'
 import type { FaultKindName } from './kinds.ts'
 import { drawSwarm } from './swarm.ts'
 import type { Menu } from './swarm.ts'
@@ -20,6 +20,7 @@ import { filledPlan } from '../plan/defaults.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan, Skip } from '../plan/plan.ts'
+import { whyImpossible } from '../plan/possible-faults.ts'
 import { statedFor } from '../plan/service-options.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
@@ -119,6 +120,16 @@ const setupsOf = (algorithm: AnyAlgorithm, usual: LockSetup): readonly LockSetup
       ]
     : [usual]
 
+/** Faults are drawn without regard to the options of the servers. */
+const withPossibleFaults = (usual: LockSetup, plan: Plan): Plan => {
+  if (plan.faults.every(({ kind }) => DRAWN_KINDS.includes(kind))) return plan
+  const setup = lockSetupOf(usual.algorithm, usual.parameters, plan.servers)
+  return {
+    ...plan,
+    faults: plan.faults.filter((one) => whyImpossible(setup, plan, one) === undefined),
+  }
+}
+
 /**
  * A function that draws the plan of one lock for a seed, or the reason why the class does not apply to the lock. What
  * depends only on the lock is computed once.
@@ -158,7 +169,8 @@ export const planDrawer = (
         ...drawLimits(stream, setup, shape),
       })
     }
-    return onStatedServers(menu.workload.drawPlan?.(choice, setup, draw) ?? draw(setup), stated)
+    const plan = menu.workload.drawPlan?.(choice, setup, draw) ?? draw(setup)
+    return withPossibleFaults(setup, onStatedServers(plan, stated))
   }
 }
 

@@ -78,8 +78,12 @@ const bodyOf = (nodeProcess: NodeProcess, service: Service, asked: HttpRequest):
   host: asked.host,
   what: `${asked.method} ${asked.path}`,
   writes: !READS.includes(asked.method),
-  answer(memory): HostAnswer {
-    const response = responseOf(answerBy(nodeProcess, service, asked, memory))
+  answer(memory, errorStatus): HostAnswer {
+    const response = responseOf(
+      errorStatus === undefined
+        ? answerBy(nodeProcess, service, asked, memory)
+        : { status: errorStatus, body: 'Internal Server Error' },
+    )
     return { isDone: response.status < FIRST_ERROR, response }
   },
 })

@@ -10,6 +10,7 @@ import type { Parameters } from '../plan/fencing.ts'
 import { groupsOf, nodesOfRun } from '../plan/lock-setup.ts'
 import type { LockSetup, LockWithClients, ServerGroup } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
+import { whyImpossible } from '../plan/possible-faults.ts'
 import { algorithmNamed, parametersOf } from '../plan/resolve.ts'
 import { checkOption, checkStated } from '../plan/service-options.ts'
 import { isScripted } from '../plan/work.ts'
@@ -91,11 +92,8 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
   return { ...setup, plan, fencing, settings }
 }
 
-const checkFaults = (
-  plan: Plan,
-  nodes: ReadonlySet<string>,
-  { clients, jobs }: LockWithClients,
-): void => {
+const checkFaults = (plan: Plan, nodes: ReadonlySet<string>, setup: LockWithClients): void => {
+  const { clients, jobs } = setup
   plan.faults.forEach((fault, index) => {
     const kind = faults[fault.kind]
     const aimed = typeof fault.at === 'object' ? [fault.at.node] : []
@@ -104,6 +102,8 @@ const checkFaults = (
         throw new InputError(`faults.${index}: there is no node "${node}"${listOf(nodes, node)}`)
       }
     }
+    const why = whyImpossible(setup, plan, fault)
+    if (why !== undefined) throw new InputError(`faults.${index}: ${why}`)
     const signalled = kind.isSignal === true ? kind.nodes(fault) : []
     const server = signalled.find((node) => !clients.includes(node) && !jobs.includes(node))
     if (server !== undefined) {

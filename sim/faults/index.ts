@@ -8,6 +8,7 @@ import type { FaultKind, FaultPlan } from './fault.ts'
 import { message } from './message.ts'
 import { partition } from './partition.ts'
 import { pause } from './pause.ts'
+import { refuse } from './refuse.ts'
 import { stop } from './stop.ts'
 import { suspend } from './suspend.ts'
 
@@ -26,7 +27,7 @@ export { armFaults } from './inject.ts'
 export type { Injection } from './inject.ts'
 export { durationWords, listOf, ordinalWord, whenWords } from './words.ts'
 
-const registry = { pause, suspend, crash, partition, message, clock, failover, disk, stop }
+const registry = { pause, suspend, crash, partition, message, clock, failover, disk, stop, refuse }
 
 /** Any fault that a plan can state. */
 export type AnyFaultPlan = {

@@ -101,6 +101,12 @@ export interface Outbox {
   fact(fact: StoreFact | CommitFact): void
 }
 
+/**
+ * Whether the fault `refuse` wants this error for the current request of a connection. Ask only where the real server can give the error,
+ * and give it if the answer is true. `isState`: the request only reads that the server refuses others, so it needs a fault that lasts.
+ */
+export type Refuses = (error: string, connection: Connection, isState?: boolean) => boolean
+
 /** The settings of a server when it is created. */
 export interface ServerConfig<Options> {
   /** This server's index in its group, and the size of the group. */
@@ -116,6 +122,8 @@ export interface ServerConfig<Options> {
    * middle of a request; `disk.written` does not count such writes.
    */
   readonly writeMs?: (() => number) | undefined
+  /** For a service with `refusals`; never true if left out. */
+  readonly refuses?: Refuses | undefined
 }
 
 /** The client's end of a connection to one server. The typed client of a service uses it. */
@@ -184,6 +192,8 @@ export interface Service<State, Body, PeerBody, Options, Client, View> {
   readonly keepsDisk?: string
   /** What waits for the disk of a server with these options; missing or undefined if nothing does. */
   disk?(options: Options): Disk<State> | undefined
+  /** The errors with which a healthy server with these options can refuse a request. The fault `refuse` names one. */
+  refusals?(options: Options): readonly string[]
   /** Options with their defaults; a plan may set any of them. */
   readonly options: Options
   /** The allowed values of each option that is a word. */

@@ -3,7 +3,7 @@
 import type { Effect, Origin, Reply } from '../kernel/index.ts'
 import { ok, refused } from '../kernel/reply.ts'
 import { defineService } from './service.ts'
-import type { Input, Outbox, RequestInput } from './service.ts'
+import type { Input, Outbox, Refuses, RequestInput } from './service.ts'
 
 /**
  * What the store checks: nothing, the tokens of writes, the tokens of reads as well, or, without tokens, that the value is unchanged since
@@ -32,8 +32,8 @@ export interface HostRequest {
   readonly what: string
   /** Whether it is a write. */
   readonly writes: boolean
-  /** The implementation of the host. `memory` is its state between requests. */
-  answer(memory: object): HostAnswer
+  /** The implementation of the host. `memory` is its state between requests. With `errorStatus`, it fails before it does anything. */
+  answer(memory: object, errorStatus?: number): HostAnswer
 }
 
 export interface HostAnswer {
@@ -53,6 +53,7 @@ export interface StoreState {
   highestToken: number
   /** The state of each host, by its name. Created at the first request. */
   hosts: Map<string, object> | undefined
+  readonly refuses: Refuses | undefined
 }
 
 /** The state that checkers can read. */
@@ -113,6 +114,8 @@ const admit = (
   return false
 }
 
+const INTERNAL_ERROR = '500'
+
 const answerAsHost = (
   state: StoreState,
   request: RequestInput<unknown>,
@@ -122,7 +125,8 @@ const answerAsHost = (
   const hosts = (state.hosts ??= new Map<string, object>())
   const memory = hosts.get(host) ?? {}
   hosts.set(host, memory)
-  const { isDone, response } = answer(memory)
+  const fails = state.refuses?.(INTERNAL_ERROR, request.connection) === true
+  const { isDone, response } = answer(memory, fails ? Number(INTERNAL_ERROR) : undefined)
   const { client, hold } = request.origin
   const before = state.value
   if (isDone && writes) {
@@ -152,9 +156,10 @@ export const store = defineService({
   clock: 'monotonic',
   options: { fencing: 'off' } as StoreOptions,
   optionWords: { fencing: ['off', 'writes', 'all', 'compare'] },
+  refusals: () => [INTERNAL_ERROR],
 
-  create({ options }): StoreState {
-    return { fencing: options.fencing, value: 0, highestToken: -1, hosts: undefined }
+  create({ options, refuses }): StoreState {
+    return { fencing: options.fencing, value: 0, highestToken: -1, hosts: undefined, refuses }
   },
 
   step(state: StoreState, input: Input<StoreRequest>, _nowMs, out) {

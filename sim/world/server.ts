@@ -17,6 +17,7 @@ import type {
   Disk,
   Input,
   Outbox,
+  Refuses,
   RequestInput,
   ServerConfig,
 } from '../services/index.ts'
@@ -93,6 +94,8 @@ export class Server implements Outbox {
   readonly disk: Disk<unknown> | undefined
   /** Set while a fault slows its disk. */
   slowDisk: SlowDisk | undefined
+  /** The faults that currently make it refuse requests. */
+  refusing: readonly Refuses[] = []
   view: unknown
   private readonly world: World
   private readonly config: ServerConfig<unknown>
@@ -133,7 +136,9 @@ export class Server implements Outbox {
     const wallMs = (): number => node.wall.read(world.kernel.nowMs)
     this.disk = service.disk?.(options)
     const writeMs = (): number => this.slowDisk?.write() ?? 0
-    this.config = { index, size, options, choice, wallMs, writeMs }
+    const refuses: Refuses = (error, connection, isState) =>
+      this.refusing.length > 0 && this.refusing.some((each) => each(error, connection, isState))
+    this.config = { index, size, options, choice, wallMs, writeMs, refuses }
     this.lose()
     this.alarm = new Alarm(world.kernel, node, which, () => this.ring())
     if (service.wakeAtWallMs !== undefined) {

@@ -2,13 +2,23 @@
 
 import type { AnyFaultPlan, TraceEvent } from '#sim'
 import type { Plan } from '../../plan/plan.ts'
+import { isInstant } from './lane-texts.ts'
 import { collectSpans } from './span.ts'
 import type { Span } from './span.ts'
 
-/** One effect of a fault on one node. A clock change, a promotion and a signal have no length. */
+/** One effect of a fault on one node. A clock change, a promotion, a signal and one refused request have no length. */
 export interface Disturbance extends Span {
   readonly kind:
-    'paused' | 'suspended' | 'crashed' | 'cut' | 'disk' | 'clock' | 'promoted' | 'signal'
+    | 'paused'
+    | 'suspended'
+    | 'crashed'
+    | 'cut'
+    | 'disk'
+    | 'clock'
+    | 'promoted'
+    | 'signal'
+    | 'refusing'
+    | 'refused'
   readonly node: string
   /** Whether it ended before the run did. */
   readonly isOver: boolean
@@ -17,6 +27,8 @@ export interface Disturbance extends Span {
   /** By how much the wall clock was set forward. */
   readonly byMs?: number
   readonly driftPpm?: number
+  /** The error with which a server refuses requests. */
+  readonly error?: string
   /** How a process ended that is down because it was asked to. */
   readonly stopped?: 'exited' | 'killed'
 }
@@ -34,10 +46,15 @@ const cutOffBy = (fault: AnyFaultPlan | undefined): readonly string[] => {
 /** Effects that nodes state no facts about: they last as long as the fault. */
 const lastingEffect = (
   fault: AnyFaultPlan | undefined,
-): { readonly kind: 'cut' | 'disk'; readonly nodes: readonly string[] } =>
-  fault?.kind === 'disk'
+): Pick<Disturbance, 'kind' | 'error'> & { readonly nodes: readonly string[] } => {
+  if (fault?.kind === 'refuse') {
+    const { node, error, forMs } = fault
+    return { kind: forMs === undefined ? 'refused' : 'refusing', nodes: [node], error }
+  }
+  return fault?.kind === 'disk'
     ? { kind: 'disk', nodes: [fault.node] }
     : { kind: 'cut', nodes: cutOffBy(fault) }
+}
 
 /** The disturbances of a run that ended at `endMs`. */
 export const disturbancesOf = (
@@ -64,10 +81,11 @@ export const disturbancesOf = (
       case 'fault-began': {
         const { fault } = event
         latest = { fault, atMs: fromMs }
-        const { kind, nodes } = lastingEffect(plan.faults[fault])
+        const { kind, nodes, ...more } = lastingEffect(plan.faults[fault])
         for (const one of nodes) {
-          const span = { kind, node: one, fromMs, isOver: false, fault }
+          const span = { kind, node: one, fromMs, isOver: false, fault, ...more }
           spans.begin(`${kind} ${fault} ${one}`, span)
+          if (isInstant(kind)) spans.end(`${kind} ${fault} ${one}`, fromMs, over)
         }
         break
       }

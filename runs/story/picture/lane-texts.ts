@@ -14,12 +14,14 @@ export const beliefTexts = ({ isTrue, wasTrue }: BeliefPart): readonly string[] 
   BELIEFS[isTrue ? 'true' : wasTrue ? 'noLonger' : 'notYet']
 
 /** Whether a disturbance has no length, so that it is drawn as a mark. */
-export const isInstant = (kind: Disturbance['kind']): kind is 'clock' | 'promoted' | 'signal' =>
-  kind === 'clock' || kind === 'promoted' || kind === 'signal'
+export const isInstant = (
+  kind: Disturbance['kind'],
+): kind is 'clock' | 'promoted' | 'signal' | 'refused' =>
+  kind === 'clock' || kind === 'promoted' || kind === 'signal' || kind === 'refused'
 
 /** What a fault does to a node, in a few words. `lengthText` writes a duration. */
 export const disturbanceText = (
-  { kind, fromMs, toMs, byMs = 0, driftPpm = 0, stopped }: Disturbance,
+  { kind, fromMs, toMs, byMs = 0, driftPpm = 0, stopped, error }: Disturbance,
   lengthText: (ms: number) => string,
 ): string => {
   switch (kind) {
@@ -34,6 +36,9 @@ export const disturbanceText = (
       return 'partitioned'
     case 'disk':
       return 'slow disk'
+    case 'refused':
+    case 'refusing':
+      return `error ${error}`
     case 'promoted':
       return 'takes over'
     case 'clock':

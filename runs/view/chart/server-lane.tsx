@@ -18,6 +18,7 @@ const BANDS = {
   cut: { css: 'cut', textClass: 'small halo' },
   disk: { css: 'paused', textClass: 'small' },
   paused: { css: 'paused', textClass: 'small' },
+  refusing: { css: 'paused', textClass: 'small' },
   suspended: { css: 'paused', textClass: 'small' },
 } as const
 

@@ -33,17 +33,24 @@ const replication = (state: RedisState): Fields => {
   }
 }
 
+const loading = ({ clockMs, loadedAtMs, current, refuses }: RedisState): Fields => {
+  if (clockMs < loadedAtMs) {
+    return { loading: 1, loading_eta_seconds: Math.ceil((loadedAtMs - clockMs) / 1_000) }
+  }
+  // Without an estimate, Redis says 1 s.
+  return current !== undefined && refuses?.('LOADING', current.connection, true) === true
+    ? { loading: 1, loading_eta_seconds: 1 }
+    : { loading: 0 }
+}
+
 /** The values in each section that clients use. */
 const SECTIONS: Readonly<Record<string, (state: RedisState) => Fields>> = {
   Server: () => ({ redis_version: '7.0.15', redis_mode: 'standalone', tcp_port: PORT }),
   Clients: ({ blocked }) => ({ blocked_clients: blocked.length }),
   Memory: () => ({ maxmemory: 0, maxmemory_policy: 'noeviction' }),
-  Persistence: ({ clockMs, loadedAtMs, options }) => ({
-    loading: clockMs < loadedAtMs ? 1 : 0,
-    ...(clockMs < loadedAtMs
-      ? { loading_eta_seconds: Math.ceil((loadedAtMs - clockMs) / 1_000) }
-      : {}),
-    aof_enabled: options.persistence === 'none' ? 0 : 1,
+  Persistence: (state) => ({
+    ...loading(state),
+    aof_enabled: state.options.persistence === 'none' ? 0 : 1,
   }),
   Replication: replication,
   Cluster: () => ({ cluster_enabled: 0 }),

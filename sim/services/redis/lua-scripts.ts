@@ -4,6 +4,7 @@ import { SimulationError } from '../../kernel/errors.ts'
 import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { CommandRequest } from './commands.ts'
+import { injected } from './injected-errors.ts'
 import { fromBytes, toBytes } from '../utf8.ts'
 import { numberText, shown } from './lua/numbers.ts'
 import { GLOBALS, labelled } from './lua/redis-library.ts'
@@ -103,6 +104,10 @@ export const evaluateLua = (
   if (!sha.ok) return sha
   const main = state.scripts.get(sha.value)?.main
   if (typeof main !== 'function') return NO_SCRIPT
+  if (request.op === 'evalsha' && injected(state, 'NOSCRIPT') !== undefined) {
+    state.scripts.clear()
+    return NO_SCRIPT
+  }
   const run = new Run(GLOBALS, new Access(state, request, execute))
   try {
     return fromLua(run, main(run, [])[0])

@@ -30,7 +30,7 @@ const prune = (
     const first = firstOf(state, queue)
     const timeMs = first === null ? null : call(zscore(state, times, first))
     if (first === null || timeMs === null || timeMs > nowMs) return
-    beforeWrite(state)
+    beforeWrite(state, { needsMemory: false })
     zrem(state, times, first)
     lrem(state, queue, 1, first, origin)
   }
@@ -59,7 +59,7 @@ export const queueScripts = {
 
       const first = firstOf(state, queue)
       if (lookUp(state, key) === undefined && (first === null || first === owner)) {
-        beforeWrite(state)
+        beforeWrite(state, { needsMemory: false })
         lrem(state, queue, 1, owner, origin)
         zrem(state, times, owner)
         for (const member of call(zrange(state, { key: times }))) {
@@ -133,7 +133,7 @@ export const queueScripts = {
       const everybody = call(lrange(state, queue, 0, -1))
       const place = everybody.indexOf(owner)
       const behind = place < 0 || byMs === 0 ? [] : everybody.slice(place + 1)
-      beforeWrite(state)
+      beforeWrite(state, { needsMemory: behind.length > 0 })
       for (const member of behind) zincrby(state, times, member, -byMs, origin)
       zrem(state, times, owner)
       lrem(state, queue, 0, owner, origin)

@@ -82,7 +82,7 @@ export const reentrantScripts = {
     run(state, { keys, args }) {
       const key = given(keys, 0)
       if (call(hexists(state, key, given(args, 0))) === 0) return ZERO
-      beforeWrite(state)
+      beforeWrite(state, { needsMemory: false })
       call(pexpire(state, { op: 'pexpire', key, pxMs: Number(given(args, 1)) }))
       return ONE
     },

@@ -39,6 +39,13 @@ export const WRONG_TYPE = refused(
 )
 export const READ_ONLY = refused("READONLY You can't write against a read only replica.")
 export const LOADING = refused('LOADING Redis is loading the dataset in memory')
+export const OUT_OF_MEMORY = refused("OOM command not allowed when used memory > 'maxmemory'.")
+export const CANNOT_SAVE = refused(
+  "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. " +
+    'Commands that may modify the data set are disabled, because this instance is configured to ' +
+    'report errors during writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). ' +
+    'Please check the Redis logs for details about the RDB error.',
+)
 export const NO_REPLICAS = refused('NOREPLICAS Not enough good replicas to write.')
 export const NO_SCRIPT = refused('NOSCRIPT No matching script. Please use EVAL.')
 export const NO_WAIT_ON_REPLICA = refused(

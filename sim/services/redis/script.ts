@@ -3,6 +3,7 @@
 import type { Reply } from '../../kernel/reply.ts'
 import type { Origin } from '../../kernel/trace.ts'
 import type { Outbox } from '../service.ts'
+import { injectedForWrite } from './injected-errors.ts'
 import { refusalOfWrites } from './replicas.ts'
 import type { EvalRequest } from './requests.ts'
 import type { RedisState } from './state.ts'
@@ -30,11 +31,14 @@ export const call = <Value>(reply: Reply<Value>): Value => {
 
 /**
  * Must be called before the first write of a script: a replica runs scripts, but refuses their writes (script.c,
- * scriptVerifyWriteCommandAllow).
+ * scriptVerifyWriteCommandAllow, scriptVerifyOOM). A script that has begun to write is not refused any more.
  */
-export const beforeWrite = (state: RedisState): void => {
-  const refusal = refusalOfWrites(state)
+export const beforeWrite = (state: RedisState, { needsMemory = true } = {}): void => {
+  const { current } = state
+  if (current?.hasWritten === true) return
+  const refusal = refusalOfWrites(state) ?? injectedForWrite(state, needsMemory)
   if (refusal !== undefined) throw new ScriptError(refusal)
+  if (current !== undefined) current.hasWritten = true
 }
 
 /** A key or an argument of a script; Lua would see nil for a missing one. */

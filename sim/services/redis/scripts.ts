@@ -23,7 +23,7 @@ export const scripts = {
     run(state, { keys, args }) {
       const key = given(keys, 0)
       if (call(get(state, key)) !== given(args, 0)) return ZERO
-      beforeWrite(state)
+      beforeWrite(state, { needsMemory: false })
       return delOne(state, key)
     },
   }),
@@ -33,7 +33,7 @@ export const scripts = {
     run(state, { keys, args }) {
       const key = given(keys, 0)
       if (call(get(state, key)) !== given(args, 0)) return ZERO
-      beforeWrite(state)
+      beforeWrite(state, { needsMemory: false })
       return pexpire(state, { op: 'pexpire', key, pxMs: Number(given(args, 1)) })
     },
   }),
@@ -44,7 +44,7 @@ export const scripts = {
       const [key, value, pxMs] = [given(keys, 0), given(args, 0), Number(given(args, 1))]
       const holder = call(get(state, key))
       if (holder !== null && holder !== value) return ZERO
-      beforeWrite(state)
+      beforeWrite(state, { needsMemory: holder === null })
       // The real script extends with PEXPIRE. SET has the same effect, and tells the checkers the new hold.
       if (holder !== null && pxMs <= 0) delOne(state, key)
       else call(set(state, { op: 'set', key, value, pxMs }, origin))
@@ -76,7 +76,7 @@ export const scripts = {
     run(state, { keys, args }, origin) {
       const record = given(keys, 0)
       if (call(get(state, record)) !== given(args, 0)) return ZERO
-      beforeWrite(state)
+      beforeWrite(state, { needsMemory: false })
       delOne(state, record)
       return push(state, 'right', given(keys, 1), [given(args, 1)], origin)
     },

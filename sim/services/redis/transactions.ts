@@ -3,9 +3,8 @@
 import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
 import type { Connection, RequestInput } from '../service.ts'
-import { isWrite } from './execute.ts'
+import { refusalOf } from './admission.ts'
 import { NIL, OK, QUEUED } from './refusals.ts'
-import { refusalOfWrites } from './replicas.ts'
 import type { RedisRequest, TransactionRequest, WatchRequest } from './requests.ts'
 import type { RedisState, Transaction } from './state.ts'
 
@@ -61,8 +60,9 @@ const execute = (
   { queue = [], isBroken, isStale }: Transaction,
   answer: (request: RequestInput<RedisRequest>) => Reply<unknown>,
 ): Reply<unknown> => {
-  const refusal = queue.some(({ body }) => isWrite(body)) ? refusalOfWrites(state) : undefined
-  if (refusal !== undefined && !refusal.ok) {
+  for (const { body } of queue) {
+    const refusal = refusalOf(state, body)
+    if (refusal === undefined || refusal.ok) continue
     return refused(`EXECABORT Transaction discarded because of: ${refusal.code}`)
   }
   if (isBroken) return BROKEN

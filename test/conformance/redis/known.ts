@@ -1,6 +1,6 @@
 /** Accepted differences between the Redis model and the real server. */
 
-import { isWrite } from '../../../sim/services/redis/execute.ts'
+import { isWrite } from '../../../sim/services/redis/command-flags.ts'
 import type { RedisRequest } from '../../../sim/services/redis/requests.ts'
 import type { Comparison } from '../comparison.ts'
 import type { Heard, Recording, Sequence, Step } from './steps.ts'

@@ -9,6 +9,7 @@ import { warn } from './backend.ts'
 import type { Running, Savepoint } from './backend.ts'
 import { raise } from './errors.ts'
 import { commitDeferred } from './notifications.ts'
+import { refuseCommit } from './refuse-statement.ts'
 import { applySettings, settingOf, setVariable } from './settings.ts'
 import { beginSerial, commitSerial, forgetSerial } from './storage/serializable.ts'
 import type { TransactionControl, TransactionMode } from './syntax/tree.ts'
@@ -59,6 +60,7 @@ const abort = (running: Running, becomes: 'none' | 'failed' = 'none'): void => {
 export function* finish(running: Running): Execution<void> {
   const { state, session, backend, request } = running
   session.explicit = false
+  refuseCommit(running)
   commitSerial(running)
   yield* commit(state, session, request.origin)
   backend.serial?.becomeVisible(state)

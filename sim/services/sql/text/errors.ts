@@ -30,6 +30,12 @@ export class SqlError {
   }
 }
 
+export const CANCELED = new SqlError('57014', 'canceling statement due to user request')
+export const TERMINATED = new SqlError(
+  '57P01',
+  'terminating connection due to administrator command',
+)
+
 /** Fails the statement. */
 export const raise = (code: string, text: string, details?: ErrorDetails): never => {
   throw new SqlError(code, text, details)

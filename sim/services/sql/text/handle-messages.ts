@@ -7,7 +7,7 @@ import type { Execution } from '../waits.ts'
 import { backendOf } from './backend.ts'
 import type { Running } from './backend.ts'
 import { failTransaction, finish } from './blocks.ts'
-import { raise, SqlError } from './errors.ts'
+import { CANCELED, raise, SqlError } from './errors.ts'
 import { bind, described, execute, prepare, typesFor } from './portals.ts'
 import type { Portal, Prepared } from './portals.ts'
 import type { Answer, Answered, Query, FrontendMessage } from './requests.ts'
@@ -101,14 +101,12 @@ function* take(running: Running, said: FrontendMessage): Execution<void> {
   }
 }
 
-const BY_USER = new SqlError('57014', 'canceling statement due to user request')
-
 const report = (running: Running, error: SqlError): void => {
   const { session, backend, answers } = running
   failTransaction(running)
   if (session.fatal !== undefined) return
   answers.push(
-    (backend.isCancelled && error.code === BY_USER.code ? BY_USER : error).asAnswer('ERROR'),
+    (backend.isCancelled && error.code === CANCELED.code ? CANCELED : error).asAnswer('ERROR'),
   )
   backend.isCancelled = false
   backend.isSkipping = true

@@ -8,6 +8,7 @@ import { raise, unmodelled } from './errors.ts'
 import type { ResultColumn } from './plan/scope.ts'
 import { isAboutRows, planStatement, runPlan } from './plan/statement.ts'
 import type { Declared, StatementPlan } from './plan/statement.ts'
+import { refuseStatement } from './refuse-statement.ts'
 import { isBinary } from './requests.ts'
 import type { Answer, Cell, FrontendMessage } from './requests.ts'
 import { settingOf } from './settings.ts'
@@ -112,6 +113,7 @@ function* resultOf(
   tree: Tree,
   isInBlock: boolean,
 ): Execution<NonNullable<Portal['rest']>> {
+  refuseStatement(running, tree, plan)
   if (plan !== undefined)
     return { tag: plan.command, rows: [...(yield* runPlan(running, plan, values)).rows] }
   if ('VariableShowStmt' in tree)

@@ -10,7 +10,7 @@ import type { Obstacle } from '../waits.ts'
 import { cancel, warn } from './backend.ts'
 import type { Running } from './backend.ts'
 import { checkWritable } from './blocks.ts'
-import { raise, raiseFor, SqlError } from './errors.ts'
+import { raise, raiseFor, TERMINATED } from './errors.ts'
 import { notify } from './notifications.ts'
 import { SERVER_VERSION } from './requests.ts'
 import { settingOf, setVariable } from './settings.ts'
@@ -133,7 +133,7 @@ export const SERVER_FUNCTIONS: Readonly<Record<string, readonly Overload[]>> = {
   pg_backend_pid: asking([], 'int4', ({ backend }) => backend.pid),
   pg_cancel_backend: signalling(() => undefined),
   pg_terminate_backend: signalling((_, session) => {
-    session.fatal = new SqlError('57P01', 'terminating connection due to administrator command')
+    session.fatal = TERMINATED
   }),
   pg_is_in_recovery: asking([], 'bool', ({ state }) => Number(state.role === 'replica')),
   pg_notify: [

@@ -51,7 +51,7 @@ export class SerialTransaction {
   }
 }
 
-const fail = (): never =>
+export const notSerializable = (): never =>
   raise('40001', 'could not serialize access due to read/write dependencies among transactions')
 
 const isAborted = ({ sessions }: SqlState, transaction: SerialTransaction): boolean => {
@@ -90,14 +90,14 @@ const addConflict = (
   const fails =
     [...writer.writers].some((last) => isDangerous(reader, writer, last)) ||
     [...reader.readers].some((first) => counts(state, first) && isDangerous(first, reader, writer))
-  if (fails && (writer === backend.serial || writer.isCommitted)) fail()
+  if (fails && (writer === backend.serial || writer.isCommitted)) notSerializable()
   if (fails) writer.isDoomed = true
   reader.writers.add(writer)
   writer.readers.add(reader)
 }
 
 const concurrent = ({ state }: Running, own: SerialTransaction): readonly SerialTransaction[] => {
-  if (own.isDoomed) fail()
+  if (own.isDoomed) notSerializable()
   return state.serializable.filter(
     (other) => other !== own && other.visibleAt > own.beganAt && counts(state, other),
   )
@@ -139,7 +139,7 @@ export const noteWrite = (running: Running, written: Written): void => {
 /** The check before a commit. It dooms the transactions that it would make the middle one of three. */
 export const commitSerial = ({ state, backend: { serial: own } }: Running): void => {
   if (own === undefined) return
-  if (own.isDoomed) fail()
+  if (own.isDoomed) notSerializable()
   const isOpen = (other: SerialTransaction): boolean => !other.isCommitted && counts(state, other)
   for (const pivot of [...own.readers].filter(isOpen)) {
     pivot.isDoomed = [...pivot.readers].some(

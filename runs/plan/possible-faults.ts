@@ -1,0 +1,47 @@
+/** Faults that only some servers can have: what a node of a run can do, and why a plan asks for too much. */
+
+import { services } from '#sim'
+import type { AnyFaultPlan, AnyService } from '#sim'
+import { didYouMean } from './errors.ts'
+import { STORE } from './lock-setup.ts'
+import type { LockSetup } from './lock-setup.ts'
+import type { Plan } from './plan.ts'
+import { optionsInRun } from './service-options.ts'
+
+/** The errors with which a node can refuse requests. The store has them for the HTTP requests of real code. */
+const refusalsOf = (setup: LockSetup, plan: Plan, node: string): readonly string[] => {
+  const store = { service: STORE, definition: services.store as AnyService, nodes: [STORE] }
+  const groups = setup.algorithm.isRealCode === true ? [...setup.groups, store] : setup.groups
+  const group = groups.find(({ nodes }) => nodes.includes(node))
+  if (group === undefined) return []
+  const { definition } = group
+  return (
+    definition.refusals?.({
+      ...(definition.options as object),
+      ...optionsInRun(setup, plan, group),
+    }) ?? []
+  )
+}
+
+/** Why a fault cannot happen on the servers of a plan; undefined if it can. */
+export const whyImpossible = (
+  setup: LockSetup,
+  plan: Plan,
+  fault: AnyFaultPlan,
+): string | undefined => {
+  if (fault.kind !== 'refuse') return undefined
+  const { node, error, from } = fault
+  const servers = [...setup.servers, STORE]
+  if (from !== undefined && servers.includes(from)) {
+    return `${from} is a server, and "from" names the client whose requests are refused`
+  }
+  const errors = refusalsOf(setup, plan, node)
+  if (errors.includes(error)) return undefined
+  const mistake = `${node} cannot refuse a request with "${error}"`
+  if (errors.length > 0)
+    return `${mistake}${didYouMean(error, errors)}; its errors are ${errors.join(', ')}`
+  const other = servers.find((server) => refusalsOf(setup, plan, server).length > 0)
+  return other === undefined
+    ? `${mistake}; no server of this lock has errors for "refuse"`
+    : `${mistake}; ${other} can, with ${refusalsOf(setup, plan, other).join(', ')}`
+}
