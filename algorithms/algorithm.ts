@@ -4,8 +4,10 @@ import type { Machine, Origin, Process } from '#sim'
 import type { AlgorithmBase, ClientsOf, Needs, Views } from './base.ts'
 import type { ParameterDefinitions, ParameterValues } from './parameters.ts'
 import type { AnyProtocol } from './protocol.ts'
+import type { PlannedJob, TransactionStore, WorkControl } from './work.ts'
 
 export type * from './base.ts'
+export type * from './work.ts'
 
 /** What `acquire` returns when the client gets the lock. A lock may add its own fields, for `release`. */
 export interface Grant {
@@ -60,6 +62,8 @@ export interface Client<Needed extends Needs, Session> {
   readonly session: Session
   /** If work is due at certain times: the due time for which it asks, by its wall clock, and the time between two. */
   readonly due?: { readonly atMs: number; readonly everyMs: number } | undefined
+  /** For real code: its current job. */
+  readonly job?: PlannedJob | undefined
   /** The client and hold that it acts for. Requests carry it for the checkers; it does not affect the servers. */
   origin(): Origin
   /** A new unique value, e.g. `client-1.3`. */
@@ -105,7 +109,7 @@ export interface Doorway<Needed extends Needs, Definitions extends ParameterDefi
 
 /** What the `work` of real code did in a run of one client without faults. */
 export interface ObservedWork {
-  /** How long it took; Infinity if it did not end. */
+  /** How long it took; Infinity if it was still busy at the end. */
   readonly ms: number
   /** Its requests that the store applied, in order. */
   readonly requests: readonly {
@@ -139,8 +143,12 @@ export interface RealCodeNotes {
   readonly optionHints?: Readonly<Record<string, string>>
   /** What was wrong already with one client, and the rule that it breaks. */
   readonly flaw?: { readonly rule: string; readonly hint: string } | undefined
-  /** Whether its `acquire` has the parameter `lost`. */
+  /** Whether it can tell its holder that the lock is lost. */
   readonly takesLost?: boolean
+  /** How its form does that, and what the module lacks if it cannot. */
+  readonly lossReport?: { readonly by: string; readonly missing?: string }
+  /** What the verdicts assume about the work, such as `work that obeys the AbortSignal`. */
+  readonly assumedWork?: readonly string[]
   /** Whether its lease is the TTL of a key. */
   readonly expiresOnServer?: boolean
   /** The name of its servers, such as `Redis`. */
@@ -247,6 +255,10 @@ export interface Algorithm<
   work?(me: Client<Needed, Session>, held: Held, parameters: ParameterValues<Definitions>): Process
   /** For real code with its own `work`. Scenarios aim their faults by it. */
   readonly observedWork?: ObservedWork | undefined
+  /** For real code with `withLock`, and for a leader. */
+  readonly workControl?: WorkControl<Client<Needed, Session>, Held>
+  /** For real code that declares `worksInTransaction`. */
+  readonly transaction?: TransactionStore<Client<Needed, Session>, Held>
   release(
     me: Client<Needed, Session>,
     held: Held,

@@ -8,6 +8,7 @@ import { processEndOf, serviceGrantOf } from './history.ts'
 import { WAIT_KINDS, watchWaits } from './waits.ts'
 import type { Wait } from './waits.ts'
 import { countOf, inMs } from './words.ts'
+import { blockedWorkIn } from './blocked-work.ts'
 
 const sentenceOf = (event: FactEvent): string => {
   const at = `at ${inMs(event.atMs)}`
@@ -78,6 +79,7 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
   const boundMs = header.progressWithinMs
   const watch = watchWaits(seen)
   let wasDenied = false
+  let isBlocked = false
   let grants = 0
   let crashedHolderMs: number | undefined
   let takeOverMs: number | undefined
@@ -88,6 +90,9 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
         case 'denied':
           // Still waiting: it asks again until it has done its rounds.
           wasDenied = true
+          return
+        case 'work-blocked':
+          isBlocked = true
           return
         case 'granted': {
           grants++
@@ -127,6 +132,11 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
         takeOverMs === undefined ? '' : `, next grant ${inMs(takeOverMs)} after a holder crashed`
       const evidence = `${countOf(grants, 'grant')}, longest wait for a free lock ${inMs(longestMs)} (allowed: ${inMs(boundMs)})${takeOver}${stuck ? ', and a client waits for ever' : ''}`
 
+      const blocked = isBlocked ? blockedWorkIn(seen, end, boundMs) : undefined
+      if (blocked !== undefined) {
+        const all = { ...measures, violations: violations + 1 }
+        return violated(`${countOf(grants, 'grant')}, and the work of a holder hangs`, all, blocked)
+      }
       if (violations > 0 && worst !== undefined) {
         const sinceMs = stuck ? worst.fromMs : Math.max(worst.fromMs, end.faultsOverAtMs)
         const lasts = stuck ? 'for ever' : worst === lasting ? 'to the end' : 'no'
@@ -156,7 +166,8 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
 /**
  * If a live client asks and no live client is in its critical section, some client gets the lock within the bound, counted from the
  * end of the last fault. A client asks from `acquiring` on, through denials, until it gets the lock, crashes, withdraws or finishes. A live
- * client in its critical section may block the others for as long as it takes, even if it was told that it had lost the lock. `boundMs` is
+ * client in its critical section may block the others for as long as it takes, even if it was told that it had lost the lock, unless its work hangs
+ * without any fault. `boundMs` is
  * the longest such wait, `takeOverMs` the longest time from the crash of a holder to the next grant, counted from when a client asks. If work
  * is due at certain times, only one grant is expected for each of them, and the bound is longer by the time between two.
  */
@@ -167,6 +178,6 @@ export const deadlockFreedom = defineChecker({
   summary: 'once faults are over, a free lock is granted in time if a client asks for it',
   source:
     'Herlihy and Shavit, The Art of Multiprocessor Programming, chapter 2: deadlock-freedom; redis.io, "Distributed Locks with Redis": liveness property A',
-  sees: ['denied', ...WAIT_KINDS],
+  sees: ['denied', 'work-blocked', ...WAIT_KINDS],
   start: checkProgress,
 })

@@ -48,6 +48,12 @@ const expiryHint = (requests: readonly TracedRequest[], { way }: Ending) =>
     ? 'let the lock expire, by the same request that takes it'
     : undefined
 
+/** What a `withLock` lacks if it sends no release after its work has thrown. */
+const finallyHint = (requests: readonly TracedRequest[], { way }: Ending) =>
+  way === 'kept-after-failure' && requests.every(({ stage }) => stage !== 'release')
+    ? 'release the lock, and stop its renewal, in `finally`'
+    : undefined
+
 const isGoneWithout = (target: CheckTarget, plan: Plan, option: string): boolean =>
   observe(target, { ...plan, statedOptions: omitted(plan.statedOptions ?? {}, option) }).verdict ===
   'held'
@@ -73,6 +79,7 @@ export const hintIn = (
     ofReply ??
     unlockHint(requests, ending) ??
     ofFlaw ??
+    finallyHint(requests, ending) ??
     renewalHint(requests, ending) ??
     expiryHint(requests, ending)
   )

@@ -14,6 +14,7 @@ import { diagnose } from './diagnose.ts'
 import { isDefect } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import { endingOf } from './how-it-ended.ts'
+import { measureNature } from './lock-nature.ts'
 
 /** Guarantees whose violation does no harm by itself. In a fixed run they show a broken rule. */
 const TELLING: readonly GuaranteeName[] = ['exclusion/belief', 'fencing', 'exclusion/validity']
@@ -42,9 +43,16 @@ export interface HoldFailure {
   readonly isDefectOnly?: boolean
 }
 
+/** Work in the transaction that has the lock cannot write once it has lost the lock. */
+const endsWithItsLock = ({ algorithm, plan }: RunResult): boolean =>
+  algorithm.transaction !== undefined &&
+  measureNature(algorithm, plan.parameters).carrier === 'connection'
+
 /** A store that checks tokens hides defects. One that compares and sets needs no exclusion. */
-const countsHarmless = ({ plan, setup: { fencing } }: RunResult): boolean =>
-  fencing !== 'compare' && (fencing !== 'off' || isScripted(plan))
+const countsHarmless = (result: RunResult): boolean => {
+  const { fencing } = result.setup
+  return fencing !== 'compare' && (fencing !== 'off' || isScripted(result.plan)) && !endsWithItsLock(result)
+}
 
 /** The failures of a run. `asked` is the guarantee that the user named, if any. */
 export const failuresIn = (

@@ -85,6 +85,9 @@ export const measureIntent = (
     ownWorkMs: lock.observedWork?.ms ?? 0,
     scaleMs,
     takesLost: lock.realCode?.takesLost === true,
+    tellsBy: lock.realCode?.lossReport?.by,
+    callsWork: lock.workControl?.fail !== undefined,
+    worksInTransaction: lock.transaction !== undefined,
     staysAfterRelease: lock.staysAfterRelease === true,
   }
 }

@@ -19,6 +19,8 @@ const DEFECTS = [
   'token-order',
   'late-validity',
   'client-clock',
+  'early-release',
+  'work-hangs',
 ] as const
 
 /** What a correct lock of the same kind suffers too, in the order of reports. */

@@ -18,6 +18,11 @@ export interface LockIntent {
   /** The lease, or the time that stands for it in a lock without one. */
   readonly scaleMs: number
   readonly takesLost: boolean
+  /** How it tells its holder, if not by `lost`. */
+  readonly tellsBy?: string | undefined
+  /** Whether its code calls the work. */
+  readonly callsWork?: boolean
+  readonly worksInTransaction?: boolean
   readonly staysAfterRelease: boolean
 }
 

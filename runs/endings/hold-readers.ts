@@ -77,6 +77,8 @@ const foreignRequest: Reader = (run, { events }) => {
 }
 
 const longWait: Reader = (run, witness) => {
+  const blocked = witness.events.find((event) => event.kind === 'work-blocked')
+  if (blocked !== undefined) return firstBreach((rule) => rule.blockedWork?.(run, blocked))
   const wait = longWaitOf(run, witness)
   return wait.excuse === undefined
     ? firstBreach((rule) => rule.longWait?.(run, wait))

@@ -3,6 +3,9 @@
 import type { FactEvent, FactOf, Origin } from '#sim'
 import type { HoldStage } from './endings.ts'
 
+/** The beginning of the note on work that has failed. */
+export const WORK_THREW = 'work threw '
+
 /** One attempt to get the lock, and the hold that it led to. */
 export interface HoldRecord {
   readonly name: string
@@ -21,6 +24,8 @@ export interface HoldRecord {
   validUntilMs?: number | undefined
   /** When its client was told that it had lost the lock. */
   toldMs?: number
+  /** Whether its work has thrown an error. */
+  hasFailed?: boolean
   releasingMs?: number
   /** The end of its release, or its refusal. */
   left?: FactOf<'released'> | FactOf<'denied'>
@@ -40,6 +45,10 @@ export const holdRecordsAt = (
     if (atMs > untilMs) break
     if (event.kind === 'crashed') {
       for (const hold of holds.values()) if (hold.client === node) hold.isCrashed = true
+    }
+    if (event.kind === 'note' && event.text.startsWith(WORK_THREW)) {
+      const latest = [...holds.values()].findLast(({ client }) => client === node)
+      if (latest !== undefined) latest.hasFailed = true
     }
     if (!('hold' in event)) continue
     const client = 'client' in event ? event.client : node

@@ -150,11 +150,8 @@ const wasHeldUp = (run: FailedRun, { askedMs, enteredMs = 0 }: HoldRecord, forMs
   )
 
 /** A statement that fails ends its transaction, with the locks of that transaction. */
-const hasWorkFailed = ({ nature, facts }: FailedRun, { client }: HoldRecord): boolean =>
-  nature.carrier === 'connection' &&
-  facts.some(
-    (one) => one.kind === 'note' && one.node === client && one.text.startsWith('work threw'),
-  )
+const hasWorkFailed = ({ nature, facts }: FailedRun, hold: HoldRecord): boolean =>
+  nature.carrier === 'connection' && finalRecordOf(facts, hold).hasFailed === true
 
 const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
   const { leaseMs, renews } = run.nature

@@ -36,6 +36,7 @@ import type { Measured, TraceScene } from './measure-profile.ts'
 import { planScene } from './scene.ts'
 import type { Scene } from './scene.ts'
 import { sweepScenes } from './sweep.ts'
+import { failureScenes, traceCrowds } from './work-scenes.ts'
 
 /** The request for an examination. It does not depend on a seed. */
 export interface ExamineOptions extends PlanOptions {
@@ -147,6 +148,8 @@ class Examiner {
 
 function* scenesOf(setup: LockSetup, measured: Measured, trace: TraceScene): Generator<Scene> {
   yield* calmScenes(measured.times, setup.algorithm.sharesProcess === true)
+  yield* failureScenes(measured.times, setup.algorithm)
+  traceCrowds(measured.times, setup.algorithm, trace)
   yield* faultScenes(measured.times, setup, votersIn(measured.alone, measured.times.readyMs))
   yield* sweepScenes(measured, trace)
   yield outageScene(measured.times, setup)

@@ -7,9 +7,7 @@ import { reactsToStop } from '../run/reacts-to-stop.ts'
 import { FIRST, SECOND, THIRD } from './scene.ts'
 import type { Scene, SceneTimes } from './scene.ts'
 import { LONG_OUTAGE_MS } from './troubles.ts'
-
-/** More than a pool has connections by default. */
-const MANY_HOLDS = 12
+import { MANY_HOLDS } from './work-scenes.ts'
 
 /** Clients ask in turn or at once, give up, and work beyond the lease. */
 export function* calmScenes(times: SceneTimes, sharesProcess: boolean): Generator<Scene> {

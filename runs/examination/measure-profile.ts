@@ -82,7 +82,7 @@ const survivesMinority = (
   return (holdOf(traced, FIRST)?.enteredMs ?? Infinity) < down.forMs
 }
 
-/** The profile; undefined if a client that is alone does not get the lock. */
+/** The profile; undefined if a client that is alone does not get the lock, or its work hangs. */
 export const measureProfile = (
   trace: TraceScene,
   nature: LockNature,
@@ -96,7 +96,8 @@ export const measureProfile = (
   const brief = [{ atMs: readyMs, workMs: shortMs }]
   const alone = readyMs === 0 ? start : trace({ scripts: [brief], polls: POLLS })
   const { enteredMs, releasingMs = 0, left } = holdOf(alone, FIRST) ?? {}
-  if (enteredMs === undefined) return undefined
+  const hangs = releasingMs === 0 && alone.facts.some(({ kind }) => kind === 'work-blocked')
+  if (enteredMs === undefined || hangs) return undefined
   const lasts = renewal !== 'none' || nature.carrier !== 'lease'
   const longWorkMs = Math.max(LONG_WORK_LEASES * leaseMs, intent.ownWorkMs)
   const usualMs = 0.7 * Math.min(leaseMs, workMaxMs)

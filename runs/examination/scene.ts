@@ -24,6 +24,8 @@ export interface Scene {
   readonly clocks?: PlanInput['clocks']
   /** Whether the first two clients are jobs of one process. */
   readonly isShared?: boolean
+  /** Whether all clients are. */
+  readonly isCrowded?: boolean
   /** Whether servers that crash keep their data. */
   readonly keepsData?: boolean
   /** How often a refused client asks within a lease. */
@@ -59,8 +61,8 @@ const lengthOf = ({ scripts, faults = [] }: Scene, ownWorkMs = 0): number => {
   return turns.reduce((sum, { workMs = 0 }) => sum + Math.max(workMs, ownWorkMs), lastMs)
 }
 
-const wholeMs = ({ atMs = 0, workMs, once }: ScriptTurn): ScriptTurn =>
-  given({ atMs: Math.round(atMs) || undefined, workMs: workMs && Math.round(workMs), once })
+const wholeMs = ({ atMs = 0, workMs, ...rest }: ScriptTurn): ScriptTurn =>
+  given({ atMs: Math.round(atMs) || undefined, workMs: workMs && Math.round(workMs), ...rest })
 
 /** The plan of a scene, on the servers that the user has stated. */
 export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverrides): Plan => {
@@ -74,7 +76,7 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
     clients: scripts.length,
     workload: {
       retryMs,
-      clientsPerProcess: scene.isShared === true ? 2 : 1,
+      clientsPerProcess: scene.isCrowded === true ? scripts.length : scene.isShared === true ? 2 : 1,
       scripts: scripts.map((turns) => turns.map(wholeMs)),
     },
     network: STEADY_NETWORK,

@@ -64,6 +64,30 @@ function* sweptStates({ times, alone, long }: Measured, trace: TraceScene): Gene
       }),
     }
   }
+  const { isRealCode, sharesProcess, transaction } = alone.result.algorithm
+  if (transaction !== undefined) {
+    yield {
+      requests: requestsOfStage(alone, 'work', readyMs),
+      troubles: ['pause', 'reply-lost', 'late'],
+      scene: (request, overMs) => ({ scripts: [[first(shortMs), back(overMs)], rival(request)] }),
+    }
+  }
+  if (isRealCode === true && sharesProcess === true) {
+    // The reply to the release or the last renewal of a job arrives after the next job has begun.
+    yield {
+      requests: [...requestsOfStage(alone, 'release', readyMs), ...(lasts ? whileWorking(long) : [])],
+      troubles: ['overtaken'],
+      scene: ({ atMs, stage }) => ({
+        isShared: true,
+        scripts: [
+          [first(stage === 'release' ? shortMs : atMs - heldMs + RACE_MS / 2)],
+          [{ atMs: atMs + RACE_MS / 4, workMs: times.fullMs }],
+          [back(atMs)],
+        ],
+      }),
+    }
+  }
+
   const waiter = { atMs: heldMs, workMs: shortMs }
   const holder = [{ atMs: readyMs, workMs: usualMs }]
   yield {
@@ -95,7 +119,7 @@ const subsetsOf = (servers: readonly string[], trouble: TroubleName) => {
 
 /** The scenes of the sweep. `trace` runs a scene to learn its requests. */
 export function* sweepScenes(measured: Measured, trace: TraceScene): Generator<Scene> {
-  const all = Object.keys(TROUBLES) as TroubleName[]
+  const all = (Object.keys(TROUBLES) as TroubleName[]).filter((name) => name !== 'overtaken')
   for (const { requests, troubles = all, scene } of sweptStates(measured, trace)) {
     for (const request of distinct(requests)) {
       for (const name of troubles) {

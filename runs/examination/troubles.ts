@@ -59,6 +59,8 @@ export const TROUBLES = {
   lost: (request) => message(request, 'request'),
   'reply-lost': (request) => message(request, 'reply'),
   late: (request, leaseMs) => message(request, 'request', beyond(leaseMs)),
+  /** Another job of its process acts before the reply arrives. */
+  overtaken: (request) => message(request, 'reply', RACE_MS),
   'reply-slow': (request, leaseMs) => message(request, 'reply', Math.ceil(0.3 * leaseMs)),
   'reply-late': (request, leaseMs) => message(request, 'reply', beyond(leaseMs)),
   restart: (request, leaseMs) =>

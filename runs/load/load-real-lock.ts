@@ -16,6 +16,8 @@ import { realLock, usedServices } from '../real/real-lock.ts'
 const unpatchedText = (client: string): string =>
   `locksim cannot follow the requests of ${client}, so it may blame the wrong job of a process`
 
+const IN_TRANSACTION = 'work that writes only through its transaction'
+
 const stemOf = (file: string): string => basename(file).replace(/(?:\.sim)?\.\w+$/, '')
 
 /** The default name: `my-lock` for `my-lock.sim.ts`; its package for `index.sim.ts`; `redlock.sim` if there is a built-in lock `redlock`. */
@@ -32,12 +34,12 @@ const nameFrom = (file: string): string => {
  */
 export const loadRealLock = (path: string, file: string, exportName?: string) => {
   const { modules, patches } = theRealm()
-  const [{ declared, takesLost, ...seen }, files] = modules.withFiles(() => {
-    const { declared, takesLost, ...exported } = inspectModule(path, file, exportName)
+  const [{ declared, takesLost, warnings, ...seen }, files] = modules.withFiles(() => {
+    const { declared, takesLost, warnings, ...exported } = inspectModule(path, file, exportName)
     const name = declared.name ?? nameFrom(file)
     const lock = observeLock(path, file, declared, { name, exportName, ...exported })
     const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
-    return { ...lock, declared, takesLost, reactsToStop: reacts }
+    return { ...lock, declared, takesLost, warnings, reactsToStop: reacts }
   })
   const { service: statedOptions, staysAfterRelease, accepts } = declared
   const holdMaxMs = declared.renews === false ? () => seen.leaseMs : undefined
@@ -48,14 +50,17 @@ export const loadRealLock = (path: string, file: string, exportName?: string) =>
     ...given({ statedOptions, drawnAs, staysAfterRelease, accepts, holdMaxMs }),
   }
   checkStated(`${path}: locksim.service`, [lock], statedOptions)
+  const { assumedWork = [], ...ofForm } = seen.form.notesOn?.(seen) ?? {}
   const realCode: RealCodeNotes = {
     ...backends[seen.place.service].advice,
     backend: backends[seen.place.service].name,
     takesLost,
+    ...ofForm,
+    assumedWork: [...assumedWork, ...(seen.transaction ? [IN_TRANSACTION] : [])],
     expiresOnServer: seen.ttlMs === seen.leaseMs,
     flaw: seen.flaw,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
-    warnings: patches.missingIn(files).map(unpatchedText),
+    warnings: [...warnings, ...patches.missingIn(files).map(unpatchedText)],
   }
   return { lock: checkAlgorithm({ ...lock, realCode }, path) as AnyLock, files }
 }

@@ -50,12 +50,16 @@ export const definesModel = (file: string): boolean => {
   )
 }
 
-/** Whether a module runs real code: it exports the function `acquire`, or `register` and `add`, or is called `….sim.ts`. */
+/** Many files of applications export a `withLock` with other parameters. They need a module. */
+const WRAPPER = /\bexport\s+(?:const|(?:async\s+)?function)\s+withLock\b[^(]*\(\s*_?name\b[^,]*,\s*work\b/
+const FORM_EXPORTS = [['acquire'], ['campaign', 'resign'], ['register', 'add']]
+
+/** Whether a module runs real code: it exports the functions of a form, or is called `….sim.ts`. */
 export const isRealCode = (file: string): boolean => {
   if (NAMED.test(file)) return true
   const source = readCode(file)
-  if (!/acquire|register/.test(source)) return false
+  if (!/acquire|register|withLock|campaign/.test(source)) return false
   const code = codeOf(source)
   if (IMPORTS_LOCKSIM.test(code)) return false
-  return hasExport(code, 'acquire') || (hasExport(code, 'register') && hasExport(code, 'add'))
+  return WRAPPER.test(code) || FORM_EXPORTS.some((names) => names.every((name) => hasExport(code, name)))
 }

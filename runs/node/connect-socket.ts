@@ -7,6 +7,7 @@ import type { SocketEvent, Pipe } from './outside.ts'
 import { connectToDirectory } from './directory.ts'
 import type { NodeProcess } from './node-process.ts'
 import type { Frame } from './realm.ts'
+import { quotedText } from '../requests/quoted-text.ts'
 
 /** A receiver that passes a reply to the event loop of the process. */
 export const waiterFor = (
@@ -66,8 +67,11 @@ export const connect = (
         ? (nodeProcess.realm.frame as Frame)
         : nodeProcess.frameOfRequest(body)
       waiting++
+      let isAnswered = false
+      nodeProcess.jobs.beginWait(asking, () => isAnswered ? undefined : `the reply to ${quotedText(body)}`)
       const waiter = waiterFor(nodeProcess, asking, (reply) => {
         waiting--
+        isAnswered = true
         const error = errorWhileOpen(reply)
         if (error === undefined) {
           done(reply)

@@ -3,6 +3,9 @@
 import type { Activity, Origin } from '#sim'
 import type { Frame } from './realm.ts'
 
+/** Says what a job waits for; undefined once the wait is over. */
+export type DescribeWait = () => string | undefined
+
 /** A call of a function of the module for a client. */
 export interface JobCall {
   readonly frame: Frame
@@ -12,6 +15,10 @@ export interface JobCall {
   readonly sent: RequestOrigin[]
   /** For acquire: the origins whose code has resumed it, each with the length of `sent` when it last did. */
   readonly resumedBy: Map<Origin, number>
+  /** For a call that lasts for a whole hold: the origin of its requests once its work has ended. */
+  actsAs?: Origin | undefined
+  /** For work: all that it has begun to wait for. */
+  readonly waits: DescribeWait[]
 }
 
 /** The origin of a single request. Servers store this object with what the request writes, so it can be corrected there. */
@@ -67,7 +74,7 @@ export class Jobs {
   }
 
   begin(origin: Origin): JobCall {
-    const call = { frame: { origin }, hasAsked: false, sent: [], resumedBy: new Map() }
+    const call = { frame: { origin }, hasAsked: false, sent: [], resumedBy: new Map(), waits: [] }
     this.calls.push(call)
     this.latest.set(origin.client, call)
     if (!this.firsts.has(origin.activity)) this.firsts.set(origin.activity, origin)
@@ -97,7 +104,12 @@ export class Jobs {
       own ?? (isKept ? (this.calls.find((each) => !each.hasAsked) ?? this.calls[0]) : undefined)
     if (call === undefined) return frame
     call.hasAsked = true
-    return call.frame
+    return call.actsAs === undefined ? call.frame : { ...call.frame, origin: call.actsAs }
+  }
+
+  /** Notes that code in this frame begins to wait. */
+  beginWait({ origin }: Frame, describe: DescribeWait): void {
+    if (origin.activity === 'holding') this.callOf(origin)?.waits.push(describe)
   }
 
   /**

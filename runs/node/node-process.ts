@@ -21,6 +21,7 @@ import { connect } from './connect-socket.ts'
 import { connectToServices } from './send-http.ts'
 import type { Service } from './send-http.ts'
 import { followCode } from './source-line.ts'
+import type { JobCall } from './jobs.ts'
 
 /** The date at virtual time 0, because code may not expect 1970. */
 export const EPOCH_MS = 1_700_000_000_000
@@ -99,6 +100,8 @@ export class NodeProcess implements RealmProcess, Runtime {
   readonly jobs: Jobs
   /** Effects that its code has requested in this turn. */
   readonly asked: (() => Effect<void>)[] = []
+  /** Tasks that run at the end of each turn, to look at the state of the program. */
+  readonly watchers = new Set<Task>()
   private readonly alarm: MachineAlarm
   private ticks: Task[] = []
   private immediates: Task[] = []
@@ -260,7 +263,7 @@ export class NodeProcess implements RealmProcess, Runtime {
     method: (...given: readonly unknown[]) => unknown,
     given: readonly unknown[],
     done: (ok: boolean, value: unknown) => void,
-  ): void {
+  ): JobCall {
     const call = this.jobs.begin(origin)
     const run = (): void =>
       this.realm.inside.call(method, given, (ok, value) => {
@@ -268,6 +271,12 @@ export class NodeProcess implements RealmProcess, Runtime {
         done(ok, value)
       })
     this.inbox.put({ frame: call.frame, run })
+    return call
+  }
+
+  /** Whether a timer is set that this call has started. */
+  hasTimerOf(call: JobCall): boolean {
+    return this.timers.some(({ frame }) => frame?.origin === call.frame.origin)
   }
 
   /** The frame to which a request belongs that is sent now. */
@@ -302,6 +311,7 @@ export class NodeProcess implements RealmProcess, Runtime {
     while ((timers[0]?.dueMs ?? Infinity) < this.steady + TICK_MS)
       this.runTask(timers.shift() as Timer)
     this.runImmediates()
+    for (const watcher of this.watchers) this.runTask(watcher)
   }
 
   private runImmediates(): void {

@@ -158,10 +158,12 @@ export interface Inside {
     given: readonly unknown[],
     done: (ok: boolean, value: unknown) => void,
   ): void
-  /** A promise of the realm; `start` gets the function that resolves it. */
-  promise(start: (resolve: () => void) => void): Promise<void>
+  /** A promise of the realm; `start` gets the functions that settle it. */
+  promise(start: (resolve: (value?: unknown) => void, reject: (error: unknown) => void) => void): Promise<unknown>
+  /** An error of the realm. */
+  error(message: string): Error
   /** A function of the realm that calls ours. Ours, as the handler of a promise, would run late. */
-  callback<Result>(ours: (value?: unknown) => Result): (value?: unknown) => Result
+  callback<Result>(ours: (...given: unknown[]) => Result): (...given: unknown[]) => Result
   /** Creates the globals that each process has separately. */
   makeGlobals(): Readonly<Record<string, unknown>>
   /** Reports an uncaught error to the program. Its process ends if it has no handler. */

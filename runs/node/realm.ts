@@ -6,7 +6,7 @@ import { createContext, Script } from 'node:vm'
 import type { Origin } from '#sim'
 import { PACKAGE_FOLDER } from '../files/version.ts'
 import { endRun, refuse, watchPromises } from '../traps/traps.ts'
-import type { Jobs } from './jobs.ts'
+import type { DescribeWait, Jobs } from './jobs.ts'
 import { Links } from './links.ts'
 import { Modules } from './loader/modules.ts'
 import { backendRefusal } from './other-backends.ts'
@@ -254,6 +254,11 @@ export class Realm {
         this.frame = withStores(emitter, this.frame ?? emitter)
       }
     }
+  }
+
+  /** Notes that the running job begins to wait. */
+  beginWait(describe: DescribeWait): void {
+    if (this.frame !== undefined) this.running?.jobs?.beginWait(this.frame, describe)
   }
 
   /** Evaluates code for all processes, independently of the running one. */

@@ -70,6 +70,8 @@ export const dueSchema = v.strictObject(
     expected === 'Object' ? 'an object such as { everyMs: 60000 }' : 'a whole number of ms',
 )
 
+export const WORK_FAILURES = ['before-write', 'after-write'] as const
+
 const turnSchema = v.strictObject({
   /** The earliest time at which the client asks, in ms. */
   atMs: v.optional(ms),
@@ -77,6 +79,8 @@ const turnSchema = v.strictObject({
   workMs: v.optional(ms),
   /** Whether it gives up after the first refusal. */
   once: v.optional(v.boolean('true or false')),
+  /** When its work throws an error. If the lock calls the work again, that succeeds. */
+  fails: v.optional(v.picklist(WORK_FAILURES, '"before-write" or "after-write"')),
 })
 
 /** One job of a client with a script. */

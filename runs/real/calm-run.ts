@@ -10,6 +10,7 @@ import { realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 import { EndpointSearch, usualBackend } from './backends/endpoints.ts'
 import type { Endpoints, BackendViews, BackendWatch } from './backends/backend.ts'
+import { isClient } from '../plan/lock-setup.ts'
 
 /** More servers than any lock uses. */
 const SERVERS_MAX = 9
@@ -18,6 +19,9 @@ const HORIZON_MS = 120_000
 const RETRY_MS = 1_000
 /** Time for a request that `release` does not wait for, even on a new connection. */
 const LATE_RELEASE_MS = 20
+
+/** A first round that is not observed, and time to connect after it. */
+const WARM_UP = { roundsWorkMs: [0], thinkMs: RETRY_MS }
 
 /** How the clients of such a run behave. */
 interface CalmWorkload {
@@ -62,15 +66,22 @@ export const runCalm = <Watches extends readonly BackendWatch[]>(
       return []
     },
   } as unknown as AnyLock
+  const skipsFirst = lock.skipsFirstLock === true
+  const warm = new Set<string>()
   const plan: Partial<PlanInput> = {
     clients: startMs?.length ?? 1,
     seed,
-    workload: { workMs, retryMs: RETRY_MS, startMs },
+    rounds: skipsFirst ? 2 : 1,
+    workload: { workMs, retryMs: RETRY_MS, startMs, ...(skipsFirst && WARM_UP) },
     horizonMs: HORIZON_MS + workMs + (startMs?.at(-1) ?? 0),
   }
   runTrial(watched, plan, {
     until: () => search.isOutdated,
     record(event) {
+      if (skipsFirst && isClient(event.node) && !warm.has(event.node)) {
+        if (event.kind === 'released') warm.add(event.node)
+        return
+      }
       events.push(event)
       for (const one of watches) one.see(event)
     },

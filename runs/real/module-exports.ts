@@ -32,6 +32,8 @@ export const settingsSchema = v.strictObject({
   renews: v.optional(v.boolean('true or false')),
   /** Whether the lock is meant to stay after the release, until it expires. */
   staysAfterRelease: v.optional(v.boolean('true or false')),
+  /** Whether the work reads and writes through the connection or transaction that it gets. */
+  worksInTransaction: v.optional(v.boolean('true or false')),
   /** The limits that its owner lives with. */
   accepts: v.optional(acceptsSchema),
   /** SQL that PostgreSQL executes before the clients start. */
@@ -66,6 +68,10 @@ export const lineFor = (setting: string): string => `\`export const locksim = { 
 export const FUNCTIONS = [
   'acquire',
   'release',
+  'withLock',
+  'campaign',
+  'resign',
+  'isLeader',
   'register',
   'add',
   'work',

@@ -1,31 +1,14 @@
 /** Validates the exports of a module that uses real code as a lock. */
 
 import { didYouMean, InputError } from '../plan/errors.ts'
-import { describeValue } from '../plan/issues.ts'
 import { LOADING } from '../node/builtins/loading.ts'
 import type { Loading } from '../node/builtins/loading.ts'
 import { moduleError } from '../node/loader/module-error.ts'
 import type { Provided } from '../node/loader/modules.ts'
 import { theRealm } from './backends/index.ts'
-import { lockForm } from './forms/lock-form.ts'
-import { queueForm } from './forms/queue-form.ts'
-import { schedulerForm } from './forms/scheduler-form.ts'
+import { exportsText, formOf, hasForm } from './forms/index.ts'
 import { checkedExport, FUNCTIONS, namedExports, partOf, settingsSchema } from './module-exports.ts'
 import type { ModuleExports } from './module-exports.ts'
-import type { ModuleForm } from './real-lock.ts'
-
-/** The forms of a module. The first one that applies counts; without one, it is a lock. */
-const FORMS = [queueForm, schedulerForm]
-
-const formOf = (exports: ModuleExports): ModuleForm =>
-  FORMS.find((form) => form.applies(exports)) ?? lockForm
-
-const listed = (exports: ModuleExports): string => {
-  const names = Object.keys(exports).filter((name) => name !== '__esModule')
-  return names.length === 0
-    ? 'it exports nothing'
-    : `it exports ${names.map((name) => `${name} (${describeValue(exports[name])})`).join(', ')}`
-}
 
 /**
  * Loads a module, without servers, and returns its exports.
@@ -51,10 +34,7 @@ export const exportsOf = (path: string, file: string, provided?: Provided): Modu
 
 /** Names of exports that are locks: with `acquire`, or with all functions of another form. */
 export const locksIn = (exports: ModuleExports): readonly string[] =>
-  Object.keys(exports).filter((name) => {
-    const has = (method: string): boolean => typeof partOf(exports, name)?.[method] === 'function'
-    return has('acquire') || formOf(partOf(exports, name) ?? {}).needed.every(([one]) => has(one))
-  })
+  Object.keys(exports).filter((name) => hasForm(partOf(exports, name) ?? {}))
 
 /** The exports of the lock that the user named, or of the module if it is the lock. */
 const chosenFrom = (
@@ -66,11 +46,11 @@ const chosenFrom = (
     const chosen = partOf(all, exportName)
     if (chosen !== undefined) return chosen
     throw new InputError(
-      `${path}: there is no export "${exportName}"${didYouMean(exportName, Object.keys(all))} with the functions \`acquire\` and \`release\`; ${listed(all)}`,
+      `${path}: there is no export "${exportName}"${didYouMean(exportName, Object.keys(all))} with the functions \`acquire\` and \`release\`; ${exportsText(all)}`,
     )
   }
   const locks = locksIn(all)
-  if ('acquire' in all || formOf(all).needed.every(([name]) => name in all) || locks.length === 0)
+  if ('acquire' in all || hasForm(all) || locks.length === 0)
     return all
   const names = locks.map((name) => `${path}#${name}`).join(', ')
   throw new InputError(`${path}: found locks in its exports; choose one: ${names}`)
@@ -85,15 +65,14 @@ const chosenFrom = (
 export const inspectModule = (path: string, file: string, exportName?: string) => {
   const exports = chosenFrom(path, exportsOf(path, file), exportName)
   const functions = new Set(FUNCTIONS.filter((name) => typeof exports[name] === 'function'))
-  const form = formOf(exports)
+  const { form, warnings } = formOf(path, exports)
   const settings = form.settingsIn?.(path, exports)
-  for (const [name, example] of form.needed) {
-    if (typeof exports[name] === 'function') continue
-    throw new InputError(
-      `${path}: no function "${name}"; ${listed(exports)}; add \`export const ${name} = ${example}\``,
-    )
-  }
   const declared = checkedExport(path, 'locksim', settingsSchema, exports['locksim'] ?? {})
+  const clash = (['work', 'token'] as const).find((name) => functions.has(name))
+  if (declared.worksInTransaction === true && clash !== undefined)
+    throw new InputError(
+      `${path}: with worksInTransaction, locksim's own work changes a row, and sends no token; remove the export \`${clash}\`, or that setting`,
+    )
   const takesLost = functions.has('acquire') && (exports['acquire'] as () => unknown).length > 1
-  return { declared, form, settings, functions, takesLost }
+  return { declared, form, settings, functions, takesLost, warnings }
 }

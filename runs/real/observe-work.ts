@@ -12,8 +12,10 @@ export const workIn = (
   const to = events.findIndex(({ kind }) => kind === 'releasing')
   const during = events.slice(from, to < 0 ? undefined : to + 1)
   const grantedMs = during[0]?.atMs ?? 0
+  // Work that hangs has no length. The examination reports it.
+  const endlessMs = during.some(({ kind }) => kind === 'work-blocked') ? 0 : Infinity
   return {
-    ms: to < 0 ? Infinity : (during.at(-1)?.atMs ?? 0) - grantedMs,
+    ms: to < 0 ? endlessMs : (during.at(-1)?.atMs ?? 0) - grantedMs,
     requests: during
       .filter(({ kind }) => kind === 'store-read' || kind === 'store-written')
       .map((event) => ({

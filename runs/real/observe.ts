@@ -13,6 +13,9 @@ import { workIn } from './observe-work.ts'
 import type { RealLock } from './real-lock.ts'
 import type { BackendViews, BackendWatch } from './backends/backend.ts'
 import { keyPlace } from './backends/redis/redis-places.ts'
+import { COUNTER_TABLE, transactionStore } from './backends/postgres/transaction-store.ts'
+import type { CalmResult } from './calm-run.ts'
+import { isUpkeep } from '../requests/message-rows.ts'
 
 /** Renewal is not observed for longer leases. */
 const LEASE_MAX_MS = 600_000
@@ -57,6 +60,17 @@ const refusing = <Result>(path: string, body: () => Result): Result => {
   }
 }
 
+const FIRST_CALL = {
+  rule: 'one-holder',
+  hint: 'while the connection is not ready, wait for it or refuse the lock',
+}
+
+/** Whether the client worked without having sent any request for the lock. */
+const isGrantUnasked = ({ events }: CalmResult): boolean =>
+  !events
+    .slice(0, events.findIndex(({ kind }) => kind === 'releasing'))
+    .some((one) => one.kind === 'request-sent' && one.to !== STORE && !isUpkeep(one.body))
+
 /** Finds the place of the lock, what its own work does, and what its form needs to know. */
 const withPlace = (path: string, unknown: RealLock, declared: Declared): RealLock => {
   const watch = () =>
@@ -64,6 +78,10 @@ const withPlace = (path: string, unknown: RealLock, declared: Declared): RealLoc
   const calm = runCalm(unknown, watch)
   if (!calm.events.some(({ kind }) => kind === 'granted'))
     throw calmFailure(path, calm, unknown.form)
+  if (unknown.skipsFirstLock !== true && unknown.form.loadsBroken === true && isGrantUnasked(calm)) {
+    const later = { ...unknown, skipsFirstLock: true, flaw: FIRST_CALL }
+    if (!isGrantUnasked(runCalm(later, () => []))) return withPlace(path, later, declared)
+  }
   const { stays, ...found } = choosePlace(path, calm, declared, unknown)
   const changes = calm.watches.map((one) => one.changesBesides(found.place))
   const observedWork = unknown.functions.has('work')
@@ -102,6 +120,10 @@ export const observeLock = (
     backends,
     endpoints: byService(backends, () => []),
     tables,
+    ...(declared.worksInTransaction === true && {
+      tables: `${COUNTER_TABLE}; ${tables}`,
+      transaction: transactionStore,
+    }),
     place: keyPlace({ key, field, endpoints: [], voters: 0 }),
     leaseMs: declared.leaseMs ?? Infinity,
     renews: declared.renews ?? false,

@@ -1,16 +1,14 @@
 /** A lock from real code: a module that runs unmodified in simulated processes. */
 
 import { basename } from 'node:path'
-import type { AnyLock, Gives, RealCodeNotes } from '#algorithms'
+import type { AnyLock, Gives, RealCodeNotes, TransactionStore } from '#algorithms'
 import { inMs } from '#checkers'
-import { note } from '#sim'
-import type { Process } from '#sim'
 import { EPOCH_MS } from '../node/node-process.ts'
 import type { Realm } from '../node/realm.ts'
 import type { WorkloadSettings } from '../plan/workload-settings.ts'
 import type { Declared, FUNCTIONS, ModuleExports } from './module-exports.ts'
-import { callProgram, messageOf } from './running-module.ts'
-import type { Program, ProgramSource, RealClient, RealGrant, RealNeeds } from './running-module.ts'
+import { ownWork } from './own-work.ts'
+import type { ProgramClient, ProgramSource, RealGrant, RealNeeds } from './running-module.ts'
 import { finderOf } from './backends/endpoints.ts'
 import type {
   Backend,
@@ -50,6 +48,10 @@ export interface RealLock {
   readonly reactsToStop?: boolean
   /** Whether its `release` returns before the servers have freed the lock. */
   readonly freesLate?: boolean
+  /** Whether the first call in a process succeeds without a lock, so that the second is observed. */
+  readonly skipsFirstLock?: boolean
+  /** The protected counter, if the work uses the lock's transaction. */
+  readonly transaction?: TransactionStore<ProgramClient, RealGrant>
   readonly claims: AnyLock['claims']
   readonly observedWork?: AnyLock['observedWork']
   /** The settings of its workload. Runs that observe it have none, so they are added last. */
@@ -64,7 +66,8 @@ export interface RealLock {
 
 /** A form of module: its exports, how clients call them, and what else to observe. */
 export interface ModuleForm {
-  applies(exports: ModuleExports): boolean
+  /** Its name and its functions, for the list of forms. */
+  readonly synopsis: readonly [name: string, functions: string]
   /** The functions that it needs, each with an example. */
   readonly needed: readonly (readonly [name: string, example: string])[]
   settingsIn?(path: string, exports: ModuleExports): WorkloadSettings
@@ -82,6 +85,8 @@ export interface ModuleForm {
   whyUnclear?(backend: Backend, names: readonly string[], declared: Declared): string | undefined
   /** Adds what further runs show. `stays`: the lock still existed after the release. */
   observe(lock: RealLock, declared: Declared, stays: boolean): RealLock
+  /** How it reports a lost lock, if not by `lost`. */
+  notesOn?(lock: RealLock): Pick<RealCodeNotes, 'takesLost' | 'lossReport' | 'assumedWork'>
 }
 
 /** The backends that it uses. That of the lock is first, because scenarios and reports mean the first servers. */
@@ -125,8 +130,6 @@ const stepsOf = (lock: RealLock): readonly string[] => {
   ]
 }
 
-export type ProgramClient = RealClient<{ readonly program: Program }>
-
 /** Returns a function that corrects the servers, if another hold has this client's grant. */
 export const claimGrant = (
   me: ProgramClient,
@@ -134,12 +137,6 @@ export const claimGrant = (
   views: BackendViews,
   isHolder: boolean,
 ) => me.session.program.nodeProcess.jobs.claim(me.origin(), () => place.writers(views), isHolder)
-
-/** The module's own critical section. */
-function* work(me: ProgramClient, { value }: RealGrant): Process {
-  const answer = yield* callProgram(me, me.session.program, (exports) => exports['work']?.(value))
-  if (!answer.ok) yield* note(`work threw ${messageOf(answer.value)}`)
-}
 
 /**
  * Makes a lock for all commands.
@@ -166,7 +163,8 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
     ...(lock.reactsToStop === undefined ? {} : { reactsToStop: lock.reactsToStop }),
     ...(renews ? { holdMaxMs: () => Infinity } : {}),
 
-    ...(functions.has('work') ? { work } : {}),
+    ...(functions.has('work') ? { work: ownWork(lock.observedWork?.ms) } : {}),
+    ...(lock.transaction && { transaction: lock.transaction }),
     holders: (views: BackendViews) => place.holders(views),
     reassign: (me: ProgramClient, views: BackendViews, isHolder: boolean) =>
       claimGrant(me, place, views, isHolder),

@@ -1,7 +1,7 @@
 /** The module of real code in a simulated process: starts it, and calls its functions. */
 
 import { dirname } from 'node:path'
-import type { Client, Grant } from '#algorithms'
+import type { AnyLock, Client, Grant } from '#algorithms'
 import { receive, spawn } from '#sim'
 import type { Machine, Mailbox, Process } from '#sim'
 import type { Jobs } from '../node/jobs.ts'
@@ -11,6 +11,7 @@ import type { ServerFinder } from './backends/endpoints.ts'
 import type { BackendService } from './backends/backend.ts'
 import { namedExports } from './module-exports.ts'
 import type { RealLock } from './real-lock.ts'
+import type { Frame } from '../node/realm.ts'
 
 type Callable = (...given: readonly unknown[]) => unknown
 
@@ -38,9 +39,16 @@ export type RealClient<Session = undefined> = Client<RealNeeds, Session>
 /** The same before it has a session. */
 export type StartingClient = Omit<RealClient, 'session'>
 
+/** A client whose program runs. */
+export type ProgramClient = RealClient<{ readonly program: Program }>
+
 /** A grant, with what the code made of it. */
 export interface RealGrant extends Grant {
   readonly value: unknown
+  /** If the code has called the work: the arguments, and the values of `AsyncLocalStorage`. */
+  readonly called?: { readonly given: readonly unknown[]; readonly stores: Frame['stores'] }
+  /** What the work has returned or thrown. */
+  outcome?: CallResult
 }
 
 /** The message of an error without its class name. */
@@ -93,30 +101,40 @@ export function* startProgram(
 const PROGRAM = Symbol('program')
 
 /** The program that another client has started on this machine. */
-export const programOn = ({ memory }: Machine): Program | undefined =>
+const programOn = ({ memory }: Machine): Program | undefined =>
   memory.get(PROGRAM) as Program | undefined
 
+/** The program of a client: that of its machine, if clients share a process. A repair tries a lock with another `sharesProcess`. */
+export function* programFor(
+  { sharesProcess }: Pick<AnyLock, 'sharesProcess'>,
+  me: StartingClient,
+  source: ProgramSource,
+): Process<Program> {
+  const known = sharesProcess === true ? programOn(me.machine) : undefined
+  return known ?? (yield* startProgram(me, source))
+}
+
 /** The result of a function of the module, or what it threw. */
-interface Answer {
+export interface CallResult {
   readonly ok: boolean
   readonly value: unknown
 }
 
 /** Calls a function of the module and waits for its result. `seen` gets it while the process still runs. */
 export function* callProgram(
-  me: StartingClient,
+  me: Pick<StartingClient, 'machine' | 'origin'>,
   program: Program,
   call: (exports: Exports) => unknown,
   seen: (value: unknown) => unknown = (value) => value,
-): Process<Answer> {
-  const answers = me.machine.mailbox<Answer>()
+): Process<CallResult> {
+  const answers = me.machine.mailbox<CallResult>()
   program.nodeProcess.call(
     me.origin(),
     () => call(program.exports),
     [],
     (ok, value) => answers.put({ ok, value: ok ? seen(value) : value }),
   )
-  return (yield* receive(answers)) as Answer
+  return (yield* receive(answers)) as CallResult
 }
 
 /** A hold that the code reports as lost. */

@@ -102,6 +102,8 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
         : `the lock of ${fact.client} ${ENDS[fact.cause]}`
     case 'lost':
       return `${node} is told that it has lost the lock: ${fact.why}`
+    case 'work-blocked':
+      return `the work of ${node} ${fact.timedOut ? 'times out while it waits' : 'still waits'} for ${fact.on}`
     case 'denied':
       return `the acquire of ${node} fails`
     case 'released':

@@ -143,6 +143,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
       },
       handling: (server, by) => workload.handling?.(server, by),
       prolonged: (server, by, without) => workload.prolonged?.(server, by, without),
+      stepped: (server, input) => workload.stepped?.(server, input),
       handled: (server) => workload.handled?.(server),
       stopNoticed: () => options.stopNoticed?.(),
       ...(options.record === undefined ? {} : { record: options.record }),

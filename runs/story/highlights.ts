@@ -16,6 +16,7 @@ const TURNS: readonly Row['kind'][] = [
   'lost',
   'decided',
   'write-skipped',
+  'work-blocked',
   'store-refused',
 ]
 

@@ -237,6 +237,14 @@ export const FACTS = {
   withdrew: {},
   /** The wall clock of the client has reached a due time (stated by the world; the client may be paused or busy). */
   due: { dueMs: number },
+  /** In a run without faults, the work of real code makes no progress. */
+  'work-blocked': {
+    ...hold,
+    /** What it waits for. */
+    on: text,
+    /** Whether a timeout has ended the wait, and with it the work. */
+    timedOut: flag,
+  },
 } as const satisfies EventTable
 
 const sent = { message: number, to: text }

@@ -205,6 +205,7 @@ export class Server implements Outbox {
       this.world.changed(this, cause, this.by)
     } else if (this.isNew) this.lookAgain(input)
     compareLeaseEnds?.()
+    this.world.config.observer.stepped?.(this, input)
     const { prolongations } = this
     if (prolongations === undefined) return
     this.prolongations = undefined

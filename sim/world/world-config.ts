@@ -11,6 +11,7 @@ import type {
 import type { Latency } from './network.ts'
 import type { ClockConfig } from './node.ts'
 import type { Server } from './server.ts'
+import type { Input } from '../services/index.ts'
 
 /** Receives the events of a run. */
 export interface Observer {
@@ -27,6 +28,8 @@ export interface Observer {
   requested?(by: Origin): void
   /** A server whose lease ends are compared is about to handle a request. The function that this returns is called afterwards. */
   handling?(server: Server, by: Origin): (() => void) | undefined
+  /** A server has handled an input. */
+  stepped?(server: Server, input: Input<unknown, unknown>): void
   /** A request gave more time to data of other clients; `without` is the server's view without them. */
   prolonged?(server: Server, by: Origin, without: unknown): void
   /** While a full trace is recorded: a server has handled an input, or one of its clocks has changed. */

@@ -7,6 +7,7 @@ import type { LostGrant } from '../lost-grant.ts'
 import { NO_REPEATED_UNLOCK } from './hands-off.ts'
 import { ownRequests } from './rule.ts'
 import type { Broken, Rule } from './rule.ts'
+import { RACE_MS } from '../hindrances.ts'
 
 const NOT_RENEWING = {
   intent: 'these requests are not meant to renew',
@@ -60,6 +61,14 @@ const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
   }
 }
 
+/** The repair for a `withLock` that releases the lock so long after it has called the work. */
+const wrapperHint = ({ nature }: FailedRun, afterMs: number): string | undefined => {
+  if (nature.intent?.callsWork !== true) return undefined
+  return afterMs < RACE_MS
+    ? 'await the work before the release (`return await work()`)'
+    : 'keep the lock until the work has ended, or stop the work with an AbortSignal'
+}
+
 const lossOf = (run: FailedRun, lost: LostGrant, revoked: Revoked): Loss | undefined => {
   const { client, enteredMs = revoked.atMs } = lost.hold
   const after = roundedDuration(Math.max(0, revoked.atMs - enteredMs))
@@ -74,9 +83,10 @@ const lossOf = (run: FailedRun, lost: LostGrant, revoked: Revoked): Loss | undef
   }
   if (lost.end !== 'own') return undefined
   const text = `${client} gives the lock back and goes on working`
+  const hint = wrapperHint(run, revoked.atMs - enteredMs)
   return isUnlockRepeated(run, revoked)
     ? { name: 'without-lock', way: 'unlocked-twice', text, hint: NO_REPEATED_UNLOCK }
-    : { name: 'without-lock', way: 'gave-it-back', text }
+    : { name: 'without-lock', way: 'gave-it-back', text, hint }
 }
 
 export const holdLasts: Rule = {

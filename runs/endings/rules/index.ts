@@ -14,12 +14,15 @@ import { defectBy } from './rule.ts'
 import type { Broken, Rule } from './rule.ts'
 import { serverClock } from './server-clock.ts'
 import { tokensGrow } from './tokens-grow.ts'
+import { commitsFirst } from './commits-first.ts'
+import { workEnds } from './work-ends.ts'
 
 /** The first rule that is broken names a defect, so the more specific ones come first. */
 const RULES: readonly Rule[] = [
   serverClock,
   oneHolder,
   handsOff,
+  commitsFirst,
   holdLasts,
   isTold,
   honestValidity,
@@ -28,6 +31,7 @@ const RULES: readonly Rule[] = [
   releaseFrees,
   leavesNothing,
   recovers,
+  workEnds,
 ]
 
 /** The defect by the first rule that this harm breaks. */

@@ -24,7 +24,7 @@ const reconnectedMs = ({ fault, fromMs, toMs, lingersMs = 0 }: FaultSpan): numbe
 
 export const isTold: Rule = {
   name: 'is-told',
-  demand: 'a holder that has lost the lock must be told, by a call of lost()',
+  demand: 'a holder that has lost the lock must be told',
   lostGrant({ nature, spans, facts }, { hold, revoked, excuse }, guarantee) {
     const { intent, renews, carrier } = nature
     const isSession = carrier === 'connection'
@@ -41,6 +41,7 @@ export const isTold: Rule = {
       way: 'never-told',
       ...ownRequests(hold, 'work', untilMs),
       text: `${hold.client} has lost the lock, and works on for ${roundedDuration(untilMs - revoked.atMs)} without being told`,
+      hint: `report the loss by ${intent.tellsBy ?? 'a call of lost()'}`,
     }
   },
 }

@@ -21,15 +21,15 @@ export const releaseFrees: Rule = {
   demand: 'a release must free the lock',
   longWait(run, { blocker, endMs }) {
     if (blocker?.releasingMs === undefined) return undefined
-    const { client, left } = blocker
+    const { client, left, hasFailed = false } = blocker
     const isHandOver = demandsHandOver(run.nature, run.plan)
     if (!isHandOver && wasHindered(run, blocker)) return undefined
     const outcome = left?.kind === 'released' ? left.outcome : 'unknown'
     return {
       name: 'not-released',
-      way: WAYS[outcome],
+      way: hasFailed && run.nature.intent?.callsWork === true ? 'kept-after-failure' : WAYS[outcome],
       ...ownRequests(blocker, 'release', endMs),
-      text: `the lock stays with ${client} after its release`,
+      text: `the lock stays with ${client} after its ${hasFailed ? 'work has failed' : 'release'}`,
       declaration: isHandOver ? STAYING : undefined,
     }
   },

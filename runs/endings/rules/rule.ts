@@ -24,6 +24,8 @@ export interface Rule {
   foreignRequest?(run: FailedRun, change: ForeignChange): Broken | undefined
   /** A client waited for too long. */
   longWait?(run: FailedRun, wait: LongWait): Broken | undefined
+  /** The work of a holder did not go on. */
+  blockedWork?(run: FailedRun, blocked: FactOf<'work-blocked'>): Broken | undefined
   /** The tokens did not protect the data. */
   wrongTokens?(run: FailedRun): Broken | undefined
 }

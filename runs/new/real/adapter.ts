@@ -35,30 +35,11 @@ const linesOf = (statements: readonly string[], indent: string): string =>
 /** The parameter of `acquire`, if this call uses it. */
 const nameFor = (call: string): string => (/\bname\b/.test(call) ? NAME : '')
 
-/** `acquire` and `release` for a function that runs a callback while it holds the lock. */
-const around = (
-  call: string,
-  name: string,
-  before: readonly string[],
-): string => `// ${name} runs a callback while it holds the lock. Here the callback ends when release is called.
-export const acquire = (${nameFor(call)}) =>
-  new Promise«<(() => Promise<unknown>) | undefined>»((resolve, reject) => {${linesOf(before, '    ')}
-    let leave = () => {}
-    const work = () => {
-      resolve(() => {
-        leave()
-        return done
-      })
-      return new Promise«<void>»((finished) => {
-        leave = finished
-      })
-    }
-    const done«: Promise<unknown>» = ${call}
-    // If the lock is taken, it returns without calling the callback.
-    done.then(() => resolve(undefined), reject)
-  })
-
-export const release = (leave«: () => Promise<unknown>») => leave()
+/** `withLock` for a function that runs a callback while it holds the lock. */
+const around = (call: string, before: readonly string[]): string =>
+  `export const withLock = async (${nameFor(call) || `_${NAME}`}, work«: () => Promise<void>») => {${linesOf(before, '  ')}
+  return ${call}
+}
 `
 
 /**
@@ -175,13 +156,10 @@ export const adapterText = (found: FoundLock, usage: Usage, options: AdapterOpti
     argumentsFor(acquire.parameters, { name: 'name', owner: 'owner' }),
   )
   const kept = keptFor(lock, usage)
+  const first = start === undefined ? before : ['await ready', ...before]
   const functions = isAround
-    ? around(
-        start === undefined ? taking : `ready.then(() => ${taking})`,
-        localName(acquire.name, kind),
-        before,
-      )
-    : `${acquiring(taking, kept, usage, start === undefined ? before : ['await ready', ...before])}
+    ? around(taking, first)
+    : `${acquiring(taking, kept, usage, first)}
 
 ${kept.length === 0 ? '' : HELD}export const release = (${kept.length === 0 ? '' : 'held«: Held»'}) => ${usage.releasing ?? releasing(lock, kept)}
 `

@@ -27,8 +27,9 @@ export const inside: Inside = {
   handledLate,
   terminate,
   announceEnd,
-  promise: (start) => new Promise((resolve) => start(() => resolve())),
-  callback: (ours) => (value) => ours(value),
+  promise: (start) => new Promise(start),
+  error: (message) => new Error(message),
+  callback: (ours) => (...given) => ours(...given),
   call(method, given, done) {
     const run = async (): Promise<unknown> => method(...given)
     run().then(

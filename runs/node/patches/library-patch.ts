@@ -4,11 +4,13 @@ import { manifestOfProject } from '../../files/manifest.ts'
 import { packageWith } from '../loader/package-file.ts'
 import type { AsJob } from '../outside.ts'
 import type { Frame } from '../realm.ts'
+import type { DescribeWait } from '../jobs.ts'
 
 /** Holds the frame in which code currently runs. */
 export interface FrameHolder {
   frame: Frame | undefined
   follow(isOnce: boolean): AsJob | undefined
+  beginWait(describe: DescribeWait): void
 }
 
 export type LibraryMethod = (this: unknown, ...given: readonly object[]) => unknown

@@ -3,6 +3,7 @@
 import { inFrame, replaceMethod } from './library-patch.ts'
 import type { FrameHolder, LibraryExports, LibraryMethod, LibraryPatches } from './library-patch.ts'
 import type { Frame } from '../realm.ts'
+import { POOL_CONNECTION } from '../../endings/rules/work-ends.ts'
 
 const FRAME = Symbol('frame of a query')
 
@@ -54,6 +55,20 @@ const ofQuery = (exports: LibraryExports, place: FrameHolder): void => {
   }
 }
 
+interface Pool {
+  readonly totalCount: number
+  readonly _pendingQueue?: readonly unknown[]
+}
+
+/** The wait of the caller that has just asked a pool for a connection. */
+const waitAt = (pool: Pool) => {
+  const request = pool._pendingQueue?.at(-1)
+  return () =>
+    pool._pendingQueue?.includes(request) === true
+      ? `${POOL_CONNECTION} (${pool.totalCount} of ${pool.totalCount} in use)`
+      : undefined
+}
+
 /** `pool.query` sends its query in a callback, which runs when another client returns a connection. */
 const ofPool = (exports: LibraryExports, place: FrameHolder): void =>
   replaceMethod(
@@ -62,12 +77,13 @@ const ofPool = (exports: LibraryExports, place: FrameHolder): void =>
     (connect) =>
       function (this: unknown, ...given) {
         const [callback] = given
-        if (typeof callback !== 'function') return Reflect.apply(connect, this, given)
         const { frame } = place
         const own: LibraryMethod = function (this: unknown, ...results) {
-          return forClient(place, frame, () => Reflect.apply(callback, this, results))
+          return forClient(place, frame, () => Reflect.apply(callback as LibraryMethod, this, results))
         }
-        return Reflect.apply(connect, this, [own])
+        const result = Reflect.apply(connect, this, typeof callback === 'function' ? [own] : given)
+        place.beginWait(waitAt(this as Pool))
+        return result
       },
   )
 

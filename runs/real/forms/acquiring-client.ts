@@ -7,8 +7,7 @@ import {
   callProgram,
   grantOf,
   messageOf,
-  programOn,
-  startProgram,
+  programFor,
   watchLosses,
 } from '../running-module.ts'
 import type {
@@ -35,9 +34,7 @@ const isGrant = (value: unknown): boolean =>
 export const acquiringClient = (source: ProgramSource) => ({
   *open(this: { readonly sharesProcess?: boolean }, me: StartingClient): Process<ClientSession> {
     const reportLoss = yield* watchLosses(me)
-    // A repair tries this lock with another `sharesProcess`.
-    const known = this.sharesProcess === true ? programOn(me.machine) : undefined
-    return { reportLoss, program: known ?? (yield* startProgram(me, source)) }
+    return { reportLoss, program: yield* programFor(this, me, source) }
   },
 
   *acquire(me: Me): Process<RealGrant | undefined> {

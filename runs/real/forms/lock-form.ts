@@ -99,13 +99,13 @@ const PROMPT_MS = 40
 
 /** A key may keep its deadline in its value. Its lease is then shorter than its TTL. */
 const withMeasuredLease = (lock: RealLock, declared: Declared): RealLock => {
-  if (lock.ttlMs === undefined || declared.leaseMs !== undefined) return lock
+  if (lock.ttlMs === undefined || lock.skipsFirstLock === true || declared.leaseMs !== undefined) return lock
   const ageMs = searchAge(lock, PROMPT_MS / 4, PROMPT_MS, ALMOST_OVER * lock.ttlMs - PROMPT_MS)
   return { ...lock, leaseMs: Math.min(lock.leaseMs, ageMs ?? Infinity) }
 }
 
 export const lockForm: ModuleForm = {
-  applies: () => true,
+  synopsis: ['a lock', 'acquire(name), release(held)'],
   needed: [
     ['acquire', '(name) => lock.acquire(name)'],
     ['release', '(held) => lock.release(held)'],

@@ -12,10 +12,11 @@ import type { BackendViews } from '../backends/backend.ts'
 import { ANY_KEY } from '../module-exports.ts'
 import type { RealGrant } from '../running-module.ts'
 import { claimGrant, realLock } from '../real-lock.ts'
-import type { ModuleForm, ProgramClient, RealLock } from '../real-lock.ts'
+import type { ModuleForm, RealLock } from '../real-lock.ts'
 import { grantIdentityOf, grantRecordOf, holdOfStored } from './queue-grants.ts'
 import { queueWorker } from './queue-worker.ts'
 import { WorkerJobs } from './worker-jobs.ts'
+import type { ProgramClient } from '../running-module.ts'
 
 /** How long to wait for a takeover: this time, or so many leases if that is longer. */
 const TAKEOVER_MAX_MS = 300_000
@@ -125,8 +126,7 @@ const withWorkers = (lock: RealLock): RealLock => {
 
 /** One that exports `acquire` is a lock, whatever else it exports. */
 export const queueForm: ModuleForm = {
-  applies: ({ acquire, register, add }) =>
-    typeof acquire !== 'function' && (typeof register === 'function' || typeof add === 'function'),
+  synopsis: ['a job queue', 'register(handler), add(name)'],
   needed: [
     ['register', '(handler) => queue.process(handler)'],
     ['add', '(name) => queue.add({}, { jobId: name })'],

@@ -69,7 +69,7 @@ export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
     const { inside } = source.realm
     const calls = me.machine.mailbox<HandlerCall>()
     // With more than one parameter, some queues would pass a callback and wait for it.
-    const handler = (job: unknown): Promise<void> =>
+    const handler = (job: unknown): Promise<unknown> =>
       inside.promise((finish) => {
         jobs.workerGoesOn()
         calls.put({ ...grantOf(program.exports, job), finish })

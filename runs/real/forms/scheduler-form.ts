@@ -3,23 +3,22 @@
 import { dueSchema } from '../../plan/plan.ts'
 import { checkedExport } from '../module-exports.ts'
 import type { ModuleForm } from '../real-lock.ts'
-import { lockForm, observeShared } from './lock-form.ts'
+import { observeShared } from './lock-form.ts'
 
 /** Later than the next due time of a job that is due at least once a month, and at another time of the day. */
 const LATER_MS = 32 * 86_400_000 + 3_661_000
 
 const PER_DUE_TIME = 'It is taken for one due time, and stays after the work.'
 
-export const schedulerForm: ModuleForm = {
-  ...lockForm,
+/** The form of a scheduler whose lock has this form. */
+export const schedulerForm = (ofLock: ModuleForm): ModuleForm => ({
+  ...ofLock,
   loadsBroken: false,
-  // A function of that name is something else.
-  applies: ({ due }) => due !== undefined && typeof due !== 'function',
   // It may leave its key until that expires.
-  needed: lockForm.needed.filter(([name]) => name !== 'release'),
+  needed: ofLock.needed.filter(([name]) => name !== 'release'),
   settingsIn: (path, { due }) => ({ due: checkedExport(path, 'due', dueSchema, due) }),
   // A release that does not wait gets its second look first.
-  mayStay: ({ freesLate, functions }) => freesLate === true || !functions.has('release'),
+  mayStay: ({ freesLate, functions }) => freesLate === true || !(functions.has('release') || functions.has('withLock')),
   // Each client is a process. Its key may have another name at each due time.
   observe(lock, { sharesProcess = false }, stays) {
     const isRenamed = !observeShared(lock, { clients: 1, rounds: 1, startMs: LATER_MS }).isSeen
@@ -28,4 +27,4 @@ export const schedulerForm: ModuleForm = {
     const ofForm = { gives: { perDueTime }, steps: perDueTime ? [PER_DUE_TIME] : [] }
     return { ...lock, place, sharesProcess, ofForm, ...(stays && { freesLate: false }) }
   },
-}
+})

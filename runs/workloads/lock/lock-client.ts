@@ -1,13 +1,12 @@
 /** What each client does with the lock: acquire, read, work, write with the token, release. */
 
-import { leaseMsOf } from '#algorithms'
-import { clock, mark, monotonic, sleep } from '#sim'
+import { mark, sleep } from '#sim'
 import type { Activity, Alarm, Fact, Node, Origin, Process, ServiceClients, World } from '#sim'
 import type { AnyGrant, AnyLock, Client, Fencing, Grant, Needs, Outsider } from '#algorithms'
 import type { ClientProgress, RunContext } from '../run-context.ts'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { Plan } from '../../plan/plan.ts'
-import { workMsOfRound } from '../../plan/work.ts'
+import { doWork } from './protected-work.ts'
 import { checkedGenerator } from '../run-context.ts'
 import { leave, onMachine, rest } from '../stopping.ts'
 
@@ -36,6 +35,8 @@ export interface Shared extends Pick<RunContext, 'world' | 'services' | 'stream'
   readonly algorithm: AnyLock
   readonly parameters: Readonly<Record<string, never>>
   readonly store: (node: Node) => ServiceClients['store']
+  /** For work in a transaction: the value that each hold has committed. */
+  readonly committed: ReadonlyMap<string, number>
   /** Called when acquire has returned a grant to this client. */
   readonly acquired: (me: Client<Needs, unknown>) => void
 }
@@ -83,6 +84,7 @@ const clientOf = (shared: Shared, member: ClientState): Client<Needs, unknown> =
       lock: LOCK,
       services: shared.services(node) as Client<Needs, unknown>['services'],
       session: undefined,
+      job: { givesUp: false, isCalm: shared.plan.faults.length === 0 },
       // Counted, not drawn: no lock can depend on the value, and random ones would only add cases to a search through all choices.
       token: () => `${name}.${++member.tokens}`,
       jitterMs: (maxMs: number) => shared.stream('jitter', name).pick(Math.floor(maxMs) + 1),
@@ -136,8 +138,6 @@ export const retryDelay = ({ plan, stream }: Shared, { name }: ClientState): num
   return retryMs + (retryMs > 0 ? stream('retry', name).pick(Math.floor(retryMs) + 1) : 0)
 }
 
-const scriptedWorkMs = ({ script, roundsDone }: ClientState) => script?.[roundsDone]?.workMs
-
 /** A hold for work that is due. */
 interface DueHold {
   /** The latest due time by the clock of the client. */
@@ -149,11 +149,13 @@ interface DueHold {
 /** From the grant to the end of the release. Returns whether the round is done. */
 export function* holdLock(
   shared: Shared,
-  { member, me, store }: OpenClient,
+  client: OpenClient,
   hold: string,
   held: AnyGrant,
   due?: DueHold,
+  isRepeated = false,
 ): Process<boolean> {
+  const { member, me } = client
   const { algorithm, parameters } = shared
   shared.acquired(me)
   member.believes = hold
@@ -161,16 +163,7 @@ export function* holdLock(
   const granted = grantedFact(hold, held)
   yield* mark(due ? { ...granted, dueMs: due.dueMs } : granted, actFor(member, hold, 'holding'))
 
-  let use: StoreUse = 'written'
-  if (algorithm.work === undefined) {
-    use = yield* useStore(member, store, hold, held, shared, () => enterAgain(shared, me, hold))
-  } else {
-    const ownMs = algorithm.observedWork?.ms ?? 0
-    const restMs = (scriptedWorkMs(member) ?? 0) - ownMs
-    // Work that outlasts a lease may renew the lock itself, so it cannot wait.
-    if (restMs > 0 && ownMs < leaseMsOf(algorithm, parameters)) yield* sleep(restMs)
-    yield* checkedGenerator('work', algorithm.work(me, held, parameters))
-  }
+  const use = yield* doWork(shared, client, hold, held, isRepeated)
   due?.worked(use === 'written')
 
   // A worker of a queue may have begun another hold meanwhile.
@@ -182,7 +175,16 @@ export function* holdLock(
   const outcome = checkedOutcome(
     yield* checkedGenerator('release', algorithm.release(me, held, parameters)),
   )
+  const value = shared.committed.get(hold)
+  if (value !== undefined) yield* mark({ kind: 'write-acknowledged', hold, value })
   yield* mark({ kind: 'released', hold, outcome }, actFor(member, hold, 'opening'))
+
+  if (algorithm.workControl?.goesOn(me) === true) {
+    const next = yield* askForLock(member, due?.dueMs)
+    const again = yield* algorithm.acquire(me, parameters)
+    if (again !== undefined) return yield* holdLock(shared, client, next, again, due, true)
+    yield* mark({ kind: 'denied', hold: next })
+  }
   // A client that lost the race for a compare-and-set has done nothing, and repeats the round.
   return use !== 'changed'
 }
@@ -204,6 +206,7 @@ export function* runClient(shared: Shared, member: ClientState, first: boolean):
       if (node.isStopping) break
     }
 
+    if (turn !== undefined) Object.assign(me.job ?? {}, { givesUp: turn.once === true })
     node.isWorking = true
     const hold = yield* askForLock(member)
     const held = checkedGrant(yield* checkedGenerator('acquire', algorithm.acquire(me, parameters)))
@@ -247,79 +250,3 @@ const watchValidity = (world: World, member: ClientState, hold: string, held: Gr
   member.validity[validityClock].set(validUntilMs)
 }
 
-/** Takes the lock a second time inside the critical section and releases that. The outer hold must survive it. */
-function* enterAgain(
-  { algorithm, parameters }: Shared,
-  me: Client<Needs, unknown>,
-  hold: string,
-): Process {
-  yield* mark({ kind: 'reentering', hold })
-  const inner = checkedGrant(yield* checkedGenerator('acquire', algorithm.acquire(me, parameters)))
-  if (inner === undefined) {
-    yield* mark({ kind: 'reentry-denied', hold })
-    return
-  }
-  const { token } = inner
-  yield* mark(
-    token === undefined ? { kind: 'reentered', hold } : { kind: 'reentered', hold, token },
-  )
-  yield* mark({ kind: 'leaving-inner', hold })
-  const outcome = checkedOutcome(
-    yield* checkedGenerator('release', algorithm.release(me, inner, parameters)),
-  )
-  yield* mark({ kind: 'left-inner', hold, outcome })
-}
-
-/** `changed`: the store refused the write because another client had written since. */
-type StoreUse = 'written' | 'changed' | 'failed'
-
-/** The critical section: read the counter, work, write it back incremented. */
-function* useStore(
-  member: ClientState,
-  store: ServiceClients['store'],
-  hold: string,
-  held: Grant,
-  { plan, fencing }: Shared,
-  again: () => Process,
-): Process<StoreUse> {
-  const { storeTimeoutMs, careful, nested } = plan.workload
-  const workMs = scriptedWorkMs(member) ?? workMsOfRound(plan.workload, member.roundsDone)
-  const read = yield* store.read(held.token, storeTimeoutMs)
-  if (!read.ok) {
-    yield* mark({ kind: 'read-failed', hold, why: read.code })
-    return 'failed'
-  }
-  yield* mark({ kind: 'read-returned', hold, value: read.value })
-  if (nested) yield* again()
-  if (workMs > 0) yield* sleep(workMs)
-
-  if (careful) {
-    const why = yield* whyNotWrite(member, held)
-    if (why !== undefined) {
-      yield* mark({ kind: 'write-skipped', hold, why })
-      return 'failed'
-    }
-  }
-  const value = read.value + 1
-  yield* mark({ kind: 'write-sent', hold, value })
-  const compares = fencing === 'compare'
-  const written = compares
-    ? yield* store.write(value, undefined, storeTimeoutMs, read.value)
-    : yield* store.write(value, held.token, storeTimeoutMs)
-  if (written.ok) yield* mark({ kind: 'write-acknowledged', hold, value })
-  else if (written.why === 'refused')
-    yield* mark({ kind: 'write-refused', hold, why: written.code })
-  else yield* mark({ kind: 'write-unknown', hold })
-  if (written.ok) return 'written'
-  return compares && written.why === 'refused' ? 'changed' : 'failed'
-}
-
-/** What a careful client checks right before it writes. A pause can still come after the check. */
-function* whyNotWrite(member: ClientState, held: Grant): Process<string | undefined> {
-  if (held.validUntilMs !== undefined) {
-    const nowMs = held.validityClock === 'monotonic' ? yield* monotonic() : yield* clock()
-    if (nowMs >= held.validUntilMs)
-      return `its lease ended at ${held.validUntilMs} ms of its own clock`
-  }
-  return member.lostWhy
-}

@@ -13,6 +13,7 @@ import { STORE } from '../../plan/lock-setup.ts'
 import { watchServers } from './server-grants.ts'
 import { runJob, LOCK } from './lock-client.ts'
 import type { Shared, ClientState } from './lock-client.ts'
+import { watchCommits } from './committed-writes.ts'
 
 /** How often to check whether the last messages to the store have arrived, in ms. */
 const DRAIN_MS = 1_000
@@ -32,6 +33,7 @@ export const startLock = (
   const members = clients.map((node, index) => makeMember(world, node, index, plan))
   const grants = watchGrants(world, lock, resolved, members)
   const jobs = resolved.jobs.map((name) => world.addNode(name))
+  const committed = new Map<string, number>()
   const shared: Shared = {
     world,
     plan,
@@ -41,6 +43,7 @@ export const startLock = (
     services: context.services,
     store: (node) => world.clientOf(services.store, node) as ServiceClients['store'],
     stream: context.stream,
+    committed,
     acquired: grants.acquired,
   }
   const drain = (): void => {
@@ -62,6 +65,7 @@ export const startLock = (
     changing: grants.remember,
     ...watchProlonged(world, lock, resolved, members, grants.holders),
     handled: watchServers(world, lock, resolved),
+    ...watchCommits(world, lock, committed),
     deserted: drain,
     ...assertHolds([...resolved.clients, ...resolved.jobs]),
   }

@@ -1,0 +1,23 @@
+/** work-ends: without a fault, the work of a holder never waits for ever. */
+
+import type { Rule } from './rule.ts'
+
+/** What work waits for if other jobs have taken all connections. */
+export const POOL_CONNECTION = 'a connection of the pool'
+
+export const workEnds: Rule = {
+  name: 'work-ends',
+  demand: 'work must not wait for something that is free only after its release',
+  blockedWork: (_run, { node, hold, on, timedOut, atMs }) => ({
+    name: 'work-hangs',
+    way: 'work-hangs',
+    client: node,
+    hold,
+    stage: 'work',
+    atMs,
+    text: `the work of ${node} waits ${timedOut ? 'until its timeout' : 'for ever'} for ${on}`,
+    hint: on.startsWith(POOL_CONNECTION)
+      ? 'work on the connection that has the lock, or give the lock a pool of its own'
+      : undefined,
+  }),
+}
