@@ -39,7 +39,8 @@ export const findSharingRepair = (
 ): Repair | undefined => {
   const { algorithm: lock } = target
   if (!isLock(lock) || !isDefect(ending.name) || !isProcessShared(plan, lock)) return undefined
-  if (!arePartiesTogether(plan, ending)) return undefined
+  // Jobs are meant to share a pool. The rule says what the work waits for.
+  if (ending.name === 'work-hangs' || !arePartiesTogether(plan, ending)) return undefined
   // Its clients stay on one machine, so that a fault still affects all of them.
   const apart = { ...target, algorithm: changedLock(lock, { sharesProcess: false }) }
   const isGone = (one: Plan): boolean => {

@@ -6,7 +6,7 @@ import { newlyAccepted } from '../endings/accepted-limits.ts'
 import { explainedBy } from '../endings/hold-readers.ts'
 import { endingText } from '../endings/limit-ways.ts'
 import { isCovered } from '../examination/defect-keys.ts'
-import { defectsBeyond, keysOf } from '../examination/examined.ts'
+import { defectsBeyond, EXAMINATION_EDITION, keysOf } from '../examination/examined.ts'
 import type { Examined, ExaminedFailure } from '../examination/examined.ts'
 import { profileChanges } from '../examination/profile.ts'
 import { explainViolation } from '../explore/smallest.ts'
@@ -14,10 +14,12 @@ import { given } from '../plan/defaults.ts'
 import { difference } from './differences.ts'
 import type { Case, CheckDifference } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
+import { hasOlderExamination } from './since-record.ts'
 
 /** What a record keeps of an examination. */
 export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examined) => ({
   brokenRules: [...keysOf(examined)],
+  examination: EXAMINATION_EDITION,
   ...given({ profile: examined.profile, accepts: accepts && [...accepts] }),
 })
 
@@ -27,7 +29,7 @@ export const isOnlyLocksimNew = ({
   sinceRecord,
 }: Pick<LockTask, 'record' | 'sinceRecord'>): boolean =>
   record !== undefined &&
-  record.brokenRules === undefined &&
+  hasOlderExamination(record) &&
   (sinceRecord?.edits?.length ?? 0) === 0
 
 /** The note that takes the place of a difference for such a record. */
@@ -62,14 +64,16 @@ const differenceOfDefect = (
 /** A guarantee that only a fixed run violates has not held. An older record cannot know that. */
 export const withFixedViolation = (
   algorithm: AnyAlgorithm,
-  { record, update }: LockTask,
+  task: LockTask,
   one: Case,
   { defects, limits }: Examined,
 ): Case => {
   const fixed = [...defects, ...limits].find(
     ({ guarantee, ending }) => guarantee === explainedBy(one.guarantee) && ending !== 'long-work',
   )
-  const isCompared = update || record?.brokenRules !== undefined
+  const { record, update } = task
+  const isKnown = one.recorded === 'violated' || !isOnlyLocksimNew(task)
+  const isCompared = update || (record?.brokenRules !== undefined && isKnown)
   if (fixed === undefined || one.now === 'violated' || !isCompared) return one
   // Its times fit only this version of the lock, so it is not saved.
   return {

@@ -7,6 +7,8 @@ import { VERSION } from '../files/version.ts'
 import { isSameBudget } from './differences.ts'
 import type { Budget, Case, CheckDifference } from './differences.ts'
 import type { RecordedLock } from './folder.ts'
+import { EXAMINATION_EDITION } from '../examination/examined.ts'
+import type { LockRecord } from '../files/record-file.ts'
 
 /** What has changed since such a record. */
 export interface SinceRecord {
@@ -24,6 +26,10 @@ const editsSince = (recorded: LockCode, now: LockCode): readonly string[] => {
   return isSame ? [] : changesSince(recorded, now)
 }
 
+/** Whether the fixed runs can find more than when the record was written. */
+export const hasOlderExamination = ({ brokenRules, examination = 1 }: LockRecord): boolean =>
+  brokenRules === undefined || examination < EXAMINATION_EDITION
+
 /**
  * Undefined if this version wrote the record, or there is none.
  *
@@ -34,7 +40,7 @@ export const sinceRecordOf = (
   budget: Budget,
   now: LockCode | undefined,
 ): SinceRecord | undefined => {
-  if (record === undefined || record.locksim === VERSION) return undefined
+  if (record === undefined || (record.locksim === VERSION && !hasOlderExamination(record))) return undefined
   const { locksim: version } = record
   const known = { version, isSameRequest: isSameBudget(record, budget) }
   if (now === undefined) return { ...known, edits: [] }
@@ -72,5 +78,5 @@ const originText = ({ kind }: CheckDifference, { edits, isSameRequest }: SinceRe
 /** The difference with a message that says first what has changed. */
 export const withOrigin = (found: CheckDifference, since: SinceRecord): CheckDifference => ({
   ...found,
-  message: `${originText(found, since)}: ${found.message} (recorded by locksim ${since.version}, this is ${VERSION})`,
+  message: `${originText(found, since)}: ${found.message} (${since.version === VERSION ? 'recorded with fewer fixed runs' : `recorded by locksim ${since.version}, this is ${VERSION}`})`,
 })

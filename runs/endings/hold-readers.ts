@@ -13,6 +13,7 @@ import { longWaitOf } from './kept-grant.ts'
 import { endingBy } from './limit-ways.ts'
 import { lostGrantOf } from './lost-grant.ts'
 import { firstBreach } from './rules/index.ts'
+import { STORE } from '../plan/lock-setup.ts'
 
 type Reader = (run: FailedRun, witness: Witness, guarantee: GuaranteeName) => Ending | undefined
 
@@ -60,14 +61,20 @@ export const whoWasWithout = (
 const overlap: Reader = (run, { events }, guarantee) =>
   whoWasWithout(run, events, [Math.max(...events.map(({ atMs }) => atMs))], guarantee)
 
+/** A commit also ends the locks of its transaction, so the instant before it counts. */
+const usedMsOf = ({ kind, node, atMs }: FactEvent): number =>
+  kind === 'store-written' && node !== STORE ? atMs - 1 / 16 : atMs
+
 /** A late message can give a hold its grant back, so the moment at which the other hold used the store counts first. */
 const interference: Reader = (run, { events }, guarantee) => {
   const [first, between, last] = events
   if (first === undefined || between === undefined || last === undefined) return undefined
-  const isAlone = holdsIn(run, events, between.atMs).every(isGranted)
+  // Work in a transaction reaches two servers only after a promotion.
+  if (events.some(({ node }) => node !== first.node)) return endingBy('failover')
+  const isAlone = holdsIn(run, events, usedMsOf(between)).every(isGranted)
   return isAlone
-    ? whoWasWithout(run, [first], [last.atMs], guarantee)
-    : whoWasWithout(run, events, [between.atMs], guarantee)
+    ? whoWasWithout(run, [first], [usedMsOf(last)], guarantee)
+    : whoWasWithout(run, events, [usedMsOf(between)], guarantee)
 }
 
 const foreignRequest: Reader = (run, { events }) => {

@@ -4,7 +4,7 @@ import type { Witness } from '#checkers'
 import type { Plan } from '../plan/plan.ts'
 import { isScripted } from '../plan/work.ts'
 import type { FailedRun, LockNature } from './failed-run.ts'
-import { hindrancesOf, isDelay } from './hindrances.ts'
+import { hindrancesOf, leavesNoDeadConnection } from './hindrances.ts'
 import { holdRecordsAt, isGranted, withOwnGrant } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
 import type { WayName } from './limit-ways.ts'
@@ -54,10 +54,9 @@ const excuseOf = (run: FailedRun, { blocker, endMs }: LongWait): WayName | undef
   if (carrier === 'lease') return isCrashed && endMs !== undefined ? 'slow-takeover' : undefined
   if (carrier !== 'connection') return undefined
   if (isCrashed) return 'dead-connection'
-  // A delay alone leaves no connection half open.
-  const isOnlyLate =
-    run.nature.intent !== undefined && run.spans.every(({ fault }) => isDelay(fault))
-  return wasHindered(run, blocker) && !isOnlyLate ? 'half-open' : undefined
+  const areAllAlive =
+    run.nature.intent !== undefined && run.spans.every(({ fault }) => leavesNoDeadConnection(fault))
+  return wasHindered(run, blocker) && !areAllAlive ? 'half-open' : undefined
 }
 
 /** Whether a plan demands the lock within less than a lease, so that a TTL hides nothing. */

@@ -37,6 +37,7 @@ import { planScene } from './scene.ts'
 import type { Scene } from './scene.ts'
 import { sweepScenes } from './sweep.ts'
 import { failureScenes, traceCrowds } from './work-scenes.ts'
+import { refusalScenes } from './refusals.ts'
 
 /** The request for an examination. It does not depend on a seed. */
 export interface ExamineOptions extends PlanOptions {
@@ -93,7 +94,7 @@ class Examiner {
   }
 
   private isAllowed({ faults, clocks }: Plan): boolean {
-    const { faults: kinds = usualKindsOf(this.lock) } = this.options
+    const { faults: kinds = [...usualKindsOf(this.lock), 'refuse'] } = this.options
     const hasClocks = Object.keys(clocks).length > 0
     return (
       faults.every(({ kind }) => kinds.includes(kind)) && (!hasClocks || kinds.includes('clock'))
@@ -151,6 +152,7 @@ function* scenesOf(setup: LockSetup, measured: Measured, trace: TraceScene): Gen
   yield* failureScenes(measured.times, setup.algorithm)
   traceCrowds(measured.times, setup.algorithm, trace)
   yield* faultScenes(measured.times, setup, votersIn(measured.alone, measured.times.readyMs))
+  yield* refusalScenes(measured.times, setup)
   yield* sweepScenes(measured, trace)
   yield outageScene(measured.times, setup)
 }

@@ -28,6 +28,9 @@ export interface Examined extends ExaminationSummary {
   readonly limits: readonly HoldFailure[]
 }
 
+/** Raised when the fixed runs or the rules can find more, so that an older record stays valid. */
+export const EXAMINATION_EDITION = 2
+
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 
 /** The defects that a lock with these keys lacks, one for each rule and stage. */

@@ -56,7 +56,11 @@ const killedAt = (trace: TraceScene, { leaseMs, readyMs }: SceneTimes, atMs: num
     polls: POLLS,
   })
   const entryMs = entryAfter(traced, at)
-  const { revoked } = holdOf(traced, FIRST) ?? {}
+  const { revoked, grantedMs } = holdOf(traced, FIRST) ?? {}
+  const { realCode } = traced.result.algorithm
+  // A holder that had no lock at that time shows nothing of the lease.
+  if (realCode?.expiresOnServer === true && (grantedMs === undefined || (revoked?.cause === 'request' && revoked.atMs < at)))
+    return { entryMs, leaseMs: undefined }
   if (revoked === undefined) return { entryMs, leaseMs: entryMs }
   const isWithProcess = revoked.cause !== 'expired' && revoked.atMs - at < RACE_MS
   const lastedMs = Math.max(1, revoked.atMs - at + RACE_MS / 2)

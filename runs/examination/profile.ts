@@ -26,7 +26,7 @@ export const profileSchema = v.object({
   survivesMinority: v.exactOptional(v.boolean('true or false')),
   /** The error with which its own code ended a process in a fixed run; null if it never did. */
   endsProcess: v.exactOptional(v.nullable(v.string('a text, or null'))),
-  /** Whether the `acquire` of real code takes `lost`. */
+  /** Whether real code can report a lost lock: by `lost`, a signal, or as a leader. */
   takesLost: v.exactOptional(v.boolean('true or false')),
 })
 
@@ -105,6 +105,6 @@ export const profileChanges = (
       'note',
       timeChange('the time to the first renewal', before.renewsAfterMs, after.renewsAfterMs),
     ),
-    ...change('note', hasDroppedLost ? 'acquire no longer takes `lost`' : undefined),
+    ...change('note', hasDroppedLost ? 'it can no longer report a lost lock, by `lost` or a signal' : undefined),
   ]
 }

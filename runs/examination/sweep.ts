@@ -10,11 +10,12 @@ import { THIRD } from './scene.ts'
 import type { Scene } from './scene.ts'
 import { AT_SOME_SERVERS, TROUBLES } from './troubles.ts'
 import type { TroubleName } from './troubles.ts'
+import { refusalsAt } from './refusals.ts'
 
 /** The requests of the first client in one state of the lock, and who meets their trouble. */
 interface SweptState {
   readonly requests: readonly TracedRequest[]
-  /** All if left out. */
+  /** The usual ones if left out. */
   readonly troubles?: readonly TroubleName[]
   /** Its faults bring the state about. `overMs` is when the trouble ends. */
   scene(request: TracedRequest, overMs: number, trouble: TroubleName): Scene
@@ -64,11 +65,11 @@ function* sweptStates({ times, alone, long }: Measured, trace: TraceScene): Gene
       }),
     }
   }
-  const { isRealCode, sharesProcess, transaction } = alone.result.algorithm
-  if (transaction !== undefined) {
+  const { isRealCode, sharesProcess, transaction, work } = alone.result.algorithm
+  if ((transaction ?? work) !== undefined) {
     yield {
       requests: requestsOfStage(alone, 'work', readyMs),
-      troubles: ['pause', 'reply-lost', 'late'],
+      troubles: transaction === undefined ? ['refused'] : ['refused', 'pause', 'reply-lost', 'late'],
       scene: (request, overMs) => ({ scripts: [[first(shortMs), back(overMs)], rival(request)] }),
     }
   }
@@ -92,7 +93,7 @@ function* sweptStates({ times, alone, long }: Measured, trace: TraceScene): Gene
   const holder = [{ atMs: readyMs, workMs: usualMs }]
   yield {
     requests: requestsOfStage(trace({ scripts: [[waiter], holder] }), 'acquire'),
-    troubles: ['race', 'crash', 'lost', 'reply-lost', 'reply-slow', 'restart'],
+    troubles: ['race', 'crash', 'lost', 'reply-lost', 'reply-slow', 'restart', 'refused'],
     scene: ({ atMs }, overMs, trouble) => ({
       // In a race, the holder releases between two requests of the waiter.
       scripts:
@@ -117,17 +118,20 @@ const subsetsOf = (servers: readonly string[], trouble: TroubleName) => {
   return isSplit ? [servers, servers.slice(most), servers.slice(-most)] : [servers]
 }
 
+/** `overtaken` needs a second job in the process. */
+const USUAL = ([...Object.keys(TROUBLES), 'refused'] as TroubleName[]).filter((name) => name !== 'overtaken')
+
 /** The scenes of the sweep. `trace` runs a scene to learn its requests. */
 export function* sweepScenes(measured: Measured, trace: TraceScene): Generator<Scene> {
-  const all = (Object.keys(TROUBLES) as TroubleName[]).filter((name) => name !== 'overtaken')
-  for (const { requests, troubles = all, scene } of sweptStates(measured, trace)) {
+  for (const { requests, troubles = USUAL, scene } of sweptStates(measured, trace)) {
     for (const request of distinct(requests)) {
       for (const name of troubles) {
-        for (const servers of subsetsOf(receiversOf(requests, request), name)) {
-          const { forMs, ...trouble } = TROUBLES[name](
-            { atMs: request.atMs, servers },
-            measured.times.leaseMs,
-          )
+        const aimed = subsetsOf(receiversOf(requests, request), name).flatMap((servers) =>
+          name === 'refused'
+            ? refusalsAt(request, servers, measured.alone)
+            : TROUBLES[name]({ atMs: request.atMs, servers }, measured.times.leaseMs),
+        )
+        for (const { forMs, ...trouble } of aimed) {
           const { faults = [], ...clients } = scene(request, request.atMs + forMs, name)
           yield { ...clients, ...trouble, faults: [...faults, ...trouble.faults] }
         }

@@ -24,6 +24,8 @@ const OUTAGE_MIN_MS = 15_000
 export const LONG_OUTAGE_MS = 100_000
 const RESTART_MAX_MS = 2_500
 
+export const outageMs = (leaseMs: number): number => Math.max(beyond(leaseMs), OUTAGE_MIN_MS)
+
 const pause = ({ atMs }: AimedRequest, forMs: number): AimedTrouble => ({
   forMs,
   faults: [{ kind: 'pause', node: FIRST, at: atMs + 1.5, forMs }],
@@ -65,13 +67,14 @@ export const TROUBLES = {
   'reply-late': (request, leaseMs) => message(request, 'reply', beyond(leaseMs)),
   restart: (request, leaseMs) =>
     down(request, 0.5, Math.min(Math.ceil(leaseMs / 10), RESTART_MAX_MS)),
-  outage: (request, leaseMs) => down(request, 0.5, Math.max(beyond(leaseMs), OUTAGE_MIN_MS)),
+  outage: (request, leaseMs) => down(request, 0.5, outageMs(leaseMs)),
   'long-outage': (request) => down(request, 0.5, LONG_OUTAGE_MS),
   /** The servers restart after it, with what their settings keep. */
   'empty-restart': (request) => ({ ...down(request, 2.5, RACE_MS), keepsData: false }),
 } as const satisfies Readonly<Record<string, Trouble>>
 
-export type TroubleName = keyof typeof TROUBLES
+/** `refused` stands for each error that the request can get. */
+export type TroubleName = keyof typeof TROUBLES | 'refused'
 
 /** Those that are also tried at a minority and at a majority of a quorum. */
 export const AT_SOME_SERVERS: readonly TroubleName[] = [

@@ -15,7 +15,7 @@ export interface JobCall {
   readonly sent: RequestOrigin[]
   /** For acquire: the origins whose code has resumed it, each with the length of `sent` when it last did. */
   readonly resumedBy: Map<Origin, number>
-  /** For a call that lasts for a whole hold: the origin of its requests once its work has ended. */
+  /** For a call that lasts for a whole hold: the origin of its requests once its work has begun. */
   actsAs?: Origin | undefined
   /** For work: all that it has begun to wait for. */
   readonly waits: DescribeWait[]

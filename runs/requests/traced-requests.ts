@@ -80,10 +80,9 @@ const followStages = () => {
       const hold = stages.has(origin.hold)
         ? origin.hold
         : (latest.get(origin.client) ?? origin.hold)
-      return {
-        hold,
-        stage: origin.activity === 'releasing' ? 'release' : (stages.get(hold) ?? 'idle'),
-      }
+      const stage = origin.activity === 'releasing' ? 'release' : (stages.get(hold) ?? 'idle')
+      // `withLock` may send a request in the turn in which it has called the work.
+      return { hold, stage: stage === 'acquire' && origin.activity === 'holding' ? 'work' : stage }
     },
   }
 }

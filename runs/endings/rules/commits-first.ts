@@ -7,14 +7,15 @@ import type { Rule } from './rule.ts'
 export const commitsFirst: Rule = {
   name: 'commits-first',
   demand: 'the commit must be answered before the lock is released',
-  lostGrant({ nature, spans, facts }, { end, hold, revoked }) {
+  lostGrant({ nature, spans, facts }, { end, hold, revoked, excuse }) {
     const { releasingMs = Infinity, hasFailed = false } = hold
     if (nature.intent?.worksInTransaction !== true || end !== 'own' || hasFailed) return undefined
     const commit = facts.find((one) => one.kind === 'store-written' && one.hold === hold.name)
     if (revoked.atMs < releasingMs || (commit?.atMs ?? 0) <= revoked.atMs) return undefined
     // After an error or a timeout, a client cannot know whether its commit is still under way.
     const isPrompt = revoked.atMs - releasingMs < RACE_MS
-    if (!spans.every(({ fault }) => fault.kind === 'pause' || (isPrompt && isDelay(fault))))
+    const hasWaited = !spans.every(({ fault }) => fault.kind === 'pause' || (isPrompt && isDelay(fault)))
+    if (excuse !== undefined && hasWaited)
       return undefined
     return {
       name: 'early-release',

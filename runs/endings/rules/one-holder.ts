@@ -7,12 +7,25 @@ import { isTakeover, isUnlockRepeated } from '../lost-grant.ts'
 import type { LostGrant } from '../lost-grant.ts'
 import { ownRequests, requestBehind } from './rule.ts'
 import type { Broken, Rule } from './rule.ts'
+import { holdRecordsAt } from '../hold-records.ts'
 
 const withoutGrant = (run: FailedRun, { hold, usedMs }: LostGrant): Broken => {
   const { client, askedMs, enteredMs = usedMs } = hold
   const hasMetError = hindrancesOf(run, client, askedMs, enteredMs).some(
     ({ how, fromMs, toMs }) => how === 'cut-off' && (toMs === fromMs || toMs - fromMs > RACE_MS),
   )
+  const isRepeated = [...holdRecordsAt(run.facts, askedMs).values()].some(
+    (one) => one.client === client && one.hasFailed === true && one.left?.atMs === enteredMs,
+  )
+  if (isRepeated) {
+    return {
+      name: 'without-lock',
+      way: 'repeated-without-it',
+      ...ownRequests(hold, 'acquire', usedMs),
+      text: `${client} repeats its failed work without the lock`,
+      hint: 'pass an error of the work on, or take the lock again',
+    }
+  }
   return {
     name: 'without-lock',
     way: 'never-had-it',

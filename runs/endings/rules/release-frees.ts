@@ -23,7 +23,10 @@ export const releaseFrees: Rule = {
     if (blocker?.releasingMs === undefined) return undefined
     const { client, left, hasFailed = false } = blocker
     const isHandOver = demandsHandOver(run.nature, run.plan)
-    if (!isHandOver && wasHindered(run, blocker)) return undefined
+    // The error that has ended the work does not disturb the release.
+    const { releasingMs } = blocker
+    const isOver = hasFailed && run.spans.every(({ fault, toMs }) => fault.kind === 'refuse' && toMs <= releasingMs)
+    if (!isHandOver && !isOver && wasHindered(run, blocker)) return undefined
     const outcome = left?.kind === 'released' ? left.outcome : 'unknown'
     return {
       name: 'not-released',

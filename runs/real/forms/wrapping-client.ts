@@ -2,7 +2,7 @@
 
 import type { ReleaseOutcome, WorkControl } from '#algorithms'
 import { note, receive } from '#sim'
-import type { Mailbox, Process } from '#sim'
+import type { Activity, Mailbox, Process } from '#sim'
 import type { JobCall } from '../../node/jobs.ts'
 import { callProgram, grantOf, messageOf, programFor, watchLosses } from '../running-module.ts'
 import type {
@@ -51,6 +51,11 @@ const signalIn = (given: readonly unknown[]): AbortSignal | undefined =>
 const ABORTED = 'its signal was aborted'
 const CALLED_LATE = 'withLock called the work after it had returned; return its promise'
 
+/** All its requests belong to its first hold: a repeated work may still use the lock of that. */
+const actAs = (job: JobCall, activity: Activity): void => {
+  job.actsAs = { ...job.frame.origin, activity }
+}
+
 const callWrapper = (me: Me): WrapperCall => {
   const { program, reportLoss } = me.session
   const { nodeProcess } = program
@@ -59,6 +64,7 @@ const callWrapper = (me: Me): WrapperCall => {
   let hasReturned = false
 
   const begin = (given: readonly unknown[], settle: WorkCall['settle']): void => {
+    actAs(job, 'holding')
     const signal = signalIn(given)
     const tell = realm.inside.callback(() => reportLoss(me.origin().hold, ABORTED))
     signal?.addEventListener('abort', tell)
@@ -123,7 +129,6 @@ export const wrappingClient = (source: ProgramSource) => ({
     const step = session.repeated ?? (yield* nextStep(callWrapper(me)))
     session.repeated = undefined
     if ('ok' in step) return undefined
-    step.wrapper.job.actsAs = undefined
     if (step.signal?.aborted === true) session.reportLoss(me.origin().hold, ABORTED)
     return step
   },
@@ -131,7 +136,7 @@ export const wrappingClient = (source: ProgramSource) => ({
   *release(me: Me, held: WorkCall): Process<ReleaseOutcome> {
     // Some wrappers take a result of undefined for a refusal.
     const { wrapper, failure, outcome = { ok: true, value: true } } = held
-    wrapper.job.actsAs = { ...wrapper.job.frame.origin, activity: 'releasing' }
+    actAs(wrapper.job, 'releasing')
     yield* callProgram(me, me.session.program, () =>
       held.settle(
         failure === undefined ? outcome : { ok: false, value: source.realm.inside.error(failure) },

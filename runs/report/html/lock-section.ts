@@ -116,7 +116,7 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
     caveats: [...(isConcluded ? [] : [conclusion]), ...caveatsOf(input)],
     worst: reassurance === undefined ? top && listedViolation(input, top) : undefined,
     picture: reassurance === undefined ? picture : undefined,
-    profile: profile && { title: profileTitle(algorithm), rows: profileRows(profile) },
+    profile: profile && { title: profileTitle(algorithm), rows: profileRows(profile, algorithm) },
     notes: [
       ...longWorkNotes(input.result),
       ...(accepting.length === 0 ? [] : [accepting.join(' ')]),

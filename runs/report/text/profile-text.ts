@@ -30,20 +30,21 @@ const entryTexts = (ms: number | null | undefined, after: string): readonly stri
 }
 
 /** A label and a text for each thing that was measured. */
-export const profileRows = (profile: LockProfile): readonly (readonly [string, string])[] => {
+export const profileRows = (profile: LockProfile, lock?: AnyAlgorithm): readonly (readonly [string, string])[] => {
   const { afterReleaseMs, afterCrashMs, lostAfterMs, takesLost } = profile
   const entries = [
     ...entryTexts(afterReleaseMs, 'a release'),
     ...entryTexts(afterCrashMs, 'a crash'),
   ]
+  const isSafeUntold = lock?.transaction !== undefined && profile.firstLeaseMs === 0
   const untested = [
     'lost lock reported',
-    'not tested: acquire(name, lost) takes no `lost`',
+    `not tested: ${lock?.realCode?.lossReport?.missing ?? 'acquire(name, lost) takes no `lost`'}`,
   ] as const
   return [
     ['lease', [leaseText(profile), ...longWorkTexts(profile)].join('; ')],
     ['next client gets in', entries.join(', ') || 'not measured'],
-    ...(takesLost === false && lostAfterMs === null ? [untested] : []),
+    ...(takesLost === false && lostAfterMs === null && !isSafeUntold ? [untested] : []),
     ...(profile.survivesMinority === false
       ? [['a minority is down', 'nobody gets the lock'] as const]
       : []),
@@ -74,7 +75,7 @@ export const profileLines = (
     ? []
     : [
         ...indented(0, profileTitle(lock), style),
-        ...profileRows(profile).flatMap(([label, text]) =>
+        ...profileRows(profile, lock).flatMap(([label, text]) =>
           hanging(`  ${label.padEnd(LABEL_COLUMNS)}`, text, style),
         ),
       ]
