@@ -15,7 +15,9 @@ export const blockedWorkIn = (
     const { node, hold, on, timedOut, atMs } = blocked
     const hasEnded = facts.some(
       (one) =>
-        one.node === node && one.atMs >= atMs && (one.kind === 'releasing' || one.kind === 'crashed'),
+        one.node === node &&
+        one.atMs >= atMs &&
+        (one.kind === 'releasing' || one.kind === 'crashed'),
     )
     if (!timedOut && (hasEnded || (end.idle !== true && end.atMs - atMs < boundMs))) continue
     const grants = facts.filter((one) => one.kind === 'granted' && one.hold === hold)

@@ -21,7 +21,9 @@ const fraction = (thousandths: number): string =>
 
 /** Groups the digits of the numbers in a text, except in names such as `client-1000`, and in the code of an error. */
 export const withNumerals = (text: string): string =>
-  text.replace(/(?<![\w.]|\w-|\brefuse[sd] [^,;]* with )\d+(?:\.\d+)?\b/g, (digits) => numeral(Number(digits)))
+  text.replace(/(?<![\w.]|\w-|\brefuse[sd] [^,;]* with )\d+(?:\.\d+)?\b/g, (digits) =>
+    numeral(Number(digits)),
+  )
 
 /** A time or duration: `1,003 ms`. */
 export const inMs = (ms: number): string => `${numeral(ms)} ms`

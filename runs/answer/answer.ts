@@ -6,6 +6,7 @@ import type { Ending, Repair } from '../endings/endings.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import type { Evidence } from '../requests/evidence.ts'
 import type { ExitCode, WeighedVerdicts } from '../run/outcome.ts'
+import type { AnyAlgorithm } from '#algorithms'
 
 /** A violated guarantee. Its evidence is its cause in a run, or a counterexample. */
 export interface Finding {
@@ -24,11 +25,21 @@ export type AnsweredFinding = Finding & Required<Pick<Finding, 'ending' | 'repai
 export interface Answer<One extends Finding> extends WeighedVerdicts {
   /** The most important first. */
   readonly findings: readonly One[]
-  /** The answer holds only for such servers, and for clients that share these processes. */
-  readonly assumed: { readonly service: StatedOptions; readonly processes?: readonly string[] }
+  /** The answer holds only for such servers, for clients that share these processes, and for such work. */
+  readonly assumed: {
+    readonly service: StatedOptions
+    readonly processes?: readonly string[]
+    readonly work?: string | undefined
+  }
   /** What the verdicts do not cover, a sentence each. */
   readonly warnings: readonly string[]
   readonly exitCode: ExitCode
+}
+
+/** What the verdicts on a lock assume about its work, in words. */
+export const assumedWorkOf = (lock: AnyAlgorithm | undefined): { readonly work?: string } => {
+  const { assumedWork = [] } = lock?.realCode ?? {}
+  return assumedWork.length === 0 ? {} : { work: `assumes ${assumedWork.join(', and ')}` }
 }
 
 /** Gives a finding that is not about a hold the repair that its checker names. */

@@ -15,7 +15,7 @@ import { warningsOn } from '../run/unjudged-work.ts'
 import { causeAndHarmOf, causeSentence, findNeededFaults } from '../shrink/cause.ts'
 import type { CauseAndHarm } from '../shrink/cause.ts'
 import { advise } from './advise.ts'
-import { withRemedy } from './answer.ts'
+import { assumedWorkOf, withRemedy } from './answer.ts'
 import type { Answer, Finding } from './answer.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
@@ -110,7 +110,11 @@ export const answerRun = (
     return needsRepair ? { ...found, ...explainFinding(lock, plan, guarantee) } : found
   })
   const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
-  const assumed = { service: plan.statedOptions ?? {}, processes: sharingWords(plan, algorithm) }
+  const assumed = {
+    service: plan.statedOptions ?? {},
+    processes: sharingWords(plan, algorithm),
+    ...assumedWorkOf(algorithm),
+  }
   const warnings = [
     ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
     ...(outcome.broken.length === 0 ? flawWarnings(algorithm) : []),

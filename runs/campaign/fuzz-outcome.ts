@@ -1,7 +1,13 @@
 /** The answer of a campaign: its findings in order, what it did not test, and its exit code. */
 
 import type { GuaranteeName } from '#checkers'
-import { byNumbers, isAnswered, isDefectFound, withRemedy } from '../answer/answer.ts'
+import {
+  byNumbers,
+  isAnswered,
+  isDefectFound,
+  assumedWorkOf,
+  withRemedy,
+} from '../answer/answer.ts'
 import type { Answer, Finding } from '../answer/answer.ts'
 import { ENDING_NAMES, isDefect } from '../endings/endings.ts'
 import { explainedBy, HARMFUL } from '../endings/hold-readers.ts'
@@ -91,7 +97,7 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
     ...outcome,
     // The remedy of a checker may not fit the cause, so it is only the last resort.
     findings: found.map((one, index) => (index === 0 ? withRemedy(one) : one)),
-    assumed: { service },
+    assumed: { service, ...assumedWorkOf(result.algorithm) },
     warnings,
     untested,
     // Any client without a timeout hangs at a server that stays down, so that hides no finding.

@@ -28,9 +28,7 @@ export const isOnlyLocksimNew = ({
   record,
   sinceRecord,
 }: Pick<LockTask, 'record' | 'sinceRecord'>): boolean =>
-  record !== undefined &&
-  hasOlderExamination(record) &&
-  (sinceRecord?.edits?.length ?? 0) === 0
+  record !== undefined && hasOlderExamination(record) && (sinceRecord?.edits?.length ?? 0) === 0
 
 /** The note that takes the place of a difference for such a record. */
 const asNote = ({ message }: CheckDifference): string => `locksim finds more now: ${message}`

@@ -40,7 +40,8 @@ export const sinceRecordOf = (
   budget: Budget,
   now: LockCode | undefined,
 ): SinceRecord | undefined => {
-  if (record === undefined || (record.locksim === VERSION && !hasOlderExamination(record))) return undefined
+  if (record === undefined || (record.locksim === VERSION && !hasOlderExamination(record)))
+    return undefined
   const { locksim: version } = record
   const known = { version, isSameRequest: isSameBudget(record, budget) }
   if (now === undefined) return { ...known, edits: [] }

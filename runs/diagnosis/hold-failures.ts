@@ -51,7 +51,11 @@ const endsWithItsLock = ({ algorithm, plan }: RunResult): boolean =>
 /** A store that checks tokens hides defects. One that compares and sets needs no exclusion. */
 const countsHarmless = (result: RunResult): boolean => {
   const { fencing } = result.setup
-  return fencing !== 'compare' && (fencing !== 'off' || isScripted(result.plan)) && !endsWithItsLock(result)
+  return (
+    fencing !== 'compare' &&
+    (fencing !== 'off' || isScripted(result.plan)) &&
+    !endsWithItsLock(result)
+  )
 }
 
 /** The failures of a run. `asked` is the guarantee that the user named, if any. */

@@ -59,7 +59,10 @@ const killedAt = (trace: TraceScene, { leaseMs, readyMs }: SceneTimes, atMs: num
   const { revoked, grantedMs } = holdOf(traced, FIRST) ?? {}
   const { realCode } = traced.result.algorithm
   // A holder that had no lock at that time shows nothing of the lease.
-  if (realCode?.expiresOnServer === true && (grantedMs === undefined || (revoked?.cause === 'request' && revoked.atMs < at)))
+  if (
+    realCode?.expiresOnServer === true &&
+    (grantedMs === undefined || (revoked?.cause === 'request' && revoked.atMs < at))
+  )
     return { entryMs, leaseMs: undefined }
   if (revoked === undefined) return { entryMs, leaseMs: entryMs }
   const isWithProcess = revoked.cause !== 'expired' && revoked.atMs - at < RACE_MS

@@ -105,6 +105,9 @@ export const profileChanges = (
       'note',
       timeChange('the time to the first renewal', before.renewsAfterMs, after.renewsAfterMs),
     ),
-    ...change('note', hasDroppedLost ? 'it can no longer report a lost lock, by `lost` or a signal' : undefined),
+    ...change(
+      'note',
+      hasDroppedLost ? 'it can no longer report a lost lock, by `lost` or a signal' : undefined,
+    ),
   ]
 }

@@ -19,7 +19,10 @@ const errorsFor = (request: TracedRequest, isStrict: boolean): readonly string[]
   }
   // These never wait, so no timeout cancels them.
   if (/^query \s*(?:begin|start|rollback|set)\b|advisory_unlock/i.test(shape)) return []
-  return [...(/^query \s*(?:commit|end)\b/i.test(shape) ? [] : ['57014']), ...(isStrict ? ['40001'] : [])]
+  return [
+    ...(/^query \s*(?:commit|end)\b/i.test(shape) ? [] : ['57014']),
+    ...(isStrict ? ['40001'] : []),
+  ]
 }
 
 /** One request of the first client is refused by these servers. */
@@ -37,18 +40,37 @@ export const refusalsAt = (
   }))
 }
 
+/** So many attempts fail that a pool runs out, if each of them keeps its connection. */
+const POLLS = 16
+
 /** Two clients ask while the servers of the lock keep giving one error. And a host fails once during the work. */
 export function* refusalScenes(times: SceneTimes, setup: LockSetup): Generator<Scene> {
-  const { algorithm, parameters, groups: [group] } = setup
+  const {
+    algorithm,
+    parameters,
+    groups: [group],
+  } = setup
   if (algorithm.isRealCode !== true || group === undefined) return
   const { readyMs, heldMs, usualMs, leaseMs } = times
   const { definition, nodes, service } = group
   const jobs = [{ atMs: heldMs + 2, workMs: usualMs }]
-  const options = { ...(definition.options as object), ...algorithm.services?.(parameters as never)[service] }
+  const options = {
+    ...(definition.options as object),
+    ...algorithm.services?.(parameters as never)[service],
+  }
   // A server that has lost its scripts takes them again at once.
   for (const error of definition.refusals?.(options).filter((one) => one !== 'NOSCRIPT') ?? []) {
-    const lasting = { kind: 'refuse', error, at: Math.ceil(heldMs), forMs: outageMs(leaseMs) } as const
-    yield { scripts: [jobs, jobs], faults: nodes.map((node) => ({ ...lasting, node })), polls: 2 }
+    const lasting = {
+      kind: 'refuse',
+      error,
+      at: Math.ceil(heldMs),
+      forMs: outageMs(leaseMs),
+    } as const
+    yield {
+      scripts: [jobs, jobs],
+      faults: nodes.map((node) => ({ ...lasting, node })),
+      polls: POLLS,
+    }
   }
   if ((algorithm.observedWork?.requests.length ?? 0) === 0) return
   const at = { node: FIRST, event: 'granted' } as const

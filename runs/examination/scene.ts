@@ -76,7 +76,8 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
     clients: scripts.length,
     workload: {
       retryMs,
-      clientsPerProcess: scene.isCrowded === true ? scripts.length : scene.isShared === true ? 2 : 1,
+      clientsPerProcess:
+        scene.isCrowded === true ? scripts.length : scene.isShared === true ? 2 : 1,
       scripts: scripts.map((turns) => turns.map(wholeMs)),
     },
     network: STEADY_NETWORK,

@@ -69,14 +69,18 @@ function* sweptStates({ times, alone, long }: Measured, trace: TraceScene): Gene
   if ((transaction ?? work) !== undefined) {
     yield {
       requests: requestsOfStage(alone, 'work', readyMs),
-      troubles: transaction === undefined ? ['refused'] : ['refused', 'pause', 'reply-lost', 'late'],
+      troubles:
+        transaction === undefined ? ['refused'] : ['refused', 'pause', 'reply-lost', 'late'],
       scene: (request, overMs) => ({ scripts: [[first(shortMs), back(overMs)], rival(request)] }),
     }
   }
   if (isRealCode === true && sharesProcess === true) {
     // The reply to the release or the last renewal of a job arrives after the next job has begun.
     yield {
-      requests: [...requestsOfStage(alone, 'release', readyMs), ...(lasts ? whileWorking(long) : [])],
+      requests: [
+        ...requestsOfStage(alone, 'release', readyMs),
+        ...(lasts ? whileWorking(long) : []),
+      ],
       troubles: ['overtaken'],
       scene: ({ atMs, stage }) => ({
         isShared: true,
@@ -119,7 +123,9 @@ const subsetsOf = (servers: readonly string[], trouble: TroubleName) => {
 }
 
 /** `overtaken` needs a second job in the process. */
-const USUAL = ([...Object.keys(TROUBLES), 'refused'] as TroubleName[]).filter((name) => name !== 'overtaken')
+const USUAL = ([...Object.keys(TROUBLES), 'refused'] as TroubleName[]).filter(
+  (name) => name !== 'overtaken',
+)
 
 /** The scenes of the sweep. `trace` runs a scene to learn its requests. */
 export function* sweepScenes(measured: Measured, trace: TraceScene): Generator<Scene> {

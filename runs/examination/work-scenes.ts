@@ -31,11 +31,17 @@ const CROWDS = [MANY_HOLDS, 32, 96]
 const connectedIn = ({ facts, requests }: TracedRun): number => {
   const endMs = facts.find(({ kind }) => kind === 'releasing' || kind === 'denied')?.atMs ?? 0
   const isRefused = facts.some(({ kind, atMs }) => kind === 'denied' && atMs === endMs)
-  return isRefused ? 0 : new Set(requests.flatMap(({ atMs, hold }) => (atMs < endMs ? hold : []))).size
+  return isRefused
+    ? 0
+    : new Set(requests.flatMap(({ atMs, hold }) => (atMs < endMs ? hold : []))).size
 }
 
 /** Runs more and more jobs at once in one process, until they have fewer connections than jobs. */
-export const traceCrowds = ({ readyMs }: SceneTimes, lock: AnyAlgorithm, trace: TraceScene): void => {
+export const traceCrowds = (
+  { readyMs }: SceneTimes,
+  lock: AnyAlgorithm,
+  trace: TraceScene,
+): void => {
   if (lock.isRealCode !== true || lock.sharesProcess !== true) return
   for (const length of CROWDS) {
     const scripts = Array.from({ length }, () => [{ atMs: readyMs, workMs: 10, once: true }])

@@ -98,7 +98,10 @@ const beginShrinking = (algorithm: AnyAlgorithm, violation: Violation, begun: Be
   const { source, run = 0, guarantee } = violation
   begun(run)
   const drawn = planOfViolation(algorithm, violation)
-  const kinds = ('faults' in source ? source.faults : undefined) ?? [...usualKindsOf(algorithm), ...drawn.faults.map(({ kind }) => kind)]
+  const kinds = ('faults' in source ? source.faults : undefined) ?? [
+    ...usualKindsOf(algorithm),
+    ...drawn.faults.map(({ kind }) => kind),
+  ]
   const failsSoon = failsAsSoonAs(algorithm, guarantee, drawn)
   const isAllowed: Fails = (plan) => {
     begun(run)

@@ -51,7 +51,8 @@ export const definesModel = (file: string): boolean => {
 }
 
 /** Many files of applications export a `withLock` with other parameters. They need a module. */
-const WRAPPER = /\bexport\s+(?:const|(?:async\s+)?function)\s+withLock\b[^(]*\(\s*_?name\b[^,]*,\s*work\b/
+const WRAPPER =
+  /\bexport\s+(?:const|(?:async\s+)?function)\s+withLock\b[^(]*\(\s*_?name\b[^,]*,\s*work\b/
 const FORM_EXPORTS = [['acquire'], ['campaign', 'resign'], ['register', 'add']]
 
 /** Whether a module runs real code: it exports the functions of a form, or is called `….sim.ts`. */
@@ -61,5 +62,7 @@ export const isRealCode = (file: string): boolean => {
   if (!/acquire|register|withLock|campaign/.test(source)) return false
   const code = codeOf(source)
   if (IMPORTS_LOCKSIM.test(code)) return false
-  return WRAPPER.test(code) || FORM_EXPORTS.some((names) => names.every((name) => hasExport(code, name)))
+  return (
+    WRAPPER.test(code) || FORM_EXPORTS.some((names) => names.every((name) => hasExport(code, name)))
+  )
 }

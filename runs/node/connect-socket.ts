@@ -68,7 +68,9 @@ export const connect = (
         : nodeProcess.frameOfRequest(body)
       waiting++
       let isAnswered = false
-      nodeProcess.jobs.beginWait(asking, () => isAnswered ? undefined : `the reply to ${quotedText(body)}`)
+      nodeProcess.jobs.beginWait(asking, () =>
+        isAnswered ? undefined : `the reply to ${quotedText(body)}`,
+      )
       const waiter = waiterFor(nodeProcess, asking, (reply) => {
         waiting--
         isAnswered = true

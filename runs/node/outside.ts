@@ -159,7 +159,9 @@ export interface Inside {
     done: (ok: boolean, value: unknown) => void,
   ): void
   /** A promise of the realm; `start` gets the functions that settle it. */
-  promise(start: (resolve: (value?: unknown) => void, reject: (error: unknown) => void) => void): Promise<unknown>
+  promise(
+    start: (resolve: (value?: unknown) => void, reject: (error: unknown) => void) => void,
+  ): Promise<unknown>
   /** An error of the realm. */
   error(message: string): Error
   /** A function of the realm that calls ours. Ours, as the handler of a promise, would run late. */

@@ -50,8 +50,7 @@ const chosenFrom = (
     )
   }
   const locks = locksIn(all)
-  if ('acquire' in all || hasForm(all) || locks.length === 0)
-    return all
+  if ('acquire' in all || hasForm(all) || locks.length === 0) return all
   const names = locks.map((name) => `${path}#${name}`).join(', ')
   throw new InputError(`${path}: found locks in its exports; choose one: ${names}`)
 }

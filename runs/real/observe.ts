@@ -68,7 +68,10 @@ const FIRST_CALL = {
 /** Whether the client worked without having sent any request for the lock. */
 const isGrantUnasked = ({ events }: CalmResult): boolean =>
   !events
-    .slice(0, events.findIndex(({ kind }) => kind === 'releasing'))
+    .slice(
+      0,
+      events.findIndex(({ kind }) => kind === 'releasing'),
+    )
     .some((one) => one.kind === 'request-sent' && one.to !== STORE && !isUpkeep(one.body))
 
 /** Finds the place of the lock, what its own work does, and what its form needs to know. */
@@ -78,7 +81,11 @@ const withPlace = (path: string, unknown: RealLock, declared: Declared): RealLoc
   const calm = runCalm(unknown, watch)
   if (!calm.events.some(({ kind }) => kind === 'granted'))
     throw calmFailure(path, calm, unknown.form)
-  if (unknown.skipsFirstLock !== true && unknown.form.loadsBroken === true && isGrantUnasked(calm)) {
+  if (
+    unknown.skipsFirstLock !== true &&
+    unknown.form.loadsBroken === true &&
+    isGrantUnasked(calm)
+  ) {
     const later = { ...unknown, skipsFirstLock: true, flaw: FIRST_CALL }
     if (!isGrantUnasked(runCalm(later, () => []))) return withPlace(path, later, declared)
   }

@@ -231,7 +231,10 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
         tone: 'quiet',
       }
     case 'work-blocked':
-      return its(node, `work ${event.timedOut ? 'times out while it waits' : 'is still waiting'} for ${event.on}`)
+      return its(
+        node,
+        `work ${event.timedOut ? 'times out while it waits' : 'is still waiting'} for ${event.on}`,
+      )
     case 'withdrew':
       return { ...does(node, 'no longer asks for the lock'), tone: 'quiet' }
     case 'restarted':

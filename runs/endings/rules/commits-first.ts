@@ -14,9 +14,10 @@ export const commitsFirst: Rule = {
     if (revoked.atMs < releasingMs || (commit?.atMs ?? 0) <= revoked.atMs) return undefined
     // After an error or a timeout, a client cannot know whether its commit is still under way.
     const isPrompt = revoked.atMs - releasingMs < RACE_MS
-    const hasWaited = !spans.every(({ fault }) => fault.kind === 'pause' || (isPrompt && isDelay(fault)))
-    if (excuse !== undefined && hasWaited)
-      return undefined
+    const hasWaited = !spans.every(
+      ({ fault }) => fault.kind === 'pause' || (isPrompt && isDelay(fault)),
+    )
+    if (excuse !== undefined && hasWaited) return undefined
     return {
       name: 'early-release',
       way: 'early-release',

@@ -25,12 +25,15 @@ export const releaseFrees: Rule = {
     const isHandOver = demandsHandOver(run.nature, run.plan)
     // The error that has ended the work does not disturb the release.
     const { releasingMs } = blocker
-    const isOver = hasFailed && run.spans.every(({ fault, toMs }) => fault.kind === 'refuse' && toMs <= releasingMs)
+    const isOver =
+      hasFailed &&
+      run.spans.every(({ fault, toMs }) => fault.kind === 'refuse' && toMs <= releasingMs)
     if (!isHandOver && !isOver && wasHindered(run, blocker)) return undefined
     const outcome = left?.kind === 'released' ? left.outcome : 'unknown'
     return {
       name: 'not-released',
-      way: hasFailed && run.nature.intent?.callsWork === true ? 'kept-after-failure' : WAYS[outcome],
+      way:
+        hasFailed && run.nature.intent?.callsWork === true ? 'kept-after-failure' : WAYS[outcome],
       ...ownRequests(blocker, 'release', endMs),
       text: `the lock stays with ${client} after its ${hasFailed ? 'work has failed' : 'release'}`,
       declaration: isHandOver ? STAYING : undefined,

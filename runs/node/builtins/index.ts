@@ -29,7 +29,10 @@ export const inside: Inside = {
   announceEnd,
   promise: (start) => new Promise(start),
   error: (message) => new Error(message),
-  callback: (ours) => (...given) => ours(...given),
+  callback:
+    (ours) =>
+    (...given) =>
+      ours(...given),
   call(method, given, done) {
     const run = async (): Promise<unknown> => method(...given)
     run().then(

@@ -79,7 +79,9 @@ const ofPool = (exports: LibraryExports, place: FrameHolder): void =>
         const [callback] = given
         const { frame } = place
         const own: LibraryMethod = function (this: unknown, ...results) {
-          return forClient(place, frame, () => Reflect.apply(callback as LibraryMethod, this, results))
+          return forClient(place, frame, () =>
+            Reflect.apply(callback as LibraryMethod, this, results),
+          )
         }
         const result = Reflect.apply(connect, this, typeof callback === 'function' ? [own] : given)
         place.beginWait(waitAt(this as Pool))

@@ -3,13 +3,7 @@
 import type { ReleaseOutcome } from '#algorithms'
 import { note } from '#sim'
 import type { Process } from '#sim'
-import {
-  callProgram,
-  grantOf,
-  messageOf,
-  programFor,
-  watchLosses,
-} from '../running-module.ts'
+import { callProgram, grantOf, messageOf, programFor, watchLosses } from '../running-module.ts'
 import type {
   Program,
   ProgramSource,

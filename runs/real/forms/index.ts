@@ -18,9 +18,10 @@ const SCHEDULED = [lockForm, wrapperForm]
 
 const FORM_LIST = [
   'A module exports one of these forms:',
-  ...[...FORMS.map(({ synopsis }) => synopsis), ['a scheduler', 'due, with acquire or withLock'] as const].map(
-    ([name, functions]) => `  ${name.padEnd(13)}${functions}`,
-  ),
+  ...[
+    ...FORMS.map(({ synopsis }) => synopsis),
+    ['a scheduler', 'due, with acquire or withLock'] as const,
+  ].map(([name, functions]) => `  ${name.padEnd(13)}${functions}`),
 ].join('\n')
 
 export const exportsText = (exports: ModuleExports): string => {
@@ -49,7 +50,9 @@ export const formOf = (path: string, exports: ModuleExports) => {
   const refusal = (why: string) => new InputError(`${path}: ${why}\n${FORM_LIST}`)
   // `add` and `register` are also common names of helpers.
   const begun = FORMS.filter((one) =>
-    one === queueForm && hasForm(exports) ? isWhole(exports, one) : namesIn(exports, one).length > 0,
+    one === queueForm && hasForm(exports)
+      ? isWhole(exports, one)
+      : namesIn(exports, one).length > 0,
   )
   const isQueue = isWhole(exports, queueForm) && typeof exports['acquire'] !== 'function'
   const base = isQueue ? queueForm : (begun[0] ?? lockForm)

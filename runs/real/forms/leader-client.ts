@@ -151,7 +151,8 @@ export const leaderClient = (source: ProgramSource, { functions, leaseMs }: Real
     while (candidate.term === undefined) {
       const { started, changes } = candidate
       // There is no handle to resign with. A program whose start fails ends, and is started again.
-      if (started?.ok === false) yield* me.machine.exit(`campaign threw ${messageOf(started.value)}`)
+      if (started?.ok === false)
+        yield* me.machine.exit(`campaign threw ${messageOf(started.value)}`)
       const mayGiveUp = started !== undefined && me.job?.givesUp === true
       if ((yield* receive(changes, mayGiveUp ? PATIENCE_MS : Infinity)) === undefined) {
         yield* candidate.resign()

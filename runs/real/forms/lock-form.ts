@@ -99,7 +99,8 @@ const PROMPT_MS = 40
 
 /** A key may keep its deadline in its value. Its lease is then shorter than its TTL. */
 const withMeasuredLease = (lock: RealLock, declared: Declared): RealLock => {
-  if (lock.ttlMs === undefined || lock.skipsFirstLock === true || declared.leaseMs !== undefined) return lock
+  if (lock.ttlMs === undefined || lock.skipsFirstLock === true || declared.leaseMs !== undefined)
+    return lock
   const ageMs = searchAge(lock, PROMPT_MS / 4, PROMPT_MS, ALMOST_OVER * lock.ttlMs - PROMPT_MS)
   return { ...lock, leaseMs: Math.min(lock.leaseMs, ageMs ?? Infinity) }
 }

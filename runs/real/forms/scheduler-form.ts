@@ -18,7 +18,8 @@ export const schedulerForm = (ofLock: ModuleForm): ModuleForm => ({
   needed: ofLock.needed.filter(([name]) => name !== 'release'),
   settingsIn: (path, { due }) => ({ due: checkedExport(path, 'due', dueSchema, due) }),
   // A release that does not wait gets its second look first.
-  mayStay: ({ freesLate, functions }) => freesLate === true || !(functions.has('release') || functions.has('withLock')),
+  mayStay: ({ freesLate, functions }) =>
+    freesLate === true || !(functions.has('release') || functions.has('withLock')),
   // Each client is a process. Its key may have another name at each due time.
   observe(lock, { sharesProcess = false }, stays) {
     const isRenamed = !observeShared(lock, { clients: 1, rounds: 1, startMs: LATER_MS }).isSeen

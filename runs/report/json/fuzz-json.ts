@@ -81,6 +81,8 @@ const coverage = v.object({
   service: statedSchema,
   /** What the verdicts do not cover, a sentence each; left out if there is nothing. */
   warnings: v.exactOptional(v.array(text)),
+  /** What the verdicts assume about the work of real code. */
+  assumedWork: v.exactOptional(text),
   /** Why the campaign ended. */
   stopped: v.picklist(['runs', 'time', 'found', 'interrupted', 'failures']),
   exitCode,
@@ -134,6 +136,7 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     unprobed: result.unprobed,
     unfinished: result.unfinished,
     service: result.answer.assumed.service,
+    ...(result.answer.assumed.work !== undefined && { assumedWork: result.answer.assumed.work }),
     ...(warnings.length === 0 ? {} : { warnings }),
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
     exitCode: result.answer.exitCode,

@@ -76,6 +76,8 @@ export const runJsonSchema = v.object({
   fix: v.exactOptional(ANSWER_FIELDS.fix),
   /** What the verdicts do not cover, and that a counterexample no longer violates its guarantee, a sentence each; left out if there is nothing. */
   warnings: v.exactOptional(v.array(text)),
+  /** What the verdicts assume about the work of real code. */
+  assumedWork: v.exactOptional(text),
   /** How long the servers and the clients disagreed about who had the lock. */
   measures: v.object({
     /** Total time in which the servers granted the lock while no client believed that it held it. */
@@ -182,6 +184,7 @@ export const runJson = (run: WithAnswer<RunJsonInput>, notes: readonly string[] 
       measures,
     })),
     ...(algorithm && main?.ending && answerJson(algorithm, main)),
+    ...(answer.assumed.work !== undefined && { assumedWork: answer.assumed.work }),
     ...(warnings.length > 0 && { warnings }),
     measures: run.measures,
     tally: run.tally,

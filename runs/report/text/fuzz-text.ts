@@ -193,7 +193,8 @@ export const incompleteTexts = (result: AnsweredCampaign): readonly string[] => 
     (one) => !one.counterexample.minimal && one.isRough !== true && !isScripted(one.plan),
   ).length
   return [
-    ...result.answer.warnings,
+    ...[answer.assumed.work ?? []].flat(),
+    ...answer.warnings,
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(cutOff === 0 ? [] : [`${countOf(cutOff, 'fixed run')} reached the limit of events`]),
     ...(unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]),

@@ -30,7 +30,10 @@ const entryTexts = (ms: number | null | undefined, after: string): readonly stri
 }
 
 /** A label and a text for each thing that was measured. */
-export const profileRows = (profile: LockProfile, lock?: AnyAlgorithm): readonly (readonly [string, string])[] => {
+export const profileRows = (
+  profile: LockProfile,
+  lock?: AnyAlgorithm,
+): readonly (readonly [string, string])[] => {
   const { afterReleaseMs, afterCrashMs, lostAfterMs, takesLost } = profile
   const entries = [
     ...entryTexts(afterReleaseMs, 'a release'),

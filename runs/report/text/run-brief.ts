@@ -61,7 +61,7 @@ export const briefPage = (
   const [main] = answer.findings
   const headline = main?.sentence ?? conclusionText({ name, outcome: answer })
   const cutOff = answer.cutOff === undefined ? '' : `, ${answer.cutOff}`
-  const { processes = [] } = answer.assumed
+  const { processes = [], work } = answer.assumed
   const { dim } = style.paint
   const page = (rowsMax: number, leftOut: number): string =>
     pageOf([
@@ -74,6 +74,7 @@ export const briefPage = (
       '',
       show(highlightsOf(story, main?.guarantee, rowsMax), leftOut),
       ...verdictLines(input, style),
+      ...(work === undefined ? [] : indented(0, work, style, dim)),
       ...answer.warnings.flatMap((text) => statement('unsure', text, style)),
       ...remarks.flatMap(({ kind, message }) =>
         kind === 'process-ended' ? statement('failed', message, style) : [],

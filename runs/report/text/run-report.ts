@@ -53,7 +53,7 @@ const runTitle = (input: RunReportInput, style: Style): string => {
   const { plan, setup, landed, sequence } = input
   const {
     cutOff,
-    assumed: { service, processes = [] },
+    assumed: { service, processes = [], work = [] },
   } = input.answer
   const { paint } = style
   const scenario = scenarios.find(({ name }) => name === plan.scenario)
@@ -70,6 +70,7 @@ const runTitle = (input: RunReportInput, style: Style): string => {
     castText(setup),
     ...(Object.keys(service).length === 0 ? [] : [`servers${withStatedText(service)}`]),
     ...processes,
+    ...[work].flat(),
     ...(scenario === undefined ? [] : [scenario.summary]),
     ...(sequence === undefined ? [] : [sequence]),
     ...(scenario === undefined ? faultTexts : []),

@@ -249,4 +249,3 @@ const watchValidity = (world: World, member: ClientState, hold: string, held: Gr
   member.validityOf = hold
   member.validity[validityClock].set(validUntilMs)
 }
-

@@ -85,8 +85,10 @@ function* useStore(
   yield* mark({ kind: 'write-sent', hold, value })
   const compares = fencing === 'compare'
   const expected = compares ? read.value : undefined
-  const written = yield* transaction?.write(me, held, value, expected) ??
+  const written = yield* (
+    transaction?.write(me, held, value, expected) ??
     store.write(value, compares ? undefined : held.token, storeTimeoutMs, expected)
+  )
   if (written.ok) {
     if (transaction === undefined) yield* mark({ kind: 'write-acknowledged', hold, value })
     return 'written'

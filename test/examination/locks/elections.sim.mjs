@@ -7,7 +7,13 @@ if leader and leader ~= ARGV[1] then return 0 end
 redis.call('set', KEYS[1], ARGV[1], 'PX', 9000) return 1`
 const LEAVE = "if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('del', KEYS[1]) end"
 
-const election = ({ tells = true, stepsDown = true, onError = 0, retries = true, compares = true }) => ({
+const election = ({
+  tells = true,
+  stepsDown = true,
+  onError = 0,
+  retries = true,
+  compares = true,
+}) => ({
   campaign(name, elected, deposed) {
     const me = { name, id: crypto.randomUUID(), until: 0 }
     const vote = async () => {
@@ -28,7 +34,10 @@ const election = ({ tells = true, stepsDown = true, onError = 0, retries = true,
   },
 })
 export const correct = election({})
-export const byDeadline = { ...election({ tells: false }), isLeader: (me) => performance.now() < me.until }
+export const byDeadline = {
+  ...election({ tells: false }),
+  isLeader: (me) => performance.now() < me.until,
+}
 export const neverDeposed = election({ stepsDown: false })
 export const leadsOnError = election({ onError: 1 })
 export const asksOnce = election({ retries: false })

@@ -52,7 +52,10 @@ export const unlocksFirst = {
 }
 // No defect, but its writes do not end with the lock: they go through another connection.
 const others = poolOf({})
-export const writesElsewhere = { locksim, withLock: (name, work) => callers.withLock(name, () => work(others)) }
+export const writesElsewhere = {
+  locksim,
+  withLock: (name, work) => callers.withLock(name, () => work(others)),
+}
 
 // Jobs that wait for the lock take all connections, and the holder needs one more.
 const starving = (pool) => ({ withLock: locked(pool), work: () => pool.query('SELECT 1') })

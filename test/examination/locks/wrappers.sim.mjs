@@ -3,7 +3,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 
 const redis = new Redis('redis://redis').on('error', () => {})
-const ifOwner = (call) => `return redis.call('get', KEYS[1]) == ARGV[1] and redis.call(${call}) or 0`
+const ifOwner = (call) =>
+  `return redis.call('get', KEYS[1]) == ARGV[1] and redis.call(${call}) or 0`
 
 const take = async (name) => {
   const owner = crypto.randomUUID()
@@ -32,8 +33,12 @@ const guarded = async (name, work) => {
 // Correct.
 export const withSignal = { withLock: guarded }
 // Correct: failed work is repeated under the same lock, and then under a new one.
-export const repeatsInside = { withLock: (name, work) => guarded(name, () => work().catch(() => work())) }
-export const repeatsOutside = { withLock: (name, work) => guarded(name, work).catch(() => guarded(name, work)) }
+export const repeatsInside = {
+  withLock: (name, work) => guarded(name, () => work().catch(() => work())),
+}
+export const repeatsOutside = {
+  withLock: (name, work) => guarded(name, work).catch(() => guarded(name, work)),
+}
 // Failed work keeps the lock, and its renewal.
 export const noFinally = {
   async withLock(name, work) {
@@ -51,7 +56,9 @@ export const goesOnWhenFull = {
     guarded(name, work).catch((error) => (error.message.startsWith('OOM') ? work() : undefined)),
 }
 // A timeout releases the lock, and does not stop the work.
-export const timesOut = { withLock: (name, work) => guarded(name, () => Promise.race([work(), delay(5_000)])) }
+export const timesOut = {
+  withLock: (name, work) => guarded(name, () => Promise.race([work(), delay(5_000)])),
+}
 // Correct: the same timeout stops the work.
 export const abortsInTime = {
   withLock: (name, work) =>
@@ -61,4 +68,6 @@ export const abortsInTime = {
     }),
 }
 // Its signal never fires.
-export const deadSignal = { withLock: (name, work) => guarded(name, () => work(new AbortController().signal)) }
+export const deadSignal = {
+  withLock: (name, work) => guarded(name, () => work(new AbortController().signal)),
+}

@@ -2,7 +2,8 @@
 import { EventEmitter } from 'node:events'
 import type { Redis } from 'ioredis'
 
-const ifMine = (call: string) => `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call(${call}) end return 0`
+const ifMine = (call: string) =>
+  `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call(${call}) end return 0`
 
 export class Leadership extends EventEmitter {
   isLeader = false
@@ -28,7 +29,8 @@ export class Leadership extends EventEmitter {
 
   private async check() {
     await this.redis.setnx('leader', this.id)
-    const leads = (await this.redis.eval(ifMine(`'expire', KEYS[1], 10`), 1, 'leader', this.id)) === 1
+    const leads =
+      (await this.redis.eval(ifMine(`'expire', KEYS[1], 10`), 1, 'leader', this.id)) === 1
     if (leads === this.isLeader) return
     this.isLeader = leads
     this.emit(leads ? 'leader' : 'follower')
