@@ -49,10 +49,13 @@ const expiryHint = (requests: readonly TracedRequest[], { way }: Ending) =>
     : undefined
 
 /** What a `withLock` lacks if it sends no release after its work has thrown. */
-const finallyHint = (requests: readonly TracedRequest[], { way }: Ending) =>
-  way === 'kept-after-failure' && requests.every(({ stage }) => stage !== 'release')
-    ? 'release the lock, and stop its renewal, in `finally`'
-    : undefined
+const finallyHint = (requests: readonly TracedRequest[], { way }: Ending) => {
+  if (way !== 'kept-after-failure' || requests.some(({ stage }) => stage === 'release'))
+    return undefined
+  if (requests.some(({ reply }) => reply === 'BEGIN')) return 'roll back if the work throws'
+  const renews = requests.some((one) => one.stage === 'idle' && effectOf(one) === 'prolongs')
+  return `release the lock${renews ? ', and stop its renewal,' : ''} in \`finally\``
+}
 
 const isGoneWithout = (target: CheckTarget, plan: Plan, option: string): boolean =>
   observe(target, { ...plan, statedOptions: omitted(plan.statedOptions ?? {}, option) }).verdict ===

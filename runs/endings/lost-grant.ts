@@ -115,8 +115,9 @@ export const hindrancesOfLease = (run: FailedRun, { hold, usedMs, revoked }: Los
   const { leaseMs, renews } = run.nature
   const atMs = revoked?.atMs ?? usedMs
   const fromMs = renews ? Math.max(hold.renewedMs ?? 0, atMs - LEASES_BACK * leaseMs) : hold.askedMs
-  return hindrancesOf(run, hold.client, fromMs, renews ? atMs : usedMs).filter(
-    ({ how }) => how !== 'clock',
+  // One server may renew its vote just after the others have refused to.
+  return hindrancesOf(run, hold.client, fromMs - RACE_MS, renews ? atMs : usedMs).filter(
+    ({ how, fault, toMs }) => how !== 'clock' && (toMs >= fromMs || fault.kind === 'refuse'),
   )
 }
 

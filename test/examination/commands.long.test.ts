@@ -40,7 +40,16 @@ const recorded = (source: string) => {
     if (!hasDigests) record.counterexamples = {}
     writeFileSync(path, JSON.stringify(record))
   }
-  return { checkWith, age }
+  /** Makes it a record of the first edition of the fixed runs, in which no work failed. */
+  const forgetDefects = (): void => {
+    const path = join(folder, 'records/my.sim.json')
+    const record = JSON.parse(readFileSync(path, 'utf8'))
+    const endings = record.verdicts.endings.filter((name: never) => LIMITS.includes(name))
+    Object.assign(record.verdicts, { examination: undefined, brokenRules: [], endings })
+    record.verdicts.guarantees['deadlock-freedom'] = 'held'
+    writeFileSync(path, JSON.stringify(record))
+  }
+  return { checkWith, age, forgetDefects }
 }
 
 const diffOf = (before: string, after: string) =>
@@ -122,6 +131,17 @@ describe('check', () => {
       [accepting(WORKS, "'late'"), 0, 'its `accepts` has grown by late'],
     ] as const)
       expect(checkWith(source)).toMatchObject({ code, text: expect.stringContaining(words) })
+  })
+
+  it('passes an unchanged lock whose defect only newer fixed runs show', () => {
+    const source = `${sourceOfLock('wrappers')}export const { withLock } = noFinally\n`
+    const { checkWith, forgetDefects } = recorded(source)
+    forgetDefects()
+    expect(checkWith(source)).toMatchObject({
+      code: 0,
+      text: expect.stringMatching(/locksim finds more now: .*not-released/),
+    })
+    expect(checkWith(`${source}// edited`).code).toBe(1)
   })
 
   it('fails for a broken rule and a record of 0.2.0 only if the code has changed', () => {

@@ -3,6 +3,16 @@
 import { roundedDuration } from '../../plan/fault-words.ts'
 import { RACE_MS } from '../hindrances.ts'
 import type { Rule } from './rule.ts'
+import type { FailedRun } from '../failed-run.ts'
+import { holdRecordsAt } from '../hold-records.ts'
+import type { HoldRecord } from '../hold-records.ts'
+
+/** The repair if nothing but failed work of the same client has come before. */
+const leakHint = ({ facts, spans }: FailedRun, { client }: HoldRecord): string | undefined =>
+  spans.length === 0 &&
+  [...holdRecordsAt(facts, Infinity).values()].some((one) => one.client === client && one.hasFailed)
+    ? 'after failed work, give back all that the call has taken, such as its connection'
+    : undefined
 
 export const recovers: Rule = {
   name: 'recovers',
@@ -23,6 +33,6 @@ export const recovers: Rule = {
       endMs !== undefined
         ? `the lock is free, but the clients that wait get it only at ${roundedDuration(endMs)}`
         : 'clients that wait never get the free lock'
-    return { ...found, way: 'nobody-gets-it', text }
+    return { ...found, way: 'nobody-gets-it', text, hint: waiter && leakHint(run, waiter) }
   },
 }

@@ -36,7 +36,7 @@ export const releaseFrees: Rule = {
         hasFailed && run.nature.intent?.callsWork === true ? 'kept-after-failure' : WAYS[outcome],
       ...ownRequests(blocker, 'release', endMs),
       text: `the lock stays with ${client} after its ${hasFailed ? 'work has failed' : 'release'}`,
-      declaration: isHandOver ? STAYING : undefined,
+      declaration: isHandOver && !hasFailed ? STAYING : undefined,
     }
   },
 }
