@@ -78,13 +78,13 @@ export const command = defineCommand<MatrixOptions>({
     const asNamed = everyLock
       ? algorithms
       : await loadUntrusted([...new Set(names)], { typed: names })
-    const classes =
-      options.under === undefined
-        ? usualClassesOf(asNamed)
-        : [...new Set(options.under)].map(faultClassNamed)
-    const [lock] = asNamed
     const overrides = { parameters: {}, ...askPlanOptions(asNamed, options) }
     const { parameters, fencing, service } = overrides
+    const classes =
+      options.under === undefined
+        ? usualClassesOf(asNamed, service)
+        : [...new Set(options.under)].map(faultClassNamed)
+    const [lock] = asNamed
     if (lock !== undefined) parametersOf(lock, parameters)
     const { able: locks, skipped } = withTokens(asNamed, { everyLock, ...overrides })
 

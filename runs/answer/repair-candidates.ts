@@ -8,6 +8,7 @@ import { isDefect } from '../endings/endings.ts'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
 import { SERVER_KEEPALIVE, TOKENS } from '../endings/limit-ways.ts'
 import { changedLock } from '../plan/changed-lock.ts'
+import { NO_EVICTION, withPolicy } from '../plan/eviction-policy.ts'
 import { optionsForFencing, settingsForFencing, wordsOfParameter } from '../plan/fencing.ts'
 import type { Plan } from '../plan/plan.ts'
 import { parametersOf } from '../plan/resolve.ts'
@@ -101,6 +102,10 @@ const disk: Candidates = ({ lock, plan: failing }) =>
         },
       ]
 
+const noEviction: Candidates = ({ named }) => [
+  { ...named, plan: (plan) => withPolicy(plan, NO_EVICTION) },
+]
+
 const KEEPALIVE_MS = 10_000
 
 const keepalive: Candidates = () => [
@@ -150,6 +155,7 @@ const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
   'cut-off': [tokens],
   connection: [tokens],
   forgets: [disk],
+  evicted: [noEviction],
   failover: [],
   clock: [tokens, otherSettings],
   stuck: [keepalive],

@@ -85,6 +85,7 @@ const hitsClient = (fault: AnyFaultPlan): boolean => 'node' in fault && isClient
 /** The limit that a reduced plan still needs, by its parts alone. */
 const limitIn = (algorithm: AnyAlgorithm, plan: Plan, { rule }: Ending): WayName | undefined => {
   const kinds = plan.faults.map(({ kind }) => kind)
+  if (kinds.includes('evict')) return 'evicted'
   const mayIgnoreClocks =
     (rule === 'server-clock' || rule === 'tokens-grow') && hasOnlyClientOffsets(plan)
   if (!mayIgnoreClocks && (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')))
@@ -177,6 +178,12 @@ export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined
     const faults = plan.faults.filter(({ kind }) => faultKinds[kind].isSignal !== true)
     const anyway = observe(target, { ...plan, faults }).ending
     if (isDefect(anyway?.name)) return diagnose(target, { ...plan, faults })
+  }
+  if (ending.name === 'evicted') {
+    // Another policy is no repair if the run also fails without the eviction.
+    const faults = plan.faults.filter(({ kind }) => kind !== 'evict')
+    const anyway = diagnose(target, { ...plan, faults })
+    if (anyway !== undefined) return anyway
   }
   if (ending.rule === 'server-clock') {
     const exact = {

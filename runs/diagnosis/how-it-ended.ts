@@ -31,7 +31,7 @@ const isDurableIn = ({ algorithm, plan, setup }: JudgedRun): boolean => {
 
 /** Endings in which the store can tell the two holds apart, unless they have the same token. */
 const isTokenBlamed = (ending: Ending): boolean =>
-  !isDefect(ending.name) && ending.name !== 'forgets' && ending.name !== 'failover'
+  !isDefect(ending.name) && !['forgets', 'evicted', 'failover'].includes(ending.name)
 
 /**
  * How the hold ended in a run; undefined if the run did not violate this guarantee, or if the guarantee is not about holds. A drawn run

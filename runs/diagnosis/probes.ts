@@ -92,7 +92,12 @@ function* plansOf(
 }
 
 const probeLock = (lock: AnyAlgorithm, options: ProbeOptions): Probed => {
-  const { faults: kinds = usualKindsOf(lock), parameters = {}, guarantee, only } = options
+  const {
+    faults: kinds = usualKindsOf(lock, options.service),
+    parameters = {},
+    guarantee,
+    only,
+  } = options
   const nature = measureNature(lock, parameters)
   const stated = statedFor(lock, options.service)
   const failures: HoldFailure[] = []

@@ -17,6 +17,7 @@ import type { FaultKindName } from './kinds.ts'
 import { drawSwarm } from './swarm.ts'
 import type { Menu } from './swarm.ts'
 import { filledPlan } from '../plan/defaults.ts'
+import { hasEviction, withPolicy, WORST_POLICY } from '../plan/eviction-policy.ts'
 import { referenceOf } from '../plan/loaded.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan, Skip } from '../plan/plan.ts'
@@ -89,8 +90,9 @@ const smallest: Stream = { pick: () => 0 }
 /** A class that does not apply to this lock skips it whatever is drawn, so one draw is enough to find out. */
 const menuOf = (setup: LockSetup, options: DrawOptions, stated: StatedOptions): Menu | Skip => {
   const { under } = options
-  const { faults: kinds = under === undefined ? usualKindsOf(setup.algorithm) : FAULT_KINDS } =
-    options
+  const {
+    faults: kinds = under === undefined ? usualKindsOf(setup.algorithm, stated) : FAULT_KINDS,
+  } = options
   const workload = workloadOf(setup.algorithm, options)
   const targets = withClients(setup, 1)
   const whyNot = (faultClass: FaultClass): string | undefined => {
@@ -170,7 +172,8 @@ export const planDrawer = (
       })
     }
     const plan = menu.workload.drawPlan?.(choice, setup, draw) ?? draw(setup)
-    return withPossibleFaults(setup, onStatedServers(plan, stated))
+    const evicting = hasEviction(plan) ? withPolicy(plan, WORST_POLICY) : plan
+    return withPossibleFaults(setup, onStatedServers(evicting, stated))
   }
 }
 

@@ -3,7 +3,10 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { faults } from '#sim'
 import type { AnyFaultPlan, FaultPlan } from '#sim'
+import { statesEviction } from '../plan/eviction-policy.ts'
 import { entryNamed } from '../plan/names.ts'
+import { statedFor } from '../plan/service-options.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
 import { reactsToStop } from '../run/reacts-to-stop.ts'
 import type { FaultClass } from './classes/fault-class.ts'
 import { allFaultClasses, faultClasses } from './classes/index.ts'
@@ -15,11 +18,15 @@ export const FAULT_KINDS = Object.keys(faults) as readonly FaultKindName[]
 /** The kinds that are drawn for every lock if none is asked for by name. */
 export const DRAWN_KINDS = FAULT_KINDS.filter((kind) => faults[kind].byNameOnly !== true)
 
-/** The same for one lock: with signals, if it reacts to them. */
-export const usualKindsOf = (algorithm: AnyAlgorithm): readonly FaultKindName[] =>
-  reactsToStop(algorithm)
-    ? FAULT_KINDS.filter((kind) => DRAWN_KINDS.includes(kind) || faults[kind].isSignal === true)
-    : DRAWN_KINDS
+/** The same for one lock: with signals if it reacts to them, and with eviction if its module or `service` states such a policy. */
+export const usualKindsOf = (
+  algorithm: AnyAlgorithm,
+  service?: StatedOptions,
+): readonly FaultKindName[] =>
+  FAULT_KINDS.filter((kind) => {
+    if (kind === 'evict') return statesEviction(statedFor(algorithm, service))
+    return DRAWN_KINDS.includes(kind) || (faults[kind].isSignal === true && reactsToStop(algorithm))
+  })
 
 /**
  * The kinds of these names, each once, in the order of the registry.
@@ -43,8 +50,11 @@ export const mayBeWrong = (part: 'clocks' | 'services', kinds: readonly FaultKin
   kinds.some((kind) => faults[kind].alsoIn === part)
 
 /** The columns for these locks: those of the table, and the classes of faults that are usual for one of them. */
-export const usualClassesOf = (locks: readonly AnyAlgorithm[]): readonly FaultClass[] => {
-  const usual = locks.flatMap(usualKindsOf)
+export const usualClassesOf = (
+  locks: readonly AnyAlgorithm[],
+  service?: StatedOptions,
+): readonly FaultClass[] => {
+  const usual = locks.flatMap((lock) => usualKindsOf(lock, service))
   return allFaultClasses.filter(
     (one) => faultClasses.includes(one) || one.kinds.some((kind) => usual.includes(kind)),
   )

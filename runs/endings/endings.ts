@@ -32,6 +32,7 @@ export const LIMITS = [
   'connection',
   'cut-off',
   'forgets',
+  'evicted',
   'failover',
   'clock',
   'stuck',

@@ -61,13 +61,17 @@ export type Revoked = FactOf<'service-revoked'>
 
 /** Others measure the age of a lock from another moment than the servers, so a lease this far gone counts as over. */
 export const ALMOST_OVER = 0.95
+
+/** Whether a replica was promoted by this time. */
+export const hasFailedOver = ({ spans }: FailedRun, untilMs: number): boolean =>
+  spans.some(({ what, fromMs }) => what === 'leader' && fromMs <= untilMs)
+
 /** The failure of the servers that explains a grant which they lost or gave twice; undefined if there was none. */
-export const serverFailure = (
-  { nature, spans, isDurable, forgetting }: FailedRun,
-  untilMs: number,
-): WayName | undefined => {
+export const serverFailure = (run: FailedRun, untilMs: number): WayName | undefined => {
+  const { nature, spans, isDurable, forgetting } = run
   const begun = spans.filter(({ fromMs }) => fromMs <= untilMs)
-  if (begun.some(({ what }) => what === 'leader')) return 'failover'
+  if (begun.some(({ fault }) => fault.kind === 'evict')) return 'evicted'
+  if (hasFailedOver(run, untilMs)) return 'failover'
   const crashes = begun.flatMap(({ fault: one }) =>
     one.kind === 'crash' && !isClient(one.node) ? [one] : [],
   )

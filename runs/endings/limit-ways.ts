@@ -98,6 +98,14 @@ const WAYS = {
       brief: 'add it as a new member',
     },
   },
+  evicted: {
+    name: 'evicted',
+    what: () => 'redis is full and evicts keys',
+    fix: {
+      text: 'set maxmemory-policy noeviction; if this Redis is also a cache, give the lock a Redis of its own',
+      brief: 'noeviction, or own Redis',
+    },
+  },
   failover: {
     name: 'failover',
     what: () => 'a replica is promoted in a failover',

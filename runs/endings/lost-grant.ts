@@ -1,7 +1,13 @@
 /** A client that worked without the lock: what had ended its grant, and which limit excuses that. */
 
 import { isClient } from '../plan/lock-setup.ts'
-import { ALMOST_OVER, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
+import {
+  ALMOST_OVER,
+  hasFailedOver,
+  hasWrongClock,
+  isStoppingAt,
+  serverFailure,
+} from './failed-run.ts'
 import type { FailedRun, Revoked } from './failed-run.ts'
 import { HINDRANCES, hindrancesOf, RACE_MS } from './hindrances.ts'
 import type { Hindered } from './hindrances.ts'
@@ -174,7 +180,7 @@ const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
   switch (end) {
     case 'never-granted':
       // A leader that was replaced may have granted it.
-      if (serverFailure(run, usedMs) === 'failover') return 'failover'
+      if (hasFailedOver(run, usedMs)) return 'failover'
       return wasHeldUp(run, hold, run.nature.leaseMs)
         ? lateBy(hindrancesOfLease(run, lost))
         : undefined

@@ -46,6 +46,7 @@ const fields = v.looseObject({
   client: plain,
   view: plain,
   disk: v.optional(plain),
+  fillMemory: v.optional(plain),
   refusals: v.optional(plain),
 })
 

@@ -11,6 +11,7 @@ const SYNONYMS = [
   ['clock', 'clock-jump'],
   ['stop', 'client-stop', 'rolling-deploy'],
   ['disk', 'server-disk', 'disk-stall'],
+  ['evict', 'eviction'],
 ] as const satisfies readonly (readonly string[])[]
 
 /** One of these names. */

@@ -1,6 +1,6 @@
 /** Faults that only some servers can have: what a node of a run can do, and why a plan asks for too much. */
 
-import { services } from '#sim'
+import { evictingServers, services } from '#sim'
 import type { AnyFaultPlan, AnyService } from '#sim'
 import { didYouMean } from './errors.ts'
 import { STORE } from './lock-setup.ts'
@@ -29,6 +29,9 @@ export const whyImpossible = (
   plan: Plan,
   fault: AnyFaultPlan,
 ): string | undefined => {
+  if (fault.kind === 'evict' && !evictingServers(setup).includes(fault.node)) {
+    return `"evict" is for Redis servers, and ${fault.node} is not one`
+  }
   if (fault.kind !== 'refuse') return undefined
   const { node, error, from } = fault
   const servers = [...setup.servers, STORE]

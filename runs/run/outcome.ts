@@ -140,9 +140,11 @@ const missed = (plan: Plan, landed: readonly number[]): readonly string[] => {
     }
     return plan.faults.length > 0 && landed.length === 0 ? ['no fault took effect'] : []
   }
-  return plan.faults.flatMap((fault, index) =>
-    landed.includes(index) ? [] : [`fault ${index} (${fault.kind}) never took effect`],
-  )
+  return plan.faults.flatMap(({ kind }, index) => {
+    const { needs } = faults[kind]
+    const why = needs === undefined ? '' : `: it needs ${needs}`
+    return landed.includes(index) ? [] : [`fault ${index} (${kind}) never took effect${why}`]
+  })
 }
 
 /** A run, as far as its outcome depends on it. */

@@ -2,6 +2,7 @@
 
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
+import { NO_EVICTION } from '../plan/eviction-policy.ts'
 import { isClient, STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
@@ -17,6 +18,10 @@ export const whyNoLoss = ({ persistence }: StatedOptions): string | undefined =>
 /** Why a server cannot restart with all its data; undefined if it can. */
 export const whyNotDurable = ({ persistence = 'always' }: StatedOptions): string | undefined =>
   persistence === 'always' ? undefined : `its servers lose data (persistence=${persistence})`
+
+/** Why no key can be evicted; undefined if one can. */
+export const whyNoEviction = ({ eviction }: StatedOptions): string | undefined =>
+  eviction === NO_EVICTION ? `its servers evict no keys (eviction=${NO_EVICTION})` : undefined
 
 /** Whether a replica is promoted in a plan. */
 export const hasFailover = ({ faults }: Plan): boolean =>

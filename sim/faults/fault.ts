@@ -117,6 +117,8 @@ export interface FaultDefinition<Plan extends FaultPlan> {
   delay?(plan: Plan): string
   /** Whom it holds up, and for how long. This decides what it excuses. */
   holdsUp(plan: Plan): HoldUp
+  /** What it needs to take effect, if its moment is not enough. A run in which it had no effect says so. */
+  readonly needs?: string
   /** `harm` if left out. */
   readonly effect?: FaultEffect
   /** Whether its node states the end as a fact (`resumed`, `restarted`), so that the story does not repeat it. */

@@ -3,6 +3,7 @@
 import { clock } from './clock.ts'
 import { crash } from './crash.ts'
 import { disk } from './disk.ts'
+import { evict } from './evict.ts'
 import { failover } from './failover.ts'
 import type { FaultKind, FaultPlan } from './fault.ts'
 import { message } from './message.ts'
@@ -12,6 +13,7 @@ import { refuse } from './refuse.ts'
 import { stop } from './stop.ts'
 import { suspend } from './suspend.ts'
 
+export { evictingServers } from './evict.ts'
 export {
   CLIENT_AIMS,
   defineFault,
@@ -27,7 +29,19 @@ export { armFaults } from './inject.ts'
 export type { Injection } from './inject.ts'
 export { durationWords, listOf, ordinalWord, whenWords } from './words.ts'
 
-const registry = { pause, suspend, crash, partition, message, clock, failover, disk, stop, refuse }
+const registry = {
+  pause,
+  suspend,
+  crash,
+  partition,
+  message,
+  clock,
+  failover,
+  disk,
+  stop,
+  refuse,
+  evict,
+}
 
 /** Any fault that a plan can state. */
 export type AnyFaultPlan = {

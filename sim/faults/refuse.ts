@@ -39,6 +39,7 @@ export const refuse = defineFault<Plan>({
   past: (plan) =>
     `${plan.node} refused ${objectWords(plan)}${plan.forMs === undefined ? ` ${sinceWords(plan.at)}` : lastingWords(plan, plan.node)}`,
   noun: ({ error }) => `error ${error}`,
+  needs: 'a request that can get this error',
   byNameOnly: true,
   begin(world, { node, error, forMs, from }, tookEffect) {
     const server = world.serverOn(world.node(node))

@@ -194,6 +194,8 @@ export interface Service<State, Body, PeerBody, Options, Client, View> {
   disk?(options: Options): Disk<State> | undefined
   /** The errors with which a healthy server with these options can refuse a request. The fault `refuse` names one. */
   refusals?(options: Options): readonly string[]
+  /** The fault `evict`: other data fill its memory. Returns whether it has anything to evict, which it does at the `tick` that follows. */
+  fillMemory?(state: State): boolean
   /** Options with their defaults; a plan may set any of them. */
   readonly options: Options
   /** The allowed values of each option that is a word. */

@@ -237,6 +237,18 @@ export class Server implements Outbox {
     else this.node.defer({ fire: () => this.tell(input) }, 0, undefined)
   }
 
+  /** Other data fill its memory. `evicting` is called before it evicts anything. */
+  fillMemory(evicting: () => void): void {
+    const { node, service, state } = this
+    if (!node.up || !node.running) return
+    if (
+      callService(service, this.place(), 'fillMemory', () => service.fillMemory?.(state)) !== true
+    )
+      return
+    evicting()
+    this.ring()
+  }
+
   /** A clock of the node has changed: a timer of the service may be due. */
   ring(): void {
     if (!this.node.up) return

@@ -5,7 +5,7 @@ import { clientCrash, clientPause, clientStop, clientSuspend, none } from './cli
 import { clientClockSkew, clockDrift, clockJump } from './clocks.ts'
 import type { FaultClass } from './fault-class.ts'
 import { lateMessage, lostReply, partition } from './network.ts'
-import { failover, serverCrash, serverDisk, serverLoss } from './servers.ts'
+import { eviction, failover, serverCrash, serverDisk, serverLoss } from './servers.ts'
 
 export type { ClassDraw, FaultClass } from './fault-class.ts'
 
@@ -27,7 +27,12 @@ export const faultClasses: readonly FaultClass[] = [
 ]
 
 /** The same, and those that are drawn only if they or their faults are asked for by name. */
-export const allFaultClasses: readonly FaultClass[] = [...faultClasses, serverDisk, clientStop]
+export const allFaultClasses: readonly FaultClass[] = [
+  ...faultClasses,
+  serverDisk,
+  clientStop,
+  eviction,
+]
 
 /**
  * The fault class of this name.

@@ -1,10 +1,15 @@
 /** Classes of server faults: `server-crash`, `server-loss`, `failover`. */
 
-import { drawMoment, pickMs, pickOne, services } from '#sim'
+import { drawMoment, evictingServers, pickMs, pickOne, services } from '#sim'
 import type { AnyFaultPlan, Moment, Stream } from '#sim'
 import type { Plan } from '../../plan/plan.ts'
 import { durable, serversWithDisk } from '../../scenarios/scenario.ts'
-import { whyNoFailover, whyNoLoss, whyNotDurable } from '../../scenarios/stated-servers.ts'
+import {
+  whyNoEviction,
+  whyNoFailover,
+  whyNoLoss,
+  whyNotDurable,
+} from '../../scenarios/stated-servers.ts'
 import { defineFaultClass } from './fault-class.ts'
 import type { ClassDraw } from './fault-class.ts'
 import type { LockWithClients } from '../../plan/lock-setup.ts'
@@ -83,6 +88,23 @@ export const serverDisk = defineFaultClass({
       ],
       services: durable(targets),
     }
+  },
+})
+
+/** One server evicts keys, or all do: the same cache may fill them all. */
+export const eviction = defineFaultClass({
+  name: 'eviction',
+  code: 'ev',
+  kinds: ['evict'],
+  summary: 'a Redis that is also a cache runs out of memory and evicts keys',
+  owns: ({ kind }) => kind === 'evict',
+  ruledOut: whyNoEviction,
+  draw(stream, targets) {
+    const servers = evictingServers(targets)
+    if (servers.length === 0) return { skip: 'it does not use Redis' }
+    const at = drawMoment(stream, targets)
+    const full = stream.pick(2) === 0 ? servers : [pickOne(stream, servers)]
+    return { faults: full.map((node) => ({ kind: 'evict', node, at })) }
   },
 })
 

@@ -10,6 +10,7 @@ import type { Story } from '../../story/story.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
+import { evictionNotes } from './eviction-note.ts'
 import { evidenceLines } from './evidence-text.ts'
 import {
   acceptingTexts,
@@ -190,7 +191,9 @@ const footerLines = (input: FuzzReportInput, without: Without, style: Style): re
     ...(result.stopped === 'found' ? [] : longWorkNotes(result)).flatMap((text) =>
       indented(0, text, style),
     ),
-    ...indented(0, coverageText(result), style, dim),
+    ...[coverageText(result), ...evictionNotes(result)].flatMap((text) =>
+      indented(0, text, style, dim),
+    ),
     ...(ended === undefined ? [] : statement('failed', ended, style)),
     ...accepting.flatMap((text, line) => indented(2 * line, text, style)),
     ...(isShown ? [`${dim('show:')}  ${showLine(top, reference)}`] : []),

@@ -25,6 +25,7 @@ import {
 import type { Sign } from '../verdict-signs.ts'
 import { answerText, fixLines } from './answer-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
+import { evictionNotes } from './eviction-note.ts'
 import type { ConclusionInput } from './conclusion.ts'
 import { highlightsOf } from '../../story/highlights.ts'
 import { evidenceLines } from './evidence-text.ts'
@@ -216,6 +217,7 @@ export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
     ...(neverLanded.length === 0 ? [] : [`never took effect: ${neverLanded.join(', ')}`]),
     ...heldText(result),
     ...(untested.length === 0 ? [] : [`untested: ${untested.join(', ')}`]),
+    ...evictionNotes(result),
     ...incompleteTexts(result),
     ...(ended === undefined ? [] : [ended]),
   ]

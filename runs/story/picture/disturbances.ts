@@ -6,7 +6,7 @@ import { isInstant } from './lane-texts.ts'
 import { collectSpans } from './span.ts'
 import type { Span } from './span.ts'
 
-/** One effect of a fault on one node. A clock change, a promotion, a signal and one refused request have no length. */
+/** One effect of a fault on one node. A clock change, a promotion, a signal, an eviction and one refused request have no length. */
 export interface Disturbance extends Span {
   readonly kind:
     | 'paused'
@@ -19,6 +19,7 @@ export interface Disturbance extends Span {
     | 'signal'
     | 'refusing'
     | 'refused'
+    | 'evicted'
   readonly node: string
   /** Whether it ended before the run did. */
   readonly isOver: boolean
@@ -51,6 +52,7 @@ const lastingEffect = (
     const { node, error, forMs } = fault
     return { kind: forMs === undefined ? 'refused' : 'refusing', nodes: [node], error }
   }
+  if (fault?.kind === 'evict') return { kind: 'evicted', nodes: [fault.node] }
   return fault?.kind === 'disk'
     ? { kind: 'disk', nodes: [fault.node] }
     : { kind: 'cut', nodes: cutOffBy(fault) }

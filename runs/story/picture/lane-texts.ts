@@ -13,11 +13,11 @@ const BELIEFS = {
 export const beliefTexts = ({ isTrue, wasTrue }: BeliefPart): readonly string[] =>
   BELIEFS[isTrue ? 'true' : wasTrue ? 'noLonger' : 'notYet']
 
+const INSTANTS = ['clock', 'promoted', 'signal', 'refused', 'evicted'] as const
+
 /** Whether a disturbance has no length, so that it is drawn as a mark. */
-export const isInstant = (
-  kind: Disturbance['kind'],
-): kind is 'clock' | 'promoted' | 'signal' | 'refused' =>
-  kind === 'clock' || kind === 'promoted' || kind === 'signal' || kind === 'refused'
+export const isInstant = (kind: Disturbance['kind']): kind is (typeof INSTANTS)[number] =>
+  INSTANTS.some((one) => one === kind)
 
 /** What a fault does to a node, in a few words. `lengthText` writes a duration. */
 export const disturbanceText = (
@@ -39,6 +39,8 @@ export const disturbanceText = (
     case 'refused':
     case 'refusing':
       return `error ${error}`
+    case 'evicted':
+      return 'evicts keys'
     case 'promoted':
       return 'takes over'
     case 'clock':

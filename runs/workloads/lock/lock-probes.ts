@@ -1,7 +1,9 @@
 /** The probes: for each kind of fault, a plan that aims it at the grant, and the ending that it looks for. */
 
+import { evictingServers } from '#sim'
 import { isDefect } from '../../endings/endings.ts'
 import type { LockNature } from '../../endings/failed-run.ts'
+import { WORST_POLICY } from '../../plan/eviction-policy.ts'
 import type { Probe } from '../workload.ts'
 
 const GRANTED = { node: 'client-1', event: 'granted' } as const
@@ -113,6 +115,16 @@ const pooled: Probe['aimed'] = {
         },
 }
 
+/** The second client asks after the eviction, because one that waits already may not be woken. */
+const evicted: Probe['aimed'] = {
+  name: 'eviction',
+  plan: (setup) => ({
+    services: { redis: { eviction: WORST_POLICY } },
+    workload: { startMs: [0, setup.leaseMs / 10], workMs: setup.leaseMs / 4 },
+    faults: evictingServers(setup).map((node) => ({ kind: 'evict', node, at: GRANTED })),
+  }),
+}
+
 const reacts = ({ reactsToStop }: LockNature): boolean => reactsToStop
 const renews = (nature: LockNature): boolean => nature.renews
 const hasNoLease = ({ carrier }: LockNature): boolean => carrier !== 'lease'
@@ -127,6 +139,7 @@ export const PROBES: readonly Probe[] = [
   { finds: 'connection', under: 'server-crash', aimed: 'crash-restart', affects: hasNoLease },
   { finds: 'connection', under: 'partition', affects: hasNoLease },
   { finds: 'forgets', under: 'server-loss', aimed: 'crash-restart' },
+  { finds: 'evicted', under: 'eviction', aimed: evicted },
   { finds: 'failover', under: 'failover', aimed: 'failover' },
   { finds: 'clock', under: 'clock-jump', aimed: 'clock-jump' },
   { finds: 'stuck', under: 'client-crash', aimed: powerLoss, affects: hasNoLease },

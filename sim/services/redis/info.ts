@@ -1,5 +1,6 @@
 /** INFO and ROLE: information about a server. */
 
+import { maxMemoryOf } from './eviction.ts'
 import { isMaster } from './keys.ts'
 import { connectedReplicas, replicasOf } from './replicas.ts'
 import type { RedisState } from './state.ts'
@@ -47,7 +48,10 @@ const loading = ({ clockMs, loadedAtMs, current, refuses }: RedisState): Fields 
 const SECTIONS: Readonly<Record<string, (state: RedisState) => Fields>> = {
   Server: () => ({ redis_version: '7.0.15', redis_mode: 'standalone', tcp_port: PORT }),
   Clients: ({ blocked }) => ({ blocked_clients: blocked.length }),
-  Memory: () => ({ maxmemory: 0, maxmemory_policy: 'noeviction' }),
+  Memory: ({ options: { eviction } }) => ({
+    maxmemory: maxMemoryOf(eviction),
+    maxmemory_policy: eviction,
+  }),
   Persistence: (state) => ({
     ...loading(state),
     aof_enabled: state.options.persistence === 'none' ? 0 : 1,

@@ -98,6 +98,6 @@ export const expire = (state: RedisState, out: Outbox): void => {
   for (const [key, entry] of state.keys.all()) {
     if (entry.expiresAtMs < state.nowMs) write(state, key, undefined)
   }
-  notify(state, undefined, out)
+  notify(state, 'expired', out)
   out.changed('expired')
 }

@@ -28,7 +28,7 @@ export const expectNotifications = (state: RedisState, channel: string): void =>
 type KeyEvent = readonly [flag: string, name: string]
 
 const DELETED: KeyEvent = ['g', 'del']
-const EXPIRED: KeyEvent = ['x', 'expired']
+const REMOVALS = { expired: ['x', 'expired'], evicted: ['e', 'evicted'] } as const
 const GIVEN_TIME: KeyEvent = ['g', 'expire']
 
 /** The events of commands by the flag of their class: `command`, or `command:event` where the names differ. */
@@ -80,13 +80,17 @@ const eventsOf = (
   return TIMES.some((time) => time in request) ? [...events, GIVEN_TIME] : events
 }
 
-/** Sends the notifications for a command or, without one, for expired keys. */
-export const notify = (state: RedisState, request: RedisRequest | undefined, out: Outbox): void => {
+/** Sends the notifications for a command, or for keys that the server has removed by itself. */
+export const notify = (
+  state: RedisState,
+  cause: RedisRequest | keyof typeof REMOVALS,
+  out: Outbox,
+): void => {
   const { flags = '', written } = state.notifications
   if (written.size === 0) return
   const database = state.database ?? 0
   for (const [key, entry] of written) {
-    const events = request === undefined ? [EXPIRED] : eventsOf(request, key, entry)
+    const events = typeof cause === 'string' ? [REMOVALS[cause]] : eventsOf(cause, key, entry)
     for (const [flag, name] of events) {
       if (!flags.includes(flag) && !flags.includes('A')) continue
       if (flags.includes('K')) deliver(state, `__keyspace@${database}__:${key}`, name, out)

@@ -6,13 +6,15 @@ import type { Reply } from '../../kernel/reply.ts'
 import type { Connection } from '../service.ts'
 import { isMaster } from './keys.ts'
 import type { RedisRequest, SessionRequest } from './requests.ts'
-import type { RedisState, Session } from './state.ts'
+import type { RedisOptions, RedisState, Session } from './state.ts'
 
 /** The answer to a connection about itself and the others. */
 export interface SessionView extends Session {
   readonly role: 'master' | 'replica'
   /** The value of `notify-keyspace-events`. */
   readonly notifications: string
+  /** The value of `maxmemory-policy`, unless it is the default. */
+  readonly eviction?: RedisOptions['eviction']
   /** All known connections, oldest first. */
   readonly all: readonly Session[]
 }
@@ -28,6 +30,7 @@ export const session = (
   const own = { id: known.id, name: name ?? known.name, database: database ?? known.database }
   sessions.set(connection, own)
   if (notifications !== undefined) state.notifications.flags = notifications
+  const { eviction } = state.options
   return ok({
     id: own.id,
     name: own.name,
@@ -35,6 +38,7 @@ export const session = (
     role: isMaster(state) ? 'master' : 'replica',
     notifications: state.notifications.flags ?? '',
     all: [...sessions.values()],
+    ...(eviction === 'noeviction' ? {} : { eviction }),
   })
 }
 

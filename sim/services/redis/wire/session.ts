@@ -1,5 +1,6 @@
 /** Commands about the connection that sends them: HELLO, CLIENT, SELECT and the like. */
 
+import { maxMemoryOf } from '../eviction.ts'
 import { database } from '../forms.ts'
 import type { SessionRequest } from '../requests.ts'
 import type { SessionView } from '../sessions.ts'
@@ -93,16 +94,18 @@ export const hello = ({ name, version }: Greeting, agreed: (version: Version) =>
     name === undefined ? {} : { name },
   )
 
+const NOTIFICATIONS = 'notify-keyspace-events'
+
 /** The parameters of redis.conf that client libraries read. */
-const CONFIGURATION: Readonly<Record<string, string>> = {
-  appendonly: 'no',
-  databases: '16',
-  maxmemory: '0',
-  'maxmemory-policy': 'noeviction',
-  save: '',
+const CONFIGURATION: Readonly<Record<string, (view: SessionView) => string>> = {
+  appendonly: () => 'no',
+  databases: () => '16',
+  maxmemory: ({ eviction = 'noeviction' }) => `${maxMemoryOf(eviction)}`,
+  'maxmemory-policy': ({ eviction = 'noeviction' }) => eviction,
+  [NOTIFICATIONS]: ({ notifications }) => notifications,
+  save: () => '',
 }
 
-const NOTIFICATIONS = 'notify-keyspace-events'
 const EVENT_CLASSES = 'g$lshzxetd'
 
 /** The flags of CONFIG SET notify-keyspace-events, as CONFIG GET shows them. */
@@ -131,20 +134,14 @@ const config = ([command = '', ...names]: Words): Asked => {
   if (command.toLowerCase() === 'set') return configSet(names)
   if (command.toLowerCase() !== 'get') return notModelled(`CONFIG ${command.toUpperCase()}`)
   const asked = names.map((name) => name.toLowerCase())
-  const missing = asked.find(
-    (name) => name !== NOTIFICATIONS && !Object.hasOwn(CONFIGURATION, name),
-  )
+  const missing = asked.find((name) => !Object.hasOwn(CONFIGURATION, name))
   if (missing !== undefined) notModelled(`CONFIG GET ${missing}`)
-  return tell('config get', ({ notifications }, version) => {
-    const all: Readonly<Record<string, string>> = {
-      ...CONFIGURATION,
-      [NOTIFICATIONS]: notifications,
-    }
-    return fields(
-      asked.flatMap((name) => [name, all[name]]),
+  return tell('config get', (view, version) =>
+    fields(
+      asked.flatMap((name) => [name, CONFIGURATION[name]?.(view)]),
       version,
-    )
-  })
+    ),
+  )
 }
 
 const NO_CLUSTER = 'ERR This instance has cluster support disabled'

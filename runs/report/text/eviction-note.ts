@@ -1,0 +1,14 @@
+/** The line of a report that says which eviction policy it assumes. */
+
+import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
+import { hasUnknownPolicy, NO_EVICTION } from '../../plan/eviction-policy.ts'
+
+/** Nothing if a policy was stated or eviction was tried. */
+export const evictionNotes = ({
+  algorithm,
+  answer,
+  coverage,
+}: AnsweredCampaign): readonly string[] =>
+  hasUnknownPolicy(algorithm, answer.assumed.service) && coverage.landed.evict.planned === 0
+    ? [`assumes maxmemory-policy ${NO_EVICTION}; if not, add --service eviction=<policy>`]
+    : []

@@ -1,0 +1,59 @@
+/** Tests when Redis evicts a lock, when campaigns try that, and how the failure is named. */
+
+import { describe, expect, it } from 'vitest'
+import { diagnose } from '../../runs/diagnosis/diagnose.ts'
+import { probe } from '../../runs/diagnosis/probes.ts'
+import { parsePlan } from '../../runs/plan/plan.ts'
+import { algorithmNamed } from '../../runs/plan/resolve.ts'
+import { run } from '../../runs/run/run-plan.ts'
+
+const EVICT = { kind: 'evict', node: 'redis', at: 50 }
+
+const planOf = (algorithm: string, eviction: string, faults: readonly object[] = [EVICT]) =>
+  parsePlan({
+    format: 'locksim-plan/1',
+    algorithm,
+    workload: { workMs: 1_000 },
+    services: { redis: { eviction } },
+    faults,
+  })
+
+const endingOf = (...input: Parameters<typeof planOf>) =>
+  diagnose({ algorithm: algorithmNamed(input[0]), guarantee: 'exclusion/effect' }, planOf(...input))
+    ?.ending.name
+
+describe('an eviction', () => {
+  it('takes a lock with a TTL under every policy but noeviction', () => {
+    expect(endingOf('redis-set-px', 'volatile-ttl')).toBe('evicted')
+    expect(endingOf('redis-set-px', 'noeviction')).toBeUndefined()
+  })
+
+  it('takes a lock without a TTL only under a policy for all keys', () => {
+    expect(endingOf('redis-setnx-getset', 'allkeys-lfu')).toBe('evicted')
+    expect(endingOf('redis-setnx-getset', 'volatile-lfu')).toBeUndefined()
+  })
+
+  it('is not blamed if a restart loses the lock anyway', () => {
+    const crash = { kind: 'crash', node: 'redis', at: 60, forMs: 10 }
+    expect(endingOf('redis-set-px', 'volatile-lru', [EVICT, crash])).toBe('forgets')
+  })
+
+  it('is an input error on a node that is no Redis server', () => {
+    const plan = planOf('redis-set-px', 'allkeys-lru', [{ ...EVICT, node: 'store' }])
+    expect(() => run(plan)).toThrow('"evict" is for Redis servers')
+  })
+
+  it.each([
+    [{}, false],
+    [{ service: { eviction: 'volatile-lru' } }, true],
+    [{ faults: ['evict'] }, true],
+    [{ faults: ['evict'], service: { eviction: 'noeviction' } }, false],
+  ] as const)('is found by the probes with %j: %s', (options, isFound) => {
+    const { failures } = probe(algorithmNamed('redlock'), {
+      ...options,
+      runs: 0,
+      only: ['evicted'],
+    })
+    expect(failures.some(({ ending }) => ending === 'evicted')).toBe(isFound)
+  })
+})
