@@ -2,6 +2,8 @@
 
 import type { AnyComparison } from './comparison.ts'
 import { consul } from './consul/index.ts'
+import { postgresqlErrors } from './errors/postgresql.ts'
+import { redisErrors } from './errors/redis.ts'
 import { etcd } from './etcd/index.ts'
 import { kubernetes } from './kubernetes/index.ts'
 import { memcached } from './memcached/index.ts'
@@ -14,12 +16,14 @@ import { zookeeper, zookeeperEnsemble } from './zookeeper/index.ts'
 export const comparisons: readonly AnyComparison[] = [
   redis,
   redisProtocol,
+  redisErrors,
   memcached,
   etcd,
   kubernetes,
   consul,
   postgresql,
   postgresqlProtocol,
+  postgresqlErrors,
   pgbouncer,
   mariadb,
   zookeeper,

@@ -6,15 +6,15 @@ import type { Query, Sequence, Side, Step } from './steps.ts'
 const on =
   (client: Side) =>
   (sql: string, more: Omit<Query, 'client' | 'sql'> = {}): Query => ({ client, sql, ...more })
-const [a, b] = [on(0), on(1)]
+export const [a, b] = [on(0), on(1)]
 
 const ROWS = a(
   "CREATE TABLE t (k text PRIMARY KEY, n int); INSERT INTO t VALUES ('x', 1), ('y', 2)",
 )
-const bump = (key: string): string => `UPDATE t SET n = n + 1 WHERE k = '${key}' RETURNING n`
+export const bump = (key: string): string => `UPDATE t SET n = n + 1 WHERE k = '${key}' RETURNING n`
 const LOCK = 'SELECT pg_advisory_lock(1)'
 const TRY = 'SELECT pg_try_advisory_lock(1)'
-const withRows = (...steps: readonly Step[]): Sequence => ({ steps: [ROWS, ...steps] })
+export const withRows = (...steps: readonly Step[]): Sequence => ({ steps: [ROWS, ...steps] })
 
 const waitsFor = (first: string, second: string): Sequence =>
   withRows(

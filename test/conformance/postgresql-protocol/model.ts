@@ -7,7 +7,7 @@ import type { Reply } from '../../../sim/kernel/reply.ts'
 import type { Connection, Outbox } from '../../../sim/services/service.ts'
 import { sql } from '../../../sim/services/sql/sql.ts'
 import { cancelRequest, hasEnded, Witness } from './client.ts'
-import { AFTER_WAIT_MS, DEADLOCK_TIMEOUT_MS } from './steps.ts'
+import { AFTER_WAIT_MS, DEADLOCK_TIMEOUT_MS, REFUSALS } from './steps.ts'
 import type { Heard, Sequence, Step } from './steps.ts'
 
 const PORT = 5432
@@ -29,6 +29,7 @@ class Socket extends EventEmitter {
 
 export class Model {
   private nowMs = 0
+  private error: string | undefined
   private readonly state
   private readonly sockets = new Map<Connection, Socket>()
   private readonly answers = new Map<unknown, (reply: Reply<unknown>) => void>()
@@ -52,6 +53,7 @@ export class Model {
       options: { ...sql.options, epochMs: EPOCH_MS, deadlockTimeoutMs: DEADLOCK_TIMEOUT_MS },
       choice: { stream: () => ({ pick: () => 0 }) },
       wallMs: () => this.nowMs,
+      refuses: (error) => error === this.error,
     })
     const witness = (): Witness => {
       const socket = this.open()
@@ -66,6 +68,7 @@ export class Model {
   take(step: Step): Heard {
     const { both } = this
     const [own, other] = step.client === 0 ? both : [both[1], both[0]]
+    this.error = 'refused' in step ? REFUSALS[step.refused] : undefined
     if ('cancels' in step) this.open().write(cancelRequest(own))
     else own.send(step, other)
     this.pass(1)

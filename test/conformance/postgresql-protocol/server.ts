@@ -7,26 +7,18 @@ import type { RealServer } from '../comparison.ts'
 import { until } from '../servers.ts'
 import { connected, startPostgres } from '../sql/postgres.ts'
 import { cancelRequest, hasEnded, Witness } from './client.ts'
+import { provoke } from './provoke.ts'
 import { AFTER_WAIT_MS, DEADLOCK_TIMEOUT_MS } from './steps.ts'
 import type { Recording, Sequence, Step } from './steps.ts'
+import { isWaiting, waitFor } from './waiting.ts'
 
 const HOST = '127.0.0.1'
-const PATIENCE_MS = 30_000
-
-const waitFor = async (isDone: () => boolean | Promise<boolean>): Promise<void> => {
-  const deadline = performance.now() + PATIENCE_MS
-  do {
-    if (performance.now() > deadline) throw new Error('PostgreSQL did not answer')
-    await sleep(1)
-  } while (!(await isDone()))
-}
 
 /** Whether both are answered, or one is and the other waits for a lock. Two that wait are a deadlock, which the server ends. */
 const isQuiet = async (admin: pg.Client, both: readonly Witness[]): Promise<boolean> => {
   const [busy, second] = both.filter(({ isBusy }) => isBusy)
   if (busy === undefined || second !== undefined) return busy === undefined
-  const waits = await admin.query('SELECT FROM pg_locks WHERE pid = $1 AND NOT granted', [busy.pid])
-  return waits.rows.length > 0
+  return isWaiting(admin, busy.pid)
 }
 
 /** A connection that waits can only be cancelled. Several statements in one text would race with a session that they wake up. */
@@ -50,7 +42,14 @@ const playSteps = async (
       connect(port, HOST)
         .on('error', () => undefined)
         .end(cancelRequest(own))
-    else own.send(step, other)
+    else if (step.refused !== undefined) {
+      const rival = await connected(port, admin.database)
+      const send = (): Promise<void> => {
+        own.send(step, other)
+        return waitFor(() => isQuiet(admin, both))
+      }
+      await provoke(step.refused, { admin, rival, victim: own, send })
+    } else own.send(step, other)
     await waitFor(async () => (hasEnded(step, own, other) ?? true) && (await isQuiet(admin, both)))
     if (own.isBusy) {
       await sleep(AFTER_WAIT_MS)

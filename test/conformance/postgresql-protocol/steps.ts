@@ -5,6 +5,17 @@ export type Side = 0 | 1
 /** As a parameter: the process number of the other connection. */
 export const OTHER_PID = '<pid of the other>'
 
+/** The causes of errors that a third session can provoke, with their codes. */
+export const REFUSALS = {
+  'a cancelled statement': '57014',
+  'a concurrent update': '40001',
+  'write skew': '40001',
+  'a deadlock': '40P01',
+  'a terminated backend': '57P01',
+} as const
+
+export type Refusal = keyof typeof REFUSALS
+
 export interface Query {
   readonly client: Side
   readonly sql: string
@@ -14,6 +25,8 @@ export interface Query {
   readonly name?: string
   /** What ends the step, where a timer or a signal causes it. Otherwise it ends when the statement is answered or waits for a lock. */
   readonly until?: 'answered' | 'closed' | 'other closed'
+  /** Why it fails. The real server is made to fail it in this way; the model is only given the code, as by the fault `refuse`. */
+  readonly refused?: Refusal
 }
 
 /** A query, or a request to cancel the one that waits. */

@@ -68,15 +68,19 @@ class Client {
 export class Model {
   private ms = 0
   private inputs = 0
+  private error: string | null = null
+  private readonly options
   private readonly state
   private readonly clients = new Map<number, Client>()
   private readonly out: Outbox
 
   constructor(epochMs = 0) {
+    this.options = { ...redis.options, epochMs }
     this.state = redis.create({
       index: 0,
       size: 1,
-      options: { ...redis.options, epochMs },
+      options: this.options,
+      refuses: (error) => error === this.error,
       choice: { stream: () => ({ pick: () => 0 }) },
     })
     const of = ({ client }: Connection): Client | undefined => this.clients.get(Number(client))
@@ -92,7 +96,11 @@ export class Model {
 
   take(step: Step): readonly Heard[] {
     if ('passMs' in step) this.pass(step.passMs)
-    else this.clientOf(step.client).send(textOf(step))
+    else if ('refuses' in step) this.error = step.refuses
+    else if ('evicts' in step) {
+      this.options.eviction = step.evicts
+      if (redis.fillMemory?.(this.state) === true) this.feed({ kind: 'tick' })
+    } else this.clientOf(step.client).send(textOf(step))
     return [...this.clients].flatMap(([client, { connection, heard, isClosed }]) => {
       if (heard === '' && !isClosed) return []
       if (isClosed) {

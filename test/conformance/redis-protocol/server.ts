@@ -7,6 +7,8 @@ import type { RealServer } from '../comparison.ts'
 import { startRedis } from '../redis/process.ts'
 import type { RedisProcess } from '../redis/process.ts'
 import { endProgram, temporaryFolder } from '../servers.ts'
+import { evictKeys, provoke, PROVOKING_OPTIONS } from './provoke.ts'
+import type { Recover } from './provoke.ts'
 import { textOf, withoutNumbers } from './steps.ts'
 import type { Heard, Recording, Step } from './steps.ts'
 
@@ -60,6 +62,7 @@ class Player {
   private readonly clock: ServerClock
   private readonly process: RedisProcess
   private clients = new Map<number, Client>()
+  private recover: Recover | undefined
   private rounds: number = ROUNDS.together
 
   private constructor(clock: ServerClock, process: RedisProcess) {
@@ -69,7 +72,7 @@ class Player {
 
   static async start(): Promise<Player> {
     const clock = new ServerClock()
-    return new Player(clock, await startRedis(clock, temporaryFolder(), []))
+    return new Player(clock, await startRedis(clock, temporaryFolder(), PROVOKING_OPTIONS))
   }
 
   async play(steps: readonly Step[], isAlone: boolean): Promise<Recording> {
@@ -91,7 +94,12 @@ class Player {
 
   private async take(step: Step): Promise<readonly Heard[]> {
     if ('passMs' in step) this.clock.pass(step.passMs)
-    else {
+    else if ('evicts' in step) await evictKeys(this.process, step.evicts)
+    else if ('refuses' in step) {
+      await this.recover?.()
+      this.recover =
+        step.refuses === null ? undefined : await provoke[step.refuses](this.process, this.clock)
+    } else {
       const known = this.clients.get(step.client)
       const client = known ?? (await Client.open(this.process.socket))
       this.clients.set(step.client, client)
