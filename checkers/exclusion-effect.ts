@@ -6,6 +6,7 @@ import type { Finding, Judgement, SharedHistory, Witness } from './checker.ts'
 import { grantOf, lifeOf, writeSentMs } from './history.ts'
 import { held, untested, violated } from './verdict.ts'
 import { countOf, inMs, numeral } from './words.ts'
+import { explainStaleRead } from './stale-read.ts'
 
 type Effect = FactOf<'store-read'> | FactOf<'store-written'>
 
@@ -79,6 +80,7 @@ const checkEffect = ({ facts, holds: contention }: SharedHistory): Judgement => 
   let refusedWrites = 0
   let violations = 0
   let first: Cycle | undefined
+  let stale: FactOf<'stale-read'> | undefined
 
   /** Two operations conflict if one is a write. So the one in the middle must be a write, or both of the others. */
   const cycleEndingWith = (effect: Effect): Cycle | undefined => {
@@ -123,6 +125,12 @@ const checkEffect = ({ facts, holds: contention }: SharedHistory): Judgement => 
         explain(facts, first),
       )
     }
+    if (stale !== undefined)
+      return violated(
+        `${seen}; a holder read an old value`,
+        measures,
+        explainStaleRead(facts, stale),
+      )
     if (firstWriteOf.size === 0) {
       const why = refusedWrites > 0 ? 'every write was refused' : 'no client wrote'
       return untested(`${seen}: ${why}`, measures)
@@ -140,6 +148,10 @@ const checkEffect = ({ facts, holds: contention }: SharedHistory): Judgement => 
         case 'store-read':
         case 'store-written':
           apply(event)
+          break
+        case 'stale-read':
+          violations++
+          stale ??= event
           break
         case 'store-refused':
           refused++
@@ -159,6 +171,7 @@ const checkEffect = ({ facts, holds: contention }: SharedHistory): Judgement => 
  * both. Holds count, not clients: a client that has restarted after a crash is a new holder. A refused operation has no effect and
  * does not count. This does not depend on belief: a late write can violate it although no other client believed that it held the lock,
  * and it can hold although two did, if the store refuses stale writes. `violations` is the number of operations that closed a cycle.
+ * Work in a transaction also violates it if it fails because its snapshot is older than the commit of an earlier holder.
  */
 export const exclusionEffect = defineChecker({
   guarantee: 'exclusion/effect',
@@ -169,6 +182,6 @@ export const exclusionEffect = defineChecker({
   source:
     'Bernstein, Hadzilacos, Goodman, Concurrency Control and Recovery in Database Systems (1987), chapter 2: conflict-serializability; Martin Kleppmann, How to do distributed locking (2016)',
   fencingHelps: true,
-  sees: ['store-read', 'store-written', 'store-refused'],
+  sees: ['store-read', 'store-written', 'store-refused', 'stale-read'],
   start: (_header, history) => checkEffect(history),
 })

@@ -17,7 +17,9 @@ import { difference, differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
 import { findEndingCases } from './ending-cases.ts'
 import {
+  asNote,
   compareExamination,
+  newlyJudged,
   isOnlyLocksimNew,
   lacksDigests,
   withFixedViolation,
@@ -124,13 +126,23 @@ const compared = (
     endings,
     algorithm.accepts,
   )
+  const excused = newlyJudged(task, endings)
+  const excuseOf = ({ guarantee, recorded, now }: Case) =>
+    recorded !== now && excused.some(({ guarantees }) => guarantees.includes(guarantee))
+      ? asNote({ message: `${guarantee} is violated` })
+      : undefined
   const changes = cases.map(
     (one, index) =>
-      harmless[index] ?? (since && coverageNote(one, since)) ?? luckNote(algorithm, one),
+      harmless[index] ??
+      excuseOf(one) ??
+      (since && coverageNote(one, since)) ??
+      luckNote(algorithm, one),
   )
   const added = [
     ...fixed.differences,
-    ...names.added.flatMap((one) => differenceOfAdded(algorithm, one)),
+    ...names.added
+      .filter((one) => !excused.includes(one))
+      .flatMap((one) => differenceOfAdded(algorithm, one)),
   ]
   const ofGuarantees = cases
     .filter((_one, index) => changes[index] === undefined)
@@ -143,7 +155,14 @@ const compared = (
     )
   return {
     differences: [...added, ...ofGuarantees].map((one) => (since ? withOrigin(one, since) : one)),
-    notes: [...fixed.notes, ...names.notes, ...changes.filter((text) => text !== undefined)],
+    notes: [
+      ...fixed.notes,
+      ...names.notes,
+      ...excused.flatMap(({ name, isExamined }) =>
+        isExamined ? [] : asNote({ message: `the defect ${name}` }),
+      ),
+      ...changes.filter((text) => text !== undefined),
+    ],
   }
 }
 

@@ -15,6 +15,8 @@ import { difference } from './differences.ts'
 import type { Case, CheckDifference } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
 import { hasOlderExamination } from './since-record.ts'
+import type { EndingName } from '../endings/endings.ts'
+import type { EndingCase } from './named-differences.ts'
 
 /** What a record keeps of an examination. */
 export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examined) => ({
@@ -31,11 +33,23 @@ export const isOnlyLocksimNew = ({
   record !== undefined && hasOlderExamination(record) && (sinceRecord?.edits?.length ?? 0) === 0
 
 /** The note that takes the place of a difference for such a record. */
-const asNote = ({ message }: CheckDifference): string => `locksim finds more now: ${message}`
+export const asNote = ({ message }: Pick<CheckDifference, 'message'>): string =>
+  `locksim finds more now: ${message}`
 
 /** Whether a record cannot tell if its lock has changed. A broken rule then cannot fail the check. */
 export const lacksDigests = (task: LockTask): boolean =>
   isOnlyLocksimNew(task) && task.sinceRecord !== undefined && task.sinceRecord.edits === undefined
+
+/** Defects that random runs and probes did not report, or not always, before this edition. */
+const NEWLY_JUDGED: readonly EndingName[] = ['work-hangs', 'runs-twice']
+
+/** Those of them that an unchanged lock has, and its older record lacks. They are only notes. */
+export const newlyJudged = (task: LockTask, endings: readonly EndingCase[]) =>
+  isOnlyLocksimNew(task) && !lacksDigests(task)
+    ? endings.filter(
+        ({ name }) => NEWLY_JUDGED.includes(name) && task.record?.endings?.includes(name) !== true,
+      )
+    : []
 
 const NEEDS_UPDATE =
   'the record has no digests of the code, so a broken rule is only a note until --update'

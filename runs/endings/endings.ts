@@ -21,6 +21,7 @@ const DEFECTS = [
   'client-clock',
   'early-release',
   'work-hangs',
+  'stale-snapshot',
 ] as const
 
 /** What a correct lock of the same kind suffers too, in the order of reports. */

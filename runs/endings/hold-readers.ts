@@ -69,6 +69,7 @@ const usedMsOf = ({ kind, node, atMs }: FactEvent): number =>
 const interference: Reader = (run, { events }, guarantee) => {
   const [first, between, last] = events
   if (first === undefined || between === undefined || last === undefined) return undefined
+  if (last.kind === 'stale-read') return firstBreach((rule) => rule.staleRead?.(run, last))
   // Work in a transaction reaches two servers only after a promotion.
   if (events.some(({ node }) => node !== first.node)) return endingBy('failover')
   const isAlone = holdsIn(run, events, usedMsOf(between)).every(isGranted)

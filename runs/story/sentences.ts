@@ -235,6 +235,8 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
         node,
         `work ${event.timedOut ? 'times out while it waits' : 'is still waiting'} for ${event.on}`,
       )
+    case 'stale-read':
+      return its(node, 'job has failed, because it has read an old value')
     case 'withdrew':
       return { ...does(node, 'no longer asks for the lock'), tone: 'quiet' }
     case 'restarted':

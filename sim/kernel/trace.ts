@@ -245,6 +245,8 @@ export const FACTS = {
     /** Whether a timeout has ended the wait, and with it the work. */
     timedOut: flag,
   },
+  /** In a run without faults, a job has failed, because its transaction did not see the write of an earlier holder. */
+  'stale-read': hold,
 } as const satisfies EventTable
 
 const sent = { message: number, to: text }

@@ -54,6 +54,7 @@ export const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   ['wrappers#deadSignal', 'is-told', /an abort of its signal .* assumes work that obeys/],
   ['late-reply', 'hold-lasts', /jobs of one process .* 40 ms/],
   ['transactions#unlocksFirst', 'commits-first', /pg_advisory_unlock.* COMMIT/],
+  ['transactions#oldSnapshot', 'reads-latest', /→ 40001 .* use READ COMMITTED/],
   ['transactions#starvesPool', 'work-ends', /pool \(20 of 20 in use\).* a pool of its own/],
   ['transactions#starvesUntilTimeout', 'work-ends', /until its timeout for a connection/],
   ['transactions#locksAgain', 'work-ends', /for ever for the reply to SELECT pg_advisory_xact/],
@@ -79,7 +80,9 @@ export const CORRECT: readonly string[] = [
   ...['withSignal', 'repeatsInside', 'repeatsOutside', 'abortsInTime'].map(
     (name) => `wrappers#${name}`,
   ),
-  ...['callers', 'timesOut', 'writesElsewhere', 'twoPools'].map((name) => `transactions#${name}`),
+  ...['callers', 'timesOut', 'writesElsewhere', 'twoPools', 'repeatsConflict'].map(
+    (name) => `transactions#${name}`,
+  ),
   'elections#correct',
   'elections#byDeadline',
   'plainly-broken#inTransaction',

@@ -16,6 +16,7 @@ import { serverClock } from './server-clock.ts'
 import { tokensGrow } from './tokens-grow.ts'
 import { commitsFirst } from './commits-first.ts'
 import { workEnds } from './work-ends.ts'
+import { readsLatest } from './reads-latest.ts'
 
 /** The first rule that is broken names a defect, so the more specific ones come first. */
 const RULES: readonly Rule[] = [
@@ -32,6 +33,7 @@ const RULES: readonly Rule[] = [
   leavesNothing,
   recovers,
   workEnds,
+  readsLatest,
 ]
 
 /** The defect by the first rule that this harm breaks. */

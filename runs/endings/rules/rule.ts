@@ -26,6 +26,8 @@ export interface Rule {
   longWait?(run: FailedRun, wait: LongWait): Broken | undefined
   /** The work of a holder did not go on. */
   blockedWork?(run: FailedRun, blocked: FactOf<'work-blocked'>): Broken | undefined
+  /** A job failed because it had read an old value. */
+  staleRead?(run: FailedRun, stale: FactOf<'stale-read'>): Broken | undefined
   /** The tokens did not protect the data. */
   wrongTokens?(run: FailedRun): Broken | undefined
 }

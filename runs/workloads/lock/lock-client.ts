@@ -184,7 +184,7 @@ export function* holdLock(
     const again = yield* algorithm.acquire(me, parameters)
     if (again !== undefined) return yield* holdLock(shared, client, next, again, due, true)
     yield* mark({ kind: 'denied', hold: next })
-  }
+  } else if (use === 'stale') yield* mark({ kind: 'stale-read', hold })
   // A client that lost the race for a compare-and-set has done nothing, and repeats the round.
   return use !== 'changed'
 }

@@ -10,8 +10,8 @@ import { checkedGenerator } from '../run-context.ts'
 import { checkedGrant, checkedOutcome } from './check-returns.ts'
 import type { ClientState, OpenClient, Shared } from './lock-client.ts'
 
-/** `changed`: the store refused the write because another client had written since. */
-type StoreUse = 'written' | 'changed' | 'failed'
+/** `changed`: the store refused the write because another client had written since. `stale`: even before the read. */
+type StoreUse = 'written' | 'changed' | 'stale' | 'failed'
 
 /** Takes the lock a second time inside the critical section and releases that. The outer hold must survive it. */
 function* enterAgain(
@@ -64,6 +64,7 @@ function* useStore(
   const { transaction, workControl } = shared.algorithm
   const { storeTimeoutMs, careful, nested } = plan.workload
   const workMs = scriptedMs ?? workMsOfRound(plan.workload, member.roundsDone)
+  const latest = transaction && [...shared.committed.values()].at(-1)
   const read = yield* transaction?.read(me, held) ?? store.read(held.token, storeTimeoutMs)
   if (!read.ok) {
     yield* mark({ kind: 'read-failed', hold, why: read.code })
@@ -95,7 +96,8 @@ function* useStore(
   }
   if (written.why === 'refused') yield* mark({ kind: 'write-refused', hold, why: written.code })
   else yield* mark({ kind: 'write-unknown', hold })
-  return compares && written.why === 'refused' ? 'changed' : 'failed'
+  if (compares && written.why === 'refused') return 'changed'
+  return plan.faults.length === 0 && read.value < (latest ?? 0) ? 'stale' : 'failed'
 }
 
 function* doOwnWork(

@@ -50,6 +50,25 @@ export const unlocksFirst = {
       await tx.query('SELECT pg_advisory_unlock(1)')
     }),
 }
+// A client that has waited for the lock reads from an older snapshot, and fails.
+export const oldSnapshot = {
+  locksim,
+  withLock: (name, work) =>
+    inTransaction(async (tx) => {
+      await tx.query('SET TRANSACTION ISOLATION LEVEL SERIALIZABLE')
+      await acquireCartLock(tx, name)
+      await work(tx)
+    }),
+}
+// Correct: it repeats that transaction.
+export const repeatsConflict = {
+  locksim,
+  withLock: (name, work) =>
+    oldSnapshot.withLock(name, work).catch((error) => {
+      if (error.code !== '40001') throw error
+      return repeatsConflict.withLock(name, work)
+    }),
+}
 // No defect, but its writes do not end with the lock: they go through another connection.
 const others = poolOf({})
 export const writesElsewhere = {

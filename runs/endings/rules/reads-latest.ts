@@ -1,0 +1,18 @@
+/** reads-latest: the transaction of a holder sees what earlier holders have committed. */
+
+import type { Rule } from './rule.ts'
+
+export const readsLatest: Rule = {
+  name: 'reads-latest',
+  demand: 'a holder must see what earlier holders have committed',
+  staleRead: (_run, { node, hold, atMs }) => ({
+    name: 'stale-snapshot',
+    way: 'stale-snapshot',
+    client: node,
+    hold,
+    stage: 'work',
+    atMs,
+    text: `${node} works on a snapshot from before it got the lock, and fails`,
+    hint: 'use READ COMMITTED, or take the lock before the transaction begins; with SERIALIZABLE, repeat the transaction after 40001',
+  }),
+}
