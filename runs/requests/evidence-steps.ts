@@ -175,15 +175,19 @@ export const evidenceOf = (
       isSilent && 'hold' in fact && fact.hold === hold
         ? SILENCES[`${stage} ${fact.kind}`]
         : undefined
-    return text === undefined ? [] : { atMs: fact.atMs, text: `${text}${silence ?? ''}` }
+    if (text === undefined) return []
+    const isEntry = stage === 'work' && fact.kind === 'granted' && fact.hold === hold
+    return { isEntry, step: { atMs: fact.atMs, text: `${text}${silence ?? ''}` } }
   })
   const senders = facts.flatMap((fact) =>
     fact.kind === 'acquiring' && fact.hold === hold ? fact.node : [],
   )
   return [
+    // Work may send its first request in the instant of its grant.
+    ...ofHolds.flatMap(({ isEntry, step }) => (isEntry ? step : [])),
     ...errorSteps(past, senders),
     ...groups.map(requestStep),
     ...faultSteps(past),
-    ...ofHolds,
+    ...ofHolds.flatMap(({ isEntry, step }) => (isEntry ? [] : step)),
   ].sort((one, other) => one.atMs - other.atMs)
 }

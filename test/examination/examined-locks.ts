@@ -45,7 +45,7 @@ export const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   ['unusual#throttle', 'release-frees', /staysAfterRelease: true/],
   ['unusual#watchdog', 'hold-lasts', /renews: false/],
   ['failed-work#published', 'release-frees', /with 57014 .* → 25P02 .* roll back/],
-  ['wrapper-not-tested', 'hold-lasts', /sends during its work .* `return await work\(\)`/],
+  ['wrapper-not-tested', 'hold-lasts', /client-2 gets the lock.* sends during its work .*`return await work\(\)`/],
   ['goes-on-without-redis', 'one-holder', /without-lock.* while the connection is not ready/],
   ['wrappers#noFinally', 'release-frees', /after its work has failed.* in `finally`/],
   ['wrappers#fallsBack', 'one-holder', /repeats its failed work without the lock/],

@@ -18,8 +18,8 @@ const played = async (name: string, scene: Scene) => {
 }
 
 const PAUSED: Scene = {
-  scripts: [[{ workMs: 20_000 }], [{ atMs: 100 }]],
-  faults: [{ kind: 'pause', node: FIRST, at: 50, forMs: 15_000 }],
+  scripts: [[{ workMs: 20_000 }], [{ atMs: 100, workMs: 4_000 }]],
+  faults: [{ kind: 'pause', node: FIRST, at: 50, forMs: 11_000 }],
 }
 
 const runOf = (source: string, options = '--scenario calm') =>
