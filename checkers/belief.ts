@@ -24,8 +24,9 @@ export const checkBelief = (
   { facts, clients }: SharedHistory,
   cutAtValidityEnd: boolean,
   harm: (overlap: Overlap) => string,
+  permits?: number,
 ): Judgement => {
-  const intervals = watchIntervals()
+  const intervals = watchIntervals(permits)
   const validityEnded = new Set<string>()
   return {
     see(event) {

@@ -27,6 +27,8 @@ export interface DueTimes {
 /** What a checker knows of a run before it begins. The internals of the lock are not part of it. */
 export interface RunHeader {
   readonly clients: readonly string[]
+  /** How many holders a semaphore admits; left out for a lock. */
+  readonly permits?: number | undefined
   /** Whether the lock issues fencing tokens. */
   readonly offersToken: boolean
   /** Whether the lock says until when a hold is valid. */

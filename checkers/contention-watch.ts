@@ -13,17 +13,20 @@ interface ContentionWatch extends Contention {
  * the servers have granted competes until they revoke it, even if its client has crashed.
  *
  * `between: 'holds'` also counts a client that competes with itself: after a crash and restart it asks while the servers still have the
- * lock granted to its old hold.
+ * lock granted to its old hold. For a semaphore, as many others must compete as it has permits.
  */
-export const watchContention = (between: 'clients' | 'holds'): ContentionWatch => {
+export const watchContention = (between: 'clients' | 'holds', permits = 1): ContentionWatch => {
   const clientOf = new Map<string, string>()
   const grantedTo = new Map<string, string>()
   let first: FactEvent | undefined
   let opponent: string | undefined
+  const rivals = new Set<string>()
 
   const lookFor = (event: FactEvent, hold: string, engaged: ReadonlyMap<string, string>) => {
     for (const [otherHold, other] of engaged) {
       if (between === 'clients' ? other === event.node : otherHold === hold) continue
+      if (permits > 1 && rivals.add(between === 'clients' ? other : otherHold).size < permits)
+        continue
       first = event
       opponent = other
       return
@@ -35,6 +38,7 @@ export const watchContention = (between: 'clients' | 'holds'): ContentionWatch =
       if (first !== undefined) return
       switch (event.kind) {
         case 'acquiring':
+          if (permits > 1) rivals.clear()
           lookFor(event, event.hold, clientOf)
           if (first === undefined) lookFor(event, event.hold, grantedTo)
           clientOf.set(event.hold, event.node)

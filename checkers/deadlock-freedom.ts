@@ -77,7 +77,7 @@ const explain = (
 
 const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory): Judgement => {
   const boundMs = header.progressWithinMs
-  const watch = watchWaits(seen)
+  const watch = watchWaits(seen, header.permits)
   let wasDenied = false
   let isBlocked = false
   let grants = 0

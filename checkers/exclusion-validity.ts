@@ -23,6 +23,7 @@ export const exclusionValidity = defineChecker({
           true,
           ({ earlier, later }) =>
             `${earlier.client} and ${later.client} both held the lock, and it was valid by their own clocks.`,
+          header.permits,
         )
       : {
           see() {},

@@ -2,6 +2,7 @@
 
 import type { FactEvent, FactKind } from '#sim'
 import type { Checker, Finding, Judgement, RunEnd, RunHeader, Verdict } from './checker.ts'
+import { startForSemaphore } from './semaphore.ts'
 import { newHistory } from './shared-history.ts'
 import { inconclusive } from './verdict.ts'
 import { inMs } from './words.ts'
@@ -52,9 +53,15 @@ export const startJudging = <Guarantee extends string>(
   header: RunHeader,
 ): Judging<Guarantee> => {
   const table = tableOf(checkers)
-  const history = newHistory()
+  const history = newHistory(header.permits)
   const judgements: Judgement[] = []
-  for (const checker of checkers) judgements.push(checker.start(header, history))
+  for (const checker of checkers) {
+    judgements.push(
+      header.permits === undefined
+        ? checker.start(header, history)
+        : startForSemaphore(checker, header, history),
+    )
+  }
   return {
     see(fact) {
       history.see(fact)

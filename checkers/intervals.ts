@@ -13,6 +13,8 @@ interface Interval {
 export interface Overlap {
   readonly earlier: Interval
   readonly later: Interval
+  /** For a semaphore: those that had the other permits. */
+  readonly others: readonly Interval[]
   /** The event at which the overlap began: `later.from`, unless that interval began to count later. */
   readonly since: FactEvent
   /** The event that ended it, or undefined if it lasted to the end of the run. */
@@ -46,12 +48,12 @@ export interface Intervals {
 
 /**
  * Finds overlaps between intervals of *different clients*: exclusion is defined for c ≠ d. Two simultaneous holds of one
- * client (reentrancy, a stale entry from before a crash) are not a violation.
+ * client (reentrancy, a stale entry from before a crash) are not a violation. With several permits, an overlap needs one client more.
  *
  * For two events at the same instant, the order in the trace decides: if the lock was granted before it was released, that is an
  * overlap of 0 ms.
  */
-export const watchIntervals = (): Intervals => {
+export const watchIntervals = (permits = 1): Intervals => {
   /** The current intervals of each client. A client whose intervals have ended keeps an empty list. */
   const standingOf = new Map<string, Interval[]>()
   let standing = 0
@@ -67,7 +69,7 @@ export const watchIntervals = (): Intervals => {
 
   const recount = (atMs: number): void => {
     clientsMax = Math.max(clientsMax, holders)
-    if (holders >= 2) {
+    if (holders > permits) {
       if (crowdedSinceMs < 0) crowdedSinceMs = atMs
     } else if (crowdedSinceMs >= 0) {
       const spellMs = atMs - crowdedSinceMs
@@ -77,11 +79,11 @@ export const watchIntervals = (): Intervals => {
     }
   }
 
-  /** The oldest current interval. Before the first overlap all belong to one client, whose list is in order. */
-  const oldestStanding = (): Interval | undefined => {
-    for (const [oldest] of standingOf.values()) if (oldest !== undefined) return oldest
-    return undefined
-  }
+  /** The oldest current interval of each client, oldest first. */
+  const oldestStanding = (): readonly Interval[] =>
+    [...standingOf.values()]
+      .flatMap((list) => list.slice(0, 1))
+      .sort((one, other) => one.from.atMs - other.from.atMs)
 
   const endAt = (list: Interval[], index: number, event: FactEvent): void => {
     const ended = list[index]
@@ -89,7 +91,12 @@ export const watchIntervals = (): Intervals => {
     standing--
     if (list.length === 0) holders--
     if (first !== undefined && first.until === undefined) {
-      if (first.earlier === ended || first.later === ended) first.until = event
+      if (
+        first.earlier === ended ||
+        first.later === ended ||
+        first.others.some((one) => one === ended)
+      )
+        first.until = event
     }
     recount(event.atMs)
   }
@@ -103,13 +110,14 @@ export const watchIntervals = (): Intervals => {
       }
       for (const own of list) if (own.hold === hold) return
       const interval: Interval = { client, hold, from }
-      const others = standing - list.length
+      const rivals = list.length === 0 ? holders : holders - 1
+      const excess = rivals < permits ? 0 : standing - list.length - permits + 1
       intervals++
-      violations += others
-      if (others > 0 && first === undefined) {
-        const earlier = oldestStanding()
+      violations += excess
+      if (excess > 0 && first === undefined) {
+        const [earlier, ...others] = oldestStanding()
         if (earlier !== undefined) {
-          first = { earlier, later: interval, since: event, until: undefined }
+          first = { earlier, others, later: interval, since: event, until: undefined }
         }
       }
       if (list.length === 0) holders++

@@ -25,6 +25,10 @@ const during = (overlap: Overlap, endMs: number): string => {
     : `from ${inMs(fromMs)} to ${inMs(overlap.until.atMs)}`
 }
 
+/** The last sentence for a semaphore. */
+export const crowdText = ({ earlier, others, later }: Overlap, did: string): string =>
+  `${[earlier, ...others].map(({ client }) => client).join(', ')} and ${later.client} ${did} at once, with ${others.length + 1} permits.`
+
 /** Makes the verdict from the intervals of one guarantee. */
 export const overlapVerdict = (
   intervals: Intervals,
@@ -38,9 +42,11 @@ export const overlapVerdict = (
   const seen = `${countOf(count.intervals, words.noun)} ${words.noun === 'grant' ? 'to' : 'by'} ${countOf(count.clients, 'client')}`
 
   if (first !== undefined) {
-    const { earlier, later, since } = first
+    const { earlier, others, later, since } = first
     const events: FactEvent[] =
-      since === later.from ? [earlier.from, later.from] : [later.from, earlier.from, since]
+      since === later.from
+        ? [earlier, ...others, later].map(({ from }) => from)
+        : [later.from, earlier.from, since]
     return violated(
       `${seen}, ${countOf(violations, 'overlap')}, ${inMs(overlapMs)} in total, up to ${countOf(clientsMax, 'client')} at once`,
       measures,
@@ -49,7 +55,7 @@ export const overlapVerdict = (
         proof: [
           ...words.story(first),
           `The ${words.noun}s overlapped ${during(first, end.atMs)}.`,
-          words.harm(first),
+          others.length === 0 ? words.harm(first) : crowdText(first, 'held the lock'),
         ],
       },
     )
@@ -58,5 +64,5 @@ export const overlapVerdict = (
   if (contention.began() === undefined) {
     return untested(`${seen}, but no two clients competed`, measures)
   }
-  return held(`${seen}, no overlap`, measures)
+  return held(`${seen}, ${clientsMax > 1 ? `up to ${clientsMax} at once` : 'no overlap'}`, measures)
 }

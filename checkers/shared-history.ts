@@ -9,10 +9,10 @@ export interface HistoryWriter extends SharedHistory {
   see(event: FactEvent): void
 }
 
-export const newHistory = (): HistoryWriter => {
+export const newHistory = (permits = 1): HistoryWriter => {
   const facts: FactEvent[] = []
-  const clients = watchContention('clients')
-  const holds = watchContention('holds')
+  const clients = watchContention('clients', permits)
+  const holds = watchContention('holds', permits)
   return {
     facts,
     clients,

@@ -38,9 +38,9 @@ export const WAIT_KINDS = [
 /**
  * A client asks from `acquiring` on, through denials, until it gets the lock, crashes, withdraws or finishes. A client that was told that it has
  * lost the lock may still be in its critical section, and may block the others until it leaves it. If work is due at certain times, one grant
- * serves all clients, and no other is expected for that due time.
+ * serves all clients, and no other is expected for that due time. A semaphore is free while it has fewer holders than permits.
  */
-export const watchWaits = (facts: readonly FactEvent[]): WaitWatch => {
+export const watchWaits = (facts: readonly FactEvent[], permits = 1): WaitWatch => {
   const waits: Wait[] = []
   const asking = new Set<string>()
   const inside = new Set<string>()
@@ -49,8 +49,7 @@ export const watchWaits = (facts: readonly FactEvent[]): WaitWatch => {
   const begun = new Set<number>()
   let wait: Wait | undefined
 
-  const update = (event: FactEvent): void => {
-    const waiting = asking.size > 0 && inside.size === 0
+  const update = (event: FactEvent, waiting = asking.size > 0 && inside.size < permits): void => {
     if (waiting && wait === undefined) {
       wait = { fromMs: event.atMs, toMs: event.atMs, from: facts.length, to: facts.length }
     } else if (!waiting && wait !== undefined) {
@@ -64,7 +63,7 @@ export const watchWaits = (facts: readonly FactEvent[]): WaitWatch => {
   return {
     waits,
     lastingFromMs: () => wait?.fromMs,
-    isFree: () => inside.size === 0,
+    isFree: () => inside.size < permits,
     see(event) {
       switch (event.kind) {
         case 'acquiring':
@@ -76,6 +75,8 @@ export const watchWaits = (facts: readonly FactEvent[]): WaitWatch => {
             begun.add(event.dueMs)
             asking.clear()
           }
+          // Each grant ends a wait, even if a further permit is free.
+          update(event, false)
           inside.add(event.hold)
           entered.add(event.node, event.hold)
           break
