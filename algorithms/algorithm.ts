@@ -5,8 +5,10 @@ import type { AlgorithmBase, ClientsOf, Needs, Views } from './base.ts'
 import type { ParameterDefinitions, ParameterValues } from './parameters.ts'
 import type { AnyProtocol } from './protocol.ts'
 import type { PlannedJob, TransactionStore, WorkControl } from './work.ts'
+import type { Semaphore } from './semaphore.ts'
 
 export type * from './base.ts'
+export type * from './semaphore.ts'
 export type * from './work.ts'
 
 /** What `acquire` returns when the client gets the lock. A lock may add its own fields, for `release`. */
@@ -149,6 +151,8 @@ export interface RealCodeNotes {
   readonly lossReport?: { readonly by: string; readonly missing?: string }
   /** What the verdicts assume about the work, such as `work that obeys the AbortSignal`. */
   readonly assumedWork?: readonly string[]
+  /** What to declare, if it behaves like a semaphore. */
+  readonly undeclaredPermits?: string | undefined
   /** Whether its lease is the TTL of a key. */
   readonly expiresOnServer?: boolean
   /** The name of its servers, such as `Redis`. */
@@ -225,6 +229,8 @@ export interface Algorithm<
   /** Whether this is real code, not a model. Its runs take longer. */
   readonly isRealCode?: boolean
   readonly realCode?: RealCodeNotes
+  /** Set for real code that declares several permits. */
+  readonly semaphore?: Semaphore | undefined
   /**
    * Whether clients in one process share its code and memory. Randomly drawn plans then put several clients into
    * one process.

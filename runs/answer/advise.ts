@@ -16,6 +16,7 @@ import { clockWords } from '../shrink/cause.ts'
 import { checkersFor } from '../workloads/index.ts'
 import type { Finding } from './answer.ts'
 import type { CheckTarget } from '../diagnosis/observe-run.ts'
+import { fitToPermits } from './permit-advice.ts'
 import { findRepair } from './repair.ts'
 import type { RepairOptions } from './repair.ts'
 import { hintIn } from './run-hints.ts'
@@ -30,7 +31,7 @@ const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) 
 export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Advised => {
   const { algorithm, guarantee } = target
   const { breach } = ending
-  if (breach === undefined) return { repair: namedRepair(ending) }
+  if (breach === undefined) return { repair: fitToPermits(algorithm, namedRepair(ending)) }
   const checkers = checkersFor(algorithm, explainedBy(guarantee))
   const { result, facts, requests } = traceRequests(plan, { algorithm, checkers })
   const { events = [] } = result.verdicts[0]?.witness ?? {}
@@ -57,7 +58,9 @@ export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Adv
   return {
     repair: {
       ...namedRepair(ending, hint),
-      ...given({ declaration: declarationText(algorithm, breach) }),
+      ...given({
+        declaration: algorithm.realCode?.undeclaredPermits ?? declarationText(algorithm, breach),
+      }),
     },
     evidence: [...setting, ...evidenceOf(facts, groups, breach, { events, isWait })],
   }

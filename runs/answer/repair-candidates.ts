@@ -76,7 +76,7 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
   // A token counter moves the requests of a lock, so a guarantee that tokens cannot protect may hold by luck.
   const canHelp = checkers.some((one) => one.guarantee === guarantee && one.fencingHelps === true)
   // Work of the lock's own sends no token.
-  if (!canHelp || (lock.work ?? lock.transaction) !== undefined) return []
+  if (!canHelp || (lock.work ?? lock.transaction ?? lock.semaphore) !== undefined) return []
   const parameters = parametersOf(lock, plan.parameters)
   const options = optionsForFencing(lock, parameters)
   const checked = (one: Plan): Plan => ({

@@ -55,6 +55,8 @@ export interface FailedRun {
   readonly interpret?: (run: FailedRun, hold: HoldRecord, revoked: Revoked) => Revoked
   /** Whether the servers hand the lock out, as a queue does with its job. */
   readonly isHandedOut?: boolean
+  /** Whether it is a semaphore, so that a client may wait in vain while others work. */
+  readonly hasPermits?: boolean
 }
 
 export type Revoked = FactOf<'service-revoked'>

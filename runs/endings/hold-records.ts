@@ -99,6 +99,10 @@ export const holdRecordsAt = (
 export const isGranted = ({ grantedMs, revoked }: HoldRecord): boolean =>
   grantedMs !== undefined && revoked === undefined
 
+/** Whether its client is in its critical section. */
+export const isWorking = ({ enteredMs, releasingMs, isCrashed }: HoldRecord): boolean =>
+  enteredMs !== undefined && releasingMs === undefined && isCrashed !== true
+
 /** A hold as the servers know it. In etcd and ZooKeeper a client may have the lock through what an earlier attempt of its own left there. */
 export const withOwnGrant = (
   holds: ReadonlyMap<string, HoldRecord>,

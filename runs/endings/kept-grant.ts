@@ -5,7 +5,7 @@ import type { Plan } from '../plan/plan.ts'
 import { isScripted } from '../plan/work.ts'
 import type { FailedRun, LockNature } from './failed-run.ts'
 import { hindrancesOf, leavesNoDeadConnection } from './hindrances.ts'
-import { holdRecordsAt, isGranted, withOwnGrant } from './hold-records.ts'
+import { holdRecordsAt, isGranted, isWorking, withOwnGrant } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
 import type { WayName } from './limit-ways.ts'
 import { isYoung } from './lost-grant.ts'
@@ -31,9 +31,14 @@ const isDelayedOnly = ({ plan, spans }: FailedRun, endMs: number): boolean => {
 }
 
 /** The hold that had its grant in the middle of a wait. At its end, the servers may have granted the lock to the next one. */
-const blockerOf = ({ plan, facts }: FailedRun, endMs: number): HoldRecord | undefined => {
+const blockerOf = (
+  { plan, facts, hasPermits }: FailedRun,
+  endMs: number,
+): HoldRecord | undefined => {
   const atMs = endMs - plan.progressWithinMs / 2
-  const name = [...holdRecordsAt(facts, atMs).values()].find(isGranted)?.name
+  const name = [...holdRecordsAt(facts, atMs).values()].find(
+    (hold) => isGranted(hold) && !(hasPermits === true && isWorking(hold)),
+  )?.name
   return name === undefined ? undefined : holdRecordsAt(facts, endMs).get(name)
 }
 

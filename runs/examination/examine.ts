@@ -33,6 +33,7 @@ import type { Examined, ExaminedFailure } from './examined.ts'
 import { calmScenes, faultScenes, outageScene } from './fixed-scenes.ts'
 import { measureProfile } from './measure-profile.ts'
 import type { Measured, TraceScene } from './measure-profile.ts'
+import { permitScenes } from './permit-scenes.ts'
 import { planScene } from './scene.ts'
 import type { Scene } from './scene.ts'
 import { sweepScenes } from './sweep.ts'
@@ -148,6 +149,7 @@ class Examiner {
 }
 
 function* scenesOf(setup: LockSetup, measured: Measured, trace: TraceScene): Generator<Scene> {
+  yield* permitScenes(measured.times, setup)
   yield* calmScenes(measured.times, setup.algorithm.sharesProcess === true)
   yield* failureScenes(measured.times, setup.algorithm)
   traceCrowds(measured.times, setup.algorithm, trace)

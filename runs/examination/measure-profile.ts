@@ -108,7 +108,9 @@ export const measureProfile = (
   const lasts = renewal !== 'none' || nature.carrier !== 'lease'
   const longWorkMs = Math.max(LONG_WORK_LEASES * leaseMs, intent.ownWorkMs)
   const usualMs = 0.7 * Math.min(leaseMs, workMaxMs)
-  const heldMs = enteredMs + RACE_MS / 2
+  // In a semaphore, the copies of the first client take the other permits.
+  const filled = alone.facts.findLast(({ kind, atMs }) => kind === 'granted' && atMs < releasingMs)
+  const heldMs = (filled?.atMs ?? enteredMs) + RACE_MS / 2
   const times = {
     leaseMs,
     readyMs,

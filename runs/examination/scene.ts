@@ -5,6 +5,7 @@ import type { AnyFaultPlan, FaultPlan } from '#sim'
 import { STEADY_NETWORK } from '../diagnosis/lock-intent.ts'
 import { withDurableServers } from '../diagnosis/sturdier-plans.ts'
 import { progressOf } from '../draw/draw.ts'
+import { withClientCopies } from '../plan/client-copies.ts'
 import { given } from '../plan/defaults.ts'
 import type { Plan, PlanInput, ScriptTurn } from '../plan/plan.ts'
 import { statedFor } from '../plan/service-options.ts'
@@ -30,6 +31,8 @@ export interface Scene {
   readonly keepsData?: boolean
   /** How often a refused client asks within a lease. */
   readonly polls?: number
+  /** Whether it is written for a semaphore, so that its clients need no copies. */
+  readonly isComplete?: boolean
 }
 
 /** The times by which the scenes of a lock scale. */
@@ -71,7 +74,7 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
   const setup = lockSetupWith(lock, parameters)
   const retryMs = Math.ceil(setup.leaseMs / polls)
   const progressWithinMs = progressOf(setup, retryMs)
-  const plan = trialPlan(lock, {
+  const written = trialPlan(lock, {
     parameters,
     clients: scripts.length,
     workload: {
@@ -90,6 +93,7 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
     ),
     eventsMax: EVENTS_MAX,
   })
+  const plan = (scene.isComplete ?? scene.isCrowded) ? written : withClientCopies(written, lock)
   return onStatedServers(
     scene.keepsData === true ? withDurableServers(lock, plan) : plan,
     statedFor(lock, service),

@@ -11,6 +11,7 @@ import { checkAlgorithm } from './check-shape.ts'
 import { asLockName, nameOfIndex } from './index-name.ts'
 import { inspectModule } from '../real/module.ts'
 import { observeLock } from '../real/observe.ts'
+import { undeclaredPermits } from '../real/permits/admitted-clients.ts'
 import { realLock, usedServices } from '../real/real-lock.ts'
 
 const unpatchedText = (client: string): string =>
@@ -59,6 +60,7 @@ export const loadRealLock = (path: string, file: string, exportName?: string) =>
     assumedWork: [...assumedWork, ...(seen.transaction ? [IN_TRANSACTION] : [])],
     expiresOnServer: seen.ttlMs === seen.leaseMs,
     flaw: seen.flaw,
+    undeclaredPermits: declared.permits === undefined ? undeclaredPermits(seen) : undefined,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
     warnings: [...warnings, ...patches.missingIn(files).map(unpatchedText)],
   }

@@ -52,6 +52,7 @@ export const runCalm = <Watches extends readonly BackendWatch[]>(
   const plain = realLock(lock, search.find)
   const watched = {
     ...plain,
+    semaphore: undefined,
     needs: { ...plain.needs, [usual]: SERVERS_MAX },
     *release(...given: Parameters<AnyLock['release']>) {
       const outcome = yield* plain.release(...given)

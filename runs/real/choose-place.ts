@@ -15,6 +15,7 @@ import type {
 } from './backends/backend.ts'
 import { keyLine } from './module-exports.ts'
 import type { Declared } from './module-exports.ts'
+import { undeclaredPermits } from './permits/admitted-clients.ts'
 import { realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 
@@ -104,6 +105,9 @@ export const choosePlace = (
       : words.several(names)
   }
   const stays = key === undefined && !isHandedOut && held.length > 0 && candidates.length === 0
-  const why = lock.form.whyUnclear?.(backend, names, declared) ?? problem()
+  const why =
+    lock.form.whyUnclear?.(backend, names, declared) ??
+    undeclaredPermits({ ...lock, endpoints }) ??
+    problem()
   throw new (stays ? NotFreed : InputError)(`${path}: ${why}`)
 }

@@ -22,6 +22,10 @@ const claim = v.union([
   v.object({ guarantee, from: v.string('the source of the claim') }),
 ])
 
+/** Runs need several clients for each permit. */
+export const PERMITS_MAX = 10
+const PERMITS = `a whole number from 1 to ${PERMITS_MAX}; test a larger semaphore with a small limit`
+
 /** The settings in the export `locksim`. Everything else is observed. */
 export const settingsSchema = v.strictObject({
   /** Name of the lock in reports. */
@@ -34,6 +38,15 @@ export const settingsSchema = v.strictObject({
   staysAfterRelease: v.optional(v.boolean('true or false')),
   /** Whether the work reads and writes through the connection or transaction that it gets. */
   worksInTransaction: v.optional(v.boolean('true or false')),
+  /** How many holders it admits at once, if it is a semaphore. */
+  permits: v.optional(
+    v.pipe(
+      v.number(PERMITS),
+      v.integer(PERMITS),
+      v.minValue(1, PERMITS),
+      v.maxValue(PERMITS_MAX, PERMITS),
+    ),
+  ),
   /** The limits that its owner lives with. */
   accepts: v.optional(acceptsSchema),
   /** SQL that PostgreSQL executes before the clients start. */

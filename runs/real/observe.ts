@@ -10,6 +10,7 @@ import { runCalm } from './calm-run.ts'
 import { choosePlace, NotFreed } from './choose-place.ts'
 import type { Declared } from './module-exports.ts'
 import { workIn } from './observe-work.ts'
+import { observePermits } from './permits/observe-permits.ts'
 import type { RealLock } from './real-lock.ts'
 import type { BackendViews, BackendWatch } from './backends/backend.ts'
 import { keyPlace } from './backends/redis/redis-places.ts'
@@ -89,7 +90,8 @@ const withPlace = (path: string, unknown: RealLock, declared: Declared): RealLoc
     const later = { ...unknown, skipsFirstLock: true, flaw: FIRST_CALL }
     if (!isGrantUnasked(runCalm(later, () => []))) return withPlace(path, later, declared)
   }
-  const { stays, ...found } = choosePlace(path, calm, declared, unknown)
+  const { stays, ...found } =
+    observePermits(path, calm, declared, unknown) ?? choosePlace(path, calm, declared, unknown)
   const changes = calm.watches.map((one) => one.changesBesides(found.place))
   const observedWork = unknown.functions.has('work')
     ? workIn(calm.events, Object.assign({}, ...changes))

@@ -39,6 +39,7 @@ export interface RealLock {
   readonly leaseMs: number
   /** The TTL of its key, if it is one. */
   readonly ttlMs?: number
+  readonly semaphore?: AnyLock['semaphore']
   readonly flaw?: RealCodeNotes['flaw']
   /** Whether it renews its lease. */
   readonly renews: boolean
@@ -123,6 +124,7 @@ const stepsOf = (lock: RealLock): readonly string[] => {
       .join(', ')}.`,
     `The lock is ${place.text}, which ${Number.isFinite(leaseMs) ? `expires after ${inMs(leaseMs)}` : 'never expires'}.`,
     renews ? 'It is renewed while the lock is held.' : 'It is not renewed while the lock is held.',
+    ...(lock.semaphore ? [`It is a semaphore with ${lock.semaphore.permits} permits.`] : []),
     ...(lock.freesLate === true ? ['Its release returns before the lock is free.'] : []),
     ...(lock.reactsToStop === true ? ['It has a handler for SIGTERM.'] : []),
     ...(ofForm?.steps ?? []),
@@ -145,7 +147,10 @@ export const claimGrant = (
  */
 export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
   const { name, file, functions, place, leaseMs, renews, claims, exportName, realm } = lock
-  const [hasToken, hasValidity] = [functions.has('token'), functions.has('validUntil')]
+  const [hasToken, hasValidity] = [
+    functions.has('token') && !lock.semaphore,
+    functions.has('validUntil'),
+  ]
   return {
     name,
     summary: 'real code, run unmodified',
@@ -157,6 +162,7 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
     gives: () => ({ token: hasToken, validity: hasValidity, ...lock.ofForm?.gives }),
     leaseMs: () => leaseMs,
     isRealCode: true,
+    semaphore: lock.semaphore,
     epochMs: EPOCH_MS,
     sharesProcess: lock.sharesProcess,
     observedWork: lock.observedWork,

@@ -1,8 +1,9 @@
 /** Measures a lease by when a second client gets the lock of one that has crashed. */
 
 import type { FactEvent } from '#sim'
+import { withClientCopies } from '../plan/client-copies.ts'
 import type { PlanInput } from '../plan/plan.ts'
-import { runTrial } from '../run/trial.ts'
+import { runTrial, trialPlan } from '../run/trial.ts'
 import { realLock } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 
@@ -12,16 +13,25 @@ const ATTEMPTS = 4
 /** The search ends when its bounds differ by less than this factor. */
 export const PRECISION = 1.005
 /** Whether a client that starts `afterMs` after the first one, which has crashed with the lock, gets it within `forMs`. */
-export const isTakenOver = (lock: RealLock, afterMs: number, forMs: number): boolean => {
+export const isTakenOver = (
+  lock: RealLock,
+  afterMs: number,
+  forMs: number,
+  fromMs = 0,
+): boolean => {
   const plan: Partial<PlanInput> = {
-    workload: { startMs: [0, Math.ceil(afterMs)], retryMs: Math.ceil(forMs / ATTEMPTS) },
+    workload: {
+      startMs: [fromMs, Math.ceil(fromMs + afterMs)],
+      retryMs: Math.ceil(forMs / ATTEMPTS),
+    },
     faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
-    horizonMs: Math.ceil(afterMs + forMs),
+    horizonMs: Math.ceil(fromMs + afterMs + forMs),
   }
   let isTaken = false
   const until = ({ kind, node }: FactEvent): boolean =>
     (isTaken ||= kind === 'granted' && node === 'client-2')
-  runTrial(realLock(lock), plan, { until })
+  const algorithm = realLock(lock)
+  runTrial(algorithm, withClientCopies(trialPlan(algorithm, plan), algorithm), { until })
   return isTaken
 }
 
@@ -31,14 +41,16 @@ export const searchAge = (
   grantMs: number,
   forMs: number,
   maxMs = Infinity,
+  fromMs = 0,
 ): number | undefined => {
-  let [early, late] = [LEASE_MIN_MS + grantMs, Math.min(maxMs, LEASE_MAX_MS)]
-  if (late <= early || !isTakenOver(lock, late, forMs)) return undefined
+  const { permits = 1, gapMs = 0 } = lock.semaphore ?? {}
+  let [early, late] = [LEASE_MIN_MS + grantMs + permits * gapMs, Math.min(maxMs, LEASE_MAX_MS)]
+  if (late <= early || !isTakenOver(lock, late, forMs, fromMs)) return undefined
   // Nothing keeps the second client out. That is a defect, and not a lease.
-  if (isTakenOver(lock, early, forMs)) return Infinity
+  if (isTakenOver(lock, early, forMs, fromMs)) return Infinity
   while (late > early * PRECISION + 1) {
     const middle = Math.sqrt(early * late)
-    if (isTakenOver(lock, middle, forMs)) late = middle
+    if (isTakenOver(lock, middle, forMs, fromMs)) late = middle
     else early = middle
   }
   return roundestIn(early - grantMs, late + forMs)

@@ -6,7 +6,7 @@ import type { FactEvent } from '#sim'
 import type { Breach } from '../endings/endings.ts'
 import { RACE_MS } from '../endings/hindrances.ts'
 import { holdNames } from '../endings/hold-readers.ts'
-import { holdRecordsAt } from '../endings/hold-records.ts'
+import { holdRecordsAt, isWorking } from '../endings/hold-records.ts'
 import { inSeconds, roundedDuration } from '../plan/fault-words.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { effectOf } from './deciding-requests.ts'
@@ -53,7 +53,10 @@ const requestStep = ({ volley, times }: RequestGroup): EvidenceStep => {
       stateText(one.before, roundedDuration) === stateText(one.after, roundedDuration),
   )
   const held = (when: 'before' | 'after') =>
-    perServer(handled, (one) => stateText(one[when], isSlight ? inMs : roundedDuration)) || null
+    perServer(
+      handled,
+      (one) => one.permits?.[when] ?? stateText(one[when], isSlight ? inMs : roundedDuration),
+    ) || null
   const handledMs = handled[0]?.handledMs ?? atMs
   const remarks = [
     ...(volley.length > 1 ? [`to ${nodesText(volley.map(({ to }) => to))}`] : []),
@@ -82,8 +85,7 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
   switch (fact.kind) {
     case 'granted': {
       const other = [...holdRecordsAt(facts.slice(0, facts.indexOf(fact)), atMs).values()].find(
-        (hold) =>
-          hold.enteredMs !== undefined && hold.releasingMs === undefined && hold.isCrashed !== true,
+        isWorking,
       )
       const token = fact.token === undefined ? '' : ` with token ${fact.token}`
       return `${node} gets the lock${token}${other === undefined ? '' : `, while ${other.client} still works`}`

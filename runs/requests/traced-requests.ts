@@ -6,9 +6,11 @@ import type { HoldStage } from '../endings/endings.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { RunWithFacts } from '../run/recall.ts'
+import { leaseOf } from '../run/resolve-plan.ts'
 import { run } from '../run/run-plan.ts'
 import type { RunOptions } from '../run/run-plan.ts'
 import { answersOf, isUpkeep } from './message-rows.ts'
+import { followPermits } from './permit-effects.ts'
 
 /** Who has the lock on one server, and until when, if the server knows that. */
 export interface LockState {
@@ -34,6 +36,8 @@ export interface TracedRequest {
   handledMs?: number
   before?: LockState | undefined
   after?: LockState | undefined
+  /** For a semaphore: all its holders, in words. */
+  permits?: { readonly before?: string; readonly after?: string }
 }
 
 export interface TracedRun extends RunWithFacts {
@@ -119,7 +123,9 @@ export const traceRequests = (
   const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
   const requests = new Map<number, TracedRequest>()
   const stages = followStages()
-  const seeEffect = followEffects(requests)
+  const seeEffect = options.algorithm.semaphore
+    ? followPermits(requests, leaseOf(options.algorithm, plan.parameters))
+    : followEffects(requests)
   let origin: Origin | undefined
   const result = run(plan, {
     ...options,

@@ -28,6 +28,8 @@ export const SETUP = {
     leaseMs: v.optional(v.nullable(v.pipe(v.number(), v.finite())), null),
     /** What a client must have done to be in the lock's queue; null if there is no queue. */
     doorway: v.nullable(v.string()),
+    /** How many holders it admits, if it is a semaphore. */
+    permits: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(2))),
   }),
   /** The nodes of the run, by their role. */
   nodes: v.object({
@@ -78,6 +80,7 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
       gives: { token, validity, reentry },
       leaseMs: Number.isFinite(leaseMs) ? leaseMs : null,
       doorway: algorithm.doorway?.name ?? null,
+      ...(algorithm.semaphore && { permits: algorithm.semaphore.permits }),
     },
     nodes: {
       clients,
@@ -113,6 +116,7 @@ export const headerOf = (plan: Plan, setup: RunSetup): RunHeader => {
   const { lock, nodes, fencing, due } = setup
   return {
     clients: nodes.clients,
+    permits: lock.permits,
     offersToken: lock.gives.token,
     offersValidity: lock.gives.validity,
     offersReentry: lock.gives.reentry,

@@ -7,12 +7,14 @@ import { commitWorkload } from './commit/commit-workload.ts'
 import { lockWorkload } from './lock/lock-workload.ts'
 import { queueWorkload } from './queue/queue-workload.ts'
 import { schedulerWorkload } from './scheduler/scheduler-workload.ts'
+import { semaphoreWorkload } from './semaphore/semaphore-workload.ts'
 import type { Workload, WorkloadDefinition } from './workload.ts'
 
 /** The first one that applies counts. */
 export const workloads: readonly WorkloadDefinition[] = [
   commitWorkload,
   queueWorkload,
+  semaphoreWorkload,
   schedulerWorkload,
   lockWorkload,
 ]

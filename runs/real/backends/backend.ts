@@ -5,6 +5,7 @@ import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim
 import type { ClientLibraries } from '../../node/patches/library-patch.ts'
 import type { StoredGrant } from '../forms/queue-grants.ts'
 import type { Declared } from '../module-exports.ts'
+import type { PermitSource } from '../permits/permit-source.ts'
 import type { RealLock } from '../real-lock.ts'
 
 /** The services that real code can use. */
@@ -150,6 +151,8 @@ export interface BackendWatch {
 export interface CandidateWatch extends BackendWatch {
   /** @param endpoints all that the run has connected to */
   candidates(endpoints: Endpoints): readonly PlaceCandidate[]
+  /** The same for the permits of a semaphore, the most likely first. */
+  permitSources(lock: RealLock): readonly PermitSource[]
   /** Whether data besides the lock changed while it was held. */
   changesBesides(place: LockPlace): Partial<ObservedWork>
 }

@@ -24,7 +24,7 @@ interface SharedProcess {
   readonly isSeen: boolean
 }
 
-const watchClients = () => {
+const watchClients = (permits = 1) => {
   const holding = new Set<string>()
   const releasing = new Set<string>()
   const served = new Set<string>()
@@ -40,7 +40,7 @@ const watchClients = () => {
         case 'granted':
           grants++
           holding.add(event.hold)
-          if (holding.size > 1) overlaps++
+          if (holding.size > permits) overlaps++
           if (!served.has(event.hold)) misplaced++
           break
         case 'releasing':
@@ -70,7 +70,7 @@ export const observeShared = (
   lock: RealLock,
   { clients = CLIENTS, rounds = 4, startMs = START_MS } = {},
 ): SharedProcess => {
-  const watch = watchClients()
+  const watch = watchClients(lock.semaphore?.permits)
   const plan: Partial<PlanInput> = {
     clients,
     rounds,

@@ -10,9 +10,11 @@ import { hanging } from './style.ts'
 import type { Style } from './style.ts'
 
 /** The harm of a limit. */
-const harmOf = (guarantee: string): string => {
+const harmOf = ({ semaphore }: AnyAlgorithm, guarantee: string): string => {
   if (isLiveness(guarantee)) return 'nobody gets in'
-  return guarantee === 'ownership' ? 'a client ends the hold of another' : 'two clients get in'
+  return guarantee === 'ownership'
+    ? 'a client ends the hold of another'
+    : `${semaphore ? 'too many' : 'two'} clients get in`
 }
 
 /** What happens, with the harm if it is a limit: "two clients get in when a clock jumps". */
@@ -22,7 +24,7 @@ export const answerText = (
 ): string => {
   const what = endingText(algorithm, ending)
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
-  return namesHarm ? what : `${harmOf(guarantee)} when ${what}`
+  return namesHarm ? what : `${harmOf(algorithm, guarantee)} when ${what}`
 }
 
 /** Where the documentation is in the project of a user. */

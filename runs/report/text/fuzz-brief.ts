@@ -164,8 +164,8 @@ const isOverwriteAfterPause = ({ guarantee, counterexample }: ViolatedGuarantee)
   settingsIn(counterexample.plan.workload) === undefined &&
   (counterexample.plan.faults ?? []).some(({ kind }) => kind === 'pause')
 
-const moreText = ({ answer: { findings } }: AnsweredCampaign): string =>
-  findings.some(isOverwriteAfterPause) && !findings.some(isDefectFound)
+const moreText = ({ algorithm, answer: { findings } }: AnsweredCampaign): string =>
+  !algorithm.semaphore && findings.some(isOverwriteAfterPause) && !findings.some(isDefectFound)
     ? '--full shows each counterexample; `limit` finds the shortest pause'
     : '--full shows each counterexample with its command, and the coverage'
 

@@ -12,11 +12,13 @@ import { statement } from '../verdict-signs.ts'
 import { indented } from './style.ts'
 import type { Style } from './style.ts'
 
-const harmOf = ({ guarantee, ending }: AnsweredFinding): string => {
+const harmTo = ({ semaphore }: AnyAlgorithm, { guarantee, ending }: AnsweredFinding): string => {
   if (ending.name === 'repeated' || ending.name === 'missed')
     return 'Due work may not run exactly once:'
   if (isLiveness(guarantee)) return 'Nobody gets the lock for a long time, if'
   if (guarantee === 'ownership') return 'A client can end the hold of another, if'
+  if (semaphore !== undefined)
+    return `More than ${semaphore.permits} jobs can still run at once, if`
   return explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
     ? "Two jobs can still run at once, and overwrite each other's data, if"
     : `It violates ${guarantee}, if`
@@ -38,6 +40,7 @@ export const limitLines = (
   docs: string,
   style: Style,
 ): readonly string[] => {
+  const harmOf = (one: AnsweredFinding): string => harmTo(algorithm, one)
   const nameColumns = Math.max(...limits.map(({ ending }) => ending.name.length)) + 1
   const whenOf = ({ ending }: AnsweredFinding): string =>
     `${ending.name.padEnd(nameColumns)} ${printable(endingText(algorithm, ending))}`

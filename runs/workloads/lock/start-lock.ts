@@ -21,17 +21,21 @@ const DRAIN_MS = 1_000
 /** What a client does from the start of its process. `isFirst` is false after a restart. */
 type ClientLoop = (shared: Shared, member: ClientState, isFirst: boolean) => Process
 
+/** Follows the grants on the servers, and states them as facts. */
+export type GrantWatch = typeof watchGrants
+
 /** Sets up everything that a lock needs besides its servers. */
 export const startLock = (
   lock: AnyLock,
   context: RunContext,
   loop: ClientLoop,
+  watch: GrantWatch = watchGrants,
 ): RunningWorkload => {
   const { world, resolved, clients } = context
   const { plan, parameters, fencing } = resolved
   const [store] = world.addServers(services.store, 1, { fencing }) as [Server]
   const members = clients.map((node, index) => makeMember(world, node, index, plan))
-  const grants = watchGrants(world, lock, resolved, members)
+  const grants = watch(world, lock, resolved, members)
   const jobs = resolved.jobs.map((name) => world.addNode(name))
   const committed = new Map<string, number>()
   const shared: Shared = {

@@ -47,12 +47,12 @@ export interface RowRule extends RowChoice {
 const literal = (value: RowMark['value']): string =>
   typeof value === 'string' ? `'${value}'` : String(value)
 
-const nameOf = ({ table, identity }: RowChoice): string => {
+export const nameOf = ({ table, identity }: RowChoice): string => {
   const values = Object.entries(identity).map((entry) => entry.join('='))
   return `${table}[${values.join(',') || '*'}]`
 }
 
-const rowText = ({ table, identity }: RowChoice): string => {
+export const rowText = ({ table, identity }: RowChoice): string => {
   const values = Object.entries(identity).map(([name, value]) => `${name} = ${literal(value)}`)
   return values.length === 0
     ? `any row of ${table}`
@@ -77,7 +77,7 @@ const ruleText = (rule: RowRule): string => {
   return `${rowText(rule)}${conditions.length === 0 ? '' : ` (while ${conditions.join(' and ')})`}`
 }
 
-const matcherOf = ({ identity }: RowChoice) => {
+export const matcherOf = ({ identity }: RowChoice) => {
   const wanted = Object.entries(identity)
   return (columns: RowValues): boolean => wanted.every(([name, value]) => columns[name] === value)
 }

@@ -6,6 +6,7 @@ import type { Declared } from '../../module-exports.ts'
 import type { RealLock } from '../../real-lock.ts'
 import { watchHolds } from './postgres-holds.ts'
 import type { DatabaseState, SeenHold, SeenRow } from './postgres-holds.ts'
+import { postgresPermitSources } from './postgres-permits.ts'
 import { lockedRowPlace, rowPlace } from './postgres-rows.ts'
 import { advisoryPlace, tablePlace } from './postgres-places.ts'
 import type { CandidateWatch, LockPlace, PlaceCandidate } from '../backend.ts'
@@ -110,21 +111,23 @@ const dataBesides = ({ name }: LockPlace, state: DatabaseState | undefined): str
 /** @param lock what is known before the first run */
 export const watchPostgres = (lock: RealLock, declared: Declared): CandidateWatch => {
   const watch = watchHolds()
+  const candidatesOf = (connected: RealLock): readonly PlaceCandidate[] => {
+    const [first] = watch.holds
+    if (first === undefined || connected.endpoints.sql.length === 0) return []
+    const hasRows = first.granted.rows.length + first.granted.lockedRows.length > 0
+    const holds: Holds = [first, ...(hasRows ? furtherHolds(connected, first) : [])]
+    const all = [
+      ...sessionCandidates(connected, holds),
+      ...rowCandidates(connected, holds, declared),
+    ]
+    // A row that is locked may also have been inserted for that purpose.
+    return all.filter(({ name }, index) => all.findIndex((one) => one.name === name) === index)
+  }
   return {
     ...watch,
-    candidates(endpoints) {
-      const [first] = watch.holds
-      if (first === undefined || endpoints.sql.length === 0) return []
-      const connected = { ...lock, endpoints }
-      const hasRows = first.granted.rows.length + first.granted.lockedRows.length > 0
-      const holds: Holds = [first, ...(hasRows ? furtherHolds(connected, first) : [])]
-      const all = [
-        ...sessionCandidates(connected, holds),
-        ...rowCandidates(connected, holds, declared),
-      ]
-      // A row that is locked may also have been inserted for that purpose.
-      return all.filter(({ name }, index) => all.findIndex((one) => one.name === name) === index)
-    },
+    candidates: (endpoints) => candidatesOf({ ...lock, endpoints }),
+    permitSources: (full) =>
+      postgresPermitSources(candidatesOf(full), watch.holds[0]?.granted.rows ?? []),
     changesBesides(place) {
       const [first] = watch.holds
       const isSame = dataBesides(place, first?.granted) === dataBesides(place, first?.releasing)

@@ -25,7 +25,7 @@ export const keysOn = (servers: Servers): readonly string[] => [
 ]
 
 /** Whether two keys differ only in their numbers, such as a date. */
-const isOfKind = (key: string, other: string): boolean =>
+export const isOfKind = (key: string, other: string): boolean =>
   key.replaceAll(/\d+/g, '0') === other.replaceAll(/\d+/g, '0')
 
 /** Whether the value of a key is text, which identifies its holder. */

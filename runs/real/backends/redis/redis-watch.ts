@@ -1,9 +1,12 @@
 /** Finds the keys of Redis that may be the lock, in a run without faults. */
 
+import { SimulationError } from '#sim'
 import type { Declared } from '../../module-exports.ts'
 import type { RealLock } from '../../real-lock.ts'
 import type { CandidateWatch, Endpoints, FoundPlace, BackendViews } from '../backend.ts'
-import { isDirectory, keyPlace, keysOn } from './redis-places.ts'
+import { redisPermitSources } from './redis-permits.ts'
+import type { HeldKey } from './redis-permits.ts'
+import { isDirectory, isSingle, keyPlace, keysOn } from './redis-places.ts'
 
 /** When a key expires on a server, and its TTL when this was set. */
 interface Lease {
@@ -16,7 +19,7 @@ export const watchRedis = ({ form }: RealLock, { field }: Declared): CandidateWa
   const made = new Map<string, Map<number, Lease>>()
   let servers: BackendViews['redis'] = []
   /** Keys that existed when `acquire` had returned, each with its last lease. */
-  let held: readonly { readonly name: string; readonly leaseMs: number }[] = []
+  let held: readonly HeldKey[] = []
   let left: readonly string[] = []
   /** For a queue, whose worker may have its next job when the release ends: keys that were gone for a moment. */
   const gone = new Set<string>()
@@ -52,12 +55,14 @@ export const watchRedis = ({ form }: RealLock, { field }: Declared): CandidateWa
         }
       }
     },
-    see({ kind }) {
+    see({ kind, atMs }) {
       if (kind === 'granted') {
         atGrant = new Map(keysOn(servers).map((name) => [name, valueOf(name)]))
-        held = keysOn(servers).map((name) => {
+        held = keysOn(servers).flatMap((name) => {
           const leases = [...(made.get(name)?.values() ?? [])]
-          return { name, leaseMs: Math.max(...leases.map((lease) => lease.leaseMs)) }
+          const leaseMs = Math.max(...leases.map((lease) => lease.leaseMs))
+          const [entry] = servers.flatMap(({ data }) => data.granted(name) ?? [])
+          return entry ? { name, entry, leaseMs, grantedMs: atMs } : []
         })
       } else if (kind === 'releasing') {
         changed = [...atGrant.keys(), ...keysOn(servers)].filter(
@@ -73,6 +78,11 @@ export const watchRedis = ({ form }: RealLock, { field }: Declared): CandidateWa
         expires: Number.isFinite(leaseMs),
         choose: () => found(name, leaseMs, endpoints),
       })),
+    permitSources({ endpoints }) {
+      if (!isSingle(endpoints.redis) && held.some(({ name }) => made.get(name)?.size !== 1))
+        throw new SimulationError('a semaphore on several independent servers is not supported')
+      return redisPermitSources(held)
+    },
     changesBesides: (place) => ({ changesRedis: changed.some((name) => name !== place.name) }),
   }
 }

@@ -1,0 +1,116 @@
+/** Turns the permits on the servers into facts: which holds have one, when they renew it, and why it ends. */
+
+import { leaseMsOf } from '#algorithms'
+import type { Permit, PermitsInUse, Semaphore } from '#algorithms'
+import type { Origin, RevokeCause, Server } from '#sim'
+import { ALMOST_OVER } from '../../endings/failed-run.ts'
+import { given } from '../../plan/defaults.ts'
+import { STORE } from '../../plan/lock-setup.ts'
+import type { GrantWatch } from '../lock/start-lock.ts'
+import { followCount } from './counted-permits.ts'
+
+interface OwnedPermit extends Pick<Permit, 'id'> {
+  readonly owner: Origin
+  readonly stamp: string | undefined
+  readonly sinceMs: number
+}
+
+export const watchPermits =
+  (semaphore: Semaphore): GrantWatch =>
+  (world, lock, { parameters, groups }, members) => {
+    const views = Object.fromEntries(
+      groups.map(({ service }) => [service, world.views(service)]),
+    ) as never
+    const leaseMs = leaseMsOf(lock, parameters)
+    const isWorking = ({ hold }: Origin): boolean =>
+      members.some(({ believes }) => believes === hold)
+    const ownersOfCount = followCount(isWorking)
+    const entered = new Set<string>()
+    /** By id. A permit stays here after it has ended, because a server may get it back from its disk. */
+    const known = new Map<string, OwnedPermit>()
+    /** By hold. */
+    let granted = new Map<string, OwnedPermit>()
+    let granting: Server | undefined
+
+    const owned = (
+      { id, writer, stamp, sinceMs = Infinity }: Permit,
+      cause: RevokeCause,
+    ): OwnedPermit => {
+      const before = known.get(id)
+      // One timer may renew the permits of all jobs in its process.
+      const isTaken =
+        cause === 'reassigned' || (writer.activity === 'acquiring' && !entered.has(writer.hold))
+      const owner = before === undefined || isTaken ? { ...writer } : before.owner
+      if (before?.owner.hold === owner.hold && before.stamp === stamp) return before
+      const permit = { id, owner, stamp, sinceMs: Math.min(sinceMs, world.kernel.nowMs) }
+      known.set(id, permit)
+      return permit
+    }
+
+    /** The servers cannot expire one entry of a key, so any client may remove it when its lease is over. */
+    const isSwept = ({ owner, stamp, sinceMs }: OwnedPermit, by: Origin | undefined): boolean =>
+      semaphore.isPooled &&
+      stamp !== undefined &&
+      by !== undefined &&
+      (by.hold !== owner.hold || by.activity !== 'releasing') &&
+      world.kernel.nowMs - sinceMs >= ALMOST_OVER * leaseMs
+
+    const compare = (
+      server: Server,
+      inUse: PermitsInUse,
+      cause: RevokeCause,
+      by?: Origin,
+    ): void => {
+      const permits = typeof inUse === 'number' ? ownersOfCount(inUse, cause, by) : inUse
+      const before = granted
+      const now = new Map(
+        permits.map((one) => owned(one, cause)).map((one) => [one.owner.hold, one]),
+      )
+      granted = now
+      for (const [hold, permit] of before) {
+        if (now.has(hold)) continue
+        const end = isSwept(permit, by)
+          ? ({ cause: 'expired' } as const)
+          : { cause, ...given({ by }) }
+        world.state(server.node, {
+          kind: 'service-revoked',
+          client: permit.owner.client,
+          hold,
+          ...end,
+        })
+      }
+      for (const [hold, { owner, stamp }] of now) {
+        const { client } = owner
+        const isRewritten =
+          stamp === undefined ? by?.hold === hold : stamp !== before.get(hold)?.stamp
+        if (!before.has(hold)) {
+          granting = server
+          world.state(server.node, { kind: 'service-granted', client, hold })
+        } else if (isRewritten && isWorking(owner))
+          world.state(server.node, { kind: 'service-renewed', client, hold })
+      }
+    }
+
+    /** Facts wait for the end of the input, because one of them can trigger a crash of the server. */
+    const changes: Parameters<typeof compare>[] = []
+    return {
+      holders: () => [...granted.values()].map(({ owner }) => owner),
+      acquired(me) {
+        const { hold } = me.origin()
+        entered.add(hold)
+        const correct = lock.reassign?.(me as never, views, granted.has(hold))
+        const fire = (): void => {
+          correct?.()
+          if (granting !== undefined) compare(granting, semaphore.inUse(views), 'reassigned')
+        }
+        if (correct !== undefined) world.kernel.at(world.kernel.nowMs, { fire }, 0, undefined)
+      },
+      remember: (server, cause, by) =>
+        void changes.push([server, semaphore.inUse(views), cause, by]),
+      look(server, cause, by) {
+        if (server.node.name === STORE) return
+        for (const change of changes.splice(0)) compare(...change)
+        compare(server, semaphore.inUse(views), cause, by)
+      },
+    }
+  }
