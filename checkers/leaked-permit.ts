@@ -12,13 +12,16 @@ interface Attempt {
   rivalsMax: number
 }
 
+/** An acquire that blocks for this long, or for half a lease, has waited for a permit. */
+const WAITED_MS = 5_000
+
 /**
- * Finds a client that was refused although too few others asked or worked to use up the permits, while the servers had kept one for
+ * Finds a client that was refused or had to wait, although too few others asked or worked to use up the permits, while the servers had kept one for
  * longer than the bound after its hold had ended.
  */
 export const findLeakedPermit = (
   facts: readonly FactEvent[],
-  { permits = 1, progressWithinMs }: RunHeader,
+  { permits = 1, leaseMs = Infinity, progressWithinMs }: RunHeader,
   { faultsOverAtMs }: RunEnd,
 ): Finding | undefined => {
   const attempts = new Map<string, Attempt>()
@@ -28,9 +31,11 @@ export const findLeakedPermit = (
     attempts.delete(hold)
     endedMs.set(hold, atMs)
   }
-  const leakAt = (denied: FactOf<'denied'>): Finding | undefined => {
-    const { asked, rivalsMax = permits } = attempts.get(denied.hold) ?? {}
+  const leakAt = (answer: FactOf<'denied' | 'granted'>): Finding | undefined => {
+    const { asked, rivalsMax = permits } = attempts.get(answer.hold) ?? {}
     if (asked === undefined || rivalsMax >= permits) return undefined
+    const isRefused = answer.kind === 'denied'
+    if (!isRefused && answer.atMs - asked.atMs < Math.min(WAITED_MS, leaseMs / 2)) return undefined
     for (const [hold, grant] of grants) {
       const keptMs =
         asked.atMs - Math.max(endedMs.get(hold) ?? Infinity, grant.atMs, faultsOverAtMs)
@@ -39,9 +44,9 @@ export const findLeakedPermit = (
       const proof = [
         serviceGrantOf(grant),
         `By ${inMs(asked.atMs)}, ${kept}.`,
-        `${denied.node} was refused, because ${grant.client} had left a permit behind.`,
+        `${answer.node} ${isRefused ? 'was refused' : 'had to wait'}, because ${grant.client} had left a permit behind.`,
       ]
-      const events = inTraceOrder(facts, [grant, asked, denied])
+      const events = inTraceOrder(facts, [grant, asked, answer])
       return violated(kept, { violations: 1 }, { events, proof })
     }
     return undefined
@@ -53,10 +58,11 @@ export const findLeakedPermit = (
         for (const one of attempts.values())
           one.rivalsMax = Math.max(one.rivalsMax, attempts.size - 1)
         break
+      case 'granted':
       case 'denied': {
         const leak = leakAt(event)
         if (leak !== undefined) return leak
-        leave(event.hold, event)
+        if (event.kind === 'denied') leave(event.hold, event)
         break
       }
       case 'released':

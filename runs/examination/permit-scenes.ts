@@ -24,13 +24,13 @@ export function* permitScenes(times: SceneTimes, setup: LockSetup): Generator<Sc
   yield { isComplete: true, scripts: [...others, last, ...inTurn(2, atMs + 2 * shortMs)] }
 
   // A client that keeps coming may keep the key alive, and with it the permit of the dead one.
-  const overMs = heldMs + progressOf(setup, leaseMs) + usualMs
-  const regular = Array.from({ length: Math.ceil(overMs / usualMs) }, (_, index) => ({
+  const visits = Math.ceil(progressOf(setup, leaseMs) / usualMs) + 1
+  const regular = Array.from({ length: visits }, (_, index) => ({
     atMs: heldMs + index * usualMs,
   }))
   yield {
     isComplete: true,
-    scripts: [[{ atMs: readyMs }], regular, ...inTurn(permits, overMs)],
+    scripts: [[{ atMs: readyMs }], regular, ...inTurn(permits, heldMs + visits * usualMs)],
     faults: [{ kind: 'crash', node: FIRST, at: { node: FIRST, event: 'granted' } }],
   }
 }

@@ -160,11 +160,12 @@ export const holdsOf = (
   events: readonly TraceEvent[],
   endMs: number,
   leaseMs: number | null,
+  permits?: number,
 ): Holds => {
   const grants = grantsOf(events, endMs, leaseMs)
   return {
     beliefs: beliefsOf(events, grants, endMs),
     grants,
-    overlaps: overlapsOf(events, endMs),
+    overlaps: overlapsOf(events, endMs, permits),
   }
 }

@@ -101,7 +101,7 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
     )
   }
   const mainClash = clashOf(main?.guarantee)
-  const holds = holdsOf(events, endMs, setup.lock.leaseMs)
+  const holds = holdsOf(events, endMs, setup.lock.leaseMs, setup.lock.permits)
   const operations = operationsOf(events, holds.grants)
   return printableData({
     about: story.about,

@@ -32,10 +32,17 @@ const withExpiries = (run: FailedRun, holds: readonly HoldRecord[], untilMs: num
   return { ...run, facts: [...run.facts, ...expiries].sort((one, other) => one.atMs - other.atMs) }
 }
 
-const hintForTooMany = ({ permits, admits }: Semaphore, holds: readonly HoldRecord[]) => {
+const hintForTooMany = (
+  { facts }: FailedRun,
+  { permits, admits }: Semaphore,
+  holds: readonly HoldRecord[],
+) => {
   if (admits === Infinity) return 'it refuses nobody, even if clients ask one after the other'
   if (admits > permits)
     return `it admits ${admits} clients that ask one after the other, so check its limit`
+  // An earlier release may have given back too much.
+  const lastMs = holds.at(-1)?.enteredMs ?? 0
+  if (facts.some(({ kind, atMs }) => kind === 'releasing' && atMs < lastMs)) return undefined
   const isRace = holds.some(({ askedMs, enteredMs = 0, name }) =>
     holds.some(
       ({ grantedMs = 0, ...other }) =>
@@ -63,7 +70,7 @@ const tooMany = (
     way: ending.way,
     ...ownRequests(last, 'acquire', atMs),
     text: `${holds.length} clients get in at once, although it has ${semaphore.permits} permits`,
-    hint: hintForTooMany(semaphore, holds),
+    hint: hintForTooMany(run, semaphore, holds),
   })
 }
 

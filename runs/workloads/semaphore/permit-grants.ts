@@ -24,6 +24,8 @@ export const watchPermits =
     const leaseMs = leaseMsOf(lock, parameters)
     const isWorking = ({ hold }: Origin): boolean =>
       members.some(({ believes }) => believes === hold)
+    const isOver = (sinceMs: number): boolean =>
+      world.kernel.nowMs - sinceMs >= ALMOST_OVER * leaseMs
     const ownersOfCount = followCount(isWorking)
     const entered = new Set<string>()
     /** By id. A permit stays here after it has ended, because a server may get it back from its disk. */
@@ -32,15 +34,25 @@ export const watchPermits =
     let granted = new Map<string, OwnedPermit>()
     let granting: Server | undefined
 
-    const owned = (
-      { id, writer, stamp, sinceMs = Infinity }: Permit,
-      cause: RevokeCause,
-    ): OwnedPermit => {
+    /** The hold whose acquire has just returned. */
+    let claiming: string | undefined
+    const processOf = ({ client }: Origin) =>
+      members.find(({ name }) => name === client)?.node.process
+
+    /** One timer may renew the permits of all jobs in its process. So a job takes that of another only when its acquire returns. */
+    const isTakenFrom = ({ owner, sinceMs }: OwnedPermit, writer: Origin): boolean => {
+      if (writer.hold === claiming) return true
+      const isInUse = isWorking(owner) || granted.has(owner.hold)
+      const isTakeover =
+        isOver(sinceMs) && members.some(({ origin }) => origin.hold === writer.hold)
+      if (isInUse && !isTakeover && processOf(owner) === processOf(writer)) return false
+      return writer.activity === 'acquiring' && !entered.has(writer.hold)
+    }
+
+    const owned = ({ id, writer, stamp, sinceMs = Infinity }: Permit): OwnedPermit => {
       const before = known.get(id)
-      // One timer may renew the permits of all jobs in its process.
-      const isTaken =
-        cause === 'reassigned' || (writer.activity === 'acquiring' && !entered.has(writer.hold))
-      const owner = before === undefined || isTaken ? { ...writer } : before.owner
+      const owner =
+        before === undefined || isTakenFrom(before, writer) ? { ...writer } : before.owner
       if (before?.owner.hold === owner.hold && before.stamp === stamp) return before
       const permit = { id, owner, stamp, sinceMs: Math.min(sinceMs, world.kernel.nowMs) }
       known.set(id, permit)
@@ -53,7 +65,7 @@ export const watchPermits =
       stamp !== undefined &&
       by !== undefined &&
       (by.hold !== owner.hold || by.activity !== 'releasing') &&
-      world.kernel.nowMs - sinceMs >= ALMOST_OVER * leaseMs
+      isOver(sinceMs)
 
     const compare = (
       server: Server,
@@ -63,9 +75,7 @@ export const watchPermits =
     ): void => {
       const permits = typeof inUse === 'number' ? ownersOfCount(inUse, cause, by) : inUse
       const before = granted
-      const now = new Map(
-        permits.map((one) => owned(one, cause)).map((one) => [one.owner.hold, one]),
-      )
+      const now = new Map(permits.map(owned).map((one) => [one.owner.hold, one]))
       granted = now
       for (const [hold, permit] of before) {
         if (now.has(hold)) continue
@@ -96,14 +106,19 @@ export const watchPermits =
     return {
       holders: () => [...granted.values()].map(({ owner }) => owner),
       acquired(me) {
-        const { hold } = me.origin()
+        const origin = me.origin()
+        const { hold } = origin
         entered.add(hold)
         const correct = lock.reassign?.(me as never, views, granted.has(hold))
         const fire = (): void => {
           correct?.()
-          if (granting !== undefined) compare(granting, semaphore.inUse(views), 'reassigned')
+          if (granting === undefined) return
+          claiming = hold
+          if (correct === undefined) compare(granting, semaphore.inUse(views), 'request', origin)
+          else compare(granting, semaphore.inUse(views), 'reassigned')
+          claiming = undefined
         }
-        if (correct !== undefined) world.kernel.at(world.kernel.nowMs, { fire }, 0, undefined)
+        if (!granted.has(hold)) world.kernel.at(world.kernel.nowMs, { fire }, 0, undefined)
       },
       remember: (server, cause, by) =>
         void changes.push([server, semaphore.inUse(views), cause, by]),

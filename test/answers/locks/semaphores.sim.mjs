@@ -1,6 +1,7 @@
 /** Semaphores with two permits on ioredis. `semaphore-truth.ts` has their right answers. */
 
 import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { Semaphore } from 'redis-semaphore'
 
@@ -39,12 +40,38 @@ export const sharedTtl = scripted(
   (id) => redis.srem('permits', id),
 )
 
+export const waitsWithSharedTtl = {
+  ...sharedTtl,
+  acquire: async () => (await sharedTtl.acquire()) || sleep(500).then(waitsWithSharedTtl.acquire),
+}
+
 export const checksThenAdds = {
   ...sorted,
   async acquire() {
     const holders = await redis.eval(`${SWEEP} return redis.call('zcard', KEYS[1])`, 1, 'permits')
     return holders < 2 && scripted(`${NOW} ${ADD}`).acquire()
   },
+}
+
+const RENEW = `${SWEEP} if not redis.call('zscore', KEYS[1], ARGV[1]) then return 0 end ${ADD}`
+const held = new Map()
+let timer
+const renewAll = () => {
+  for (const [id, lost] of held)
+    redis.eval(RENEW, 1, 'permits', id).then(
+      (isHeld) => isHeld || lost('expired'),
+      () => {},
+    )
+}
+
+export const oneTimer = {
+  async acquire(_name, lost) {
+    timer ??= setInterval(renewAll, 3_000)
+    const id = await sorted.acquire()
+    if (id) held.set(id, lost)
+    return id
+  },
+  release: (id) => held.delete(id) && sorted.release(id),
 }
 
 const DELETE_OWN = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0`

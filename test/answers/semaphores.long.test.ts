@@ -1,0 +1,66 @@
+/** Semaphores in scenarios, drawn plans and the examination. */
+
+import { describe, expect, it } from 'vitest'
+import { answerRun } from '../../runs/answer/run-answer.ts'
+import { drawPlan } from '../../runs/draw/draw.ts'
+import { examine } from '../../runs/examination/examine.ts'
+import type { Plan } from '../../runs/plan/plan.ts'
+import { run } from '../../runs/run/run-plan.ts'
+import { planScenario, scenarioNamed } from '../../runs/scenarios/index.ts'
+import { lockNamed } from './answer-of.ts'
+import { BROKEN_SEMAPHORES, CORRECT_SEMAPHORES } from './semaphore-truth.ts'
+
+const SORTED = 'semaphores.sim.mjs#sorted'
+
+const runScenario = async (name: string, scenario: string, overrides = {}) => {
+  const algorithm = await lockNamed(name)
+  return run(planScenario(scenarioNamed(scenario), algorithm, 0, overrides) as Plan, { algorithm })
+}
+
+describe('a correct semaphore', () => {
+  it.each(CORRECT_SEMAPHORES)('%s passes a run without faults', async (name) => {
+    expect(answerRun(await runScenario(name, 'calm', { rounds: 1 })).exitCode).toBe(0)
+  })
+
+  it('passes the examination, also if one timer renews for all jobs', async () => {
+    const lock = await lockNamed('semaphores.sim.mjs#oneTimer')
+    expect(examine(lock, { faults: ['pause'] }).defects).toEqual([])
+  })
+
+  it('holds nothing with as many clients as permits', async () => {
+    const result = await runScenario(SORTED, 'calm', { clients: 2 })
+    expect(result.verdicts.filter(({ verdict }) => verdict === 'held')).toEqual([])
+    expect(answerRun(result).exitCode).toBe(4)
+  })
+
+  it('does not offer guarantees that assume one holder', async () => {
+    const { verdicts } = await runScenario(SORTED, 'calm')
+    expect(verdicts.find(({ guarantee }) => guarantee === 'lost-update')?.verdict).toBe(
+      'not offered',
+    )
+  })
+
+  it('lets too many in after a pause, which tokens do not repair', async () => {
+    const [finding] = answerRun(await runScenario(SORTED, 'gc-pause')).findings
+    expect(finding).toMatchObject({ ending: { name: 'late' }, repair: { brief: 'spare capacity' } })
+  })
+
+  it('has more clients than permits in every drawn plan', async () => {
+    const lock = await lockNamed(SORTED)
+    for (let seed = 0; seed < 100; seed++) expect(drawPlan(lock, seed).clients).toBeGreaterThan(2)
+  })
+
+  it('gets the line to declare if its module lacks it', async () => {
+    const [finding] = answerRun(await runScenario('semaphores.sim.mjs#undeclared', 'calm')).findings
+    expect(finding?.repair?.declaration).toContain('export const locksim = { permits: 3 }')
+  })
+})
+
+it.each(BROKEN_SEMAPHORES)('%s has the defect %s', async (name, defect, fix) => {
+  const algorithm = await lockNamed(name)
+  const [first] = examine(algorithm, { endsAtDefect: true }).defects
+  expect(first?.ending).toBe(defect)
+  const result = run(first?.plan as Plan, { algorithm })
+  const [finding] = answerRun({ ...result, explained: first?.guarantee }).findings
+  expect(finding?.repair?.text).toMatch(fix)
+})
