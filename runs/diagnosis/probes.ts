@@ -21,6 +21,7 @@ import type { Probe } from '../workloads/workload.ts'
 import { confirmFailure, runForFailures } from './hold-failures.ts'
 import type { HoldFailure } from './hold-failures.ts'
 import { measureNature } from './lock-nature.ts'
+import { pausedAtRequests } from './paused-requests.ts'
 
 /** The request for probes. */
 export interface ProbeOptions extends PlanOptions {
@@ -72,7 +73,9 @@ function* plansOf(
   const overrides = overridesIn(options)
   const { seeds = 1, under, finds } = probe
   const plan = aimedPlan(lock, probe, overrides)
-  if (plan !== undefined) {
+  if (plan !== undefined && probe.pausesUntilMs !== undefined) {
+    yield* pausedAtRequests(lock, { ...plan, eventsMax: EVENTS_MAX }, probe.pausesUntilMs)
+  } else if (plan !== undefined) {
     // Clients may wait for as long as in the campaign.
     const { progressWithinMs } = drawPlan(lock, 0, overrides)
     const horizonMs = HORIZON_WAITS * progressWithinMs

@@ -45,6 +45,8 @@ export interface Probe {
   readonly aimed?: string | { readonly name: string; plan(setup: LockSetup): ScenarioPlan | Skip }
   /** Whether it tries a setting of the servers: only its plan, and only if all faults are tried. */
   readonly isSetting?: boolean
+  /** If set, that plan pauses a client at each request of its acquire, until each of these times. */
+  readonly pausesUntilMs?: readonly number[]
   /** The number of seeds for that plan; 1 by default. */
   readonly seeds?: number
   /** Whether a lock of this kind can have the ending; any can if left out. */

@@ -3,13 +3,14 @@
 import type { GuaranteeName, Witness } from '#checkers'
 import { isDefect } from '../../endings/endings.ts'
 import type { Ending } from '../../endings/endings.ts'
-import { hasWrongClock } from '../../endings/failed-run.ts'
+import { hasWrongClock, serverFailure } from '../../endings/failed-run.ts'
 import type { FailedRun } from '../../endings/failed-run.ts'
 import type { FaultSpan } from '../../endings/hindrances.ts'
 import { holdNames, READERS, whoWasWithout } from '../../endings/hold-readers.ts'
 import { holdRecordsAt, isGranted } from '../../endings/hold-records.ts'
 import { endingBy } from '../../endings/limit-ways.ts'
-import { allRefused, endsTooSoon, outlastsPeriod, sharedDueTime } from './due-once.ts'
+import { allRefused, endsTooSoon, outlastsPeriod, sharedDueTime, takenLate } from './due-once.ts'
+import { USUAL_LATE_MS } from './due-plans.ts'
 
 /** A run with due times. */
 interface DueRun extends FailedRun {
@@ -39,6 +40,38 @@ const isDisturbed = (run: DueRun, fromMs: number, toMs: number): boolean =>
 const PERIODS_TO_RECOVER = 2
 
 /**
+ * Whether a grant for these due times, or a later one, had expired or was lost by this time. A lock that is kept for a minimum time ends
+ * with its release if the work takes longer, so the end of a long grant counts as its expiry.
+ */
+const hasGrantLapsed = (run: DueRun, holds: readonly string[], untilMs: number): boolean => {
+  const firstMs = Math.min(...dueTimesOfHolds(run, holds))
+  const records = holdRecordsAt(run.facts, untilMs)
+  return run.facts.some((one) => {
+    if (one.kind !== 'service-revoked' || one.atMs > untilMs) return false
+    const { grantedMs = 0 } = records.get(one.hold) ?? {}
+    const isLong = !run.isPerDueTime && one.atMs - grantedMs > USUAL_LATE_MS
+    if (one.cause === 'reassigned' || (one.cause === 'request' && !isLong)) return false
+    // A leader keeps one grant for many due times.
+    return run.isPerDueTime
+      ? dueTimesOfHolds(run, [one.hold]).some((ms) => ms >= firstMs)
+      : one.atMs >= firstMs - (run.nature.renews ? run.everyMs : 0)
+  })
+}
+
+/** If the grant is a record of the last due time, its lease is that of a leader, and no fact shows the expiry. */
+const mayHaveLostLead = ({ isPerDueTime, nature, spans }: DueRun, untilMs: number): boolean => {
+  const lengths = spans.map((span) =>
+    Math.max(0, Math.min(untilMs, lastEffectMs(span)) - span.fromMs),
+  )
+  // Half of the lease may have passed since its last renewal.
+  return (
+    isPerDueTime &&
+    !nature.expiresOnServer &&
+    lengths.reduce((sum, ms) => sum + ms, 0) >= nature.leaseMs / 2
+  )
+}
+
+/**
  * Why two holds did the work for one due time. `overlap` is how the first of them ended, if they worked at the same time: it may name a
  * defect of the lock itself.
  */
@@ -51,8 +84,15 @@ const whyTwice = (run: DueRun, holds: readonly string[], overlap?: Ending): Endi
   const [fromMs, toMs] = [Math.min(first.askedMs, second.askedMs), second.releasingMs ?? Infinity]
   // After a lease, or a period, no client may rely on what it knew before the fault.
   const recoveryMs = Math.min(run.nature.leaseMs, run.everyMs)
-  if (isDisturbed(run, fromMs - recoveryMs, toMs)) return endingBy('repeated')
-  return run.isPerDueTime ? sharedDueTime(second) : endsTooSoon(first, second)
+  if (!isDisturbed(run, fromMs - recoveryMs, toMs))
+    return run.isPerDueTime ? sharedDueTime(second) : endsTooSoon(first, second)
+  const isExcused =
+    hasWrongClock(run, toMs) ||
+    // A replica may never have had the grant.
+    serverFailure(run, toMs) === 'failover' ||
+    mayHaveLostLead(run, toMs) ||
+    hasGrantLapsed(run, holds, second.enteredMs ?? toMs)
+  return isExcused ? endingBy('repeated') : takenLate(second)
 }
 
 /** From the first client that had a due time to the last refusal for it. An attempt that never returned has no end. */

@@ -1,4 +1,4 @@
-/** due-once, the rule of schedulers: without a fault, due work runs exactly once. */
+/** due-once, the rule of schedulers: due work runs once, unless a fault ends a grant or keeps the clients from it. */
 
 import type { Ending } from '../../endings/endings.ts'
 import type { HoldRecord } from '../../endings/hold-records.ts'
@@ -23,6 +23,15 @@ export const sharedDueTime = (second: HoldRecord): Ending =>
     ...ownRequests(second, 'acquire', second.enteredMs),
     text: 'two clients take the same due time',
     hint: 'compare and write the last due time in one step',
+  })
+
+export const takenLate = (second: HoldRecord): Ending =>
+  defectBy(dueOnce, {
+    name: 'runs-twice',
+    way: 'taken-late',
+    ...ownRequests(second, 'acquire', second.enteredMs),
+    text: `${second.client} gets a due time that was taken already, although no lock has expired`,
+    hint: 'compute the due time once; then check and take it in one step, against a record that outlasts the work and the next due time',
   })
 
 export const outlastsPeriod = (blocker: HoldRecord, atMs: number): Ending =>

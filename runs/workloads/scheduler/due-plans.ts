@@ -25,6 +25,9 @@ export const scaledToPeriod = (setup: LockSetup, { everyMs }: Due): LockSetup =>
 /** In a plan that is not drawn, other clients ask this much later than client-1, so that it gets the lock first. */
 export const OTHERS_LATE_MS = 50
 
+/** Timers that fire up to this long after a due time are normal. */
+export const USUAL_LATE_MS = 1_000
+
 /** Clients that ask again do so at most this often in a period, so that a nightly job needs no more events than another. */
 const ASKS_PER_PERIOD = 12
 /** Work may reach into the next period, but no further. */

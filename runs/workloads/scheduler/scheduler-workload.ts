@@ -15,7 +15,15 @@ import { workloadOfLock } from '../lock/lock-workload.ts'
 import { startLock } from '../lock/start-lock.ts'
 import type { Probe, Workload, WorkloadDefinition } from '../workload.ts'
 import { readWithDue } from './due-failures.ts'
-import { drawDuePlan, dueEndMs, firstDueMs, scaledToPeriod, withDueTimes } from './due-plans.ts'
+import {
+  drawDuePlan,
+  dueEndMs,
+  firstDueMs,
+  OTHERS_LATE_MS,
+  scaledToPeriod,
+  USUAL_LATE_MS,
+  withDueTimes,
+} from './due-plans.ts'
 import { runScheduledClient } from './scheduled-client.ts'
 
 const DUE_PROBES: readonly Probe[] = [
@@ -31,8 +39,16 @@ const LIMIT_OF_DEFECT: { readonly [Name in EndingName]?: WayName } = {
   'lasts-too-long': 'missed',
 }
 
-/** Timers that fire up to this long after a due time are normal. */
-const USUAL_LATE_MS = 1_000
+/** A client resumes in the next period: before the other one asks, and after that one has done the work. */
+const pausedOverDueTime = (nextMs: number): Probe => ({
+  finds: 'runs-twice',
+  under: 'client-pause',
+  aimed: {
+    name: 'paused-over-due-time',
+    plan: () => ({ workload: { startMs: [0, OTHERS_LATE_MS] } }),
+  },
+  pausesUntilMs: [nextMs + 1, nextMs + USUAL_LATE_MS / 2],
+})
 
 const causesIn = ({ clients, workload }: Plan): readonly string[] =>
   workload.startMs
@@ -77,6 +93,7 @@ export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {
   return {
     ...drawn,
     settings: { due },
+    probes: [...DUE_PROBES, pausedOverDueTime(dueEndMs(lock, due, 1))],
     start(context) {
       const firstMs = firstDueMs(lock, due)
       const table = { ...due, firstMs, done: new Set<number>(), lastMs: new Map() }

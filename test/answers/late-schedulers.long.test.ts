@@ -1,0 +1,26 @@
+/** The probe that pauses a client of a scheduler until the next due time. */
+
+import { expect, it } from 'vitest'
+import { probe } from '../../runs/diagnosis/probes.ts'
+import { lockNamed } from './answer-of.ts'
+
+const endingsOf = async (name: string) =>
+  probe(await lockNamed(name), { runs: 0, only: ['runs-twice'] }).failures.map(
+    ({ ending }) => ending,
+  )
+
+it.each(['anyOtherMinute', 'deletesLastKey'])(
+  '%s runs twice although no grant has expired, which is a defect',
+  async (name) => {
+    expect(await endingsOf(`cron-late.sim.mjs#${name}`)).toContain('runs-twice')
+  },
+)
+
+it.each([
+  'cron-late.sim.mjs#laterMinute',
+  'cron-late.sim.mjs#keepsLastKey',
+  'cron-pg.sim.mjs#lastMinute',
+  'schedulers.mjs#keeps',
+])('%s does not get that defect', async (name) => {
+  expect(await endingsOf(name)).not.toContain('runs-twice')
+})
