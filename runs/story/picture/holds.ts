@@ -126,7 +126,11 @@ const beliefsOf = (
 }
 
 /** At one instant the order of the trace decides, as for `exclusion/belief`. */
-const overlapsOf = (events: readonly TraceEvent[], endMs: number): readonly Overlap[] => {
+const overlapsOf = (
+  events: readonly TraceEvent[],
+  endMs: number,
+  permits = 1,
+): readonly Overlap[] => {
   const spans = collectSpans<Overlap>(endMs)
   const believers = new Set<string>()
   const only = 'overlap'
@@ -134,10 +138,10 @@ const overlapsOf = (events: readonly TraceEvent[], endMs: number): readonly Over
     const clients = [...believers]
     const overlap = spans.open(only)
     // Several changes at one instant are one.
-    if (overlap?.fromMs === atMs && clients.length > 1) overlap.clients = clients
+    if (overlap?.fromMs === atMs && clients.length > permits) overlap.clients = clients
     else {
       spans.end(only, atMs)
-      if (clients.length > 1) spans.begin(only, { fromMs: atMs, clients })
+      if (clients.length > permits) spans.begin(only, { fromMs: atMs, clients })
     }
   }
   followBeliefs(
