@@ -7,7 +7,7 @@ import { EPOCH_MS } from '../node/node-process.ts'
 import type { Realm } from '../node/realm.ts'
 import type { WorkloadSettings } from '../plan/workload-settings.ts'
 import type { Declared, FUNCTIONS, ModuleExports } from './module-exports.ts'
-import { ownWork } from './own-work.ts'
+import { ownWork } from './call-work.ts'
 import type { ProgramClient, ProgramSource, RealGrant, RealNeeds } from './running-module.ts'
 import { finderOf } from './backends/endpoints.ts'
 import type {

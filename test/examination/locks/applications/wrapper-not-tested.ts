@@ -1,4 +1,4 @@
-// Only withLock is public. It lacks an `await`, so it releases while the work goes on: a defect that needs no fault.
+/** Only withLock is public. It lacks an `await`, so it releases while the work goes on: a defect that needs no fault. */
 import type { Redis } from 'ioredis'
 
 const FREE = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0`
