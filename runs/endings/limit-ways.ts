@@ -79,6 +79,11 @@ const WAYS = {
     what: () => 'the connection of the holder breaks',
     fix: TOKENS,
   },
+  aborted: {
+    name: 'connection',
+    what: () => "an error ends the holder's transaction",
+    fix: TOKENS,
+  },
   'cut-off': {
     name: 'cut-off',
     what: (servers) => `the holder cannot reach ${servers}`,

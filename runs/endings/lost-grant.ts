@@ -160,6 +160,16 @@ const wasHeldUp = (run: FailedRun, { askedMs, enteredMs = 0 }: HoldRecord, forMs
 const hasWorkFailed = ({ nature, facts }: FailedRun, hold: HoldRecord): boolean =>
   nature.carrier === 'connection' && finalRecordOf(facts, hold).hasFailed === true
 
+/** The same for a statement that the server refused during the work. An acquire has to notice such an error. */
+const wasAborted = (
+  run: FailedRun,
+  { client, enteredMs = Infinity }: HoldRecord,
+  { atMs }: Revoked,
+) =>
+  run.nature.carrier === 'connection' &&
+  enteredMs <= atMs &&
+  hindrancesOf(run, client, atMs, atMs).some(({ fault }) => fault.kind === 'refuse')
+
 const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
   const { leaseMs, renews } = run.nature
   const { hold, usedMs } = lost
@@ -191,6 +201,7 @@ const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
     case 'standing':
       return isWriteLate(run, hold, usedMs) ? 'delayed' : serverFailure(run, usedMs)
     case 'lost':
+      if (wasAborted(run, hold, revoked)) return 'aborted'
       return serverFailure(run, usedMs) ?? (hasWorkFailed(run, hold) ? 'delayed' : undefined)
     case 'own':
       return isWriteLate(run, hold, revoked.atMs) ? 'delayed' : undefined

@@ -1,6 +1,7 @@
 /** Tests which requests the fault `refuse` hits, and what real clients see. The conformance suite compares the errors with real servers. */
 
 import { describe, expect, it } from 'vitest'
+import { diagnose } from '../../runs/diagnosis/diagnose.ts'
 import { drawPlan } from '../../runs/draw/draw.ts'
 import { parsePlan } from '../../runs/plan/plan.ts'
 import { algorithmNamed } from '../../runs/plan/resolve.ts'
@@ -64,6 +65,18 @@ describe('a refusal', () => {
     ['mysql-get-lock', '57014', { node: 'database' }, 'no server of this lock'],
   ])('of %s with %s and %j is an input error', (lock, error, fault, message) => {
     expect(() => refusedIn(lock, error, fault)).toThrow(message)
+  })
+
+  it('is a limit if it aborts the transaction of a holder', () => {
+    const algorithm = algorithmNamed('db-for-update')
+    const plan = parsePlan({
+      format: 'locksim-plan/1',
+      algorithm: algorithm.name,
+      parameters: { pingMs: 100 },
+      workload: { workMs: 500 },
+      faults: [refusal({ node: 'database', error: '57014', at: 50 })],
+    })
+    expect(diagnose({ algorithm, guarantee: 'exclusion/effect' }, plan)?.ending.way).toBe('aborted')
   })
 
   it('is drawn only with errors that the servers have', () => {
