@@ -28,4 +28,6 @@ export interface Semaphore {
   /** Whether all permits are in one key or row, whose expiry every client may move. */
   readonly isPooled: boolean
   inUse(views: never): PermitsInUse
+  /** Permits whose date has passed. A server that was paused shows that only with its next request. */
+  readonly expired?: ((views: never) => readonly Origin[]) | undefined
 }

@@ -107,6 +107,8 @@ export interface LockPlace {
   /** Options that its servers need, so that the checkers see it expire. */
   readonly options?: Options
   holders(views: BackendViews): readonly Origin[]
+  /** Those whose entry is still there, with a date that has passed. */
+  expired?(views: BackendViews): readonly Origin[]
   /** The requests that wrote it, whether or not they got the lock. */
   writers(views: BackendViews): readonly Origin[]
   /** Whether a server has it. */

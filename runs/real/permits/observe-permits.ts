@@ -17,7 +17,12 @@ type RealSemaphore = RealLock & { readonly semaphore: Semaphore }
 const withSource = (lock: RealSemaphore, source: PermitSource): RealSemaphore => ({
   ...lock,
   place: placeOfSource(source),
-  semaphore: { ...lock.semaphore, isPooled: source.isPooled, inUse: source.inUse },
+  semaphore: {
+    ...lock.semaphore,
+    isPooled: source.isPooled,
+    inUse: source.inUse,
+    expired: source.expired,
+  },
 })
 
 /** Whether the source shows a permit for every holder, and none after their releases. */

@@ -9,6 +9,7 @@ export interface PermitSource extends Pick<LockPlace, 'service' | 'name' | 'text
   /** The lease, if it is known. Otherwise it is measured, up to the TTL of the key. */
   readonly leaseMs?: number
   readonly ttlMs?: number
+  readonly expired?: NonNullable<LockPlace['expired']>
   readonly inUse: (views: BackendViews) => PermitsInUse
 }
 

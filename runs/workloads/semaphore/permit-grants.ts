@@ -79,9 +79,12 @@ export const watchPermits =
       granted = now
       for (const [hold, permit] of before) {
         if (now.has(hold)) continue
-        const end = isSwept(permit, by)
-          ? ({ cause: 'expired' } as const)
-          : { cause, ...given({ by }) }
+        const hasExpired =
+          by?.hold !== hold && semaphore.expired?.(views).some((one) => one.hold === hold) === true
+        const end =
+          hasExpired || isSwept(permit, by)
+            ? ({ cause: 'expired' } as const)
+            : { cause, ...given({ by }) }
         world.state(server.node, {
           kind: 'service-revoked',
           client: permit.owner.client,

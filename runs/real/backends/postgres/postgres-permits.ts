@@ -15,6 +15,7 @@ const anyLike = (candidate: PlaceCandidate): PermitSource => {
     ...place,
     leaseMs,
     isPooled: false,
+    expired: (views) => place.expired?.(views) ?? [],
     inUse: (views) => place.holders(views).map((writer) => ({ id: writer.hold, writer })),
   }
 }

@@ -136,14 +136,20 @@ export const rowPlace = (rule: RowRule): LockPlace => {
   const isChosen = matcherOf(rule)
   const deciding = [...owners, ...(mark ? [mark.column] : []), ...(lease?.columns ?? [])]
   const words = { name: nameOf(rule), text: ruleText(rule), ...expiryOptions(rule) }
-  return databasePlace({ ...words, ...widening(rule, rowPlace) }, (data) => {
+  const writersOf = (isValid: boolean) => (data: Database) => {
     const holders: Origin[] = []
     const dateMs = EPOCH_MS + data.wallMs
     for (const row of data.rows(table).values()) {
-      if (!isChosen(row.columns) || !isHeld(rule, row.columns, dateMs)) continue
+      if (!isChosen(row.columns) || isHeld(rule, row.columns, dateMs) !== isValid) continue
+      if (!isValid && !isHeld(rule, row.columns, -Infinity)) continue
       const writer = writerOf(row, deciding)
       if (isClient(writer.client)) holders.push(writer)
     }
     return holders
-  })
+  }
+  const over = databasePlace(words, writersOf(false))
+  return {
+    ...databasePlace({ ...words, ...widening(rule, rowPlace) }, writersOf(true)),
+    expired: (views) => over.holders(views),
+  }
 }
