@@ -20,7 +20,8 @@ const onConnection = (take) => ({
   async acquire() {
     const client = await pool.connect()
     if (await take(client).catch(() => false)) return client
-    return void client.release(true)
+    client.release(true)
+    return undefined
   },
   release: (client) => client.release(true),
 })
