@@ -88,7 +88,9 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
       ? []
       : [`broken rules: ${now.brokenRules?.join('; ') || 'none'}`]),
     ...(isDeepStrictEqual(was.profile, now.profile) ? [] : ['the measured profile']),
-    ...(was.examination === now.examination || was.locksim !== locksim ? [] : ['the results of further fixed runs']),
+    ...(was.examination === now.examination || was.locksim !== locksim
+      ? []
+      : ['the results of further fixed runs']),
     ...newlyAccepted(was.accepts, now.accepts),
     ...(was.runs === runs && was.seed === seed
       ? []

@@ -71,7 +71,7 @@ const interference: Reader = (run, { events }, guarantee) => {
   if (first === undefined || between === undefined || last === undefined) return undefined
   if (last.kind === 'stale-read') return firstBreach((rule) => rule.staleRead?.(run, last))
   // Work in a transaction reaches two servers only after a promotion.
-  if (events.some(({ node }) => node !== first.node)) return endingBy('failover')
+  if (events.some(({ node }) => node !== first.node)) return endingBy('two-primaries')
   const isAlone = holdsIn(run, events, usedMsOf(between)).every(isGranted)
   return isAlone
     ? whoWasWithout(run, [first], [usedMsOf(last)], guarantee)

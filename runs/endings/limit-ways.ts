@@ -116,6 +116,14 @@ const WAYS = {
     what: () => 'a replica is promoted in a failover',
     fix: REPLICATION,
   },
+  'two-primaries': {
+    name: 'failover',
+    what: () => 'two primaries accept writes',
+    fix: {
+      text: 'stop the old primary before a replica is promoted, and do not let it return as a primary',
+      brief: 'stop the old primary',
+    },
+  },
   'waits-for-old-leader': {
     name: 'failover',
     what: () => 'a client waits for a replaced leader',

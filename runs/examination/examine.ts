@@ -39,6 +39,9 @@ import type { Scene } from './scene.ts'
 import { sweepScenes } from './sweep.ts'
 import { failureScenes, traceCrowds } from './work-scenes.ts'
 import { refusalScenes } from './refusals.ts'
+import { holdRecordsAt } from '../endings/hold-records.ts'
+import type { HoldRecord } from '../endings/hold-records.ts'
+import { STORE } from '../plan/lock-setup.ts'
 
 /** The request for an examination. It does not depend on a seed. */
 export interface ExamineOptions extends PlanOptions {
@@ -54,6 +57,16 @@ const HAND_OVER_LEASES = 0.5
 const isRace = (fault: AnyFaultPlan): boolean =>
   (fault.kind === 'pause' && fault.forMs <= RACE_MS) ||
   (fault.kind === 'message' && (fault.byMs ?? Infinity) <= RACE_MS)
+
+/** Whether the only fault is an error for a request of the work. That is no trouble for the lock. */
+const isErrorOfWork = ({ result, facts }: RunWithFacts): boolean => {
+  const [fault, ...more] = result.plan.faults
+  if (fault?.kind !== 'refuse' || fault.forMs !== undefined || more.length > 0) return false
+  const { atMs = 0 } = facts.find(({ kind }) => kind === 'fault-began') ?? {}
+  const hasEndedWork = ({ hasFailed, enteredMs = 0, releasingMs = 0 }: HoldRecord): boolean =>
+    hasFailed === true && enteredMs <= atMs && atMs <= releasingMs
+  return fault.node === STORE || [...holdRecordsAt(facts, Infinity).values()].some(hasEndedWork)
+}
 
 /** Runs scenes, and collects what they show. */
 class Examiner {
@@ -112,7 +125,8 @@ class Examiner {
       if (isDefect(failure.ending)) this.confirm(failure, done)
       else this.addLimit(failure)
     }
-    const isUndisturbed = plan.faults.every(isRace) && Object.keys(plan.clocks).length === 0
+    const isUndisturbed =
+      (plan.faults.every(isRace) || isErrorOfWork(done)) && Object.keys(plan.clocks).length === 0
     if (!isUndisturbed || failures.some(({ guarantee }) => isLiveness(guarantee))) return
     const progressWithinMs = HAND_OVER_LEASES * leaseOf(this.lock, plan.parameters)
     const strict = judgeAgain(done, { ...plan, progressWithinMs }, this.runOptions(plan))

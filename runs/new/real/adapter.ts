@@ -15,7 +15,7 @@ const HELD = `«type Held = Exclude<Awaited<ReturnType<typeof acquire>>, false |
 const NAME = 'name«: string»'
 
 const PER_JOB = `// The object remembers its key, so each job has its own. If your jobs share one,
-// move the line that creates it out of acquire.
+// move the line that creates it out of this function.
 `
 
 /** A rejected promise that every `acquire` awaits would look like a deadlock. */

@@ -476,7 +476,7 @@ describe('createRealLock, for code of the user’s', () => {
     expect(seenOf(await adapterFor(text, name))).toEqual(WORKS)
   })
 
-  const IN_ACQUIRE = /export const acquire[^]*^ +const lock = /m
+  const IN_ACQUIRE = /export const (?:acquire|withLock)[^]*^ +const lock = /m
   const isGivenKey = ([what]: readonly string[]): boolean =>
     what?.includes('given its key') === true
 

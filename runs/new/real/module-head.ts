@@ -25,12 +25,13 @@ const DEFAULT_NAMES = {
   class: 'TheLock',
   factory: 'createLock',
   object: 'theLock',
-  functions: 'withLock',
+  functions: 'runLocked',
 } as const
 
-/** The name of an export in the module, which itself exports `acquire` and `release`. */
+/** The name of an export in the module, which itself exports `acquire` and `release`, or `withLock`. */
 export const localName = (name: string, kind: Source['kind']): string => {
   if (name === 'default') return DEFAULT_NAMES[kind]
+  if (name === 'withLock') return DEFAULT_NAMES.functions
   return name === 'acquire' || name === 'release' ? `${name}Lock` : name
 }
 

@@ -65,10 +65,9 @@ export const longWorkNotes = ({ examination, answer }: AnsweredCampaign): readon
     (one) => isDefectFound(one) || one.ending?.name === 'long-work',
   )
   if (typeof lostAfterMs !== 'number' || lostAfterMs === 0 || isTold) return []
-  const after = roundedDuration(
-    Math.min(lostAfterMs, (renewsAfterMs ?? 0) > 0 ? Infinity : (firstLeaseMs ?? Infinity)),
-  )
-  const advice = renewsAfterMs === undefined ? 'renew the lease' : 'is that intended?'
+  const isPlainLease = renewsAfterMs === undefined && firstLeaseMs !== 0
+  const after = roundedDuration(Math.min(lostAfterMs, (isPlainLease && firstLeaseMs) || Infinity))
+  const advice = isPlainLease ? 'renew the lease' : 'is that intended?'
   return [
     `note: without any fault, a job of more than ${after} loses the lock (long-work); ${advice}`,
   ]

@@ -71,3 +71,14 @@ export const abortsInTime = {
 export const deadSignal = {
   withLock: (name, work) => guarded(name, () => work(new AbortController().signal)),
 }
+// After a response with an error it returns early, and leaves its key until that expires.
+export const returnsEarly = {
+  services: { payments: () => ({ status: 200 }) },
+  work: () => fetch('http://payments/charge', { method: 'POST' }),
+  async withLock(name, work) {
+    const owner = crypto.randomUUID()
+    if (!(await redis.set(name, owner, 'PX', 9_000, 'NX'))) return
+    const { ok } = await work().catch(() => ({}))
+    if (ok !== false) await redis.eval(ifOwner("'del', KEYS[1]"), 1, name, owner)
+  },
+}
