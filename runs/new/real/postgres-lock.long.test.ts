@@ -128,7 +128,7 @@ CREATE TABLE leases ${COLUMNS};\n-- Down Migration\nDROP TABLE leases;`,
     return work()
   })`,
     },
-    'withLock(db, name, work)',
+    'runLocked(db, name, work)',
   ],
 ]
 
