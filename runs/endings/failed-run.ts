@@ -55,7 +55,7 @@ export interface FailedRun {
   readonly interpret?: (run: FailedRun, hold: HoldRecord, revoked: Revoked) => Revoked
   /** Whether the servers hand the lock out, as a queue does with its job. */
   readonly isHandedOut?: boolean
-  /** Whether it is a semaphore, so that a client may wait in vain while others work. */
+  /** Whether it is a semaphore, so that a client may wait for a free permit while others work. */
   readonly hasPermits?: boolean
 }
 

@@ -25,7 +25,7 @@ const PAUSED: Scene = {
 const runOf = (source: string, options = '--scenario calm') =>
   commandIn({ 'my.sim.mjs': source }).locksim(`run ./my.sim.mjs ${options}`)
 
-describe('work that is told of the loss of its lock', () => {
+describe('work whose lock reports a loss', () => {
   it('does not write after an abort, but does without a signal', async () => {
     expect((await played('wrappers#withSignal', PAUSED)).writers).toEqual([
       expect.stringMatching(/^client-2/),
@@ -101,7 +101,7 @@ describe('a module', () => {
     expect(code).toBe(2)
   })
 
-  it('that has withLock beside acquire and release is told what is not tested', () => {
+  it('with withLock beside acquire and release gets a warning', () => {
     const { code, text } = runOf(`${sourceOfLock('renewal-works')}export const withLock = () => {}`)
     expect(text).toContain('locksim tests acquire and release, but not withLock')
     expect(code).toBe(0)

@@ -3,7 +3,7 @@
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import { hasUnknownPolicy, NO_EVICTION } from '../../plan/eviction-policy.ts'
 
-/** Nothing if a policy was stated or eviction was tried. */
+/** Empty with a stated policy, or with the fault `evict`. */
 export const evictionNotes = ({
   algorithm,
   answer,
