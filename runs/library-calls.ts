@@ -53,6 +53,7 @@ const CHECK_REQUEST: OptionNames<CheckRequest> = {
   service: true,
   update: true,
   only: true,
+  shard: true,
   trust: true,
   signal: true,
   lock: true,

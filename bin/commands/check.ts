@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os'
 import { check } from '../../runs/check/check-folder.ts'
 import type { CheckResult } from '../../runs/check/check-folder.ts'
 import { planToShow } from '../../runs/check/plan-to-show.ts'
+import { parseShard } from '../../runs/check/shard.ts'
 import { makeWritable, writeWhole } from '../../runs/files/text-file.ts'
 import { InputError } from '../../runs/plan/errors.ts'
 import { algorithmNamed } from '../../runs/plan/resolve.ts'
@@ -11,7 +12,12 @@ import { checkGithub } from '../../runs/report/ci/check-github.ts'
 import { checkJunit } from '../../runs/report/ci/check-junit.ts'
 import { checkSarif } from '../../runs/report/ci/check-sarif.ts'
 import { checkExitCode, checkJson } from '../../runs/report/json/check-json.ts'
-import { checkChanges, checkDifferences, checkLine } from '../../runs/report/text/check-text.ts'
+import {
+  checkChanges,
+  checkDifferences,
+  checkLine,
+  shardLine,
+} from '../../runs/report/text/check-text.ts'
 import type { Stories } from '../../runs/report/text/check-text.ts'
 import { runForStory } from '../../runs/story/rerun.ts'
 import { withoutDownload } from '../../runs/plan/repeat.ts'
@@ -33,6 +39,7 @@ interface CheckOptions {
   readonly update?: boolean
   readonly trust?: boolean
   readonly only?: readonly string[]
+  readonly shard?: string
   readonly junit?: string
   readonly sarif?: string
   readonly github?: boolean
@@ -62,6 +69,7 @@ export const command = defineCommand<CheckOptions>({
     command
       .argument('[folder]', `folder with the counterexamples (default: ${FOLDER_BY_DEFAULT})`)
       .option('--only <lock>', 'only this lock; repeatable', collected)
+      .option('--shard <index/count>', 'check one part of the locks, e.g. 2/4')
       .option(
         '--seed <n>',
         'first random seed of the fresh runs (default: as recorded)',
@@ -99,7 +107,8 @@ export const command = defineCommand<CheckOptions>({
     if (!isText && options.github === true) {
       throw new InputError('use only one of --json and --github: both write to standard output')
     }
-    const { html } = options
+    const { html, shard } = options
+    if (shard !== undefined) parseShard('--shard', shard)
     if (html !== undefined) makeWritable(html)
     const { signal, showShare, clear, exitCode } = liveCampaign(io)
     showShare(folder, 0)
@@ -114,6 +123,7 @@ export const command = defineCommand<CheckOptions>({
       ...(seed === undefined ? {} : { seed }),
       ...(budget === undefined ? {} : { runs: budget }),
       ...(only === undefined ? {} : { only }),
+      ...(shard === undefined ? {} : { shard }),
       ...askService(options.service),
       lock(one, all) {
         if (isText) writePage(checkLine(one, all, style), io)
@@ -130,6 +140,7 @@ export const command = defineCommand<CheckOptions>({
         ? new Map()
         : (await import('../counterexample-pages.ts')).checkPages(result, html)
     if (isText) {
+      writePage(shardLine(result, style), io)
       writePage(checkDifferences(result, { stories, pages, docs: DOCS }, style), io)
       if (update && !result.interrupted) writePage(checkChanges(result, style), io)
       if (github) io.out(checkGithub(result, stories), 'commands')

@@ -1,7 +1,9 @@
 /** `new`: writes a model of a lock with its test, the module that runs real code, or the check for CI. */
 
+import type { Workflow } from '../../runs/new/create-ci.ts'
 import { createLock } from '../../runs/new/create-model.ts'
 import type { NewRealLock, RealLockRequest } from '../../runs/new/real/create-real.ts'
+import { SHARDS_MAX } from '../../runs/new/workflow-template.ts'
 import { InputError } from '../../runs/plan/errors.ts'
 import { recordedLines } from '../../runs/report/text/recorded-text.ts'
 import { hanging, indented } from '../../runs/report/text/style.ts'
@@ -9,13 +11,15 @@ import { EXIT } from '../../runs/run/outcome.ts'
 import { defineCommand } from '../command.ts'
 import { writeJson } from '../io.ts'
 import type { Io } from '../io.ts'
+import { wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
 import { askService, SERVICE } from '../service-flag.ts'
 
 interface NewOptions {
   readonly real?: string
-  readonly ci?: string
+  readonly ci?: string | true
+  readonly shards?: number
   readonly service?: readonly string[]
   readonly dir?: string
   readonly js?: boolean
@@ -74,13 +78,32 @@ const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promi
   return problem === null ? EXIT.held : EXIT.input
 }
 
+const workflowLine = ({ path, isNew }: Workflow, shards = 1): string =>
+  isNew
+    ? `${path}  runs the check in each pull request${shards === 1 ? '' : `, in ${shards} shards`}`
+    : `${path}  was there already, and is unchanged`
+
+/** `--ci` without a lock: returns the exit code. */
+const setUpShards = async (options: NewOptions, io: Io): Promise<number> => {
+  const { dir = CI_FOLDER, shards, service, json = false } = options
+  if (shards === undefined || service !== undefined) {
+    throw new InputError('name the lock to record, e.g. `npx locksim new --ci ./my-lock.sim.ts`')
+  }
+  const { shardCi } = await import('../../runs/new/create-ci.ts')
+  const { workflow, next } = await shardCi(dir, shards)
+  const files = workflow.isNew ? [workflow.path] : []
+  if (json) writeJson({ format: 'locksim-new/1', files, next }, io)
+  else writeLines([workflowLine(workflow, shards), ...nextLines(next)], io)
+  return EXIT.held
+}
+
 /** `--ci`: returns the exit code. */
 const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<number> => {
   const { createCi } = await import('../../runs/new/create-ci.ts')
   const { signal, follow, clear, exitCode } = liveCampaign(io)
-  const { dir: folder = CI_FOLDER, service, json = false } = options
+  const { dir: folder = CI_FOLDER, shards, service, json = false } = options
   follow(() => ({ subject: lock, phase: 'recording its verdicts' }))
-  const request = { lock, folder, signal, workers: 1, ...askService(service) }
+  const request = { lock, folder, shards, signal, workers: 1, ...askService(service) }
   const { recorded, workflow, next } = await createCi(request).finally(clear)
   const [checked] = recorded.locks
   if (checked === undefined) return exitCode(EXIT.inconclusive)
@@ -95,15 +118,12 @@ const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<numbe
     return EXIT.held
   }
   const style = styleOf(io)
-  const what = workflow.isNew
-    ? 'runs the check in each pull request'
-    : 'was there already, and is unchanged'
   writeLines(
     [
       ...recordedLines(checked, style),
       '',
       `${records[0]}  today’s results, with counterexamples`,
-      `${workflow.path}  ${what}`,
+      workflowLine(workflow, shards),
       ...nextLines(next),
     ],
     io,
@@ -122,8 +142,13 @@ export const command = defineCommand<NewOptions>({
         'test real code on Redis or PostgreSQL: your own file (./file.ts#name chooses the function), or a package such as redlock; without it, a model is written',
       )
       .option(
-        '--ci <lock>',
+        '--ci [lock]',
         `record what a lock does today in the folder ${CI_FOLDER} or in --dir, and write a workflow for GitHub Actions that checks it`,
+      )
+      .option(
+        '--shards <n>',
+        'with --ci: split the check among this many machines; without a lock, only the workflow is written',
+        wholeNumber(1, SHARDS_MAX),
       )
       .option(...SERVICE)
       .option(
@@ -137,8 +162,15 @@ export const command = defineCommand<NewOptions>({
   async run([name], options, io) {
     const { real, ci, service, dir, js = false, json = false } = options
     if (ci !== undefined) {
-      if (real === undefined && name === undefined) return setUpCi(ci, options, io)
+      const [lock, another] = ci === true ? [name] : [ci, name]
+      if (real === undefined && another === undefined)
+        return lock === undefined ? setUpShards(options, io) : setUpCi(lock, options, io)
       throw new InputError('--ci takes one lock that exists; write it first with `npx locksim new`')
+    }
+    if (options.shards !== undefined) {
+      throw new InputError(
+        `--shards needs --ci: \`npx locksim new --ci --shards ${options.shards}\``,
+      )
     }
     if (service !== undefined) {
       throw new InputError(

@@ -16,6 +16,8 @@ import type { Budget } from './differences.ts'
 import { loadLocks, readFolder } from './folder.ts'
 import type { RecordedLock } from './folder.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
+import { inShardOrder, parseShard, partOf } from './shard.ts'
+import type { Shard } from './shard.ts'
 import { sinceRecordOf } from './since-record.ts'
 import { applyUpdates } from './update.ts'
 import type { Change } from './update.ts'
@@ -33,10 +35,12 @@ export interface CheckRequest {
   readonly update?: boolean
   /** Check only these locks. With `update`, locks that are not in the folder yet are allowed. */
   readonly only?: readonly string[]
+  /** Check one part of the locks, e.g. `'2/4'`. All parts together check each lock once. */
+  readonly shard?: string
   /** Also run locks that are not part of the project in which locksim is installed. */
   readonly trust?: boolean
   readonly signal?: AbortSignal
-  /** Called for each lock, in order. `all` are the names of all locks in the folder. */
+  /** Called for each lock, in order. `all` are the names of all locks that are checked. */
   readonly lock?: (check: LockCheck, all: readonly string[]) => void
   readonly progress?: (share: number) => void
 }
@@ -46,6 +50,8 @@ export interface CheckResult {
   readonly folder: string
   /** What the request has stated about the servers. */
   readonly service?: StatedOptions
+  /** The part that was checked, with the number of locks in all parts. */
+  readonly shard?: Shard & { readonly totalLocks: number }
   readonly locks: readonly LockCheck[]
   /** The changes that `update` wrote. */
   readonly changes: readonly Change[]
@@ -70,6 +76,31 @@ const chosen = (
       `there is no lock "${reference}" in ${folder}${didYouMean(reference, names)}; it contains ${names.join(', ') || 'none'}`,
     )
   })
+}
+
+interface Selection extends Pick<CheckResult, 'shard'> {
+  readonly locks: readonly RecordedLock[]
+  readonly ofAllShards?: readonly RecordedLock[]
+}
+
+/** Reads the folder, and selects the locks to check. */
+const select = async (request: CheckRequest): Promise<Selection> => {
+  const { folder, update = false } = request
+  const shard = request.shard === undefined ? undefined : parseShard('shard', request.shard)
+  // An invalid file may be the record of any lock, so it stops the update of every shard.
+  const locks = chosen(request, await readFolder(folder, update ? undefined : shard))
+  if (locks.length === 0) {
+    throw new InputError(
+      `there are no counterexamples in ${folder}; \`npx locksim fuzz <lock> --out ${folder}\` finds counterexamples and saves them there`,
+    )
+  }
+  if (shard === undefined) return { locks }
+  const ofAllShards = inShardOrder(folder, locks)
+  return {
+    locks: partOf(ofAllShards, shard),
+    shard: { ...shard, totalLocks: locks.length },
+    ofAllShards,
+  }
 }
 
 /**
@@ -110,15 +141,11 @@ const editsOf = ({ files }: RecordedLock, now: LockCode = {}): readonly string[]
  */
 export const check = async (request: CheckRequest): Promise<CheckResult> => {
   const { folder, workers, update = false, signal } = request
-  const locks = chosen(request, await readFolder(folder))
-  if (locks.length === 0) {
-    throw new InputError(
-      `there are no counterexamples in ${folder}; \`npx locksim fuzz <lock> --out ${folder}\` finds counterexamples and saves them there`,
-    )
-  }
+  const { locks, shard, ofAllShards } = await select(request)
   await loadLocks(locks, { typed: request.only, trust: request.trust })
   const names = locks.map(({ algorithm }) => algorithm)
-  checkStated('--service', names.map(algorithmNamed), request.service)
+  // An option may be for the locks of another shard. `budgetOf` still refuses one that no service has.
+  if (shard === undefined) checkStated('--service', names.map(algorithmNamed), request.service)
   const tasks: readonly LockTask[] = await Promise.all(
     locks.map(async (lock) => {
       const budget = budgetOf(request, lock)
@@ -151,6 +178,12 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
     await crew.close()
   }
   const interrupted = checks.length < tasks.length
-  const changes = update && !interrupted ? await applyUpdates(folder, checks) : []
-  return { folder, ...given({ service: request.service }), locks: checks, changes, interrupted }
+  const changes = update && !interrupted ? await applyUpdates(folder, checks, ofAllShards) : []
+  return {
+    folder,
+    ...given({ service: request.service, shard }),
+    locks: checks,
+    changes,
+    interrupted,
+  }
 }

@@ -2,9 +2,11 @@
 
 import { readdirSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { countOf } from '#checkers'
 import { slashed } from '../files/module-path.ts'
 import { InputError } from '../plan/errors.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
+import { warn } from '../plan/warn.ts'
 import { fileError } from '../files/text-file.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import { formatOf, readCounterexample } from '../files/counterexample-file.ts'
@@ -14,6 +16,8 @@ import { loadUntrusted } from '../threads/load-untrusted.ts'
 import { readRecord, readVerdicts, RECORD_FORMAT, VERDICTS_FORMAT } from '../files/record-file.ts'
 import type { LockRecord, RecordFile } from '../files/record-file.ts'
 import { checkersOf } from '../workloads/index.ts'
+import { partOf } from './shard.ts'
+import type { Shard } from './shard.ts'
 
 /** A counterexample with its place. */
 interface LocatedCounterexample {
@@ -43,17 +47,17 @@ const listed = (folder: string): readonly string[] => {
       .filter((entry) => entry.isFile() && /\.jsonc?$/i.test(entry.name))
       .map((entry) => join(entry.parentPath, entry.name))
       .filter((path) => !/(^|[\\/])(\.|node_modules)/.test(relative(folder, path)))
-      .sort((one, other) => (one < other ? -1 : 1))
+      .sort((one, other) => (slashed(one) < slashed(other) ? -1 : 1))
   } catch (error) {
     throw error instanceof InputError ? error : fileError('read the folder', folder, error)
   }
 }
 
-/** Calls a function for each item, and reports all mistakes of the user together. */
-const forEach = async <Item>(
+/** Calls a function for each item, and returns the mistakes of the user. */
+const mistakesIn = async <Item>(
   items: readonly Item[],
   act: (item: Item) => void | Promise<void>,
-): Promise<void> => {
+): Promise<readonly string[]> => {
   const mistakes: string[] = []
   for (const item of items) {
     try {
@@ -63,6 +67,11 @@ const forEach = async <Item>(
       mistakes.push(error.message)
     }
   }
+  return mistakes
+}
+
+/** Reports all mistakes together. */
+const refuse = (mistakes: readonly string[]): void => {
   if (mistakes.length === 0) return
   const more = mistakes.length - MISTAKES_SHOWN
   throw new InputError(
@@ -119,12 +128,19 @@ const readInto = ({ files, records, oldVerdicts }: Contents, path: string): void
 /**
  * Reads a folder. Runs none of the code that it names.
  *
- * @throws InputError naming every invalid file, with the reason
+ * @throws InputError naming every invalid file, with the reason; with a shard, only its part of these files
  */
-export const readFolder = async (folder: string): Promise<readonly RecordedLock[]> => {
+export const readFolder = async (
+  folder: string,
+  shard?: Shard,
+): Promise<readonly RecordedLock[]> => {
   const contents: Contents = { files: [], records: new Map(), oldVerdicts: [] }
   const { files, records, oldVerdicts } = contents
-  await forEach(listed(folder), (path) => readInto(contents, path))
+  const invalid = await mistakesIn(listed(folder), (path) => readInto(contents, path))
+  refuse(shard === undefined ? invalid : partOf(invalid, shard))
+  if (invalid.length > 0) {
+    warn(`${folder} has ${countOf(invalid.length, 'invalid file')}, so another shard fails`)
+  }
   for (const { algorithm, verdicts } of oldVerdicts) {
     if (!records.has(algorithm)) records.set(algorithm, { verdicts })
   }
@@ -153,7 +169,7 @@ export const loadLocks = async (
     locks.map(({ algorithm }) => algorithm),
     consent,
   )
-  await forEach(locks, async ({ algorithm, recordPath, files: [first] }) => {
+  const unloadable = await mistakesIn(locks, async ({ algorithm, recordPath, files: [first] }) => {
     try {
       await loadUntrusted([algorithm], consent)
     } catch (error) {
@@ -162,8 +178,7 @@ export const loadLocks = async (
       throw new InputError(`${place}: its lock cannot be loaded: ${error.message}`)
     }
   })
-  await forEach(
-    locks.flatMap(({ files }) => files),
-    refuseForeignGuarantee,
-  )
+  refuse(unloadable)
+  const counterexamples = locks.flatMap(({ files }) => files)
+  refuse(await mistakesIn(counterexamples, refuseForeignGuarantee))
 }

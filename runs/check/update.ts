@@ -29,6 +29,7 @@ import { fileError } from '../files/text-file.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { withStatedText } from '../plan/service-options.ts'
 import { readFolder } from './folder.ts'
+import type { RecordedLock } from './folder.ts'
 import type { LockCheck } from './lock-task.ts'
 
 /** One thing that was recorded, added, rewritten or removed. */
@@ -47,18 +48,36 @@ const remove = (path: string): void => {
   }
 }
 
+/** Files that do not exist yet, with the lock that each is for. */
+type ReservedFiles = ReadonlyMap<string, string>
+
 /**
  * The file of a lock that had none when the check began: the one that another process has written since, or else a new one.
  * Two locks may have the same name, so the file of another lock is not replaced.
  */
-const newRecord = (folder: string, algorithm: string): { path: string; before: RecordFile } => {
+const newRecord = (
+  folder: string,
+  algorithm: string,
+  reserved: ReservedFiles,
+): { path: string; before: RecordFile } => {
   const stem = join(folder, fileNamesOf({ algorithm, guarantee: '' }).lock)
   for (let number = 1; ; number++) {
     const path = slashed(number === 1 ? `${stem}.json` : `${stem}.${number}.json`)
+    if ((reserved.get(path) ?? algorithm) !== algorithm) continue
     if (!existsSync(path)) return { path, before: { algorithm, counterexamples: {} } }
     const before = formatOf(path) === RECORD_FORMAT ? readRecord(path) : undefined
     if (before?.algorithm === algorithm) return { path, before }
   }
+}
+
+/** Chooses the new files of all shards, so that two machines never write the same one. */
+const reserveFiles = (folder: string, locks: readonly RecordedLock[]): ReservedFiles => {
+  const reserved = new Map<string, string>()
+  for (const { algorithm, recordPath } of locks) {
+    if (recordPath === undefined)
+      reserved.set(newRecord(folder, algorithm, reserved).path, algorithm)
+  }
+  return reserved
 }
 
 /** Whether a file still has the counterexample that was checked. Another process may have replaced or removed it since. */
@@ -108,6 +127,7 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
 const updateLock = async (
   folder: string,
   { algorithm, recordPath, update, files, edits }: LockCheck,
+  reserved: ReservedFiles,
 ): Promise<readonly Change[]> => {
   if (update === undefined) return []
   const code = await codeOf(algorithmNamed(algorithm))
@@ -131,7 +151,7 @@ const updateLock = async (
   const changes: Change[] = []
   const { path, before } =
     recordPath === undefined
-      ? newRecord(folder, algorithm)
+      ? newRecord(folder, algorithm, reserved)
       : { path: recordPath, before: readRecord(recordPath) }
   const counterexamples = new Map<string, Counterexample>(Object.entries(before.counterexamples))
   const checked = new Map(files.map((one) => [one.path, one.counterexample]))
@@ -197,14 +217,17 @@ const removeOldVerdicts = async (folder: string): Promise<readonly Change[]> => 
 }
 
 /**
- * Writes the results of a check with `update`, and returns the changes.
+ * Writes the results of a check with `update`, and returns the changes. A shard passes the locks of all shards, and leaves the files of the
+ * others alone.
  *
  * @throws InputError if a file cannot be written
  */
 export const applyUpdates = async (
   folder: string,
   checks: readonly LockCheck[],
+  ofAllShards?: readonly RecordedLock[],
 ): Promise<readonly Change[]> => {
-  const changes = (await Promise.all(checks.map((one) => updateLock(folder, one)))).flat()
-  return [...changes, ...(await removeOldVerdicts(folder))]
+  const reserved = reserveFiles(folder, ofAllShards ?? [])
+  const changes = (await Promise.all(checks.map((one) => updateLock(folder, one, reserved)))).flat()
+  return ofAllShards === undefined ? [...changes, ...(await removeOldVerdicts(folder))] : changes
 }

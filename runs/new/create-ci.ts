@@ -18,7 +18,7 @@ import { shellWord } from '../plan/shell.ts'
 import { warn } from '../plan/warn.ts'
 import { loadUntrusted } from '../threads/load-untrusted.ts'
 import { installForCi } from './install.ts'
-import { PACKAGE_MANAGERS, workflowTemplate } from './workflow-template.ts'
+import { PACKAGE_MANAGERS, shardsIn, workflowTemplate } from './workflow-template.ts'
 import type { CheckedProject } from './workflow-template.ts'
 
 /** The options of `locksim new --ci`. */
@@ -28,13 +28,21 @@ export interface NewCiRequest extends Pick<
 > {
   /** The lock as the user named it. */
   readonly lock: string
+  /** The number of machines that share the check. If left out, a new workflow has one, and an existing one stays as it is. */
+  readonly shards?: number | undefined
+}
+
+/** The file of the workflow, and whether this command wrote it. */
+export interface Workflow {
+  readonly path: string
+  readonly isNew: boolean
 }
 
 /** What was recorded and written. */
 export interface NewCi {
   readonly recorded: CheckResult
   /** Undefined if nothing was recorded, because the lock's own code failed or the user interrupted it. */
-  readonly workflow: { readonly path: string; readonly isNew: boolean } | undefined
+  readonly workflow: Workflow | undefined
   /** The next commands, in this order. */
   readonly next: readonly string[]
 }
@@ -60,16 +68,43 @@ const lockFileIn = (root: string): CheckedProject['lockFile'] => {
 
 const shown = (path: string): string => slashed(relative(cwd(), path))
 
-const writeWorkflow = (root: string, text: string): NonNullable<NewCi['workflow']> => {
+/** The repository around the current folder, and the project to check in it. */
+const locate = (folder: string): { root: string; project: CheckedProject } => {
+  const root = upFrom(cwd()).find((one) => existsSync(join(one, '.git'))) ?? projectOf(cwd())
+  const directory = slashed(relative(root, cwd()))
+  return { root, project: { directory, folder: shown(folder) || '.', lockFile: lockFileIn(root) } }
+}
+
+/** A workflow before it is written. It has no text if the existing file stays. */
+interface PlannedWorkflow {
+  readonly path: string
+  readonly text?: string
+}
+
+/**
+ * An existing workflow is replaced only to change its number of shards.
+ *
+ * @throws InputError if that would lose what the user wrote
+ */
+const planWorkflow = (root: string, project: CheckedProject, shards?: number): PlannedWorkflow => {
   const path = shown(join(root, WORKFLOW))
-  if (existsSync(path)) {
-    if (readCode(path).includes('npx locksim ')) {
-      warn(
-        `${path} downloads any package called locksim if none is installed; let it call \`npx --no locksim\``,
-      )
-    }
-    return { path, isNew: false }
+  const text = workflowTemplate(project, shards)
+  if (!existsSync(path)) return { path, text }
+  const existing = readCode(path).replaceAll('\r\n', '\n')
+  if (existing.includes('npx locksim ')) {
+    warn(
+      `${path} downloads any package called locksim if none is installed; let it call \`npx --no locksim\``,
+    )
   }
+  if (shards === undefined || shards === shardsIn(existing)) return { path }
+  if (existing === workflowTemplate(project, shardsIn(existing))) return { path, text }
+  throw new InputError(
+    `--shards: ${path} differs from what locksim writes, so it is not replaced; nothing was written\nmove it away, repeat this command, and copy your changes into the new file`,
+  )
+}
+
+const writeWorkflow = ({ path, text }: PlannedWorkflow): Workflow => {
+  if (text === undefined) return { path, isNew: false }
   makeWritable(dirname(path))
   writeWhole(path, text)
   return { path, isNew: true }
@@ -100,25 +135,47 @@ const commandsAfter = (
  *
  * @throws InputError if the lock is recorded already: recording it again would accept whatever has got worse
  */
-export const createCi = async ({ lock, ...request }: NewCiRequest): Promise<NewCi> => {
-  const folder = shown(request.folder) || '.'
-  const root = upFrom(cwd()).find((one) => existsSync(join(one, '.git'))) ?? projectOf(cwd())
-  const project = { directory: slashed(relative(root, cwd())), folder, lockFile: lockFileIn(root) }
-  const text = workflowTemplate(project)
+export const createCi = async ({ lock, shards, ...request }: NewCiRequest): Promise<NewCi> => {
+  const { root, project } = locate(request.folder)
+  const { folder } = project
+  const planned = planWorkflow(root, project, shards)
   const only = (await loadUntrusted([lock], { typed: [lock] })).map(referenceOf)
   makeWritable(folder)
   const known = (await readFolder(folder)).find(({ algorithm }) => only.includes(algorithm))
   const checking = commandLine(['check', folder])
   if (known?.record !== undefined) {
     const update = commandLine(['check', folder, ...serviceFlags(request.service), '--update'])
+    const sharding =
+      shards === undefined
+        ? ''
+        : `\nto change only the workflow: ${commandLine(['new', '--ci', '--shards', String(shards), '--dir', folder])}`
     throw new InputError(
-      `${known.algorithm} is recorded in ${folder} already; nothing was written\nto compare it with the record: ${checking}\nto record it again: ${update}`,
+      `${known.algorithm} is recorded in ${folder} already; nothing was written\nto compare it with the record: ${checking}\nto record it again: ${update}${sharding}`,
     )
   }
   const recorded = await check({ ...request, folder, only, update: true })
   if (recorded.interrupted || recorded.locks.some(({ update }) => update === undefined)) {
     return { recorded, workflow: undefined, next: [] }
   }
-  const workflow = writeWorkflow(root, text)
+  const workflow = writeWorkflow(planned)
   return { recorded, workflow, next: commandsAfter(root, project, workflow.path) }
+}
+
+/**
+ * Writes the workflow with this number of shards, for locks that are recorded already.
+ *
+ * @throws InputError if there are none
+ */
+export const shardCi = async (
+  folder: string,
+  shards: number,
+): Promise<{ readonly workflow: Workflow; readonly next: readonly string[] }> => {
+  const { root, project } = locate(folder)
+  if (!existsSync(folder) || (await readFolder(folder)).length === 0) {
+    throw new InputError(
+      `no lock is recorded in ${project.folder}; name another folder with --dir, or a lock to record: \`npx locksim new --ci ./my-lock.sim.ts --shards ${shards}\``,
+    )
+  }
+  const workflow = writeWorkflow(planWorkflow(root, project, shards))
+  return { workflow, next: commandsAfter(root, project, workflow.path) }
 }

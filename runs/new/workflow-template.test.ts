@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { workflowTemplate } from './workflow-template.ts'
+import { shardsIn, workflowTemplate } from './workflow-template.ts'
 
 const NPM = { name: 'package-lock.json', directory: '' } as const
 
@@ -25,6 +25,16 @@ describe('the workflow', () => {
     expect(text).toContain('--html locks\n        working-directory: apps/api\n')
     expect(text).toContain(' apps/api/locks.xml\n')
     expect(text).not.toContain('cache: npm')
+  })
+
+  it('has a job and an artifact for each shard, and lets all of them finish', () => {
+    const text = workflowTemplate({ directory: '', folder: 'found', lockFile: NPM }, 3)
+    expect(text).toContain(
+      '\n    strategy:\n      fail-fast: false\n      matrix:\n        shard: [1, 2, 3]\n    steps:\n',
+    )
+    expect(text).toContain('check found --shard ${{ matrix.shard }}/3 --github')
+    expect(text).toContain(' name: locks-${{ matrix.shard }}\n')
+    expect(shardsIn(text)).toBe(3)
   })
 
   it('does not use npm ci without a lock file', () => {

@@ -34,12 +34,36 @@ const scalar = (text: string): string => (/^\w[\w ./&-]*$/.test(text) ? text : J
 const step = (command: string, directory: string): string =>
   `- run: ${scalar(command)}${directory === '' ? '' : `\n        working-directory: ${scalar(directory)}`}`
 
+/** GitHub's limit for the jobs of a matrix. */
+export const SHARDS_MAX = 256
+
+/** What shards add to a workflow. Without `fail-fast: false`, the first red shard would cancel the others. */
+const matrixOf = (shards: number) =>
+  shards === 1
+    ? { strategy: '', flag: '', artifact: 'locks' }
+    : {
+        strategy: `
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [${Array.from({ length: shards }, (_, index) => index + 1).join(', ')}]`,
+        flag: ` --shard \${{ matrix.shard }}/${shards}`,
+        artifact: 'locks-${{ matrix.shard }}',
+      }
+
+/** The number of shards in the text of a workflow. */
+export const shardsIn = (workflow: string): number =>
+  Number(/--shard \$\{\{ matrix\.shard \}\}\/(\d{1,3})\b/.exec(workflow)?.[1] ?? 1)
+
 /**
  * The text of the workflow. Without `--no`, npx would download any package called locksim if the project lacks it.
  *
  * @throws InputError for a folder whose name would be code in it
  */
-export const workflowTemplate = ({ directory, folder, lockFile }: CheckedProject): string => {
+export const workflowTemplate = (
+  { directory, folder, lockFile }: CheckedProject,
+  shards = 1,
+): string => {
   const unsafe = [directory, folder].find((path) => /\$\{\{|[\r\n]/.test(path))
   if (unsafe !== undefined) {
     throw new InputError(
@@ -49,6 +73,7 @@ export const workflowTemplate = ({ directory, folder, lockFile }: CheckedProject
   // The action looks for a lock file in the root, and asks a package manager that is not installed yet.
   const canCache = lockFile?.name === 'package-lock.json' && lockFile.directory === ''
   const install = lockFile === undefined ? 'npm install' : PACKAGE_MANAGERS[lockFile.name].install
+  const { strategy, flag, artifact } = matrixOf(shards)
   return `name: locks
 on:
   push:
@@ -62,7 +87,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 10${strategy}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -70,11 +95,11 @@ jobs:
           node-version: 24
           ${canCache ? 'cache: npm' : 'package-manager-cache: false'}
       ${step(install, lockFile?.directory ?? directory)}
-      ${step(`npx --no locksim check ${posixWord(folder)} ${REPORTS}`, directory)}
+      ${step(`npx --no locksim check ${posixWord(folder)}${flag} ${REPORTS}`, directory)}
       - uses: actions/upload-artifact@v7
         if: \${{ !cancelled() }}
         with:
-          name: locks
+          name: ${artifact}
           path: |
             ${REPORT_PATHS.map((path) => posix.join(directory, path)).join('\n            ')}
           if-no-files-found: ignore

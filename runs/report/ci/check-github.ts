@@ -1,6 +1,7 @@
 /** The result of a check as annotations of GitHub Actions. */
 
 import type { CheckResult } from '../../check/check-folder.ts'
+import { shardText } from '../../check/shard.ts'
 import type { Stories } from '../text/check-text.ts'
 import { checkFindings } from './check-findings.ts'
 import { byPlace, textOf } from './finding.ts'
@@ -14,9 +15,10 @@ export const checkGithub = (result: CheckResult, stories: Stories): string =>
     byPlace(checkFindings(result, stories)).map((group) => {
       const locks = listOnce(group.map(({ lock }) => lock.algorithm))
       const [{ place }] = group
+      const shard = result.shard === undefined ? '' : ` (shard ${shardText(result.shard)})`
       return {
         place,
-        title: `${locks}: ${listOnce(group.map(({ about }) => about))}`,
+        title: `${locks}: ${listOnce(group.map(({ about }) => about))}${shard}`,
         message: textOf(group),
       }
     }),

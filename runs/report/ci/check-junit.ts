@@ -3,6 +3,7 @@
 import type { CheckResult } from '../../check/check-folder.ts'
 import type { CheckDifference } from '../../check/differences.ts'
 import type { LockCheck } from '../../check/lock-task.ts'
+import { shardText } from '../../check/shard.ts'
 import { splitPath } from '../../files/json-file.ts'
 import { printableLines } from '../../plan/printable.ts'
 import type { Stories } from '../text/check-text.ts'
@@ -82,9 +83,10 @@ const suiteOf = (lock: LockCheck, findings: Findings): XmlElement => {
 
 export const checkJunit = (result: CheckResult, stories: Stories): string => {
   const findings = checkFindings(result, stories)
+  const name = result.shard && `locksim, shard ${shardText(result.shard)}`
   return xmlDocument({
     name: 'testsuites',
-    attributes: countsOf(result.locks.flatMap(casesOf)),
+    attributes: { name, ...countsOf(result.locks.flatMap(casesOf)) },
     inside: result.locks.map((lock) => suiteOf(lock, findings)),
   })
 }

@@ -28,12 +28,19 @@ const asMessage = (text: string): string => {
 const asUri = (path: string): string =>
   isAbsolute(path) ? pathToFileURL(path).href : path.split('/').map(encodeURIComponent).join('/')
 
+/** An upload replaces the results of its category, so each shard has its own. GitHub reads it from the id, up to the last slash. */
+const categoryOf = ({ shard }: CheckResult) =>
+  shard && { automationDetails: { id: `locksim/shard-${shard.index}-of-${shard.count}/` } }
+
 export const checkSarif = async (result: CheckResult, stories: Stories): Promise<string> => {
   // Loaded only when SARIF is requested.
   const { SarifBuilder, SarifResultBuilder, SarifRuleBuilder, SarifRunBuilder } =
     await import('node-sarif-builder')
   const found = checkFindings(result, stories)
-  const run = new SarifRunBuilder({ columnKind: 'utf16CodeUnits' }).initSimple({
+  const run = new SarifRunBuilder({
+    columnKind: 'utf16CodeUnits',
+    ...categoryOf(result),
+  }).initSimple({
     toolDriverName: 'locksim',
     toolDriverVersion: VERSION,
   })

@@ -25,6 +25,17 @@ export const checkJsonSchema = v.object({
   format: v.literal('locksim-check/1'),
   /** The folder that was checked. */
   folder: v.string(),
+  /** The part that `--shard` selected. */
+  shard: v.optional(
+    v.object({
+      /** The number of this shard, from 1. */
+      index: v.number(),
+      /** The number of shards. */
+      count: v.number(),
+      /** The number of locks in all shards. */
+      totalLocks: v.number(),
+    }),
+  ),
   exitCode,
   /** One for each lock. */
   locks: v.array(
@@ -97,6 +108,7 @@ type CheckJson = ReadonlyDeep<v.InferInput<typeof checkJsonSchema>>
 export const checkJson = (result: CheckResult): CheckJson => ({
   format: 'locksim-check/1',
   folder: result.folder,
+  ...given({ shard: result.shard }),
   exitCode: checkExitCode(result),
   locks: result.locks.map(
     ({ algorithm, budget, files, verdicts, recorded, edits, notes, differences }) => ({

@@ -6,6 +6,7 @@ import type { CheckResult } from '../../check/check-folder.ts'
 import { FRESH_RUNS } from '../../check/differences.ts'
 import type { CheckDifference, Rechecked } from '../../check/differences.ts'
 import type { LockCheck } from '../../check/lock-task.ts'
+import { shardText } from '../../check/shard.ts'
 import { parsePlan } from '../../plan/plan.ts'
 import { commandLine } from '../../plan/repeat.ts'
 import { serviceFlags, withStatedText } from '../../plan/service-options.ts'
@@ -139,7 +140,10 @@ const differenceOf = (
   ]
 }
 
-const hintOf = ({ folder, locks, service }: CheckResult, style: Style): readonly string[] => {
+const hintOf = (
+  { folder, locks, service, shard }: CheckResult,
+  style: Style,
+): readonly string[] => {
   const kinds = new Set(locks.flatMap(({ differences }) => differences.map(({ kind }) => kind)))
   if (kinds.size === 1 && kinds.has('fails')) return ['Fix the code of the lock.']
   const advice = kinds.has('broken')
@@ -150,11 +154,30 @@ const hintOf = ({ folder, locks, service }: CheckResult, style: Style): readonly
     ({ recorded, budget }) => recorded === undefined && budget.runs !== FRESH_RUNS,
   )
   const runs = asked === undefined ? [] : ['--runs', String(asked.budget.runs)]
-  const update = commandLine(['check', folder, ...runs, ...serviceFlags(service), '--update'])
+  const part = shard === undefined ? [] : ['--shard', shardText(shard)]
+  const update = commandLine([
+    'check',
+    folder,
+    ...part,
+    ...runs,
+    ...serviceFlags(service),
+    '--update',
+  ])
   return [...indented(0, advice, style), `  ${printable(update)}`]
 }
 
-/** Everything after the lines of the locks. */
+/** Which part of the locks was checked; empty without a shard. */
+export const shardLine = ({ shard, locks }: CheckResult, style: Style): string => {
+  if (shard === undefined) return ''
+  const total = countOf(shard.totalLocks, 'lock')
+  const what =
+    shard.index > shard.totalLocks
+      ? `nothing to check, with only ${total} for ${shard.count} shards`
+      : `checked ${locks.length} of ${total}`
+  return pageOf(indented(0, `shard ${shardText(shard)}: ${what}`, style))
+}
+
+/** The differences, and what to do about them. */
 export const checkDifferences = (result: CheckResult, shown: Shown, style: Style): string => {
   const lines = result.locks.flatMap((lock) =>
     lock.differences.length === 0
