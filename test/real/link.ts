@@ -13,7 +13,11 @@ export interface Rule {
   readonly direction: 'request' | 'reply'
   /** Only messages of this command. */
   readonly operation: string | undefined
+  /** Only messages of a command whose words match. */
+  readonly text?: RegExp
   readonly byMs: number
+  /** Called for an affected message, which waits for the result. */
+  readonly wait?: () => Promise<void>
   readonly isLost: boolean
   /** How many messages pass before the first affected one. */
   passing: number
@@ -59,6 +63,7 @@ class Connection {
     const delayMs = rules.reduce((sum, { byMs }) => sum + byMs, 0)
     return previous
       .then(() => this.link.open(delayMs))
+      .then(() => Promise.all(rules.flatMap(({ wait }) => wait?.() ?? [])))
       .then(() => (rules.some(({ isLost }) => isLost) ? this.end() : write()))
   }
 
@@ -144,12 +149,30 @@ export class Link {
     await this.closed
   }
 
+  /** Waits for the next message of a command that matches, and holds it back until the returned function is called. */
+  hold(direction: Rule['direction'], text: RegExp, { isLost = false } = {}): Promise<() => void> {
+    return new Promise((held) => {
+      const wait = (): Promise<void> => new Promise((goOn) => held(goOn))
+      this.rules.push({
+        direction,
+        operation: undefined,
+        text,
+        byMs: 0,
+        wait,
+        isLost,
+        passing: 0,
+        left: 1,
+      })
+    })
+  }
+
   /** Counts a message, and returns the rules that affect it. */
-  rulesFor(direction: Rule['direction'], [word = '']: readonly string[]): readonly Rule[] {
-    const name = word.toLowerCase()
+  rulesFor(direction: Rule['direction'], words: readonly string[]): readonly Rule[] {
+    const name = words[0]?.toLowerCase()
     const found: Rule[] = []
     for (const rule of this.rules) {
       if (rule.direction !== direction || (rule.operation ?? name) !== name) continue
+      if (rule.text?.test(words.join(' ')) === false) continue
       if (rule.passing > 0) rule.passing--
       else if (rule.left > 0) {
         rule.left--

@@ -22,6 +22,7 @@ import type { RealBackend } from './backends.ts'
 import { differenceOf } from './compare.ts'
 import { findings, holdersIn } from './findings.ts'
 import type { Finding } from './findings.ts'
+import { playOperations } from './operation-failures.ts'
 import { postgresFindings } from './postgres-findings.ts'
 import { effectOfPause, QUEUES, queuePausePlan } from './queue-pause.ts'
 import { repairedCopy } from './repaired.ts'
@@ -36,7 +37,8 @@ Runs the modules of test/packages in Node processes of their own, against real R
 paused holder, the servers must receive the same commands as in a simulated run; and every finding must show itself.
 A pause must do the same to each job queue as in a simulated run, and SIGTERM to each lock with a handler.
 On PostgreSQL every finding must show itself, and be gone after its repair.
-Names choose: those of modules (redlock-5) and of findings (redlock-5-late), sigterm, or postgres.`
+Applications of test/operations/apps must violate their invariant under a fault, and keep it after their repair.
+Names choose: those of modules (redlock-5) and of findings (redlock-5-late), sigterm, postgres, or operations.`
 
 const FOLDER = join(PACKAGE_FOLDER, 'test/packages')
 const MODULE = /\.sim\.ts$/
@@ -243,6 +245,7 @@ const main = async (names: readonly string[]): Promise<number> => {
   for (const [title, { needs }, play] of [
     ['Redis', REDIS, playOnRedis],
     ['PostgreSQL', POSTGRES, playOnPostgres],
+    ['Redis with PostgreSQL', { needs: { ...REDIS.needs, ...POSTGRES.needs } }, playOperations],
   ] as const) {
     const installation = howToInstall(needs)
     if (installation === undefined) failures.push(...(await play(isAsked)))
