@@ -11,10 +11,9 @@ export const locksim = {
 }
 
 export const services = {
-  search({ method, headers, body }, data) {
+  search({ method, headers, body: price }, data) {
     data.price ??= { cents: 1000, version: 0 }
     if (method === 'GET') return { body: data.price }
-    const price = JSON.parse(body)
     if (headers['x-version-type'] === 'external' && price.version <= data.price.version)
       return { status: 409 }
     data.price = price
