@@ -336,4 +336,4 @@ export const givesOf = (algorithm: AnyAlgorithm, parameters: object): Gives =>
 
 /** Its lease; Infinity if it has none. */
 export const leaseMsOf = (algorithm: AnyAlgorithm, parameters: object): number =>
-  isLock(algorithm) ? algorithm.leaseMs(parameters as never) : Infinity
+  isProtocol(algorithm) ? Infinity : algorithm.leaseMs(parameters as never)

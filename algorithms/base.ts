@@ -22,6 +22,8 @@ export type ClaimedGuarantee =
   | 'commit-validity'
   | 'blocking'
   | 'termination'
+  | 'invariant'
+  | 'progress'
 
 /** A guarantee, and the documentation or article that states it. */
 export interface Claim {

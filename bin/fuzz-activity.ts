@@ -17,7 +17,7 @@ const HARMS: readonly (readonly [GuaranteeName, string])[] = [
 const phaseText = ({ phase, nth, of }: FuzzStatus, { timeMs }: FuzzRequest): string =>
   ({
     audit: 'checking determinism',
-    examination: 'fixed runs',
+    examination: nth > 1 ? `fixed run ${numeral(nth)}` : 'fixed runs',
     // With a time limit, the number of runs is not known.
     runs: `run ${numeral(nth)}${timeMs === undefined ? ` of ${numeral(of)}` : ''}`,
     probes: 'probing',

@@ -24,6 +24,20 @@ export interface DueTimes {
   processOf(node: string): number
 }
 
+/** What a checker knows of an operation, from runs without faults. */
+export interface OperationTimes {
+  /** The TTLs of its locks, the shortest first. */
+  readonly leasesMs: readonly number[]
+  /** The longest time that a job takes alone. */
+  readonly jobMs: number
+  /** A delay up to this length is no failure: it only lets another job act first. */
+  readonly raceMs: number
+  /** So long after a fault, every lease is over. */
+  readonly recoveryMs: number
+  /** Whether job 2 returns, both after job 1 and without it. */
+  readonly secondReturns: boolean
+}
+
 /** What a checker knows of a run before it begins. The internals of the lock are not part of it. */
 export interface RunHeader {
   readonly clients: readonly string[]
@@ -49,6 +63,8 @@ export interface RunHeader {
   readonly faults: readonly FaultEffect[]
   /** Left out if clients ask for the lock all the time. */
   readonly due?: DueTimes | undefined
+  /** Left out for locks and commit protocols. */
+  readonly operation?: OperationTimes | undefined
 }
 
 /** How a run ended. */
@@ -127,7 +143,7 @@ export interface Checker<Guarantee extends string = string> {
   /** Two letters for narrow columns of tables; the first two of the name if left out. */
   readonly code?: string
   /** What it checks; locks if left out. */
-  readonly about?: 'locks' | 'commits'
+  readonly about?: 'locks' | 'commits' | 'operations'
   /**
    * The meaning of a violation: `safety`, two clients were in at once, or similar harm; `liveness`, a client waits too long.
    * `coverage` is not a guarantee of the lock: it says whether the run tested anything.

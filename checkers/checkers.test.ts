@@ -78,7 +78,11 @@ describe.each(checkers.map((checker) => [checker.guarantee, checker] as const))(
       expect(proof.length).toBeLessThanOrEqual(8)
       for (const sentence of proof) expect(sentence).toMatch(/^\S.*\.$/)
       // It is the headline of reports, without the sentences before it.
-      expect(proof.at(-1)).toMatch(/\b(?:client|participant)(?:-\d|\b)/)
+      expect(proof.at(-1)).toMatch(
+        checker.about === 'operations'
+          ? /\b(?:job|invariant)\b/
+          : /\b(?:client|participant)(?:-\d|\b)/,
+      )
       expect(proof.at(-1)).not.toMatch(/^(?:However|Then|It|They|Both|This)\b/)
     })
 

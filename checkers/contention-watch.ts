@@ -37,12 +37,14 @@ export const watchContention = (between: 'clients' | 'holds', permits = 1): Cont
     see(event) {
       if (first !== undefined) return
       switch (event.kind) {
+        case 'job-began':
         case 'acquiring':
           if (permits > 1) rivals.clear()
           lookFor(event, event.hold, clientOf)
           if (first === undefined) lookFor(event, event.hold, grantedTo)
           clientOf.set(event.hold, event.node)
           break
+        case 'job-ended':
         case 'denied':
         case 'released':
         case 'lost':

@@ -13,9 +13,11 @@ import { exclusionService } from './exclusion-service.ts'
 import { exclusionValidity } from './exclusion-validity.ts'
 import { fairness } from './fairness.ts'
 import { fencing } from './fencing.ts'
+import { invariant } from './invariant.ts'
 import { lostUpdate } from './lost-update.ts'
 import { once } from './once.ts'
 import { ownership } from './ownership.ts'
+import { progress } from './progress.ts'
 import { reentrancy } from './reentrancy.ts'
 import { starvation } from './starvation.ts'
 import { termination } from './termination.ts'
@@ -45,6 +47,8 @@ const registry = [
   commitValidity,
   blocking,
   termination,
+  invariant,
+  progress,
 ] as const
 
 /** The guarantees that come with locksim. Your own checkers may add others. */
@@ -72,7 +76,15 @@ export const isLiveness = (guarantee: string): boolean =>
   checkers.some((checker) => checker.guarantee === guarantee && checker.kind === 'liveness')
 
 /** The checkers of locks. */
-export const lockCheckers: readonly Checker[] = checkers.filter(({ about }) => about !== 'commits')
+export const lockCheckers: readonly Checker[] = checkers.filter(
+  ({ about = 'locks' }) => about === 'locks',
+)
+
+/** The checkers of operations. */
+export const operationCheckers: readonly Checker[] = [
+  ...checkers.filter(({ about }) => about === 'operations'),
+  contention,
+]
 
 /** The checkers of commit protocols. */
 export const commitCheckers: readonly Checker[] = checkers.filter(

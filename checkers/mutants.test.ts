@@ -32,6 +32,8 @@ import {
 } from '../test/helpers/traces/traces.ts'
 import { checkers } from './index.ts'
 import type { Checker, GuaranteeName } from './index.ts'
+import type { Example } from '../test/helpers/traces/example.ts'
+import { jobExamples } from '../test/helpers/traces/jobs.ts'
 
 type Change = (event: FactEvent) => FactEvent | undefined
 type Trace = readonly FactEvent[]
@@ -77,6 +79,13 @@ const crashedHolder = [...asked, serves(1, one), granted(1, one), crashed(10, 'c
 const late = granted(90_000, two)
 const queueing = { doorway: 'its entry is there' } as const
 const reentrant = { offersReentry: true } as const
+
+const ofJobs = (fault: string, kind: FactKind, { header, events }: Example): Mutant => ({
+  fault,
+  change: blindTo(kind),
+  trace: events,
+  header,
+})
 
 const mutants: Readonly<Record<GuaranteeName, readonly Mutant[]>> = {
   'exclusion/service': [
@@ -440,6 +449,16 @@ const mutants: Readonly<Record<GuaranteeName, readonly Mutant[]>> = {
     },
   ],
   ...commitMutants,
+  invariant: [
+    ofJobs('misses the result', 'data-checked', jobExamples.invariant.breaks),
+    ofJobs('misses that jobs return', 'job-ended', jobExamples.invariant.holds),
+    ofJobs('misses that jobs overlap', 'job-began', jobExamples.invariant.holds),
+  ],
+  progress: [
+    ofJobs('misses expired keys', 'key-ended', jobExamples.progress.breaks),
+    ofJobs('misses that jobs end', 'job-ended', jobExamples.progress.holds),
+    ofJobs('misses that jobs begin', 'job-began', jobExamples.progress.breaks),
+  ],
 }
 
 const broken = (checker: Checker, change: Change): Checker => ({

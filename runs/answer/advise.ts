@@ -1,5 +1,6 @@
 /** The advice on an ending: its repair, and for a defect the evidence on which that rests. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { findSite } from '../diagnosis/lock-site.ts'
@@ -24,6 +25,7 @@ import { findRepair } from './repair.ts'
 import type { RepairOptions } from './repair.ts'
 import { hintIn } from './run-hints.ts'
 import { findServerHint } from './server-hints.ts'
+import { adviseOperation } from './operation-advice.ts'
 
 const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) =>
   declaration &&
@@ -34,6 +36,7 @@ const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) 
 /** The evidence of a defect with its rule, or the usual repair of a limit. It tries no repair. */
 export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Advised => {
   const { algorithm, guarantee } = target
+  if (isOperation(algorithm)) return adviseOperation(target, plan, ending)
   const { breach } = ending
   if (breach === undefined) return { repair: chooseRepair(algorithm, plan, ending.way as WayName) }
   const checkers = checkersFor(algorithm, explainedBy(guarantee))

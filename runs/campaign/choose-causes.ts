@@ -8,6 +8,7 @@ import { HARMFUL } from '../endings/hold-readers.ts'
 import type { Examined } from '../examination/examined.ts'
 import type { Violation } from '../explore/smallest.ts'
 import type { CampaignSum, NamedRun } from '../explore/sum.ts'
+import { withoutShadowed } from '../endings/job-endings.ts'
 
 /** A run of the campaign or of a probe. */
 export type Chosen = Omit<Violation, 'source'>
@@ -80,4 +81,23 @@ export const withFixedRuns = (
   const counts = ({ ending, guarantee }: HoldFailure): boolean =>
     ending !== 'long-work' || (wantsLongWork && drawn.some((one) => one.guarantee === guarantee))
   return [...named, ...lacking(simplestOfEach(limits.filter(counts)), named)]
+}
+
+/** One run for each guarantee and name. Those of the sweep come first, because they need no shrinking. */
+export const runsOfOperation = (
+  { endings = [] }: CampaignSum,
+  { defects, limits }: Examined,
+): readonly Chosen[] => {
+  const all = [
+    ...[...defects, ...limits].map(({ guarantee, ending, plan }) => ({ guarantee, ending, plan })),
+    ...endings.map(({ guarantee, ending, run }) => ({ guarantee, ending, run })),
+  ]
+  return withoutShadowed(all)
+    .filter(
+      (one) =>
+        all.find(
+          ({ guarantee, ending }) => guarantee === one.guarantee && ending === one.ending,
+        ) === one,
+    )
+    .toSorted((one, other) => HARMFUL.indexOf(one.guarantee) - HARMFUL.indexOf(other.guarantee))
 }

@@ -41,6 +41,16 @@ const acceptedIn = (result: FuzzResult): readonly GuaranteeName[] =>
       result.found.every((one) => one.guarantee !== name || isAccepted(result, one)),
     )
 
+/** The runs of an operation that ended before its invariant. */
+export const unjudgedRunsOf = ({
+  examination,
+  coverage,
+}: Pick<FuzzResult, 'examination' | 'coverage'>): number =>
+  (examination.sweep?.unjudged ?? 0) + (coverage.verdicts.invariant?.inconclusive ?? 0)
+
+/** With more of them than this share, a campaign is inconclusive. */
+const UNJUDGED_MAX = 0.1
+
 /** Exit code 1 for a violation that decides, 2 if the lock's code failed, 4 if inconclusive. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const { algorithm, found, guarantee: asked, runs, mishapCount: errors, edited } = result
@@ -52,6 +62,9 @@ const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const doubts = [
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
+    ...(unjudgedRunsOf(result) > UNJUDGED_MAX * (runs + result.examination.runs)
+      ? ['too many runs ended before the invariant']
+      : []),
     // A probe may be the only run that violates a guarantee.
     ...(result.unfinished.length === 0 ? [] : ['the time was up before all probes had run']),
   ]
@@ -91,7 +104,11 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
   const outcome = fuzzOutcome(result)
   const untested = untestedIn(result).filter((guarantee) => guarantee !== 'contention')
   const effect = coverage.verdicts['exclusion/effect']
-  const warnings = warningsOn(result.algorithm, effect && untested.includes('exclusion/effect'))
+  const { weakness } = (outcome.exitCode !== EXIT.broken && result.examination.sweep) || {}
+  const warnings = [
+    ...(weakness === undefined ? [] : [weakness]),
+    ...warningsOn(result.algorithm, effect && untested.includes('exclusion/effect')),
+  ]
   const isWhole = (stopped === 'runs' || stopped === 'time') && warnings.length === 0
   return {
     ...outcome,
@@ -149,3 +166,11 @@ export const byReportOrder = byNumbers((one: ViolatedGuarantee) => {
   const troubles = faults.length + Object.keys(clocks).length
   return isDefectFound(one) ? [0, troubles, isFixed ? -1 : place] : [2, place]
 })
+
+/** The order for an operation: the mildest failure that is not accepted comes first, and wrong data before a wait. */
+export const byMildness = (accepts: FuzzResult['accepts']) =>
+  byNumbers((one: ViolatedGuarantee) => [
+    Number(isAccepted({ accepts }, one)),
+    one.ending === undefined ? ENDING_NAMES.length : ENDING_NAMES.indexOf(one.ending.name),
+    HARMFUL.indexOf(one.guarantee),
+  ])

@@ -3,14 +3,14 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { Finding } from '../answer/answer.ts'
-import type { EndingName, LimitName } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
 import type { ExaminationSummary } from '../examination/examined.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import type { FaultKindName } from '../draw/kinds.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
-import type { LockError, Strikes, VerdictCounts } from '../explore/sum.ts'
+import type { CampaignSum, LockError, Strikes, VerdictCounts } from '../explore/sum.ts'
 
 /** When a campaign ends: after all runs, at its time limit, after the first violation of a guarantee that decides, or the first defect. */
 export const UNTIL = ['runs', 'time', 'found', 'defect'] as const
@@ -78,6 +78,8 @@ export interface Coverage {
   readonly runs: number
   /** Runs in which clients competed. */
   readonly contended: number
+  /** For an operation: its jobs in these runs, and those that returned. */
+  readonly jobs?: CampaignSum['jobs']
   readonly landed: Readonly<Record<FaultKindName, Strikes>>
   /** Kinds of faults that were requested and never took effect. */
   readonly neverLanded: readonly FaultKindName[]
@@ -100,7 +102,7 @@ export interface FuzzResult {
   /** The fixed runs that came before those, and the profile that they measured. */
   readonly examination: ExaminationSummary
   /** The limits that the lock or the request accepts. */
-  readonly accepts: readonly LimitName[]
+  readonly accepts: readonly EndingName[]
   /** One for each defect, then for each limit, then for each other violated guarantee. */
   readonly found: readonly ViolatedGuarantee[]
   /** Limits that could not be looked for, because the lock's own code failed in their probes. */

@@ -23,6 +23,8 @@ export interface FuzzStatus {
 /** Follows the jobs of a campaign. */
 export class StatusBoard {
   phase: Exclude<FuzzPhase, 'repair'> = 'runs'
+  /** The sweep of an operation counts its runs here. */
+  readonly examination = makeProgress()
   private readonly state: FuzzState
   /** The parts whose sums the campaign has not taken yet, in the order of their runs. */
   private readonly parts: JobProgress[] = []
@@ -80,6 +82,8 @@ export class StatusBoard {
 
   private step(): { readonly phase: FuzzPhase; readonly done: number; readonly of: number } {
     const { phase, parts, shrinking, shrunk } = this
+    if (phase === 'examination')
+      return { phase, done: readProgress(this.examination, 'runs'), of: Infinity }
     if (phase !== 'shrinking') {
       const { runs, of } = this.state.progress
       return {

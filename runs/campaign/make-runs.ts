@@ -82,6 +82,7 @@ export const examineAndRun = async (
   const by = (state.mayEndEarly ? nearby : workers).within({
     deadline: limits.examination,
     interrupt: request.signal,
+    progress: board.examination,
   })
   board.phase = 'examination'
   const examination = examinedBy(by, algorithm, state.examining).then((examined) => {

@@ -1,5 +1,6 @@
 /** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -202,10 +203,29 @@ const confirmed = (
   return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
 }
 
+/** The failure of an operation is named by the worst fault that it needs, so each is left out or made milder. */
+const diagnoseOperation = (
+  target: CheckTarget,
+  drawn: Plan,
+  landed: readonly number[],
+  seen: Ending,
+): Diagnosis => {
+  const fails: Fails = (one) => {
+    const { ending } = observe(target, one)
+    return ending !== undefined && ending.forgetsUnknown === seen.forgetsUnknown
+  }
+  const least = reduced(drawn, landed, fails)
+  const faults = least.faults.map((one) => (one.kind === 'crash' ? omitted(one, 'losesDisk') : one))
+  const plan = fails({ ...least, faults }) ? { ...least, faults } : least
+  const ending = observe(target, plan).ending ?? seen
+  return { ending, plan, looksLike: ending }
+}
+
 /** Names the violation of a plan; undefined if there is none, or if it is not about a hold. It takes a few runs per fault. */
 export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
   const { ending, landed } = observe(target, plan)
   if (ending === undefined) return undefined
+  if (isOperation(target.algorithm)) return diagnoseOperation(target, plan, landed, ending)
   if (needsUnlogged(target, plan)) return { ending: endingBy('unlogged'), plan, looksLike: ending }
   if (ending.name === 'stops-early') {
     // The signal is not to blame if the lock gives up its grant without it, too.

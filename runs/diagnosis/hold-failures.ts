@@ -1,5 +1,6 @@
 /** The failures that make the answer on a lock: which guarantees show them, and which of many failing runs get a certain name. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
@@ -115,9 +116,10 @@ export const confirmEachEnding = <One extends HoldFailure>(
     const tries = examined.get(key) ?? 0
     if (first.has(key) || tries === EXAMINED_MAX) continue
     examined.set(key, tries + 1)
-    // A limit is confirmed when its plan is shrunk.
-    if (isDefect(failure.ending)) begun(failure)
-    const named = isDefect(failure.ending) ? confirmFailure(algorithm, failure) : failure
+    // The limit of a lock is confirmed when its plan is shrunk.
+    const isUnsure = isDefect(failure.ending) || isOperation(algorithm)
+    if (isUnsure) begun(failure)
+    const named = isUnsure ? confirmFailure(algorithm, failure) : failure
     if (named !== undefined && !first.has(keyOf(named))) first.set(keyOf(named), named)
   }
   return [...first.values()]

@@ -50,8 +50,9 @@ export const observe = ({ guarantee, ...options }: CheckTarget, plan: Plan): Obs
 
 /** Whether a plan violates the guarantee with the same defect, or with the same way to a limit, so that a pause stays a pause. */
 export const endsLike =
-  (target: CheckTarget, { name, way }: Ending): Fails =>
+  (target: CheckTarget, { name, way, forgetsUnknown }: Ending): Fails =>
   (plan) => {
     const { ending } = observe(target, plan)
+    if (ending?.forgetsUnknown !== forgetsUnknown) return false
     return isDefect(name) ? ending?.name === name : ending?.way === way
   }

@@ -146,6 +146,21 @@ export const planDrawer = (
   const { parameters = {}, fencing } = options
   const usual = lockSetupWith(algorithm, parameters)
   const stated = statedFor(algorithm, options.service)
+  const { under, faults: kinds = under === undefined ? undefined : FAULT_KINDS } = options
+  const own = workloadOf(algorithm).ownDrawer?.({
+    kinds,
+    stated,
+    under: under && faultClassNamed(under).name,
+  })
+  if (typeof own === 'object') return own
+  if (own !== undefined) {
+    const head = { format: PLAN_FORMAT, algorithm: referenceOf(algorithm), drawn: true } as const
+    return (seed) =>
+      onStatedServers(
+        filledPlan({ ...head, seed, ...own(randomChoice(seed).stream('plan')) }),
+        stated,
+      )
+  }
   const menu = menuOf(usual, options, stated)
   if ('skip' in menu) return menu
   // A fault class is drawn for the lock with its default number of servers.

@@ -1,10 +1,14 @@
 /** The limits that the owner of a lock lives with: `accepts` in its module, or `--accept`. */
 
 import * as v from 'valibot'
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { didYouMean, InputError } from '../plan/errors.ts'
 import { isDefect, LIMITS } from './endings.ts'
-import type { EndingName, LimitName } from './endings.ts'
+import type { EndingName } from './endings.ts'
+
+/** A job that sends a mail cannot be made safe against a crash, so an operation may accept that defect. */
+const ACCEPTABLE = ['interrupted', ...LIMITS] as const
 
 const expectedFor = (input: unknown): string =>
   isDefect(input as EndingName)
@@ -12,7 +16,7 @@ const expectedFor = (input: unknown): string =>
     : `a limit${didYouMean(String(input), LIMITS)}: ${LIMITS.join(', ')}`
 
 export const acceptsSchema = v.array(
-  v.picklist(LIMITS, ({ input }) => expectedFor(input)),
+  v.picklist(ACCEPTABLE, ({ input }) => expectedFor(input)),
   "a list of limits, such as ['late', 'failover']",
 )
 
@@ -22,13 +26,15 @@ export const acceptsSchema = v.array(
  * @throws InputError for a name that is no limit
  */
 export const acceptedBy = (
-  { accepts = [] }: AnyAlgorithm,
+  algorithm: AnyAlgorithm,
   asked: readonly string[] = [],
-): readonly LimitName[] => {
-  const wrong = asked.find((name) => !LIMITS.includes(name as LimitName))
+): readonly EndingName[] => {
+  const { accepts = [] } = algorithm
+  const names: readonly EndingName[] = isOperation(algorithm) ? ACCEPTABLE : LIMITS
+  const wrong = asked.find((name) => !names.includes(name as EndingName))
   if (wrong !== undefined)
     throw new InputError(`--accept: found "${wrong}", expected ${expectedFor(wrong)}`)
-  return LIMITS.filter((name) => accepts.includes(name) || asked.includes(name))
+  return names.filter((name) => accepts.includes(name) || asked.includes(name))
 }
 
 /** The note on limits that only the new version of a lock accepts. */

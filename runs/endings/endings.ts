@@ -24,6 +24,8 @@ const DEFECTS = [
   'early-release',
   'work-hangs',
   'stale-snapshot',
+  'race',
+  'interrupted',
 ] as const
 
 /** What a correct lock of the same kind suffers too, in the order of reports. */
@@ -105,6 +107,8 @@ export interface Ending {
   /** For a defect: the name of the rule, and how it was broken. */
   readonly rule?: string
   readonly breach?: Breach
+  /** For an operation: set if its invariant fails only because the outcome of a job is unknown. */
+  readonly forgetsUnknown?: true
 }
 
 /** Whether it is a defect of this lock, and not a limit of its kind. */

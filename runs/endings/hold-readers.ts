@@ -121,4 +121,6 @@ export const HARMFUL: readonly GuaranteeName[] = [
   'once',
   'exclusion/effect',
   'deadlock-freedom',
+  'invariant',
+  'progress',
 ]

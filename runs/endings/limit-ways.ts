@@ -2,10 +2,10 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { servicesOf } from '../plan/lock-setup.ts'
-import type { Ending, LimitName } from './endings.ts'
+import type { Ending, EndingName } from './endings.ts'
 
 interface Way {
-  readonly name: LimitName
+  readonly name: EndingName
   /** What happens, in the present tense. `hasDisk`: a crash alone loses no data. */
   readonly what: (servers: string, hasDisk: boolean) => string
 }
@@ -49,12 +49,31 @@ const WAYS = {
   setting: { name: 'setting', what: (servers) => `${servers} runs with a special setting` },
 } as const satisfies Readonly<Record<string, Way>>
 
+/** The failures of an operation. */
+const JOB_WAYS = {
+  'job-race': { name: 'race', what: () => 'nothing fails' },
+  'job-interrupted': {
+    name: 'interrupted',
+    what: () => 'a connection breaks or a process crashes',
+  },
+  'job-late': { name: 'late', what: () => 'a job or its request is held up for long' },
+  'job-forgets': { name: 'forgets', what: () => 'a server restarts without its locks' },
+  'job-evicted': WAYS.evicted,
+  'job-failover': WAYS.failover,
+  'job-clock': WAYS.clock,
+} as const satisfies Readonly<Record<string, Way>>
+
+const ALL_WAYS = { ...WAYS, ...JOB_WAYS }
+
 /** One of the ways to a limit. */
 export type WayName = keyof typeof WAYS
 
-/** The limit to which this way leads. */
-export const endingBy = (way: WayName, parties: Pick<Ending, 'client'> = {}): Ending => ({
-  name: WAYS[way].name,
+/** The ending to which this way leads. */
+export const endingBy = (
+  way: keyof typeof ALL_WAYS,
+  parties: Pick<Ending, 'client'> = {},
+): Ending => ({
+  name: ALL_WAYS[way].name,
   way,
   ...parties,
 })
@@ -63,6 +82,6 @@ export const endingBy = (way: WayName, parties: Pick<Ending, 'client'> = {}): En
 export const endingText = (algorithm: AnyAlgorithm, { way, breach }: Ending): string => {
   if (breach !== undefined) return breach.text
   const [first] = servicesOf(algorithm).values()
-  const { what }: Way = WAYS[way as WayName]
+  const { what }: Way = ALL_WAYS[way as WayName]
   return what(first?.service.nodeName ?? 'the server', first?.service.name === 'sql')
 }

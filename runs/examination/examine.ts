@@ -1,5 +1,6 @@
 /** The examination: a fixed list of runs, from no fault to each request with each single trouble. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { GuaranteeName } from '#checkers'
@@ -42,6 +43,7 @@ import { refusalScenes } from './refusals.ts'
 import { holdRecordsAt } from '../endings/hold-records.ts'
 import type { HoldRecord } from '../endings/hold-records.ts'
 import { STORE } from '../plan/lock-setup.ts'
+import { examineOperation } from './operation/examine-operation.ts'
 
 /** The request for an examination. It does not depend on a seed. */
 export interface ExamineOptions extends PlanOptions {
@@ -49,6 +51,8 @@ export interface ExamineOptions extends PlanOptions {
   readonly guarantee?: GuaranteeName | undefined
   /** Whether the first defect ends it. The profile is still measured. */
   readonly endsAtDefect?: boolean
+  /** For an operation: failures that do not end it, besides those that its module accepts. Any other counts as a defect. */
+  readonly accept?: readonly string[] | undefined
 }
 
 /** A free lock must be handed over within this share of a lease, if nothing disturbs that. */
@@ -207,5 +211,9 @@ const examineLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {
 /** Examines a lock, within what the options allow. */
 export const examine = (lock: AnyAlgorithm, options: ExamineOptions): Examined =>
   workloadOf(lock, options).isExamined === true
-    ? currentHost().guarded(() => withRecall(lock, () => examineLock(lock, options)))
+    ? currentHost().guarded(() =>
+        withRecall(lock, () =>
+          isOperation(lock) ? examineOperation(lock, options) : examineLock(lock, options),
+        ),
+      )
     : NOT_EXAMINED

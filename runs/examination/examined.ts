@@ -3,11 +3,29 @@
 import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { isCovered } from './defect-keys.ts'
 import type { LockProfile } from './profile.ts'
+import type { JobTroubleName } from '../workloads/operation/job-troubles.ts'
 
 /** A defect or a limit that a fixed run shows. */
 export interface ExaminedFailure extends HoldFailure {
   /** For a defect: its rule, stage and trouble. */
   readonly key: string
+}
+
+/** What the sweep of an operation has covered. */
+export interface SweepSummary {
+  /** The jobs of all its runs, and those that returned. */
+  readonly jobs: number
+  readonly returned: number
+  /** Runs that ended before the invariant. */
+  readonly unjudged: number
+  readonly longestPauseMs: number
+  /** How many jobs ran at once while one was held up. */
+  readonly clients: number
+  readonly troubles: readonly JobTroubleName[]
+  /** What would have taken too long, in words. */
+  readonly leftOut: readonly string[]
+  /** The warning if the invariant may be too weak. */
+  readonly weakness?: string
 }
 
 /** How far an examination got, and what it has measured. */
@@ -17,6 +35,8 @@ export interface ExaminationSummary {
   /** Those that reached their limit of events. */
   readonly cutOff: number
   readonly profile?: LockProfile | undefined
+  /** Only for an operation. */
+  readonly sweep?: SweepSummary
   /** Why runs are missing: the time was up, or the lock's own code failed. */
   readonly whyIncomplete?: string | undefined
 }

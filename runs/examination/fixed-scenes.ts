@@ -102,7 +102,7 @@ export function* faultScenes(
 }
 
 /** About as long as a commit takes on network storage. */
-const COMMIT_MS = 5
+export const COMMIT_MS = 5
 
 /**
  * Two clients ask at once, for a free lock and for that of a dead holder. A SQL statement is not atomic: the second reads before the first

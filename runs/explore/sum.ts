@@ -79,6 +79,8 @@ export interface CampaignSum {
   /** Attempts that returned with the lock, and without it. */
   grants: number
   denials: number
+  /** For an operation: its jobs, and those that returned. */
+  jobs?: { readonly begun: number; readonly returned: number }
   /** The reason why the faults cannot affect this lock. Then there are no runs. */
   skip: string | undefined
 }
@@ -174,6 +176,13 @@ export const addEndings = (sum: CampaignSum, runs: readonly NamedRun[]): void =>
 const firstOf = (errors: readonly LockError[]): readonly LockError[] =>
   [...errors].sort(byRun).slice(0, ERRORS_MAX)
 
+const addJobs = (sum: CampaignSum, begun = 0, returned = 0): void => {
+  sum.jobs = {
+    begun: (sum.jobs?.begun ?? 0) + begun,
+    returned: (sum.jobs?.returned ?? 0) + returned,
+  }
+}
+
 export const addSum = (whole: CampaignSum, part: CampaignSum): void => {
   for (const count of COUNTS) whole[count] += part[count]
   for (const [kind, counts] of Object.entries(part.faults)) {
@@ -190,6 +199,7 @@ export const addSum = (whole: CampaignSum, part: CampaignSum): void => {
   whole.firstErrors = firstOf([...whole.firstErrors, ...part.firstErrors])
   whole.firstNeverReleased = least(whole.firstNeverReleased, part.firstNeverReleased, byRun)
   whole.firstProcessEnded = least(whole.firstProcessEnded, part.firstProcessEnded, byRun)
+  if (part.jobs !== undefined) addJobs(whole, part.jobs.begun, part.jobs.returned)
   whole.skip ??= part.skip
 }
 
@@ -254,7 +264,8 @@ export const addRun = (sum: CampaignSum, run: number, plan: Plan, result: RunRes
     }
   }
   let failing: FailingRun | undefined
-  for (const { guarantee, verdict } of verdicts) {
+  for (const { guarantee, verdict, measures } of verdicts) {
+    if (guarantee === 'invariant') addJobs(sum, measures['jobs'], measures['returned'])
     const known = guaranteeIn(sum, guarantee)
     known.counts[verdict] = (known.counts[verdict] ?? 0) + 1
     if (guarantee === 'contention' && verdict === 'held') sum.contended++

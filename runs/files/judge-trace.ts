@@ -1,6 +1,6 @@
 /** Runs the checkers on a saved trace, as in the original run. */
 
-import { commitCheckers, lockCheckers } from '#checkers'
+import { commitCheckers, lockCheckers, operationCheckers } from '#checkers'
 import type { Checker, GuaranteeName, RunEnd } from '#checkers'
 import { FACT_KINDS } from '#sim'
 import type { FactEvent, TraceEvent } from '#sim'
@@ -24,6 +24,8 @@ const asInRun = (event: FactEvent): FactEvent => {
   const { wallMs: _wallMs, ...rest } = event
   return rest as FactEvent
 }
+
+const CHECKERS = { lock: lockCheckers, protocol: commitCheckers, operation: operationCheckers }
 
 const kinds: ReadonlySet<string> = new Set(FACT_KINDS)
 
@@ -49,7 +51,7 @@ export const judgeTrace = <Guarantee extends string = GuaranteeName>(
   { plan, events, end, ...setup }: Trace,
   checkers?: readonly Checker<Guarantee>[],
 ): JudgedTrace<Guarantee> => {
-  const byDefault = setup.lock.kind === 'protocol' ? commitCheckers : lockCheckers
+  const byDefault = CHECKERS[setup.lock.kind]
   const facts = events.filter(isFact)
   const landed = new Set<number>()
   for (const fact of facts) if (fact.kind === 'fault-began') landed.add(fact.fault)

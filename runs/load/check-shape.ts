@@ -1,6 +1,6 @@
 /** Validates a lock from a module before it runs. */
 
-import { algorithms } from '#algorithms'
+import { algorithms, isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { claimableGuarantees } from '#checkers'
 import * as v from 'valibot'
@@ -129,7 +129,12 @@ export const checkAlgorithm = (value: unknown, where: string): AnyAlgorithm => {
     )
   }
   const lock = withClaimNames(value)
-  const schema = 'coordinate' in lock ? protocolSchema : lockSchema
+  const schema =
+    'coordinate' in lock
+      ? protocolSchema
+      : isOperation(lock as AnyAlgorithm)
+        ? v.looseObject(base)
+        : lockSchema
   const { issues } = v.safeParse(schema, fieldsIn(schema, lock))
   if (issues !== undefined) {
     const lines = issues.slice(0, 10).map((issue) => `  ${explainIssue(issue, 'the lock')}`)

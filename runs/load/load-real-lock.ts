@@ -1,7 +1,7 @@
 /** Loads real code as a lock, from the path of its module. */
 
 import { basename } from 'node:path'
-import { algorithms } from '#algorithms'
+import { algorithms, isOperation } from '#algorithms'
 import type { AnyLock, RealCodeNotes } from '#algorithms'
 import { given } from '../plan/defaults.ts'
 import { checkStated } from '../plan/service-options.ts'
@@ -63,7 +63,8 @@ export const loadRealLock = (path: string, file: string, exportName?: string) =>
     expiresOnServer: seen.ttlMs === seen.leaseMs,
     flaw: seen.flaw,
     awaitedReplicas: seen.replicas?.awaited,
-    undeclaredPermits: declared.permits === undefined ? undeclaredPermits(seen) : undefined,
+    undeclaredPermits:
+      declared.permits === undefined && !isOperation(lock) ? undeclaredPermits(seen) : undefined,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
     warnings: [
       ...warnings,

@@ -15,7 +15,12 @@ const LIBRARY = ['locksim', 'locksim/core', '#sim', '#algorithms']
 const MAKES_MODEL = ['defineAlgorithm', 'defineProtocol', 'algorithmNamed', 'algorithms']
 /** Fields that every model has. */
 const MODEL_FIELDS = ['summary', 'sources', 'claims', 'needs', 'parameters']
-const FORM_EXPORTS = [['acquire'], ['campaign', 'resign'], ['register', 'add']]
+const FORM_EXPORTS = [
+  ['acquire'],
+  ['campaign', 'resign'],
+  ['register', 'add'],
+  ['job', 'invariant'],
+]
 
 /** Whether the text of a file has all words of one of these lists. Other files need not be parsed. */
 const mentions = (file: string, lists: readonly (readonly string[])[]): boolean => {

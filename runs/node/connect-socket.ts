@@ -82,6 +82,7 @@ export const connect = (
       })
       const source = nodeProcess.realm.lineNow?.()?.text ?? asking.line
       const origin = jobs.originToSend(asking.origin)
+      if (!isUpkeep(body)) nodeProcess.announce(origin, socket.server, () => quotedText(body))
       nodeProcess.asked.push(() => socket.send(body, origin, waiter, source))
     },
     say: (bytes) => onEvent({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),

@@ -1,7 +1,7 @@
 /** A simulated Node process: its clocks, timers and event loop. */
 
 import { stripVTControlCharacters } from 'node:util'
-import { clock, monotonic, note, receive, SimulationError, wordsOf } from '#sim'
+import { clock, mark, monotonic, note, receive, SimulationError, wordsOf } from '#sim'
 import type {
   Effect,
   Machine,
@@ -59,6 +59,8 @@ export interface ProcessEnvironment {
   random(): number
   /** The folder of the module; file names are relative to it. */
   readonly folder: string
+  /** Whether a fact precedes each request, so that faults can begin there. */
+  readonly statesRequests?: boolean | undefined
   /** The service that answers HTTP requests to this host. */
   serviceOf(host: string): Service | undefined
   /** The server with this name, or undefined. */
@@ -289,6 +291,12 @@ export class NodeProcess implements RealmProcess, Runtime {
   /** The frame to which a request belongs that is sent now. */
   frameOfRequest(body?: unknown): Frame {
     return this.jobs.frameOfRequest(this.realm.frame as Frame, body)
+  }
+
+  /** States that a request is about to be sent, if its workload wants that. */
+  announce({ hold }: Origin, to: string, textOf: () => string): void {
+    if (this.environment.statesRequests === true)
+      this.asked.push(() => mark({ kind: 'job-asks', hold, to, text: textOf() }))
   }
 
   /** The event loop, which runs as long as the process lives. */

@@ -173,6 +173,8 @@ export interface Inside {
   promise(
     start: (resolve: (value?: unknown) => void, reject: (error: unknown) => void) => void,
   ): Promise<unknown>
+  /** A value with the prototypes of the realm, which `assert.deepStrictEqual` compares. */
+  parse(json: string): unknown
   /** An error of the realm. */
   error(message: string): Error
   /** A function of the realm that calls ours. Ours, as the handler of a promise, would run late. */

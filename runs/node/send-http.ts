@@ -137,10 +137,16 @@ export const connectToServices = (
       tell({ kind: 'response', response })
       if (isLast(asked) || isLast(response)) hangUp()
     })
-    const send = (): void =>
-      void nodeProcess.asked.push(() =>
+    const send = (): void => {
+      nodeProcess.announce(
+        origin,
+        socket.server,
+        () => `${asked.method} ${asked.host}${asked.path}`,
+      )
+      nodeProcess.asked.push(() =>
         socket.send(bodyOf(nodeProcess, service, asked), origin, answered),
       )
+    }
     if (state === 'open') send()
     else early = send
   }

@@ -1,6 +1,6 @@
 /** What the protected store checks. If it checked tokens of a lock that gives none, it would refuse every write. */
 
-import { algorithms, givesOf, isProtocol } from '#algorithms'
+import { algorithms, givesOf, isOperation, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, Fencing, ParameterDefinition } from '#algorithms'
 import { InputError } from './errors.ts'
 import { parametersOf } from './resolve.ts'
@@ -89,6 +89,8 @@ export const whyNoFencing = (
 ): string | undefined => {
   const fencing = wanted(algorithm, parameters, asked)
   if (fencing === 'off') return undefined
+  if (isOperation(algorithm))
+    return `${algorithm.name} is an operation, whose own statements check its tokens; leave the field out`
   if (isProtocol(algorithm)) {
     return `${algorithm.name} is a commit protocol, which has no store; leave the field out`
   }

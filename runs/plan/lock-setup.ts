@@ -48,6 +48,10 @@ export interface LockWithClients extends LockSetup, Omit<FaultTargets, keyof Loc
 /** Name of the node that runs the protected store. */
 export const STORE = 'store'
 
+/** The nodes on which `setup` and `invariant` of an operation run. No plan can name them, so no fault hits them. */
+export const SETUP_NODE = 'setup'
+export const INVARIANT_NODE = 'invariant'
+
 /** Whether a node is a client, by its name. */
 export const isClient = (node: string): boolean => node.startsWith('client-')
 

@@ -29,6 +29,8 @@ export interface CalmWorkload {
   /** When each client starts; by default there is one. */
   readonly startMs?: number[]
   readonly seed?: number
+  /** Replaces the whole plan. */
+  readonly plan?: Partial<PlanInput>
   /** Ends the run early. It gets the events so far, after each fact. */
   readonly until?: (events: readonly TraceEvent[]) => boolean
 }
@@ -78,7 +80,8 @@ export const runCalm = <Watches extends readonly BackendWatch[]>(
     workload: { workMs, retryMs: RETRY_MS, startMs, ...(skipsFirst && WARM_UP) },
     horizonMs: HORIZON_MS + workMs + (startMs?.at(-1) ?? 0),
   }
-  runTrial(watched, plan, {
+  runTrial(watched, workload.plan ?? plan, {
+    ...(workload.plan && { lines: 'none' }),
     until: () => search.isOutdated || workload.until?.(events) === true,
     record(event) {
       if (skipsFirst && isClient(event.node) && !warm.has(event.node)) {

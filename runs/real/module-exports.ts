@@ -26,6 +26,7 @@ const claim = v.union([
 /** Runs need several clients for each permit. */
 export const PERMITS_MAX = 10
 const PERMITS = `a whole number from 1 to ${PERMITS_MAX}; test a larger semaphore with a small limit`
+const CLIENTS = 'a whole number from 2 to 100'
 
 /** The settings in the export `locksim`. Everything else is observed. */
 export const settingsSchema = v.strictObject({
@@ -48,6 +49,10 @@ export const settingsSchema = v.strictObject({
       v.minValue(1, PERMITS),
       v.maxValue(PERMITS_MAX, PERMITS),
     ),
+  ),
+  /** For an operation: how many jobs its runs need at once, such as one more than a semaphore admits. */
+  clients: v.optional(
+    v.pipe(v.number(CLIENTS), v.integer(CLIENTS), v.minValue(2, CLIENTS), v.maxValue(100, CLIENTS)),
   ),
   /** The limits that its owner lives with. */
   accepts: v.optional(acceptsSchema),
@@ -101,6 +106,7 @@ export const FUNCTIONS = [
   'work',
   'token',
   'validUntil',
+  'setup',
 ] as const
 
 export type ModuleExports = Readonly<Record<string, unknown>>

@@ -153,6 +153,8 @@ export const observeLock = (
   base: Exported,
 ): RealLock => {
   const unknown = unobservedLock(file, declared, base)
+  if (base.form.hasNoLock === true)
+    return refusing(path, () => base.form.observe(unknown, declared, false))
   const known = refusing(path, () => withPlaceOrLate(path, unknown, declared))
   if (declared.renews !== undefined || known.leaseMs > LEASE_MAX_MS) return known
   return { ...known, renews: refusing(path, () => isRenewed(known)) }

@@ -1,7 +1,7 @@
 /** A lock from real code: a module that runs unmodified in simulated processes. */
 
 import { basename } from 'node:path'
-import type { AnyLock, Gives, RealCodeNotes, TransactionStore } from '#algorithms'
+import type { AnyLock, Gives, OperationParts, RealCodeNotes, TransactionStore } from '#algorithms'
 import { countOf, inMs } from '#checkers'
 import { services } from '#sim'
 import { EPOCH_MS } from '../node/node-process.ts'
@@ -20,6 +20,7 @@ import type {
   Endpoints,
   LockPlace,
 } from './backends/backend.ts'
+import { DURABLE } from '../scenarios/scenario.ts'
 
 /** What is known of the code, from the settings of its module or by observation. */
 export interface RealLock {
@@ -38,6 +39,8 @@ export interface RealLock {
   readonly tables: string
   /** The facts about its servers with which it is observed. */
   readonly observedWith?: StatedOptions | undefined
+  /** Whether its Redis servers keep their data in a crash, unless the user states otherwise. */
+  readonly isDurable?: boolean
   /** The replicas that one of its servers has in every run, and for how many of them it waits. */
   readonly replicas?: {
     readonly service: BackendService
@@ -72,7 +75,7 @@ export interface RealLock {
   readonly settings: WorkloadSettings | undefined
   /** What its form has observed: fields of the lock and of `gives`, and their description. */
   readonly ofForm?: {
-    readonly fields?: Partial<AnyLock>
+    readonly fields?: Partial<AnyLock & OperationParts>
     readonly gives?: Partial<Gives>
     readonly steps: readonly string[]
   }
@@ -89,6 +92,8 @@ export interface ModuleForm {
   client(source: ProgramSource, lock: RealLock): object
   /** What happened instead of a grant. */
   whyNoGrant(isDenied: boolean): string
+  /** Whether no lock has to be found, so that `observe` makes all runs. */
+  readonly hasNoLock?: boolean
   /** Whether the servers hand the lock out, so that a release may end in the next hold. */
   readonly isHandedOut?: boolean
   /** Whether a lock that fails with one client is loaded all the same, for the examination. */
@@ -118,6 +123,7 @@ const serversOf = (lock: RealLock) => {
     Object.fromEntries(usedServices(lock).map((service) => [service, valueOf(service)]))
   const primaries = each((service) => lock.backends[service].serversFor(endpoints[service]))
   const options = each((service) => ({
+    ...(lock.isDurable === true && DURABLE[service]),
     ...Object.fromEntries(
       Object.entries(observedWith).filter(([name]) => name in services[service].options),
     ),

@@ -38,6 +38,7 @@ export interface LoadWatch {
 export interface ProgramSource extends Pick<RealLock, 'file' | 'exportName' | 'realm'> {
   readonly find: ServerFinder
   readonly watch?: LoadWatch
+  readonly statesRequests?: boolean
 }
 
 /** The services of real code, as a type. A run has only those that the code uses. */
@@ -48,6 +49,9 @@ export type RealClient<Session = undefined> = Client<RealNeeds, Session>
 
 /** The same before it has a session. */
 export type StartingClient = Omit<RealClient, 'session'>
+
+/** What a process needs of its client. */
+type ProcessOwner = Pick<StartingClient, 'name' | 'machine' | 'origin' | 'jitterMs'>
 
 /** A client whose program runs. */
 export type ProgramClient = RealClient<{ readonly program: Program }>
@@ -101,7 +105,7 @@ const loadAwaiting = (
   })
 }
 
-function* whenLoaded({ machine }: StartingClient, program: Program): Process<Program> {
+function* whenLoaded({ machine }: ProcessOwner, program: Program): Process<Program> {
   if (program.waiting === undefined) return program
   const loaded = machine.mailbox<true>()
   program.waiting.push(loaded)
@@ -111,7 +115,7 @@ function* whenLoaded({ machine }: StartingClient, program: Program): Process<Pro
 
 /** Starts a process, which loads the module. */
 export function* startProgram(
-  me: StartingClient,
+  me: ProcessOwner,
   source: ProgramSource,
   jobs?: Jobs,
 ): Process<Program> {
@@ -125,6 +129,7 @@ export function* startProgram(
       random: () => me.jitterMs(2 ** 32 - 2) / (2 ** 32 - 1),
       find: (host, port) => find(machine, host, port),
       folder: dirname(file),
+      statesRequests: source.statesRequests,
       serviceOf: (host) => program.exports.services?.[host],
     },
     jobs,
@@ -157,7 +162,7 @@ const programOn = ({ memory }: Machine): Program | undefined =>
 /** The program of a client: that of its machine, if clients share a process. A repair tries a lock with another `sharesProcess`. */
 export function* programFor(
   { sharesProcess }: Pick<AnyLock, 'sharesProcess'>,
-  me: StartingClient,
+  me: ProcessOwner,
   source: ProgramSource,
 ): Process<Program> {
   const known = sharesProcess === true ? programOn(me.machine) : undefined

@@ -1,6 +1,6 @@
 /** The setup of a run: everything that a checker or a report needs to know about the lock, without its code. A trace begins with it. */
 
-import { givesOf, leaseMsOf } from '#algorithms'
+import { givesOf, isOperation, leaseMsOf } from '#algorithms'
 import type { DueTimes, FaultReach, RunHeader } from '#checkers'
 import { faults } from '#sim'
 import * as v from 'valibot'
@@ -10,6 +10,7 @@ import { dueSchema, FENCING, setting } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { workloadOf } from '../workloads/index.ts'
 import type { ResolvedPlan } from '../workloads/run-context.ts'
+import { timesOf } from '../workloads/operation/operation-times.ts'
 
 const names = v.array(v.string())
 
@@ -17,7 +18,7 @@ const names = v.array(v.string())
 export const SETUP = {
   lock: v.object({
     name: v.string(),
-    kind: v.picklist(['lock', 'protocol']),
+    kind: v.picklist(['lock', 'protocol', 'operation']),
     /** The guarantees that its documentation gives, with the source. */
     claims: v.array(v.object({ guarantee: v.string(), from: v.string() })),
     /** Every parameter, defaults included. */
@@ -55,6 +56,21 @@ export const SETUP = {
       perDueTime: v.boolean(),
     }),
   ),
+  /** For an operation: what its runs without faults have shown. */
+  operation: v.exactOptional(
+    v.object({
+      /** The TTLs of its locks. */
+      leasesMs: v.array(v.number()),
+      /** The longest time that a job takes alone. */
+      jobMs: v.number(),
+      /** The longest delay that counts as no fault. */
+      raceMs: v.number(),
+      /** The time after a fault from which a job must get through. */
+      recoveryMs: v.number(),
+      /** Whether job 2 returns, both after job 1 and without it. */
+      secondReturns: v.boolean(),
+    }),
+  ),
 } as const
 
 const schema = v.object(SETUP)
@@ -90,6 +106,7 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
     },
     fencing,
     ...(settings?.due && { due: { ...settings.due, perDueTime } }),
+    ...(isOperation(algorithm) && { operation: timesOf(algorithm) }),
   }
 }
 
@@ -129,5 +146,6 @@ export const headerOf = (plan: Plan, setup: RunSetup): RunHeader => {
     progressWithinMs: plan.progressWithinMs + (due?.everyMs ?? 0),
     faults: plan.faults.map(({ kind }) => faults[kind].effect ?? 'harm'),
     due: dueTimesOf(plan, setup),
+    operation: setup.operation,
   }
 }

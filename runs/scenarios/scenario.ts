@@ -29,7 +29,7 @@ export const nodesOf = (setup: LockSetup, service: string): readonly string[] =>
   setup.groups.find((group) => group.service === service)?.nodes ?? []
 
 /** Options that make servers write to disk before they reply, for services where this can be chosen. */
-const DURABLE: NonNullable<PlanInput['services']> = { redis: { persistence: 'always' } }
+export const DURABLE: NonNullable<PlanInput['services']> = { redis: { persistence: 'always' } }
 
 /** The same for the services of one lock. */
 export const durable = ({ groups }: LockSetup): NonNullable<PlanInput['services']> =>

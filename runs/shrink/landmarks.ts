@@ -19,6 +19,7 @@ const TELLING: readonly FactKind[] = [
   'voted',
   'pre-committed',
   'decided',
+  'job-asks',
 ]
 
 /** A fact of a run, as a moment for faults. */

@@ -5,6 +5,7 @@ import { InputError } from '../plan/errors.ts'
 import type { WithSettings } from '../plan/workload-settings.ts'
 import { commitWorkload } from './commit/commit-workload.ts'
 import { lockWorkload } from './lock/lock-workload.ts'
+import { operationWorkload } from './operation/operation-workload.ts'
 import { queueWorkload } from './queue/queue-workload.ts'
 import { schedulerWorkload } from './scheduler/scheduler-workload.ts'
 import { semaphoreWorkload } from './semaphore/semaphore-workload.ts'
@@ -13,6 +14,7 @@ import type { Workload, WorkloadDefinition } from './workload.ts'
 /** The first one that applies counts. */
 export const workloads: readonly WorkloadDefinition[] = [
   commitWorkload,
+  operationWorkload,
   queueWorkload,
   semaphoreWorkload,
   schedulerWorkload,

@@ -11,6 +11,7 @@ import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
 import type { Plan, PlanInput, ScenarioPlan, Skip } from '../plan/plan.ts'
 import type { WithSettings, WorkloadSettings } from '../plan/workload-settings.ts'
 import type { RunContext, RunningWorkload } from './run-context.ts'
+import type { TroubleLimits } from './operation/job-troubles.ts'
 
 /** Clients, their work and their network. */
 export interface Shape {
@@ -64,7 +65,7 @@ export interface ParameterRepair extends Repair {
 /** The workload of one algorithm. General code asks it, and never tests which one it is. */
 export interface Workload {
   /** How traces, stories and pages show its runs, and which scenarios apply. */
-  readonly kind: 'lock' | 'protocol'
+  readonly kind: 'lock' | 'protocol' | 'operation'
   /** The settings of its runs: those of the user, or else those that the algorithm needs. */
   readonly settings?: WorkloadSettings
   /** Why it cannot have the settings of the user; undefined if it can. */
@@ -88,6 +89,10 @@ export interface Workload {
   /** Draws an event for a fault that hits `client`; one of `aims` if left out. */
   readonly drawAim?: (stream: Stream, targets: LockWithClients, client?: string) => Aim
   readonly drawShape: (stream: Stream, setup: LockSetup, shapes: Shapes) => Shape
+  /** Draws whole plans, if the classes of faults cannot aim at it. `under` is the only class to draw. */
+  readonly ownDrawer?: (
+    limits: TroubleLimits & { readonly under?: string | undefined },
+  ) => ((stream: Stream) => ScenarioPlan) | Skip
   /** Adds to the plan that `draw` makes for a scale of times. It must use streams of its own. */
   readonly drawPlan?: (choice: Choice, setup: LockSetup, draw: (scale: LockSetup) => Plan) => Plan
   /** The setup for which a scenario is written, and its plan for this workload. */

@@ -31,6 +31,9 @@ const DID: Readonly<Partial<Record<FactKind, string>>> = {
   'store-written': 'was written',
   'service-granted': 'granted the lock',
   'service-revoked': 'ended a grant',
+  'job-began': 'began a job',
+  'job-asks': 'made a request',
+  'job-ended': 'ended a job',
 }
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth'] as const
@@ -52,6 +55,8 @@ const momentWords = (at: Moment, subject: string | undefined, atOnce: string): s
   if (typeof at === 'number') return `at ${durationWords(at)}`
   const actor = at.node === subject ? 'it' : at.node
   const { afterMs = 0 } = at
+  if ('event' in at && at.event === 'job-asks' && afterMs === 0)
+    return `before request ${at.nth ?? 1}${at.node === subject ? '' : ` of ${at.node}`}`
   const later = afterMs === 0 ? atOnce : `${durationWords(afterMs)} after`
   const what =
     'step' in at

@@ -247,6 +247,46 @@ export const FACTS = {
   },
   /** In a run without faults, a job has failed, because its transaction did not see the write of an earlier holder. */
   'stale-read': hold,
+  /** The `setup` of an operation is over, and its clients start. */
+  'data-prepared': {
+    /** The Redis servers in which it has left keys. */
+    filled: v.array(text),
+    /** The message of its error, if it threw. */
+    why: v.exactOptional(text),
+  },
+  /** The client calls `job(n)` of an operation. `hold` names that job in this and the following kinds. */
+  'job-began': { ...hold, n: number },
+  /** A process of an operation is about to send a request, in the words of its protocol. */
+  'job-asks': { ...hold, to: text, text },
+  /** The job returned or threw. */
+  'job-ended': {
+    ...hold,
+    n: number,
+    /** If it threw: `failed` before any fault, `unknown` after one. */
+    outcome: v.picklist(['ok', 'failed', 'unknown']),
+    /** The beginning of its value as JSON, or the message of its error. */
+    text,
+  },
+  /** A job has given a key of Redis its first TTL. */
+  'key-leased': { ...owner, key: text, ttlMs: number },
+  /** That key is gone. */
+  'key-ended': {
+    ...owner,
+    key: text,
+    ttlMs: number,
+    cause: revokeCause,
+    /** The request that removed it. */
+    by: v.exactOptional(origin),
+  },
+  /** All jobs have ended, or none gets on. locksim now ends the processes of the clients. */
+  'jobs-over': {},
+  /** The invariant has judged the data. */
+  'data-checked': {
+    /** Its message, if it failed. */
+    why: v.exactOptional(text),
+    /** Set if it fails only because the outcome of a job is unknown. */
+    forgetsUnknown: v.exactOptional(flag),
+  },
 } as const satisfies EventTable
 
 const sent = { message: number, to: text }

@@ -61,6 +61,10 @@ export const mixFact = (hash: RollingHash, fact: Fact, nowMs: number, site: numb
       hash.mixText(fact.hold)
       hash.mixText(fact.decision)
       return hash.mixText(fact.cause)
+    case 'data-checked':
+      // The message of an assertion depends on the version of Node.
+      return hash.mix(Number(fact.why === undefined))
+    case 'job-ended':
     case 'transaction-ended':
       return hash.mixText(fact.outcome)
     case 'due':

@@ -15,7 +15,7 @@ export interface Choice {
 
 /** A lock to choose. */
 export interface LockChoice extends Choice {
-  readonly kind: 'lock' | 'protocol'
+  readonly kind: 'lock' | 'protocol' | 'operation'
   readonly scenarios: readonly Choice[]
   /** Classes of random faults. */
   readonly classes: readonly Choice[]

@@ -34,6 +34,7 @@ export const inside: Inside = {
   terminate,
   announceEnd,
   promise: (start) => new Promise(start),
+  parse: (json) => JSON.parse(json),
   error: (message) => new Error(message),
   callback:
     (ours) =>

@@ -6,6 +6,7 @@ import type { ModuleExports } from '../module-exports.ts'
 import type { ModuleForm } from '../real-lock.ts'
 import { leaderForm } from './leader-form.ts'
 import { lockForm } from './lock-form.ts'
+import { operationForm } from './operation-form.ts'
 import { queueForm } from './queue-form.ts'
 import { schedulerForm } from './scheduler-form.ts'
 import { wrapperForm } from './wrapper-form.ts'
@@ -21,6 +22,7 @@ const FORM_LIST = [
   ...[
     ...FORMS.map(({ synopsis }) => synopsis),
     ['a scheduler', 'due, with acquire or withLock'] as const,
+    operationForm.synopsis,
   ].map(([name, functions]) => `  ${name.padEnd(13)}${functions}`),
 ].join('\n')
 
@@ -39,7 +41,8 @@ const isWhole = (exports: ModuleExports, form: ModuleForm): boolean =>
 
 /** Whether these exports have `acquire`, or all functions of a form. */
 export const hasForm = (exports: ModuleExports): boolean =>
-  typeof exports['acquire'] === 'function' || FORMS.some((form) => isWhole(exports, form))
+  typeof exports['acquire'] === 'function' ||
+  [...FORMS, operationForm].some((form) => isWhole(exports, form))
 
 /**
  * The form of a module, with a warning for each further form that it has.
@@ -55,7 +58,8 @@ export const formOf = (path: string, exports: ModuleExports) => {
       : namesIn(exports, one).length > 0,
   )
   const isQueue = isWhole(exports, queueForm) && typeof exports['acquire'] !== 'function'
-  const base = isQueue ? queueForm : (begun[0] ?? lockForm)
+  const fallback = namesIn(exports, operationForm).length > 0 ? operationForm : lockForm
+  const base = isQueue ? queueForm : (begun[0] ?? fallback)
   // A function of that name is something else.
   const isDue = exports['due'] !== undefined && typeof exports['due'] !== 'function'
   const form = isDue && SCHEDULED.includes(base) ? schedulerForm(base) : base
@@ -70,7 +74,7 @@ export const formOf = (path: string, exports: ModuleExports) => {
       `no function "${name}"; ${exportsText(exports)}; add \`export const ${name} = ${example}\``,
     )
 
-  const warnings = begun
+  const warnings = [...begun, operationForm]
     .filter((one) => one !== base && one !== queueForm && isWhole(exports, one))
     .map(
       (one) =>

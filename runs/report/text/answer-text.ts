@@ -1,5 +1,6 @@
 /** The answer on a lock in words: its defects, the limits of its kind, and their repairs. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { AnsweredFinding } from '../../answer/answer.ts'
@@ -8,6 +9,7 @@ import type { Advice } from '../../endings/endings.ts'
 import { endingText } from '../../endings/limit-ways.ts'
 import { hanging } from './style.ts'
 import type { Style } from './style.ts'
+import { FORGETS_UNKNOWN } from '../../endings/job-endings.ts'
 
 /** The harm of a limit. */
 const harmOf = ({ semaphore }: AnyAlgorithm, guarantee: string): string => {
@@ -23,6 +25,11 @@ export const answerText = (
   { guarantee, ending }: Omit<AnsweredFinding, 'repair'>,
 ): string => {
   const what = endingText(algorithm, ending)
+  if (ending.forgetsUnknown === true) return FORGETS_UNKNOWN
+  if (isOperation(algorithm)) {
+    const harm = isLiveness(guarantee) ? 'your jobs get stuck' : 'your data go wrong'
+    return `${harm} ${ending.name === 'race' ? 'although' : 'when'} ${what}`
+  }
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
   return namesHarm ? what : `${harmOf(algorithm, guarantee)} when ${what}`
 }

@@ -1,5 +1,6 @@
 /** The answer of a campaign in words, which the brief report and the page share. */
 
+import { isOperation } from '#algorithms'
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
 import { isAnswered, isDefectFound } from '../../answer/answer.ts'
@@ -14,9 +15,11 @@ import type { Sign } from '../verdict-signs.ts'
 import { answerText } from './answer-text.ts'
 import { incompleteTexts, runsText, signOfFound } from './fuzz-text.ts'
 import { listed } from './style.ts'
+import { greenHeadlineOf } from './operation-text.ts'
 
 /** Whether the answer on a campaign is that it found limits and no defect. */
-export const hasOnlyLimits = ({ answer, stopped }: AnsweredCampaign): boolean => {
+export const hasOnlyLimits = ({ algorithm, answer, stopped }: AnsweredCampaign): boolean => {
+  if (isOperation(algorithm)) return false
   const [top] = answer.findings
   // A campaign that ends at the first violation may end before it finds a defect.
   return top !== undefined && isAnswered(top) && !isDefectFound(top) && stopped !== 'found'
@@ -32,6 +35,16 @@ export const headlineOf = (
   const sign = signOfFound(one)
   if (!isAnswered(one)) return [sign, `${name}: ${one.counterexample.sentence}`]
   const what = answerText(algorithm, one)
+  if (isOperation(algorithm)) {
+    const isDoubted = one.ending.forgetsUnknown === true
+    const lead = isDefectFound(one) && !isDoubted ? `${name} has a defect` : name
+    return (
+      greenHeadlineOf(result) ?? [
+        sign,
+        `${lead}: ${what}${isDoubted ? '' : ` (${one.ending.name})`}.`,
+      ]
+    )
+  }
   if (isDefectFound(one))
     return [sign, `${name} has ${one === answer.findings[0] ? 'a' : 'another'} defect: ${what}.`]
   if (!hasOnlyLimits(result)) return [sign, `${name}: ${what}. This is a limit of such locks.`]

@@ -1,5 +1,6 @@
 /** A campaign on one screen: whether the lock has a defect, what was measured, and what should change. */
 
+import { isOperation } from '#algorithms'
 import { isAnswered, isDefectFound } from '../../answer/answer.ts'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
@@ -35,6 +36,7 @@ import { profileLines, profileSentence } from './profile-text.ts'
 import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
+import { operationBrief } from './operation-brief.ts'
 
 /** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
 const OPTIONAL = ['details', 'hints', 'gaps'] as const
@@ -205,6 +207,7 @@ const footerLines = (input: FuzzReportInput, without: Without, style: Style): re
 
 /** The brief report of one lock. */
 export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
+  if (isOperation(input.result.algorithm)) return operationBrief(input, style)
   const findings = findingLines(input, style)
   const page = (without: Without): string =>
     pageOf([...findings, ...footerLines(input, without, style)]).replaceAll(

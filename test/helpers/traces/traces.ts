@@ -4,6 +4,7 @@ import type { FactEvent, RevokeCause } from '#sim'
 import type { GuaranteeName } from '../../../checkers/index.ts'
 import { commitExamples } from './commits.ts'
 import { dueRun } from './due-work.ts'
+import { jobExamples } from './jobs.ts'
 import { at, finished, header } from './example.ts'
 import type { Example } from './example.ts'
 
@@ -294,4 +295,5 @@ export const examples: Readonly<
   contention: { holds: goodRun, breaks: loneRun },
   once: { holds: dueRun('denied'), breaks: dueRun('works') },
   ...commitExamples,
+  ...jobExamples,
 }

@@ -1,0 +1,85 @@
+/** The interface of an operation: a job of an application, with an invariant on its data. */
+
+import type { Process } from '#sim'
+import type { AnyAlgorithm, Client } from './algorithm.ts'
+import type { Needs } from './base.ts'
+
+/** One job as `invariant` gets it. */
+export interface JobResult {
+  /** Jobs are counted from 1, in the order in which they begin. */
+  readonly n: number
+  /** `failed`: it threw before any fault. `unknown`: it threw after one, was cut off, or never ended. */
+  readonly outcome: 'ok' | 'failed' | 'unknown'
+  /** What it returned, copied as JSON. */
+  readonly value?: unknown
+  /** The message of what it threw. */
+  readonly error?: string
+}
+
+/** How a call of an export ended. */
+export interface ExportResult {
+  readonly hasReturned: boolean
+  /** Its value as JSON, which is empty for undefined; or the message of its error. */
+  readonly text: string
+}
+
+/** Calls an export of the module in one process. */
+export type CallExport = (
+  name: 'setup' | 'job' | 'invariant',
+  ...given: readonly unknown[]
+) => Process<ExportResult>
+
+/** A request of a job in a run without faults. */
+export interface ObservedRequest {
+  /** Its position among the requests of its process, from 1. */
+  readonly nth: number
+  /** The time since the end of `setup`. */
+  readonly atMs: number
+  readonly to: string
+  readonly text: string
+}
+
+/** A job in a run in which one process does one job after the other. */
+export interface ObservedJob extends ExportResult {
+  readonly n: number
+  /** The time since the end of `setup`. */
+  readonly beganMs: number
+  readonly requests: readonly ObservedRequest[]
+}
+
+/** What runs without faults have shown. */
+export interface ObservedOperation {
+  readonly jobs: readonly ObservedJob[]
+  /** The longest time that one of them took. */
+  readonly jobMs: number
+  /** The TTLs of the keys that a job sets and removes, and a declared lease, the shortest first. */
+  readonly leasesMs: readonly number[]
+  /** Whether job 2 returns, both after job 1 and without it. */
+  readonly secondReturns: boolean
+  /** The Redis servers that `setup` fills or `invariant` reads. They never lose their data. */
+  readonly dataServers: readonly string[]
+  /** The times after which a lease may be over, the shortest first. Long faults outlast them. */
+  readonly waitsMs: readonly number[]
+  /** Why the invariant fails if the only job is cut off before its first request; undefined if it holds. */
+  readonly whyNotUntouched?: string | undefined
+}
+
+export interface OperationParts {
+  readonly hasSetup: boolean
+  /** How many jobs must be able to run at once, if the module says so. */
+  readonly clients?: number | undefined
+  readonly observed: ObservedOperation
+  /** Loads the module in the process of a client, unless it runs there already. */
+  load(
+    me: Pick<Client<Needs, undefined>, 'name' | 'machine' | 'origin' | 'jitterMs'>,
+  ): Process<CallExport>
+}
+
+/**
+ * The third kind beside locks and commit protocols. It has no `acquire`. It is no member of the union `AnyAlgorithm`, because programs
+ * narrow that to a lock with `!isProtocol(…)`.
+ */
+export type Operation = AnyAlgorithm & OperationParts
+
+export const isOperation = (algorithm: AnyAlgorithm): algorithm is Operation =>
+  algorithm.isRealCode === true && 'observed' in algorithm

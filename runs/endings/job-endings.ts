@@ -1,0 +1,35 @@
+/** The names of the failures of an operation, each for the worst fault that a failure needs. */
+
+import type { Ending } from './endings.ts'
+import { endingBy } from './limit-ways.ts'
+
+/** The mildest first. */
+export const JOB_ENDINGS = [
+  'race',
+  'interrupted',
+  'late',
+  'forgets',
+  'evicted',
+  'failover',
+  'clock',
+] as const
+
+export type JobEndingName = (typeof JOB_ENDINGS)[number]
+
+export const jobEnding = (name: JobEndingName): Ending => endingBy(`job-${name}`)
+
+/** What is said first if `forgetsUnknown` is set. */
+export const FORGETS_UNKNOWN =
+  "the invariant may be wrong: it does not allow for a job with the outcome 'unknown'"
+
+/** The failures without those that a race may explain: it shows under most other faults, too. */
+export const withoutShadowed = <
+  One extends { readonly guarantee: string; readonly ending?: string },
+>(
+  failures: readonly One[],
+): readonly One[] =>
+  failures.filter(
+    ({ guarantee, ending }) =>
+      ending === 'race' ||
+      !failures.some((one) => one.ending === 'race' && one.guarantee === guarantee),
+  )

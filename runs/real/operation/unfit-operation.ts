@@ -1,0 +1,36 @@
+/** Explains in one message why an operation does not work with one job and no fault. */
+
+import { backendAdvice, backendAt } from '../../node/other-backends.ts'
+import { jobsIn } from '../../requests/job-requests.ts'
+import type { CalmResult } from '../calm-run.ts'
+import type { RealLock } from '../real-lock.ts'
+
+const failureIn = ({ events }: CalmResult): string | undefined => {
+  const [job] = jobsIn(events)
+  const prepared = events.find((one) => one.kind === 'data-prepared')
+  const checked = events.find((one) => one.kind === 'data-checked')
+  const [exit] = events.flatMap((one) => (one.kind === 'crashed' && one.why) || [])
+  const unfinished = exit === undefined ? 'did not return' : `ended its process (${exit})`
+  if (prepared === undefined) return `setup ${unfinished}`
+  if (prepared.why !== undefined) return `setup threw: ${prepared.why}`
+  if (job?.endedMs === undefined) return `the job ${unfinished}`
+  if (!job.hasReturned) return `the job threw: ${job.text}`
+  if (job.requests.length === 0)
+    return 'the job sent no request to Redis, PostgreSQL or a service; does it call your function?'
+  if (checked === undefined) return `the invariant ${unfinished}`
+  return checked.why === undefined
+    ? undefined
+    : `the invariant failed: ${checked.why}\nIt runs in a new process, so it sees only the data of servers and services, and its argument \`jobs\``
+}
+
+/** Undefined if it works. */
+export const whyUnfit = ({ backends }: RealLock, calm: CalmResult): string | undefined => {
+  const failure = failureIn(calm)
+  if (failure === undefined) return undefined
+  const [missing] = Object.values(backends).flatMap((one) => one.missingIn?.(calm.events) ?? [])
+  const others = calm.endpoints.redis.flatMap((endpoint) => {
+    const backend = backendAt(endpoint)
+    return backend ? `${endpoint} is the port of ${backend.name}. ${backendAdvice(backend)}` : []
+  })
+  return missing ?? [`with one job and no fault, ${failure}`, ...others].join('\n')
+}

@@ -1,0 +1,244 @@
+/** What can happen at a request of a job. The sweep and random plans use the same troubles. */
+
+import type { Operation } from '#algorithms'
+import { majorityOf } from '#sim'
+import type { AnyFaultPlan } from '#sim'
+import type { JobEndingName } from '../../endings/job-endings.ts'
+import { hasOwnReplicas } from '../../plan/awaited-replicas.ts'
+import { statesEviction, WORST_POLICY } from '../../plan/eviction-policy.ts'
+import { groupsOf, STORE } from '../../plan/lock-setup.ts'
+import type { ScenarioPlan } from '../../plan/plan.ts'
+import type { StatedOptions } from '../../plan/service-options.ts'
+
+/** A request of a job, and how long its trouble holds it up. */
+export interface TroubledRequest {
+  readonly client: string
+  readonly nth: number
+  /** Several servers if they all get it at once. */
+  readonly to: readonly string[]
+  readonly forMs: number
+}
+
+/** The servers that troubles may hit. No fault takes the data that the invariant is about. */
+interface JobServers {
+  /** Those that keep their data when they restart. */
+  readonly durable: readonly string[]
+  /** Redis servers that have only locks; of several, a majority. */
+  readonly ofLocks: readonly string[]
+  readonly withClocks: readonly string[]
+  readonly hasReplicas: boolean
+  readonly isSingleRedis: boolean
+  readonly stated: StatedOptions
+  /** A jump of a clock that ends a lease. */
+  readonly jumpMs: number
+}
+
+export interface JobTrouble {
+  /** The name of a failure that needs it. */
+  readonly ending: JobEndingName
+  /** The kind of its main fault, and the class of faults to which it belongs. */
+  readonly kind: AnyFaultPlan['kind']
+  readonly under?: string
+  /** Whether it is tried only if a command names its kind. */
+  readonly byNameOnly?: boolean
+  /** Whether the job is paused as well, so that the next one meets it. */
+  readonly pausesJob?: boolean
+  /** None if it cannot happen to these servers. */
+  faults(request: TroubledRequest, servers: JobServers): readonly AnyFaultPlan[]
+  /** What else its plan needs. */
+  setting?(servers: JobServers): Pick<ScenarioPlan, 'servers' | 'services'>
+}
+
+const before = ({ client, nth }: Pick<TroubledRequest, 'client' | 'nth'>) =>
+  ({ node: client, event: 'job-asks', nth }) as const
+
+export const pauseAt = (request: Omit<TroubledRequest, 'to'>): AnyFaultPlan => ({
+  kind: 'pause',
+  node: request.client,
+  at: before(request),
+  forMs: request.forMs,
+})
+
+const messagesAt = (request: TroubledRequest) =>
+  request.to.map(
+    (to) => ({ kind: 'message', at: before(request), from: request.client, to }) as const,
+  )
+
+const restartOf = (node: string, request: TroubledRequest) =>
+  ({ kind: 'crash', node, at: before(request), forMs: 1 }) as const
+
+const errorAt = (node: string): string =>
+  node === STORE ? '500' : node.startsWith('redis') ? 'MISCONF' : '57014'
+
+/** Whether the user has stated that Redis keeps its data in a crash; undefined if nothing is stated. */
+export const keepsData = ({ persistence, replication }: StatedOptions): boolean | undefined =>
+  replication === 'synchronous' ||
+  (persistence === undefined ? undefined : persistence === 'always')
+
+/** The mildest first. A duplicated message would accuse every plain INSERT, and a power loss every lock of a session. */
+export const JOB_TROUBLES = {
+  race: { ending: 'race', kind: 'pause', under: 'client-pause', faults: (one) => [pauseAt(one)] },
+  crash: {
+    ending: 'interrupted',
+    kind: 'crash',
+    under: 'client-crash',
+    faults: (one) => [{ kind: 'crash', node: one.client, at: before(one) }],
+  },
+  'reply-lost': {
+    ending: 'interrupted',
+    kind: 'message',
+    under: 'lost-reply',
+    faults: (one) =>
+      messagesAt(one).map((sent) => ({ ...sent, from: sent.to, to: sent.from, action: 'lose' })),
+  },
+  lost: {
+    ending: 'interrupted',
+    kind: 'message',
+    under: 'lost-reply',
+    faults: (one) => messagesAt(one).map((sent) => ({ ...sent, action: 'lose' })),
+  },
+  restart: {
+    ending: 'interrupted',
+    kind: 'crash',
+    under: 'server-crash',
+    pausesJob: true,
+    faults: (one, { durable }) => durable.map((node) => restartOf(node, one)),
+  },
+  refused: {
+    ending: 'interrupted',
+    kind: 'refuse',
+    byNameOnly: true,
+    faults: (one) =>
+      one.to.map((node) => ({
+        kind: 'refuse',
+        node,
+        error: errorAt(node),
+        at: before(one),
+        from: one.client,
+      })),
+  },
+  stop: {
+    ending: 'interrupted',
+    kind: 'stop',
+    under: 'client-stop',
+    byNameOnly: true,
+    faults: (one) => [{ kind: 'stop', node: one.client, at: before(one) }],
+  },
+  pause: { ending: 'late', kind: 'pause', under: 'client-pause', faults: (one) => [pauseAt(one)] },
+  late: {
+    ending: 'late',
+    kind: 'message',
+    under: 'late-message',
+    faults: (one) => messagesAt(one).map((sent) => ({ ...sent, action: 'delay', byMs: one.forMs })),
+  },
+  'cut-off': {
+    ending: 'late',
+    kind: 'partition',
+    under: 'partition',
+    faults: (one) => [
+      { kind: 'partition', at: before(one), groups: [[one.client], [...one.to]], forMs: one.forMs },
+    ],
+  },
+  'empty-restart': {
+    ending: 'forgets',
+    kind: 'crash',
+    under: 'server-loss',
+    pausesJob: true,
+    faults: (one, { ofLocks, stated }) =>
+      keepsData(stated)
+        ? []
+        : ofLocks.map((node) => ({ ...restartOf(node, one), losesDisk: true })),
+  },
+  eviction: {
+    ending: 'evicted',
+    kind: 'evict',
+    under: 'eviction',
+    byNameOnly: true,
+    pausesJob: true,
+    faults: (one, { ofLocks }) => ofLocks.map((node) => ({ kind: 'evict', node, at: before(one) })),
+    setting: () => ({ services: { redis: { eviction: WORST_POLICY } } }),
+  },
+  failover: {
+    ending: 'failover',
+    kind: 'failover',
+    under: 'failover',
+    pausesJob: true,
+    faults(one, { ofLocks, isSingleRedis, stated, jumpMs }) {
+      if (!isSingleRedis || ofLocks.length === 0 || stated['replication'] === 'none') return []
+      const at = before({ ...one, nth: 1 })
+      return [
+        { kind: 'partition', groups: [['redis-1'], ['redis-2']], at, forMs: jumpMs },
+        { kind: 'failover', to: 'redis-2', at: before(one) },
+      ]
+    },
+    setting: ({ hasReplicas }) =>
+      hasReplicas ? {} : { servers: 2, services: { redis: { replication: 'asynchronous' } } },
+  },
+  clock: {
+    ending: 'clock',
+    kind: 'clock',
+    under: 'clock-jump',
+    pausesJob: true,
+    faults: (one, { withClocks, jumpMs }) =>
+      withClocks.map((node) => ({ kind: 'clock', node, at: before(one), jumpMs })),
+  },
+} as const satisfies Readonly<Record<string, JobTrouble>>
+
+export type JobTroubleName = keyof typeof JOB_TROUBLES
+
+const jobServersOf = (operation: Operation, stated: StatedOptions): JobServers => {
+  const { jobs, dataServers, waitsMs, leasesMs } = operation.observed
+  const asked = new Set(jobs.flatMap(({ requests }) => requests.map(({ to }) => to)))
+  const [redis = [], sql = []] = ['redis', 'sql'].map((name) =>
+    groupsOf(operation, undefined)
+      .find(({ service }) => service === name)
+      ?.nodes.filter((node) => asked.has(node)),
+  )
+  const withoutData = redis.filter((node) => !dataServers.includes(node))
+  return {
+    durable: keepsData(stated) === false ? sql : [...redis, ...sql],
+    ofLocks: withoutData.slice(0, majorityOf(withoutData.length)),
+    withClocks: [...redis, ...sql],
+    hasReplicas: hasOwnReplicas(operation),
+    isSingleRedis: operation.scales === 'redis',
+    stated,
+    jumpMs: 1.5 * (waitsMs.at(leasesMs.length > 0 ? 0 : -1) ?? 0),
+  }
+}
+
+/** What a command allows. */
+export interface TroubleLimits {
+  /** The kinds of faults, if it names some. */
+  readonly kinds?: readonly string[] | undefined
+  readonly stated: StatedOptions
+}
+
+/** The part of a plan that brings a trouble about. */
+export type TroublePlan = Pick<ScenarioPlan, 'servers' | 'services'> & {
+  readonly faults: AnyFaultPlan[]
+}
+
+/** A trouble that can happen to an operation. */
+export interface PossibleTrouble extends Omit<JobTrouble, 'faults' | 'setting'> {
+  readonly name: JobTroubleName
+  at(request: TroubledRequest): TroublePlan
+}
+
+/** The troubles that can happen to an operation, the mildest first. */
+export const troublesOf = (
+  operation: Operation,
+  { kinds, stated }: TroubleLimits,
+): readonly PossibleTrouble[] => {
+  const servers = jobServersOf(operation, stated)
+  return Object.entries<JobTrouble>(JOB_TROUBLES).flatMap(([name, trouble]) => {
+    const { kind, byNameOnly = false, pausesJob = false } = trouble
+    const isUsual = !byNameOnly || (kind === 'evict' && statesEviction(stated))
+    const sample = trouble.faults({ client: '', nth: 1, to: [STORE], forMs: 1 }, servers)
+    if (!(kinds?.includes(kind) ?? isUsual) || sample.length === 0) return []
+    const at = (request: TroubledRequest): TroublePlan => ({
+      ...trouble.setting?.(servers),
+      faults: [...(pausesJob ? [pauseAt(request)] : []), ...trouble.faults(request, servers)],
+    })
+    return { ...trouble, name: name as JobTroubleName, at }
+  })
+}

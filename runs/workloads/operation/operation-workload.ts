@@ -1,0 +1,61 @@
+/** The workload of an operation: clients call its job, and its own invariant judges the data. */
+
+import { isOperation } from '#algorithms'
+import type { Operation } from '#algorithms'
+import { operationCheckers } from '#checkers'
+import type { AnyFaultPlan } from '#sim'
+import { JOB_ENDINGS, jobEnding } from '../../endings/job-endings.ts'
+import type { JobEndingName } from '../../endings/job-endings.ts'
+import { isClient, STORE } from '../../plan/lock-setup.ts'
+import type { Plan } from '../../plan/plan.ts'
+import type { WorkloadDefinition } from '../workload.ts'
+import { drawCrowd, jobPlanDrawer } from './draw-jobs.ts'
+import { keepsData } from './job-troubles.ts'
+import { OperationRun } from './operation-run.ts'
+import { lengthOfFault, timesOf } from './operation-times.ts'
+
+/** The name of a failure that needs this fault. */
+const nameOfFault = (operation: Operation, plan: Plan, fault: AnyFaultPlan): JobEndingName => {
+  if (fault.kind === 'clock' || fault.kind === 'failover') return fault.kind
+  if (fault.kind === 'evict') return 'evicted'
+  if (fault.kind === 'crash' || fault.kind === 'shutdown') {
+    if (isClient(fault.node)) return 'interrupted'
+    const isVolatile = keepsData({ ...plan.statedOptions, ...plan.services['redis'] }) === false
+    if ('losesDisk' in fault && fault.losesDisk === true) return 'forgets'
+    if (isVolatile && fault.node.startsWith('redis')) return 'forgets'
+  }
+  if (lengthOfFault(fault) > timesOf(operation).raceMs) return 'late'
+  if (fault.kind === 'partition' && fault.forMs === undefined) return 'late'
+  const isDelay =
+    fault.kind === 'message'
+      ? fault.action === 'delay' || fault.action === 'reorder'
+      : ['pause', 'suspend', 'disk', 'partition'].includes(fault.kind)
+  return isDelay ? 'race' : 'interrupted'
+}
+
+export const operationWorkload: WorkloadDefinition = (operation, asked) => {
+  if (!isOperation(operation)) return undefined
+  return {
+    kind: 'operation',
+    refusal: asked.due && 'it is an operation, and due times are for locks',
+    checkers: operationCheckers,
+    stores: [STORE],
+    start: (context) => new OperationRun(operation, context),
+    timeScaleMs: () => operation.observed.waitsMs[0] ?? Infinity,
+    clientAims: ['job-asks'],
+    requestAims: ['job-asks'],
+    aims: ({ clients }) => clients.map((node) => ({ node, event: 'job-asks' })),
+    drawShape: (stream) => drawCrowd(operation, stream),
+    ownDrawer: (limits) => jobPlanDrawer(operation, limits),
+    isExamined: true,
+    probes: [],
+    // A failure is named by the worst fault that took effect.
+    readEnding({ plan, spans }, _guarantee, { events }) {
+      const names = spans.map(({ fault }) => nameOfFault(operation, plan, fault))
+      if (Object.keys(plan.clocks).length > 0) names.push('clock')
+      const ending = jobEnding(JOB_ENDINGS.findLast((name) => names.includes(name)) ?? 'race')
+      const isDoubted = events.some((one) => one.kind === 'data-checked' && one.forgetsUnknown)
+      return isDoubted ? { ...ending, forgetsUnknown: true } : ending
+    },
+  }
+}
