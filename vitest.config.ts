@@ -5,6 +5,7 @@ import { compiledFiles } from './test/runner/compiled-files.ts'
 import { seedOr } from './test/runner/seed.ts'
 import { SlowFirst } from './test/runner/slow-first.ts'
 import { summary } from './test/runner/summary.ts'
+import { V8_FLAGS } from './test/runner/v8-flags.ts'
 import { TEST_MAX_MS } from './test/runner/watchdog.ts'
 
 const named = (ending: string): string =>
@@ -59,6 +60,7 @@ export default defineConfig({
       suite({
         name: 'long',
         include: [named('.long.test.ts')],
+        execArgv: [...V8_FLAGS],
         globalSetup: runner('further-packages'),
       }),
       suite({

@@ -12,6 +12,7 @@ import { referenceIn } from '../test/answers/answer-of.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
 import { fuzzActivity } from './fuzz-activity.ts'
 import type { Activity } from './progress-text.ts'
+import { firstRows } from '../test/runner/size.ts'
 
 describe('a terminal', () => {
   /** Each activity of a campaign in this thread, which no timer can interrupt. */
@@ -56,7 +57,7 @@ describe('a terminal', () => {
     expect(all.flatMap(({ seen }) => seen ?? [])).toEqual([])
   })
 
-  it.each([1, 2])(
+  it.each(firstRows(1, [2, 1]))(
     'gets what it has announced after Ctrl-C, with %i threads of real code',
     async (workers) => {
       const controller = new AbortController()

@@ -34,7 +34,7 @@ afterAll(() => {
 
 describe('a campaign', () => {
   it('is the same for any number of threads', () => {
-    const outputs = ['1', '2', '3'].map(
+    const outputs = firstRows(2, ['1', '3', '2']).map(
       (workers) =>
         spawnSync('node', words(700, '--workers', workers), { encoding: 'utf8', env }).stdout,
     )
@@ -107,20 +107,23 @@ describe('a campaign of a user’s lock', () => {
   /** Campaigns in the thread that has loaded the lock, and one that has threads of its own. */
   const KINDS = ['--until found --workers 2', '--runs 20', '--runs 210 --workers 2']
 
-  it.each(KINDS.slice(0, 2))('loads its module only twice: %s', (options) => {
+  it.each(firstRows(1, KINDS.slice(0, 2)))('loads its module only twice: %s', (options) => {
     const { stderr, found } = fuzzed('loud', { top: "console.error('loaded')" }, options)
     expect(stderr).toBe('loaded\nloaded\n')
     expect(found).not.toEqual([])
   })
 
-  it.each(KINDS)('notices state that only the first run changes: %s', (options) => {
-    const plant = { top: 'let calls = 0', nap: 'Math.min(1, calls++)' }
-    const { status, nondeterminism } = fuzzed('stateful', plant, options)
-    expect(status).toBe(2)
-    expect(nondeterminism[0]).toContain('a different run the second time in the same thread')
-  })
+  it.each(firstRows(2, KINDS.toReversed()))(
+    'notices state that only the first run changes: %s',
+    (options) => {
+      const plant = { top: 'let calls = 0', nap: 'Math.min(1, calls++)' }
+      const { status, nondeterminism } = fuzzed('stateful', plant, options)
+      expect(status).toBe(2)
+      expect(nondeterminism[0]).toContain('a different run the second time in the same thread')
+    },
+  )
 
-  it.each(KINDS)('notices randomness while the module is loaded: %s', (options) => {
+  it.each(firstRows(1, KINDS))('notices randomness while the module is loaded: %s', (options) => {
     const plant = { top: 'const drawn = Math.random() * 1e3', nap: 'drawn' }
     const { status, nondeterminism } = fuzzed('random', plant, options)
     expect(status).toBe(2)

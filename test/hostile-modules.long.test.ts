@@ -8,7 +8,7 @@ import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { PlansResult, PlansTask } from '../runs/threads/plans-task.ts'
 import type { TaskEnd } from '../runs/threads/pool.ts'
-import { firstRows } from './runner/size.ts'
+import { firstRows, onePer } from './runner/size.ts'
 
 /** The code of the module, and the expected message. */
 interface Row extends Plant {
@@ -154,7 +154,12 @@ const LOADING: readonly Row[] = [
   },
 ]
 
-const ROWS = [...STEPS, ...SERVERS, ...LOST, ...LOADING]
+/** Each row starts a thread, and many wait for a time limit. So one row stands for those with the same message. */
+const sized = (rows: readonly Row[]): readonly Row[] =>
+  // Buffers are outside of the heap, and have a guard of their own.
+  onePer(rows, ({ what, says }) => (what.endsWith('as buffers') ? what : says))
+
+const ROWS = [STEPS, SERVERS, LOST, LOADING].flatMap(sized)
 
 const planOf = (algorithm: string, seed: number) =>
   parsePlan({ format: 'locksim-plan/1', algorithm, seed, rounds: 2 })
@@ -186,21 +191,21 @@ describe('a module that', () => {
   const wordsOn = (what: string): string | null | undefined =>
     said[ROWS.findIndex((row) => row.what === what)]
 
-  it.each(STEPS)('$what is reported with the client and the time', ({ what, says }) => {
+  it.each(sized(STEPS))('$what is reported with the client and the time', ({ what, says }) => {
     expect(wordsOn(what)).toContain(AT_CLIENT)
     expect(wordsOn(what)).toContain(says)
   })
 
-  it.each(SERVERS)('$what is reported with the server and the time', ({ what, says }) => {
+  it.each(sized(SERVERS))('$what is reported with the server and the time', ({ what, says }) => {
     expect(wordsOn(what)).toContain('hostile, seed 7: hostile, on redis at ')
     expect(wordsOn(what)).toContain(says)
   })
 
-  it.each(LOST)('$what loses its thread and is reported', ({ what, says }) => {
+  it.each(sized(LOST))('$what loses its thread and is reported', ({ what, says }) => {
     expect(wordsOn(what)).toContain(`${CODE}${says}`)
   })
 
-  it.each(LOADING)('$what is reported with its path', ({ what, says }) => {
+  it.each(sized(LOADING))('$what is reported with its path', ({ what, says }) => {
     expect(wordsOn(what)).toContain(`${what.replaceAll(/\W/g, '-')}.mjs`)
     expect(wordsOn(what)).toContain(says)
   })

@@ -53,10 +53,12 @@ const freshFolder = (...kept: readonly Counterexample[]): string => {
 const checked = (folder: string, rest: Partial<CheckRequest> = {}): Promise<CheckResult> =>
   check({ folder, workers: 1, runs: RUNS, ...rest })
 
-/** A folder in which the current results are recorded. */
-const recordedFolder = async (...kept: readonly Counterexample[]): Promise<string> => {
-  const folder = freshFolder(...kept)
-  await checked(folder, { update: true })
+let firstRecord: Promise<CheckResult> | undefined
+/** A new copy of a folder in which the current results are recorded. */
+const recordedFolder = async (): Promise<string> => {
+  firstRecord ??= checked(freshFolder(), { update: true })
+  const folder = join(root, String(++folders))
+  cpSync((await firstRecord).folder, folder, { recursive: true })
   return folder
 }
 

@@ -13,8 +13,9 @@ const project = (locksim?: string, more = {}) =>
     ...more,
   })
 
+/** What follows does not depend on the lock, and a built-in one is recorded fastest. */
 const nextIn = ({ locksim }: ReturnType<typeof project>): string =>
-  JSON.parse(locksim('new --ci ./m.mjs --json').out).next.join('\n')
+  JSON.parse(locksim('new --ci redis-set-px --json').out).next.join('\n')
 
 describe('new --ci', () => {
   it.each([undefined, 'file:../locksim-0.2.0.tgz', 'file:../locksim', 'link:../locksim'])(
@@ -45,7 +46,7 @@ describe('new --ci', () => {
     const { folder, locksim } = project('file:l.tgz')
     mkdirSync(join(folder, '.github/workflows'), { recursive: true })
     writeFileSync(join(folder, '.github/workflows/locks.yml'), '- run: npx locksim check a')
-    expect(locksim('new --ci ./m.mjs').err).toContain('npx --no locksim')
+    expect(locksim('new --ci redis-set-px').err).toContain('npx --no locksim')
   })
 })
 

@@ -2,7 +2,6 @@ import { describeBriefAnswers } from './brief-answers.ts'
 
 describeBriefAnswers(
   [
-    'redis-set-px',
     'redis-blind-delete',
     'postgres-advisory',
     // The smallest plan of one of its limits is too small to test a repair.

@@ -5,55 +5,64 @@ import { isDefect } from '../../runs/endings/endings.ts'
 import { algorithmNamed } from '../../runs/plan/resolve.ts'
 import type { FuzzRequest } from '../../runs/campaign/fuzz-request.ts'
 import type { AnswerOf } from './answer-of.ts'
+import { onePer } from '../runner/size.ts'
+
+/** A lock, its defect according to its sources, and how its counterexample is recognised. */
+type Cause = [string, string, RegExp, FuzzRequest['faults']?]
 
 /** The tests, for whole campaigns or for their saved runs. */
 export const describeCauses = (answerOf: AnswerOf): void => {
   describe('what is shown of a lock with a published defect', () => {
-    /** The defect according to its sources, and how its counterexample is recognised. */
-    it.each<[string, string, RegExp, FuzzRequest['faults']?]>([
-      [
-        'redis-setnx-expire',
-        'a lost answer between SETNX and EXPIRE leaves the key for ever',
-        /^deadlock-freedom: .*(partitioned from redis|message from redis .* was lost)/,
-      ],
-      [
-        'redis-setnx-published',
-        'two formats for one key, so that one kind of client takes the lock from the other',
-        /^exclusion\/belief: without any fault/,
-      ],
-      [
-        'redis-setnx-getset-published',
-        'a release deletes whatever is there, also the stamp of the next holder',
-        /^ownership: .* released the lock that client-\d held/,
-      ],
-      [
-        'redlock-published',
-        'no random delay between attempts, so that nobody ever gets a majority',
-        /^deadlock-freedom: without any fault/,
-      ],
-      [
-        'zk-ephemeral',
-        'a client that repeats a create after no answer came waits for its own node',
-        /^deadlock-freedom: .*(message from zookeeper-\d .* was lost|zookeeper-\d was paused)/,
-      ],
-      [
-        'memcached-add',
-        'a release deletes the item without asking whose it is',
-        /^ownership: .* released the (wrong one of its holds|lock that client-\d held)/,
-      ],
-      [
-        'db-insert',
-        'an INSERT whose answer does not come leaves its row for ever',
-        /^deadlock-freedom: .*(partitioned from database|message from database .* was lost|database was paused)/,
-        // A crash leaves a row too, with a shorter story and the same repair.
-        ['message', 'partition', 'pause'],
-      ],
-      [
-        'zk-sequential-published',
-        'who has waited for 30 s has the lock',
-        /^exclusion\/belief: without any fault.* both believed/,
-      ],
-    ])('%s: %s', (lock, _defect, expected, faults) => {
+    // One for each guarantee.
+    it.each(
+      onePer<Cause>(
+        [
+          [
+            'redis-setnx-expire',
+            'a lost answer between SETNX and EXPIRE leaves the key for ever',
+            /^deadlock-freedom: .*(partitioned from redis|message from redis .* was lost)/,
+          ],
+          [
+            'redis-setnx-published',
+            'two formats for one key, so that one kind of client takes the lock from the other',
+            /^exclusion\/belief: without any fault/,
+          ],
+          [
+            'redis-setnx-getset-published',
+            'a release deletes whatever is there, also the stamp of the next holder',
+            /^ownership: .* released the lock that client-\d held/,
+          ],
+          [
+            'redlock-published',
+            'no random delay between attempts, so that nobody ever gets a majority',
+            /^deadlock-freedom: without any fault/,
+          ],
+          [
+            'zk-ephemeral',
+            'a client that repeats a create after no answer came waits for its own node',
+            /^deadlock-freedom: .*(message from zookeeper-\d .* was lost|zookeeper-\d was paused)/,
+          ],
+          [
+            'memcached-add',
+            'a release deletes the item without asking whose it is',
+            /^ownership: .* released the (wrong one of its holds|lock that client-\d held)/,
+          ],
+          [
+            'db-insert',
+            'an INSERT whose answer does not come leaves its row for ever',
+            /^deadlock-freedom: .*(partitioned from database|message from database .* was lost|database was paused)/,
+            // A crash leaves a row too, with a shorter story and the same repair.
+            ['message', 'partition', 'pause'],
+          ],
+          [
+            'zk-sequential-published',
+            'who has waited for 30 s has the lock',
+            /^exclusion\/belief: without any fault.* both believed/,
+          ],
+        ],
+        ([, , expected]) => expected.source.split(':')[0],
+      ),
+    )('%s: %s', (lock, _defect, expected, faults) => {
       const { found } = answerOf(algorithmNamed(lock), {
         runs: 400,
         seed: 1,

@@ -16,6 +16,7 @@ import { runForStory } from '../../runs/story/rerun.ts'
 import { lockNamed, namesOf } from './answer-of.ts'
 import type { AnswerOf } from './answer-of.ts'
 import { ON_SIGTERM } from './truth.ts'
+import { itInSearch, onePer } from '../runner/size.ts'
 
 const CORRECT = ON_SIGTERM.flatMap(({ lock, defects }) => (defects === undefined ? lock : []))
 /** Its work goes on only until a reply arrives, which few plans show. */
@@ -23,6 +24,8 @@ const BRIEFLY = 'sigterm.sim.mjs#releasesAndExits'
 const WRONG = ON_SIGTERM.map(({ lock }) => lock).filter(
   (lock) => !CORRECT.includes(lock) && lock !== BRIEFLY,
 )
+
+const moduleOf = (lock: string) => lock.split('#')[0]
 
 const deployOf = (lock: AnyAlgorithm): Plan =>
   planScenario(scenarioNamed('rolling-deploy'), lock, 0) as Plan
@@ -43,7 +46,7 @@ const STOP = { kind: 'stop', node: 'client-1', at: GRANTED } as const
 
 /** The tests, for whole campaigns or for their saved runs. */
 export const describeDeploys = (answerOf: AnswerOf): void => {
-  describe.each(WRONG)('%s', (name) => {
+  describe.each(onePer(WRONG, moduleOf))('%s', (name) => {
     it('shows its defect in 200 plans with the usual faults, even without a probe', async () => {
       const lock = await lockNamed(name)
       const shows = (_: unknown, number: number): boolean =>
@@ -73,7 +76,7 @@ export const describeDeploys = (answerOf: AnswerOf): void => {
     })
   })
 
-  describe.each(CORRECT)('%s', (name) => {
+  describe.each(onePer(CORRECT, moduleOf))('%s', (name) => {
     it('violates nothing if it only gets signals', async () => {
       const lock = await lockNamed(name)
       const { result } = answerOf(lock, {
@@ -158,7 +161,7 @@ export const describeDeploys = (answerOf: AnswerOf): void => {
       return { found: result.found.length, ways: defects.map(({ ending }) => ending.way) }
     }
 
-    it('completes its job alone', async () => {
+    itInSearch('completes its job alone', async () => {
       expect(await defectsOf('graceful')).toEqual({ found: 0, ways: [] })
     })
 

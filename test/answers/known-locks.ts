@@ -16,10 +16,14 @@ const RUNS_OF_REAL_CODE = 200
 const kindOf = ({ lock, defects, limits }: Truth): string =>
   `${lock.includes('.sim.')} ${defects?.split(' ')[0] ?? limits}`
 
+/** A run on PostgreSQL takes several times as long as one on Redis. */
+const isSlow = ({ lock }: Truth): boolean => lock.startsWith('pg-')
+const FAST_FIRST = [...TRUTH.filter((one) => !isSlow(one)), ...TRUTH.filter(isSlow)]
+
 /** The tests, for whole campaigns or for their saved runs. */
 export const describeKnownLocks = (answerOf: AnswerOf): void => {
   describe('the answer on a lock', () => {
-    it.each(onePer(TRUTH, kindOf))('is right for $lock', async (truth) => {
+    it.each(onePer(FAST_FIRST, kindOf))('is right for $lock', async (truth) => {
       const lock = await lockNamed(truth.lock)
       const answer = answerOf(lock, { runs: lock.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS })
       expect(mistakesIn(truth, answer)).toEqual([])

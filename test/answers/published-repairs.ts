@@ -16,7 +16,7 @@ import { findings } from '../real/findings.ts'
 import type { Finding } from '../real/findings.ts'
 import { repairedCopy } from '../real/repaired.ts'
 import type { RegressionOf } from './saved-differences.ts'
-import { firstRows } from '../runner/size.ts'
+import { firstRows, onePer } from '../runner/size.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 
@@ -145,7 +145,7 @@ export const describePublishedRepairs = (regressionOf: RegressionOf): void => {
 
   describe('a published lock with a defect, compared with its repair', () => {
     const named = Object.entries(packages).map(([name, pair]) => ({ name, ...pair }))
-    it.each(firstRows(2, named))('$name: $defect', async ({ name, ...pair }) => {
+    it.each(firstRows(1, named))('$name: $defect', async ({ name, ...pair }) => {
       const { algorithm } = readPlan(join(ROOT, 'test/packages/plans', `${name}.json`))
       const copy = repairedCopy(ROOT, algorithm, findings[name] as Finding)
       try {
@@ -157,9 +157,12 @@ export const describePublishedRepairs = (regressionOf: RegressionOf): void => {
       }
     })
 
-    it.each(models)('$published: $defect', ({ repaired, published, ...pair }) => {
-      const worse = worseIn(algorithmNamed(repaired), algorithmNamed(published), pair)
-      expect(worse).toMatchObject({ isTheDefect: true })
-    })
+    it.each(onePer(models.toReversed(), ({ guarantee }) => guarantee))(
+      '$published: $defect',
+      ({ repaired, published, ...pair }) => {
+        const worse = worseIn(algorithmNamed(repaired), algorithmNamed(published), pair)
+        expect(worse).toMatchObject({ isTheDefect: true })
+      },
+    )
   })
 }

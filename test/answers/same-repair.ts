@@ -13,7 +13,7 @@ import { run } from '../../runs/run/run-plan.ts'
 import { planScenario, scenarios } from '../../runs/scenarios/index.ts'
 import { commandIn } from '../helpers/command-in.ts'
 import { locksim } from '../helpers/on-a-page.ts'
-import { firstRows } from '../runner/size.ts'
+import { firstRows, onePer } from '../runner/size.ts'
 
 const FILES = {
   'leaky.sim.mjs': `import { Redis } from 'ioredis'
@@ -71,7 +71,7 @@ export const testSameRepair = (locks: readonly AnyAlgorithm[]): void => {
       }),
     )
 
-    it.each(cases)(
+    it.each(onePer(cases, ([lock, scenario]) => (scenario === 'gc-pause' ? lock : scenario)))(
       'of %s under %s has one repair in every output',
       async (lock, scenario, plan) => {
         const project = { ...commandIn({}), locksim }

@@ -9,6 +9,7 @@ import { run } from '../../runs/run/run-plan.ts'
 import { planScenario, scenarioNamed } from '../../runs/scenarios/index.ts'
 import { lockNamed } from './answer-of.ts'
 import { BROKEN_SEMAPHORES, CORRECT_SEMAPHORES } from './semaphore-truth.ts'
+import { onePer } from '../runner/size.ts'
 
 const SORTED = 'semaphores.sim.mjs#sorted'
 
@@ -56,11 +57,14 @@ describe('a correct semaphore', () => {
   })
 })
 
-it.each(BROKEN_SEMAPHORES)('%s has the defect %s', async (name, defect, fix) => {
-  const algorithm = await lockNamed(name)
-  const [first] = examine(algorithm, { endsAtDefect: true }).defects
-  expect(first?.ending).toBe(defect)
-  const result = run(first?.plan as Plan, { algorithm })
-  const [finding] = answerRun({ ...result, explained: first?.guarantee }).findings
-  expect(finding?.repair?.text).toMatch(fix)
-})
+it.each(onePer(BROKEN_SEMAPHORES, ([, defect, fix]) => `${defect} ${String(fix)}`))(
+  '%s has the defect %s',
+  async (name, defect, fix) => {
+    const algorithm = await lockNamed(name)
+    const [first] = examine(algorithm, { endsAtDefect: true }).defects
+    expect(first?.ending).toBe(defect)
+    const result = run(first?.plan as Plan, { algorithm })
+    const [finding] = answerRun({ ...result, explained: first?.guarantee }).findings
+    expect(finding?.repair?.text).toMatch(fix)
+  },
+)

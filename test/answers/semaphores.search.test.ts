@@ -10,3 +10,6 @@ it.each(CORRECT_SEMAPHORES)('%s has limits, no defect, and no use for tokens', a
   expect(screen).toContain('More than 2 jobs can still run at once')
   expect(screen).not.toContain('token')
 })
+
+// All fixed cases.
+await import('./semaphores.long.test.ts')

@@ -12,6 +12,7 @@ import { traceRequests } from '../../runs/requests/traced-requests.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { unwrapped, wholeAnswerOf } from '../answers/answer-of.ts'
 import { BROKEN, CORRECT, examinedLock } from './examined-locks.ts'
+import { onePer } from '../runner/size.ts'
 
 describe('the examination', () => {
   it.each(BROKEN)(
@@ -29,7 +30,7 @@ describe('the examination', () => {
     },
   )
 
-  it.each(CORRECT)('finds no defect in %s', async (name) => {
+  it.each(onePer(CORRECT, (name) => name.split('#')[0]))('finds no defect in %s', async (name) => {
     const { defects, runs, whyIncomplete } = examine(await examinedLock(name), {})
     expect({ defects, whyIncomplete }).toEqual({ defects: [], whyIncomplete: undefined })
     expect(runs).toBeGreaterThan(40)

@@ -13,3 +13,6 @@ it.each(CORRECT)('random runs find no defect in %s', async (name) => {
   const { screen } = wholeAnswerOf(await examinedLock(name), { runs: 500 })
   expect(screen).not.toContain('has a defect')
 })
+
+// All fixed cases.
+await import('./rules.long.test.ts')

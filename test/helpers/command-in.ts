@@ -2,6 +2,7 @@
 
 import { spawnSync } from 'node:child_process'
 import { dirname, join } from 'node:path'
+import { V8_FLAGS } from '../runner/v8-flags.ts'
 import { realModule } from './real-module.ts'
 
 const EXECUTABLE = join(import.meta.dirname, '../../bin/locksim.js')
@@ -13,7 +14,8 @@ export const commandIn = (files: Readonly<Record<string, string>>) => {
     const words = typeof line === 'string' ? line.split(' ') : line
     const env = { ...process.env, FORCE_COLOR: '0', LC_ALL: 'C.UTF-8' }
     const options = { cwd: folder, env, encoding: 'utf8' } as const
-    const { status, stdout, stderr } = spawnSync(process.execPath, [EXECUTABLE, ...words], options)
+    const command = [...V8_FLAGS, EXECUTABLE, ...words]
+    const { status, stdout, stderr } = spawnSync(process.execPath, command, options)
     return { code: status, out: stdout, err: stderr, text: stdout.replaceAll(/\s+/g, ' ') }
   }
   return { folder, locksim }

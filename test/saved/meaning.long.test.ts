@@ -108,13 +108,21 @@ describe('the defaults of 0.1.0', () => {
 })
 
 describe('check with a record of another version', () => {
+  /** By source. A record names its files by relative paths, so it is valid in each project. */
+  const records = new Map<string, string>()
+
   /** Records a lock, then changes the record as if that version had found these verdicts. */
   const recorded = (source: string, guarantees: object, more = {}) => {
     const { folder, locksim } = commandIn({ 'lock.mjs': source })
     mkdirSync(join(folder, 'found'))
-    expect(locksim('check found --update --only ./lock.mjs --runs 60').code).toBe(0)
     const path = join(folder, 'found/lock.json')
-    const record = jsonIn(path)
+    const recordNow = (): string => {
+      expect(locksim('check found --update --only ./lock.mjs --runs 60').code).toBe(0)
+      return readFileSync(path, 'utf8')
+    }
+    const text = records.get(source) ?? recordNow()
+    records.set(source, text)
+    const record = JSON.parse(text)
     Object.assign(record.verdicts.guarantees, guarantees)
     Object.assign(record.verdicts, { locksim: '0.1.0', ...more })
     writeFileSync(path, JSON.stringify({ ...record, counterexamples: {} }))
@@ -130,8 +138,9 @@ describe('check with a record of another version', () => {
     })
     expect(check(' --runs 200').text).not.toContain('finds more')
     appendFileSync(file, '// edited')
-    expect(check().text).toContain('your lock has changed')
-    expect(check().text).not.toContain('finds more')
+    const { text } = check()
+    expect(text).toContain('your lock has changed')
+    expect(text).not.toContain('finds more')
   })
 
   it('says that it cannot tell if the record has no hashes', () => {

@@ -1,3 +1,3 @@
 import { describeBusyMachine } from './busy.ts'
 
-describeBusyMachine(2)
+describeBusyMachine(1)

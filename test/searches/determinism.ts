@@ -8,6 +8,7 @@ import type { Plan } from '../../runs/plan/plan.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { planScenario, scenarios } from '../../runs/scenarios/index.ts'
 import { seeds } from '../helpers/seeds.ts'
+import { firstRows } from '../runner/size.ts'
 
 const locks = algorithms.map((algorithm) => [algorithm.name, algorithm] as const)
 
@@ -81,7 +82,7 @@ export const describeDeterminism = ({
   describe('a fresh copy of every module', () => {
     it('gives the same hashes, so runs leave nothing behind that affects others', async () => {
       const plans = algorithms.flatMap((algorithm) => [
-        ...planned(algorithm, 1),
+        ...firstRows(3, planned(algorithm, 1)),
         ...drawn(algorithm, 5),
       ])
       const hashes = plans.map((plan) => run(plan).hash)

@@ -1,3 +1,3 @@
 import { describeHostileWords } from './hostile-words.ts'
 
-describeHostileWords(400)
+describeHostileWords(150)

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { IS_SEARCH } from '../runner/size.ts'
+import { firstRows, IS_SEARCH } from '../runner/size.ts'
 
 const SCRIPT = 'dist/bench/real-code/hashes.js'
 
@@ -38,14 +38,17 @@ export const describeSameHashes = ({
     })
 
     it('are the same if each process has its own copies of the shared libraries', () => {
-      const onRedis = ['ioredis-class', 'redis-lock', 'redis-semaphore-mutex', 'bull-connection']
-      const users = [
-        ...onRedis,
+      // The last three have the libraries of earlier ones.
+      const users = firstRows(5, [
+        'ioredis-class',
+        'redis-lock',
+        'bull-connection',
         'frameworks/nest',
-        'postgres/advisory-lock',
         'postgres/knex',
+        'redis-semaphore-mutex',
+        'postgres/advisory-lock',
         'postgres/pool-query',
-      ]
+      ])
       expect(sameIn(users, withOwnCopies, withOwnCopies)).toBe(users.length)
     })
   })

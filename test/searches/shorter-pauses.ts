@@ -8,11 +8,16 @@ import type { Plan } from '../../runs/plan/plan.ts'
 import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 import { locksim } from '../helpers/on-a-page.ts'
 import { breaksAt, pausedStep, stepsIn } from '../helpers/pause-grid.ts'
+import { onePer } from '../runner/size.ts'
 
 const [, table = ''] = readFileSync('docs/pauses.md', 'utf8').split('<!-- limits -->')
 const ROWS = [...table.matchAll(/^\| `([^`…]+)` \| ([^|]+) \|/gm)].map(
   ([, line = '', cell = '']) => [line, cell],
 )
+
+/** Each built-in lock, a careful client, and one module of real code. */
+const kindOf = ([line = '']: readonly string[]) =>
+  line.includes('--careful') ? 'careful' : line.split(/[ /]/)[0]
 
 /** The random shorter pauses that break the lock. Half of their values are near those of the result, where it is most likely. */
 const refuting = (
@@ -44,7 +49,7 @@ export const describeShorterPauses = (pauses: number): void => {
   describe('the table of limits', () => {
     it('is found in the page', () => expect(ROWS.length).toBeGreaterThan(15))
 
-    it.each(ROWS)(
+    it.each(onePer(ROWS, kindOf))(
       'limit %s gives %s, and no random shorter pause breaks it',
       async (line, cell) => {
         const { algorithm, answer, result } = JSON.parse(

@@ -6,24 +6,28 @@ import { htmlReport } from '../../../runs/html-report.ts'
 import { run } from '../../../runs/run/run-plan.ts'
 import { describePages } from '../../helpers/pages.ts'
 import { everyScenario } from '../../helpers/pictures.ts'
+import { onePer } from '../../runner/size.ts'
 
 /** The tests, with at most so many scenarios for each lock. Each lock begins with another one. */
 export const describeScenarioPages = (scenariosMax: number): void => {
   describePages('the report of a scenario', (pages) => {
-    it.each(algorithms)('is drawn for $name, without an error in the console', async (lock) => {
-      const all = everyScenario([42], [lock])
-      expect(all.length).toBeGreaterThan(3)
-      const first = algorithms.indexOf(lock) % all.length
-      const chosen = [...all.slice(first), ...all.slice(0, first)].slice(0, scenariosMax)
-      // The whole page is laid out, but little of it is painted.
-      const page = await pages.open('', '', { viewport: { width: 1280, height: 16 } })
-      for (const { name, algorithm, plan } of chosen) {
-        // Takes half as long as opening a file.
-        await page.setContent(htmlReport(run(plan, { algorithm })))
-        // For a locator, Playwright would load its own script into each page.
-        const hasChart = await page.evaluate("document.querySelector('svg.chart') !== null")
-        expect([name, hasChart, ...pages.problems]).toEqual([name, true])
-      }
-    })
+    it.each(onePer(algorithms, ({ needs }) => JSON.stringify(needs)))(
+      'is drawn for $name, without an error in the console',
+      async (lock) => {
+        const all = everyScenario([42], [lock])
+        expect(all.length).toBeGreaterThan(3)
+        const first = algorithms.indexOf(lock) % all.length
+        const chosen = [...all.slice(first), ...all.slice(0, first)].slice(0, scenariosMax)
+        // The whole page is laid out, but little of it is painted.
+        const page = await pages.open('', '', { viewport: { width: 1280, height: 16 } })
+        for (const { name, algorithm, plan } of chosen) {
+          // Takes half as long as opening a file.
+          await page.setContent(htmlReport(run(plan, { algorithm })))
+          // For a locator, Playwright would load its own script into each page.
+          const hasChart = await page.evaluate("document.querySelector('svg.chart') !== null")
+          expect([name, hasChart, ...pages.problems]).toEqual([name, true])
+        }
+      },
+    )
   })
 }

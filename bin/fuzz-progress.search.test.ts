@@ -1,0 +1,1 @@
+await import('./fuzz-progress.long.test.ts')

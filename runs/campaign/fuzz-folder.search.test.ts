@@ -1,0 +1,1 @@
+await import('./fuzz-folder.long.test.ts')

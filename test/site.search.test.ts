@@ -1,0 +1,1 @@
+await import('./site.long.test.ts')
