@@ -81,5 +81,6 @@ export interface OperationParts {
  */
 export type Operation = AnyAlgorithm & OperationParts
 
+/** Whether it was loaded from a module with `job` and `invariant`. */
 export const isOperation = (algorithm: AnyAlgorithm): algorithm is Operation =>
   algorithm.isRealCode === true && 'observed' in algorithm

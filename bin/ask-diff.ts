@@ -1,5 +1,6 @@
 /** Turns the options of `locksim diff` into a request. */
 
+import { isOperation } from '#algorithms'
 import { oneOfWords } from '../runs/draw/request.ts'
 import type { DiffRequest } from '../runs/diff/diff-versions.ts'
 import type { Versions } from '../runs/diff/compare.ts'
@@ -8,6 +9,7 @@ import { guaranteesOf } from '../runs/workloads/index.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
 import { RUNS_MAX } from './fuzz-budget.ts'
+import { refuseMixed } from '../runs/diff/compare.ts'
 
 export interface DiffOptions extends CampaignFlags {
   readonly markdown?: string
@@ -16,6 +18,8 @@ export interface DiffOptions extends CampaignFlags {
 
 /** Without `--runs` and `--time`. A slow machine takes longer, so that it does not test too little. */
 const USUAL_BUDGET = { timeMs: 30_000, randomRunsMin: 150 }
+/** The sweep finds most failures of an operation. */
+const BUDGET_OF_OPERATION = { runs: 200 }
 
 /**
  * The request, without what does not affect the result.
@@ -23,12 +27,14 @@ const USUAL_BUDGET = { timeMs: 30_000, randomRunsMin: 150 }
  * @throws InputError for options that one of the versions does not have
  */
 export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest => {
+  refuseMixed(versions)
+  const usual = isOperation(versions.after) ? BUDGET_OF_OPERATION : USUAL_BUDGET
   const { guarantee, runs, time: timeMs } = options
   const guarantees = guaranteesOf(versions.after)
   return {
     seed: options.seed ?? 0,
     runs: runs ?? RUNS_MAX,
-    ...(runs === undefined && timeMs === undefined ? USUAL_BUDGET : given({ timeMs })),
+    ...(runs === undefined && timeMs === undefined ? usual : given({ timeMs })),
     ...askPlanOptions([versions.after], options),
     ...(guarantee !== undefined && { guarantee: oneOfWords('--guarantee', guarantee, guarantees) }),
   }

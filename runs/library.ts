@@ -7,6 +7,10 @@ export { defineAlgorithm, defineProtocol } from './load/defined-at.ts'
 export { count, duration, flag, isProtocol, oneOf } from '#algorithms'
 export { all, clock, monotonic, note, post, race, receive, sleep, spawn, stop } from '#sim'
 
+// To test a whole operation.
+export { isOperation } from '#algorithms'
+export type { JobResult } from '#algorithms'
+
 // To define a service, or to change a built-in one.
 export { defineService, ok, refused, services } from '#sim'
 export type {
@@ -114,7 +118,7 @@ export { randomChoice, recordingChoice, replayingChoice } from '#sim'
 export type { Choice, FactEvent, Recording, Stream, TraceEvent } from '#sim'
 
 // Checkers.
-export { checkers, commitCheckers, lockCheckers } from '#checkers'
+export { checkers, commitCheckers, lockCheckers, operationCheckers } from '#checkers'
 export type {
   Checker,
   Judgement,

@@ -39,6 +39,7 @@ import { INTERRUPTED, writeJson } from '../io.ts'
 import type { Io } from '../io.ts'
 import { liveCampaign } from '../progress.ts'
 import { SERVICE } from '../service-flag.ts'
+import { given } from '../../runs/plan/defaults.ts'
 
 type Names = DiffReportInput['names']
 
@@ -80,8 +81,11 @@ const withoutLoading = (request: DiffRequest, beganMs: number): DiffRequest =>
 
 /** The parts of the reports that depend on the result. */
 const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => {
-  const { sums, found, changes, versions } = result
-  const named = withNames({ sums, found: found.map(withRemedy), changes }, opened)
+  const { sums, found, changes, versions, operations } = result
+  const named = withNames(
+    { sums, found: found.map(withRemedy), changes, ...given({ operations }) },
+    opened,
+  )
   const stories = new Map(
     [...named.found, ...named.changes].map((one) => [
       one,
@@ -123,7 +127,11 @@ export const command = defineCommand<DiffOptions>({
       )
       .argument('<new>', 'the new version')
       .option('--time <time>', 'time limit (default: 30s, none with --runs)', duration)
-      .option('--runs <n>', 'number of plans, prepared and random', wholeNumber(1, RUNS_MAX))
+      .option(
+        '--runs <n>',
+        'number of plans, prepared and random (for an operation: 200)',
+        wholeNumber(1, RUNS_MAX),
+      )
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
       .option(...WORKERS_FLAG)
       .option(...FAULTS_FLAG)

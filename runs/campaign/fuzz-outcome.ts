@@ -19,6 +19,7 @@ import { parsePlan } from '../plan/plan.ts'
 import { warningsOn } from '../run/unjudged-work.ts'
 import { signatureOf } from '../shrink/signature.ts'
 import type { FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
+import type { VerdictCounts } from '../explore/sum.ts'
 
 const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
   (Object.keys(coverage.verdicts) as GuaranteeName[]).filter((guarantee) => {
@@ -51,6 +52,16 @@ export const unjudgedRunsOf = ({
 /** With more of them than this share, a campaign is inconclusive. */
 const UNJUDGED_MAX = 0.1
 
+/** The reason, if there are more. `invariant` has the verdicts of the random runs. */
+export const whyFewJudged = (
+  { sweep, runs: fixed }: FuzzResult['examination'],
+  invariant: VerdictCounts | undefined,
+  runs: number,
+): readonly string[] =>
+  (sweep?.unjudged ?? 0) + (invariant?.inconclusive ?? 0) > UNJUDGED_MAX * (runs + fixed)
+    ? ['too many runs ended before the invariant']
+    : []
+
 /** Exit code 1 for a violation that decides, 2 if the lock's code failed, 4 if inconclusive. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const { algorithm, found, guarantee: asked, runs, mishapCount: errors, edited } = result
@@ -62,9 +73,7 @@ const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const doubts = [
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
-    ...(unjudgedRunsOf(result) > UNJUDGED_MAX * (runs + result.examination.runs)
-      ? ['too many runs ended before the invariant']
-      : []),
+    ...whyFewJudged(result.examination, result.coverage.verdicts.invariant, runs),
     // A probe may be the only run that violates a guarantee.
     ...(result.unfinished.length === 0 ? [] : ['the time was up before all probes had run']),
   ]

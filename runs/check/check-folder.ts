@@ -167,7 +167,8 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
       taken(ended, task) {
         isCut ||= 'lockError' in ended && ended.lockError.kind === 'closed'
         if (isCut) return
-        const one = 'answer' in ended ? ended.answer : failedCheck(task, ended.lockError)
+        const one =
+          'answer' in ended ? ended.answer : failedCheck(task, ended.lockError, lockOf(task))
         checks.push(one)
         request.lock?.(one, names)
         request.progress?.(checks.length / tasks.length)

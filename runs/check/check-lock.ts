@@ -1,6 +1,7 @@
 /** Checks one lock: repeats its counterexamples, makes fresh runs, and compares both with the recorded results. */
 
-import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm, Operation } from '#algorithms'
 import type { Job } from '../campaign/workers.ts'
 import { explainedBy, READERS } from '../endings/hold-readers.ts'
 import { examine } from '../examination/examine.ts'
@@ -30,6 +31,10 @@ import { isBroken, updateOf } from './new-record.ts'
 import type { LockResults } from './new-record.ts'
 import { coverageNote, withOrigin } from './since-record.ts'
 import { recheck } from './recheck.ts'
+import { searchedOperation } from '../diff/job-failures.ts'
+import { NOT_EXAMINED } from '../examination/examined.ts'
+import { OperationCheck } from './check-operation.ts'
+import type { CheckRuns } from './check-operation.ts'
 
 const casesOf = (
   algorithm: AnyAlgorithm,
@@ -86,6 +91,7 @@ const placeOf = (at: number, files: LockTask['files'], { seed, runs }: Budget): 
 export const failedCheck = (
   { algorithm, budget, record, recordPath, files, edits }: LockTask,
   { beat: at, message }: FatalLockError,
+  loaded: AnyAlgorithm,
 ): LockCheck => ({
   algorithm,
   budget,
@@ -98,6 +104,7 @@ export const failedCheck = (
     failure(`its code ${message}${at === undefined ? '' : `, ${placeOf(at, files, budget)}`}`),
   ],
   notes: [],
+  ...(isOperation(loaded) && { operation: searchedOperation(loaded, NOT_EXAMINED, []) }),
   update: undefined,
 })
 
@@ -166,20 +173,17 @@ const compared = (
   }
 }
 
-const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
+type Judged = Omit<
+  LockCheck,
+  'algorithm' | 'budget' | 'files' | 'edits' | 'recorded' | 'recordPath'
+>
+
+const judgeLock = (
+  algorithm: AnyAlgorithm,
+  task: LockTask,
+  { files, sum, examined, begun }: CheckRuns,
+): Judged => {
   const { record, budget, update } = task
-  const { seed, parameters, service, runs } = budget
-  const files = currentHost().guarded(() =>
-    task.files.map(({ path, counterexample }, index): Rechecked => {
-      beginRun(index)
-      return { path, counterexample, recheck: recheck(counterexample, algorithm, service) }
-    }),
-  )
-  const begun = (run: number): void => beginRun(files.length + run)
-  const source = { seed, parameters, service }
-  const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
-  begun(runs)
-  const examined = examine(algorithm, { parameters, service })
   const cases = casesOf(algorithm, files, task, sum, begun).map((one) =>
     withFixedViolation(algorithm, task, one, examined),
   )
@@ -197,18 +201,57 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
     ? { differences: [], notes: [] }
     : compared(algorithm, task, results)
   return {
-    algorithm: task.algorithm,
-    budget,
-    files,
     verdicts: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
-    edits: task.edits,
-    recorded: record?.guarantees,
-    recordPath: task.recordPath,
     differences: [...failures, ...differences],
     notes,
     ...(lacksDigests(task) && !update && { needsUpdate: true }),
     // If the code of a lock fails, its recorded results must not be overwritten.
     update: update && failures.length === 0 ? updateOf(algorithm, task, files, results) : undefined,
+  }
+}
+
+const judgeOperation = (operation: Operation, task: LockTask, runs: CheckRuns): Judged => {
+  const { budget, update, sinceRecord: since } = task
+  const check = new OperationCheck(operation, task, runs)
+  const gaps = [...ownFailure(runs.sum, budget, runs.examined.whyIncomplete), ...check.doubts]
+  const { differences, notes } = update ? { differences: [], notes: [] } : check.compare()
+  return {
+    verdicts: check.verdicts,
+    operation: searchedOperation(operation, runs.examined, check.failures),
+    differences: [
+      ...gaps,
+      ...differences.map((one) => (since ? withOrigin(one, since, 'code') : one)),
+    ],
+    notes,
+    update: update && gaps.length === 0 ? check.makeUpdate() : undefined,
+  }
+}
+
+const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
+  const { record, budget, edits, recordPath } = task
+  const { seed, parameters, service, runs } = budget
+  const files = currentHost().guarded(() =>
+    task.files.map(({ path, counterexample }, index): Rechecked => {
+      beginRun(index)
+      return { path, counterexample, recheck: recheck(counterexample, algorithm, service) }
+    }),
+  )
+  const begun = (run: number): void => beginRun(files.length + run)
+  const source = { seed, parameters, service }
+  const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
+  begun(runs)
+  const examined = examine(algorithm, { parameters, service, isCompared: true })
+  const made = { files, sum, examined, begun }
+  return {
+    algorithm: task.algorithm,
+    budget,
+    files,
+    edits,
+    recorded: record?.guarantees,
+    recordPath,
+    ...(isOperation(algorithm)
+      ? judgeOperation(algorithm, task, made)
+      : judgeLock(algorithm, task, made)),
   }
 }
 

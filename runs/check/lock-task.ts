@@ -6,6 +6,7 @@ import type { Budget, CheckDifference, Rechecked } from './differences.ts'
 import type { RecordedLock } from './folder.ts'
 import type { LockUpdate } from './new-record.ts'
 import type { SinceRecord } from './since-record.ts'
+import type { SearchedOperation } from '../diff/job-failures.ts'
 
 /** One lock to check. */
 export interface LockTask extends RecordedLock {
@@ -28,6 +29,8 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly differences: readonly CheckDifference[]
   /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
   readonly notes: readonly string[]
+  /** Only for an operation: its sweep, and all its failures. */
+  readonly operation?: SearchedOperation
   /** Set if its record has no digests of the code. */
   readonly needsUpdate?: true
   readonly update: LockUpdate | undefined

@@ -35,7 +35,9 @@ const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counter
   return counterexampleOf({ algorithm, guarantee, ...smallest })
 }
 
-const counterexampleIn = (made: Explained | Unrepeatable | undefined): readonly Counterexample[] =>
+export const counterexampleIn = (
+  made: Explained | Unrepeatable | undefined,
+): readonly Counterexample[] =>
   made === undefined || 'unrepeatable' in made ? [] : [made.counterexample]
 
 /** New counterexamples: one for each defect without one, so that it stays recorded, and one for each other violated guarantee. */
@@ -61,9 +63,30 @@ export interface LockResults {
   readonly examined: Examined
 }
 
+export const budgetToRecord = ({ service, ...budget }: Budget) => ({
+  locksim: VERSION,
+  ...budget,
+  ...(Object.keys(service).length === 0 ? {} : { service }),
+})
+
+/** What becomes of the saved counterexamples. `remake` is called for those whose run has changed. */
+export const updatedFiles = (
+  files: readonly Rechecked[],
+  remake: (guarantee: string, plan: Plan) => Counterexample,
+): Pick<LockUpdate, 'rewritten' | 'removed'> => ({
+  rewritten: files.flatMap(({ path, counterexample: { guarantee }, recheck: found }) =>
+    found.outcome === 'still broken' && !found.identical
+      ? [{ path, why: found.message, counterexample: remake(guarantee, found.plan) }]
+      : [],
+  ),
+  removed: files.flatMap(({ path, recheck: found }) =>
+    found.outcome === 'still broken' ? [] : [{ path, why: found.message }],
+  ),
+})
+
 export const updateOf = (
   algorithm: AnyAlgorithm,
-  { budget: { service, ...budget } }: { readonly budget: Budget },
+  { budget }: { readonly budget: Budget },
   files: readonly Rechecked[],
   { cases, endings, examined }: LockResults,
 ): LockUpdate => {
@@ -73,21 +96,12 @@ export const updateOf = (
     added.some((one) => one.guarantee === guarantee) ? 'violated' : now
   return {
     record: {
-      locksim: VERSION,
-      ...budget,
-      ...(Object.keys(service).length === 0 ? {} : { service }),
+      ...budgetToRecord(budget),
       guarantees: Object.fromEntries(cases.map((one) => [one.guarantee, verdictOf(one)])),
       endings: [...namesToRecord(endings)],
       ...examinationToRecord(algorithm, examined),
     },
-    rewritten: files.flatMap(({ path, counterexample: { guarantee }, recheck: found }) =>
-      found.outcome === 'still broken' && !found.identical
-        ? [{ path, why: found.message, counterexample: shrunk(algorithm, guarantee, found.plan) }]
-        : [],
-    ),
-    removed: files.flatMap(({ path, recheck: found }) =>
-      found.outcome === 'still broken' ? [] : [{ path, why: found.message }],
-    ),
+    ...updatedFiles(files, (guarantee, plan) => shrunk(algorithm, guarantee, plan)),
     added,
   }
 }

@@ -69,15 +69,23 @@ export const coverageNote = (
     : undefined
 }
 
-const originText = ({ kind }: CheckDifference, { edits, isSameRequest }: SinceRecord): string => {
-  if (edits === undefined) return 'the record does not tell whether your lock has changed'
-  if (edits.length > 0) return `your lock has changed (${edits.join(', ')})`
-  if (!isSameRequest) return 'your lock is unchanged'
-  return `your lock is unchanged, but locksim ${kind === 'broken' ? 'finds more now' : 'has changed'}`
+const originText = (
+  { kind }: CheckDifference,
+  { edits, isSameRequest }: SinceRecord,
+  noun: string,
+): string => {
+  if (edits === undefined) return `the record does not tell whether your ${noun} has changed`
+  if (edits.length > 0) return `your ${noun} has changed (${edits.join(', ')})`
+  if (!isSameRequest) return `your ${noun} is unchanged`
+  return `your ${noun} is unchanged, but locksim ${kind === 'broken' ? 'finds more now' : 'has changed'}`
 }
 
 /** The difference with a message that says first what has changed. */
-export const withOrigin = (found: CheckDifference, since: SinceRecord): CheckDifference => ({
+export const withOrigin = (
+  found: CheckDifference,
+  since: SinceRecord,
+  noun = 'lock',
+): CheckDifference => ({
   ...found,
-  message: `${originText(found, since)}: ${found.message} (${since.version === VERSION ? 'recorded with fewer fixed runs' : `recorded by locksim ${since.version}, this is ${VERSION}`})`,
+  message: `${originText(found, since, noun)}: ${found.message} (${since.version === VERSION ? 'recorded with fewer fixed runs' : `recorded by locksim ${since.version}, this is ${VERSION}`})`,
 })

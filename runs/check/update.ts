@@ -31,6 +31,8 @@ import { withStatedText } from '../plan/service-options.ts'
 import { readFolder } from './folder.ts'
 import type { RecordedLock } from './folder.ts'
 import type { LockCheck } from './lock-task.ts'
+import { failuresText } from '../diff/job-failures.ts'
+import type { NamedFailure } from '../diff/job-failures.ts'
 
 /** One thing that was recorded, added, rewritten or removed. */
 export interface Change {
@@ -86,7 +88,10 @@ const isUnchanged = (path: string, checked: Counterexample | undefined): boolean
 
 const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly string[] => {
   const { runs, seed, locksim, guarantees, endings, service } = now
+  const failures =
+    now.failures && `failures: ${failuresText(now.failures as NamedFailure[]) || 'none'}`
   if (was === undefined) {
+    if (failures !== undefined) return [`${failures}${withStatedText(service)}`]
     const broken = Object.values(guarantees).filter((verdict) => verdict === 'violated')
     return [
       `${countOf(Object.keys(guarantees).length, 'guarantee')}, of which ${broken.length} violated${withStatedText(service)}`,
@@ -106,6 +111,7 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
     ...(isDeepStrictEqual(was.brokenRules ?? [], now.brokenRules)
       ? []
       : [`broken rules: ${now.brokenRules?.join('; ') || 'none'}`]),
+    ...(failures === undefined || isDeepStrictEqual(was.failures, now.failures) ? [] : [failures]),
     ...(isDeepStrictEqual(was.profile, now.profile) ? [] : ['the measured profile']),
     ...(was.examination === now.examination || was.locksim !== locksim
       ? []
@@ -115,7 +121,9 @@ const recordChanges = (was: LockRecord | undefined, now: LockRecord): readonly s
       ? []
       : [`${countOf(runs, 'run')} from seed ${seed}`]),
     ...(isDeepStrictEqual(was.service, service) ? [] : [`servers${withStatedText(service)}`]),
-    ...(isDeepStrictEqual(was.code, now.code) ? [] : ['the current code of the lock']),
+    ...(isDeepStrictEqual(was.code, now.code)
+      ? []
+      : [`the current code of the ${failures === undefined ? 'lock' : 'operation'}`]),
     ...(was.locksim === locksim ? [] : [`by locksim ${locksim}, was ${was.locksim}`]),
   ]
 }

@@ -15,6 +15,7 @@ import { fencingFor } from './version-plan.ts'
 /** The request for the examination of a version. */
 export const examiningOf = (algorithm: AnyAlgorithm, options: CampaignOptions): ExamineOptions => ({
   ...options,
+  isCompared: true,
   ...given({ fencing: fencingFor(algorithm, options) }),
 })
 

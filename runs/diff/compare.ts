@@ -1,5 +1,6 @@
 /** Runs two versions of a lock with the same plans, and collects those with which only one of them violates a guarantee. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { faults as faultKinds, seedOfRun, SimulationError } from '#sim'
@@ -28,12 +29,13 @@ import { comparedGuarantees } from './diff-outcome.ts'
 import { planIndexOf } from './plan-order.ts'
 import { preparedPlans } from './prepared.ts'
 import { fencingFor, planForVersion } from './version-plan.ts'
-import { addFailures, failuresOfRun } from '../explore/name-failures.ts'
+import { addFailures, failuresOfRun, runNaming } from '../explore/name-failures.ts'
 import type { RunFailure } from '../explore/name-failures.ts'
-import { PLAN_SEEDS } from '../explore/campaign.ts'
+import { PLAN_SEEDS, planOfRun } from '../explore/campaign.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { addBrokenOff, addRun, emptySum, failingRunOf } from '../explore/sum.ts'
 import type { CampaignSum, FailingRun } from '../explore/sum.ts'
+import { InputError } from '../plan/errors.ts'
 
 /** The two versions of a lock. */
 export interface Versions {
@@ -44,6 +46,17 @@ export interface Versions {
 export type Side = keyof Versions
 /** Both, the new one first, because its defects matter more. */
 export const SIDES = ['after', 'before'] as const
+
+export const otherSide = (side: Side): Side => (side === 'after' ? 'before' : 'after')
+
+/** @throws InputError if only one version is an operation */
+export const refuseMixed = ({ before, after }: Versions): void => {
+  if (isOperation(before) === isOperation(after)) return
+  const [operation, other] = isOperation(after) ? ['new', 'old'] : ['old', 'new']
+  throw new InputError(
+    `the ${operation} version is an operation, judged by its own \`invariant\`, and the ${other} one is not, so they have no guarantee in common; compare two operations, or two locks`,
+  )
+}
 
 /**
  * Those of them for which any violation by only one version counts. The others are compared by the names of defects and limits: a lock that
@@ -59,7 +72,8 @@ export const guaranteesComparedWhole = (
 
 /**
  * The plans by number, without a store. Some are prepared, because random faults rarely trigger some failures. The others are drawn
- * for both versions in turn, because a lock that renews its lease gets longer work.
+ * for both versions in turn, because a lock that renews its lease gets longer work. Each version of an operation has its own plans;
+ * these are those of the new one.
  *
  * @throws InputError for a parameter that one of the versions does not have, and if the store can check the tokens of neither
  */
@@ -72,6 +86,8 @@ export const comparedPlans = (
   if (fencingFor(versions.before, { parameters, ...given({ fencing }) }) !== fencing) {
     fencingOf(versions.after, parametersOf(versions.after, parameters), fencing)
   }
+  if (isOperation(versions.after))
+    return { planOf: (run) => planOfRun(versions.after, { ...options, seed }, run), prepared: 0 }
   const draws = both.map((algorithm) => planDrawer(algorithm, options) as (seed: number) => Plan)
   // The numbers of all later plans depend on these, so locks that do not react to a signal get none by default.
   const isLeftOut = (kind: FaultKindName): boolean =>
@@ -149,7 +165,7 @@ const suspectsOf = (
 ): readonly Suspect[] =>
   SIDES.flatMap((failing) => {
     const { result, failures } = runs[failing]
-    const other = runs[failing === 'after' ? 'before' : 'after']
+    const other = runs[otherSide(failing)]
     const violated = result.verdicts.filter(
       ({ guarantee, verdict }, index) =>
         verdict === 'violated' &&
@@ -170,12 +186,24 @@ const suspectsOf = (
     }))
   })
 
+/** Each version of an operation makes the runs that `fuzz` would make. */
+const runApart = (
+  versions: Versions,
+  { guarantee: asked, ...source }: CampaignOptions,
+  range: RunRange,
+): Comparison => {
+  const sumOf = (side: Side) =>
+    runNaming(versions[side], source, range, { asked }, (run) => beginRun(beatOf(run, side)))
+  return { sums: { after: sumOf('after'), before: sumOf('before') }, suspects: [] }
+}
+
 /** Compares both versions in some runs. */
 export const compareRuns = (
   versions: Versions,
   options: CampaignOptions,
   { from, to, skip = [] }: RunRange,
 ): Comparison => {
+  if (isOperation(versions.after)) return runApart(versions, options, { from, to, skip })
   const { guarantee: asked } = options
   const { planOf } = comparedPlans(versions, options)
   const whole = guaranteesComparedWhole(versions, asked)

@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { probe } from '../diagnosis/probes.ts'
 import { examine } from '../examination/examine.ts'
 import { examiningOf } from './compare-profiles.ts'
-import { comparedPlans, compareRuns } from './compare.ts'
+import { comparedPlans, compareRuns, refuseMixed } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { Side, Versions } from './compare.ts'
 import { explainJob } from './diff-jobs.ts'
@@ -18,6 +18,7 @@ export const worseHere = (
   versions: Versions,
   { runs, ...options }: CampaignOptions & { readonly runs: number },
 ): DiffResult => {
+  refuseMixed(versions)
   const { before, after } = versions
   const examinedIn = (lock: AnyAlgorithm) => examine(lock, examiningOf(lock, options))
   const examined = { before: examinedIn(before), after: examinedIn(after) }
@@ -30,9 +31,9 @@ export const worseHere = (
   const probed = { before: probedIn('before'), after: probedIn('after') }
   const done = { runs, sums, examined, prepared: comparedPlans(versions, options).prepared }
   for (const group of suspectGroupsOf(versions, options, { ...comparison, examined, probed })) {
-    const { failing, ending } = group
+    const { failing, ending, wasHidden = false } = group
     if (failing === 'before') break
-    if (ending !== undefined && !isRegression(ending)) continue
+    if (wasHidden || (ending !== undefined && !isRegression(ending))) continue
     const difference = explainJob.work(after, { ...group, options, timeMs: undefined }, [before])
     const result = difference && diffResultOf(versions, options, done, [difference])
     if (result !== undefined && result.found.length > 0) return result

@@ -1,5 +1,6 @@
 /** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { advise } from '../answer/advise.ts'
@@ -22,6 +23,7 @@ import { withoutTraps } from '../traps/traps.ts'
 import { counterexampleOf } from '../shrink/explain.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
 import type { Job } from '../campaign/workers.ts'
+import { explainOwnFailure } from './operation-differences.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
 export interface FoundDifference
@@ -74,6 +76,7 @@ const explainGroup = (
 ): FoundDifference | undefined => {
   const { options, failing, ending, own, suspects, timeMs = Infinity } = group
   const versions = { before, after }
+  if (isOperation(after)) return explainOwnFailure(versions, group, options)
   const nowMs = (): number => withoutTraps(() => performance.now())
   const endsAtMs = nowMs() + timeMs
   const { planOf } = comparedPlans(versions, options)

@@ -1,6 +1,6 @@
 /** The outcome of a comparison: whether the new version is worse, and whether the runs say enough. */
 
-import { givesOf } from '#algorithms'
+import { givesOf, isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { compareAnswers, comparedName, hasLostTokens } from '../answer/compare-answers.ts'
@@ -15,6 +15,7 @@ import type { ExitCode } from '../run/outcome.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import type { DiffResult } from './diff-versions.ts'
 import { fencingFor } from './version-plan.ts'
+import { whyFewJudged } from '../campaign/fuzz-outcome.ts'
 
 /** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
 const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
@@ -54,6 +55,12 @@ export const sortedDifferences = (
   versions: Versions,
   options: ClassOverrides = {},
 ): Pick<DiffResult, 'found' | 'changes' | 'tokens'> => {
+  if (isOperation(versions.after)) {
+    const isExcused = ({ wasHidden = false, ending }: FoundDifference): boolean =>
+      wasHidden || versions.after.accepts?.some((name) => name === ending?.name) === true
+    const changes = all.filter((one) => one.failing === 'after' && isExcused(one))
+    return { found: all.filter((one) => !changes.includes(one)), changes, tokens: undefined }
+  }
   const answerOn = (side: Side) => {
     const lock = versions[side]
     const parameters = parametersOf(lock, options.parameters ?? {})
@@ -77,11 +84,16 @@ export const violatedByBoth = ({
   guarantee,
   sums,
   found,
+  operations,
 }: DiffResult): readonly GuaranteeName[] =>
   comparedGuarantees(versions, guarantee).filter(
     (name) =>
       found.every((difference) => difference.byName || difference.guarantee !== name) &&
-      Object.values(sums).every(({ guarantees }) => (guarantees[name]?.counts.violated ?? 0) > 0),
+      (['before', 'after'] as const).every(
+        (side) =>
+          (sums[side].guarantees[name]?.counts.violated ?? 0) > 0 ||
+          operations?.[side].failures.some((one) => one.guarantee === name) === true,
+      ),
   )
 
 /** Compared guarantees that the runs of the new version do not tell about, each with its verdict. */
@@ -93,6 +105,21 @@ const doubtsIn = ({ versions, sums, guarantee }: DiffResult): readonly string[] 
     // The first four plans are prepared, and do not check every guarantee.
     return [counts === undefined ? `${name} needs more runs` : `${name} is ${verdict}`]
   })
+
+/** Why the runs of operations may have missed a failure. */
+const gapsIn = ({ operations, sums: { after } }: DiffResult): readonly string[] => {
+  if (operations === undefined) return []
+  return [
+    ...Object.entries({ new: operations.after, old: operations.before }).flatMap(
+      ([age, { whyIncomplete }]) =>
+        whyIncomplete === undefined
+          ? []
+          : `the sweep of the ${age} version is incomplete: ${whyIncomplete}`,
+    ),
+    ...whyFewJudged(operations.after, after.guarantees.invariant?.counts, after.runs),
+    ...after.firstErrors.slice(0, 1).map(({ message }) => `its own code failed: ${message}`),
+  ]
+}
 
 /** Whether the new version has lost its tokens, or has a worse profile. */
 export const isWorseWithoutRun = (result: DiffResult): boolean =>
@@ -109,6 +136,7 @@ export interface DiffOutcome {
 export const diffOutcome = (result: DiffResult): DiffOutcome => {
   const whyInconclusive = [
     ...(result.sums.after.runs === 0 ? ['there were no runs'] : doubtsIn(result)),
+    ...gapsIn(result),
     ...(result.undecided.length === 0
       ? []
       : [`the examination of ${result.undecided.join(', ')} was cut off`]),
@@ -117,7 +145,8 @@ export const diffOutcome = (result: DiffResult): DiffOutcome => {
   if (failuresOf(result, 'after').length > 0 || isWorseWithoutRun(result))
     return { exitCode: EXIT.broken, whyInconclusive }
   const { before, after } = result.sums
-  // Both versions may share an error that is not about the change.
-  if (after.errors > before.errors) return { exitCode: EXIT.input, whyInconclusive }
+  // Both versions may share an error that is not about the change. Operations have different runs, so their counts say nothing.
+  const isComparable = result.operations === undefined || before.errors === 0
+  if (isComparable && after.errors > before.errors) return { exitCode: EXIT.input, whyInconclusive }
   return { exitCode: whyInconclusive.length > 0 ? EXIT.inconclusive : EXIT.held, whyInconclusive }
 }

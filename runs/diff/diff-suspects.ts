@@ -1,5 +1,6 @@
 /** What a comparison examines: the defects and limits of each version by name, and guarantees that only one version violated. */
 
+import { isOperation } from '#algorithms'
 import { ENDING_NAMES, isRegression } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
 import type { HoldFailure } from '../diagnosis/hold-failures.ts'
@@ -7,12 +8,13 @@ import { NO_FAULT } from '../examination/defect-keys.ts'
 import { defectsBeyond, keysOf } from '../examination/examined.ts'
 import type { Examined, ExaminedFailure } from '../examination/examined.ts'
 import { longWorkChange } from '../examination/profile.ts'
-import { guaranteesComparedWhole, SIDES } from './compare.ts'
+import { guaranteesComparedWhole, otherSide, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import { bySize } from '../explore/sum.ts'
 import { bestRunOf } from '../campaign/choose-causes.ts'
 import type { Chosen } from '../campaign/choose-causes.ts'
+import { groupsOfOperations } from './operation-differences.ts'
 
 /** Runs in which only one version had the same ending, or violated the same guarantee. */
 export interface SuspectGroup {
@@ -24,6 +26,8 @@ export interface SuspectGroup {
   readonly own?: Chosen | undefined
   /** A fixed run with a failure that the other version does not have in any. */
   readonly fixed?: ExaminedFailure
+  /** For an operation: whether the other version has a race that may hide it. */
+  readonly wasHidden?: boolean
   /** The likeliest first. */
   readonly suspects: readonly Pick<Suspect, 'run' | 'guarantee'>[]
 }
@@ -80,8 +84,6 @@ const suspectsIn = (
   ).map(({ run, guarantee }) => ({ run, guarantee }))
 }
 
-const otherSide = (side: Side): Side => (side === 'after' ? 'before' : 'after')
-
 /** The long job that only the new version loses, unless a defect explains that. */
 const newLongWork = ({ before, after }: DiffEvidence['examined']): readonly ExaminedFailure[] => {
   const lost = after.limits.find(({ ending }) => ending === 'long-work')
@@ -119,8 +121,7 @@ const groupsOfEndings = (evidence: DiffEvidence, failing: Side): readonly Suspec
     ]
   })
 
-/** The groups to examine, those of the new version first. */
-export const suspectGroupsOf = (
+const groupsOfLocks = (
   versions: Versions,
   { guarantee: asked }: CampaignOptions,
   evidence: DiffEvidence,
@@ -140,3 +141,9 @@ export const suspectGroupsOf = (
     // A requested guarantee is shown once, and a run that can be shrunk shows it best.
     ...(asked === undefined ? [] : groupsOfFixedRuns(evidence, failing)),
   ]).filter(({ own, fixed, suspects }) => (own ?? fixed) !== undefined || suspects.length > 0)
+
+/** The groups to examine, those of the new version first. */
+export const suspectGroupsOf: typeof groupsOfLocks = (versions, options, evidence) =>
+  isOperation(versions.after)
+    ? groupsOfOperations(evidence)
+    : groupsOfLocks(versions, options, evidence)

@@ -1,5 +1,6 @@
 /** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TokenChange } from '../answer/compare-answers.ts'
@@ -9,7 +10,7 @@ import type { ProfileChange } from '../examination/profile.ts'
 import { partsOf } from '../explore/campaign.ts'
 import type { CampaignOptions, RunRange } from '../explore/campaign.ts'
 import { comparedProfiles, examiningOf } from './compare-profiles.ts'
-import { comparedPlans, runOfBeat, SIDES } from './compare.ts'
+import { comparedPlans, refuseMixed, runOfBeat, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { DiffEvidence } from './diff-suspects.ts'
 import { preparedAmong } from './plan-order.ts'
@@ -24,6 +25,9 @@ import { suspectGroupsOf } from './diff-suspects.ts'
 import { examinedBy, inOrder, LOST_MAX, probedBy, sumOfLost } from '../campaign/schedule.ts'
 import { openWorkers } from '../campaign/workers.ts'
 import type { Workers } from '../campaign/workers.ts'
+import { given } from '../plan/defaults.ts'
+import type { SearchedOperation } from './job-failures.ts'
+import { searchedOperations } from './operation-differences.ts'
 
 /** The progress of a comparison. */
 interface DiffProgress {
@@ -72,6 +76,8 @@ export interface DiffResult {
   readonly profileChanges: readonly ProfileChange[]
   /** Defects, limits and guarantees that only the new version showed in some runs, and whose examination was cut off. */
   readonly undecided: readonly string[]
+  /** Only for operations: the sweep and all failures of each version. */
+  readonly operations?: Readonly<Record<Side, SearchedOperation>>
   readonly stopped: 'runs' | 'time' | 'interrupted' | 'mishaps'
 }
 
@@ -93,11 +99,16 @@ export const diffResultOf = (
   const { guarantee, seed } = options
   const preparedLeftOut = prepared - preparedAmong(runs, prepared)
   const counted = { versions, guarantee, seed, runs, preparedLeftOut, sums }
+  const operations =
+    examined && isOperation(versions.after)
+      ? searchedOperations(versions, { sums, examined })
+      : undefined
   return {
     ...counted,
+    ...given({ operations }),
     ...sortedDifferences(found, versions, options),
     profileChanges: examined === undefined ? [] : comparedProfiles(examined, options),
-    undecided: examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],
+    undecided: operations || examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],
     stopped: 'runs',
   }
 }
@@ -214,6 +225,7 @@ const comparisonOf = async (
  * @throws InputError for an invalid request
  */
 export const diff = async (versions: Versions, request: DiffRequest): Promise<DiffResult> => {
+  refuseMixed(versions)
   const { before, after } = versions
   const { runs, signal } = request
   const options = campaignOptionsOf(request)

@@ -53,6 +53,8 @@ export interface ExamineOptions extends PlanOptions {
   readonly endsAtDefect?: boolean
   /** For an operation: failures that do not end it, besides those that its module accepts. Any other counts as a defect. */
   readonly accept?: readonly string[] | undefined
+  /** For an operation: whether to look for stuck jobs even if the data go wrong, so that two versions can be compared. */
+  readonly isCompared?: boolean
 }
 
 /** A free lock must be handed over within this share of a lease, if nothing disturbs that. */

@@ -61,6 +61,13 @@ const verdicts = v.object({
   endings: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
   /** The rule, stage and trouble of each defect in its fixed runs. Missing in records of 0.2.0 and earlier. */
   brokenRules: v.exactOptional(v.array(v.string('a text'), 'a list of texts')),
+  /** For an operation: the guarantee and the name of each failure, accepted or not. */
+  failures: v.exactOptional(
+    v.array(
+      v.object({ guarantee: guaranteeName, ending: v.string('a name') }),
+      'a list of failures',
+    ),
+  ),
   /** The edition of the fixed runs and rules; 1 if left out. */
   examination: v.exactOptional(whole(1)),
   /** What its fixed runs measured. */

@@ -1,5 +1,6 @@
 /** What every report of a comparison contains: the differences in order, and the conclusion. */
 
+import { operationCheckers } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
 import { byNumbers, isAnswered } from '../answer/answer.ts'
@@ -18,6 +19,9 @@ import type { Story } from '../story/story.ts'
 import { answerText } from './text/answer-text.ts'
 import { signOf, signOfViolated } from './verdict-signs.ts'
 import type { Sign } from './verdict-signs.ts'
+import { failuresText } from '../diff/job-failures.ts'
+import { isScripted } from '../plan/work.ts'
+import { namesIn, operationChanges, remainingFailures } from './operation-diff.ts'
 
 export interface DiffReportInput {
   readonly result: DiffResult
@@ -73,9 +77,10 @@ const endingTexts = (endings: readonly EndingName[]): readonly string[] => {
 
 /** Why the new version is worse, by names. */
 export const whyWorse = (
-  { tokens, profileChanges }: DiffResult,
+  { tokens, profileChanges, operations }: DiffResult,
   worse: readonly FoundDifference[],
 ): string => {
+  if (operations !== undefined) return `it now has ${failuresText(namesIn(worse))}`
   const named = worse.flatMap(({ byName, ending }) =>
     byName && ending !== undefined ? [ending.name] : [],
   )
@@ -104,6 +109,8 @@ export const changeTexts = ({
   names,
 }: Pick<DiffReportInput, 'result' | 'names'>): readonly string[] => {
   const { tokens, sums, changes, found, profileChanges, versions } = result
+  const accepted = newlyAccepted(versions.before.accepts, versions.after.accepts)
+  if (result.operations !== undefined) return [...accepted, ...operationChanges(result)]
   const isDoubtful = (sums.after.guarantees.fencing?.counts.violated ?? 0) > 0
   const isChecked = found.some(
     ({ failing, ending }) => failing === 'before' && isOfAnyLease(ending?.name),
@@ -118,7 +125,7 @@ export const changeTexts = ({
   return [
     ...(tokens === 'new' ? [ofTokens] : []),
     ...profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? [] : text)),
-    ...newlyAccepted(versions.before.accepts, versions.after.accepts),
+    ...accepted,
     ...changes.map((one) => {
       const kind =
         one.wasHidden === true ? `a defect that was hidden in ${names.before}` : 'a new limit'
@@ -134,11 +141,15 @@ export const diffSummary = ({
   isUnchanged,
 }: Pick<DiffReportInput, 'result' | 'names' | 'isUnchanged'>): DiffSummary => {
   const { exitCode, whyInconclusive } = diffOutcome(result)
-  const worse = failuresOf(result, 'after').toSorted(simplestFirst)
+  const { operations } = result
+  // Those of an operation are in order already, the mildest first.
+  const sorted = (side: Side) =>
+    operations ? failuresOf(result, side) : failuresOf(result, side).toSorted(simplestFirst)
+  const worse = sorted('after')
   const violated = worse.map(({ guarantee }) => guarantee)
   const lists = {
     worse,
-    better: failuresOf(result, 'before').toSorted(simplestFirst),
+    better: sorted('before'),
     changes: result.changes,
     shared: violatedByBoth(result),
   }
@@ -146,7 +157,9 @@ export const diffSummary = ({
     const conclusion = `is the same code as ${names.before}, so there is nothing to compare`
     return { ...lists, exitCode: EXIT.held, sign: 'good', conclusion }
   }
-  const gone = endingTexts(lists.better.flatMap(({ ending }) => ending?.name ?? [])).join(', or ')
+  const gone = operations
+    ? failuresText(namesIn(lists.better))
+    : endingTexts(lists.better.flatMap(({ ending }) => ending?.name ?? [])).join(', or ')
   switch (exitCode) {
     case EXIT.broken: {
       const conclusion = `is worse than ${names.before}: ${whyWorse(result, worse)}`
@@ -159,8 +172,16 @@ export const diffSummary = ({
     }
     case EXIT.held: {
       const praise = gone === '' ? '' : `, and no longer has ${gone}`
-      const conclusion = `is no worse than ${names.before} in these runs (evidence, not proof)${praise}`
-      return { ...lists, exitCode, sign: 'good', conclusion }
+      const left = failuresText(remainingFailures(result))
+      const caveats = [
+        ...(left === '' ? [] : [`it still fails: ${left}`]),
+        ...(operations?.after.sweep?.weakness === undefined
+          ? []
+          : ['its invariant may be too weak']),
+      ]
+      const but = caveats.length === 0 ? '' : `. But ${caveats.join(', and ')}`
+      const conclusion = `is no worse than ${names.before} in these runs (evidence, not proof)${praise}${but}`
+      return { ...lists, exitCode, sign: but === '' ? 'good' : 'aside', conclusion }
     }
     default: {
       const [error] = result.sums.after.firstErrors
@@ -183,6 +204,8 @@ export const similarText = (
   names: DiffReportInput['names'],
 ): string => {
   const { similar, byName, key } = difference
+  if (operationCheckers.some(({ guarantee }) => guarantee === difference.guarantee))
+    return `${aboutDifference(difference)} occurred in a ${isScripted(difference.counterexample.plan) ? 'fixed' : 'random'} run; ${otherName(difference, names)} ${difference.wasHidden === true ? 'has a race, which hides it' : 'showed it in none'}`
   if (key !== undefined)
     return `${aboutDifference(difference)} (${key}) occurred in a fixed run, with ${otherName(difference, names)} in none`
   return `${aboutDifference(difference)} ${byName ? 'occurred' : 'was violated'} in ${similar.violated} of ${similar.runs} similar runs, with ${otherName(difference, names)} in none`

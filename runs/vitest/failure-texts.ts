@@ -1,5 +1,6 @@
 /** The messages of failed matchers: the result, its story, and how to repeat it. Text of 80 columns, without colours. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { GuaranteeName, Verdict } from '#checkers'
@@ -25,6 +26,7 @@ import { highlightsOf } from '../story/highlights.ts'
 import { printableLines } from '../plan/printable.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
 import type { ShownRun } from './shown-run.ts'
+import { FORGETS_UNKNOWN } from '../endings/job-endings.ts'
 
 /** The test runner puts "Error: " before the first line. */
 const HEAD_COLUMNS = plainStyle.columns - 7
@@ -91,7 +93,9 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
 
 /** Whether it is a defect or a limit, and its repair. */
 const repairText = (algorithm: AnyAlgorithm, found: AnsweredFinding): string => {
-  const kind = isDefect(found.ending.name) ? 'A defect of this lock' : 'A limit of such locks'
+  const { name } = found.ending
+  const ofLock = isDefect(name) ? 'A defect of this lock' : 'A limit of such locks'
+  const kind = isOperation(algorithm) ? `The failure \`${name}\`` : ofLock
   const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
   return [
     said,
@@ -105,6 +109,7 @@ const counterexampleText = (algorithm: AnyAlgorithm, found: Explained & Finding 
   const { counterexample } = found
   const repair = isAnswered(found) ? repairText(algorithm, found) : ''
   return page(
+    found.ending?.forgetsUnknown === true ? paragraph(`Note: ${FORGETS_UNKNOWN}.`) : '',
     paragraph(printable(counterexample.sentence)),
     shownText(found, neededText(counterexample), repair),
   )
@@ -167,7 +172,7 @@ export const untestedText = (
     neverLanded.length === 0
       ? ''
       : paragraph(
-          `Never took effect: ${neverLanded.join(', ')}. Perhaps they cannot affect this lock.`,
+          `Never took effect: ${neverLanded.join(', ')}. Perhaps they cannot affect this ${isOperation(algorithm) ? 'operation' : 'lock'}.`,
         ),
     paragraph(coverageText(result)),
     paragraph(
@@ -200,7 +205,9 @@ export const worseText = (
   const { guarantee, similar, byName, ending } = worse
   const often = isScripted(worse.counterexample.plan)
     ? 'a fixed run'
-    : `${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}`
+    : isOperation(after)
+      ? 'a random run'
+      : `${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}`
   const what = byName ? `violates ${guarantee} (${ending?.name})` : `violates ${guarantee}`
   return page(
     heading(

@@ -1,6 +1,6 @@
 /** `toHold`: a lock holds a guarantee in many runs with faults. */
 
-import { isLock, isProtocol } from '#algorithms'
+import { isLock, isOperation, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { fuzzHere } from '../campaign/fuzz-campaign.ts'
@@ -23,6 +23,8 @@ import { run } from '../run/run-plan.ts'
 import { guaranteesOf } from '../workloads/index.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
 import { runCounterexample } from './shown-run.ts'
+import { isAccepted, whyFewJudged } from '../campaign/fuzz-outcome.ts'
+import { warn } from '../plan/warn.ts'
 
 /** The runs of the lock, and their faults. All options have defaults. */
 export interface HoldOptions {
@@ -107,7 +109,12 @@ const isObject = (received: unknown): received is object =>
 export const lockIn = (matcher: string, received: unknown): AnyAlgorithm => {
   if (isObject(received)) {
     const algorithm = received as AnyAlgorithm
-    if (isLock(algorithm) || isProtocol(algorithm)) return algorithm
+    if (isLock(algorithm) || isOperation(algorithm) || isProtocol(algorithm)) return algorithm
+    if ('job' in received) {
+      throw new InputError(
+        `${matcher} cannot simulate a module that you have imported; load it with \`await loadAlgorithms(['./my-job.sim.ts'])\``,
+      )
+    }
     if ('verdicts' in received) {
       throw new InputError(`${matcher} expects a lock; for the result of a run, use toHaveHeld`)
     }
@@ -115,6 +122,15 @@ export const lockIn = (matcher: string, received: unknown): AnyAlgorithm => {
   throw new InputError(
     `${matcher} expects a lock: found ${kindOf(received)}, expected the result of defineAlgorithm({ … })`,
   )
+}
+
+/** A matcher that passes prints no message, so a weak invariant needs a warning. */
+export const warnIfWeak = (
+  { name }: AnyAlgorithm,
+  examination?: FuzzResult['examination'],
+): void => {
+  const { weakness } = examination?.sweep ?? {}
+  if (weakness !== undefined) warn(printable(`${name}: ${weakness}`))
 }
 
 /** Whether at least one of the requested kinds of faults took effect. */
@@ -137,7 +153,11 @@ export const toHold = (
   const guarantees = guaranteesOf(algorithm)
   const asked: GuaranteeName = oneOfWords('toHold', guarantee, guarantees)
   const request = { ...requestOf('toHold', algorithm, options), guarantee: asked }
-  const result = fuzzHere(algorithm, request)
+  // The first failure of an operation that is not accepted is its answer.
+  const result = fuzzHere(
+    algorithm,
+    isOperation(algorithm) ? { ...request, until: 'defect' } : request,
+  )
   const { found, mishaps, nondeterminism, coverage } = result
   const [error] = mishaps
   if (error !== undefined) {
@@ -147,16 +167,19 @@ export const toHold = (
   const [unrepeatable] = nondeterminism
   if (unrepeatable !== undefined)
     throw new Error(unrepeatable.split('\n').map(printable).join('\n'))
-  const [violated] = found
+  const violated = found.find((one) => !isOperation(algorithm) || !isAccepted(result, one))
   if (violated !== undefined) {
     const message = () => brokenText(request, result, runCounterexample(algorithm, violated))
     return { pass: false, message }
   }
-  const { whyIncomplete } = result.examination
+  const { examination, runs } = result
+  const whyIncomplete =
+    examination.whyIncomplete ?? whyFewJudged(examination, coverage.verdicts.invariant, runs)[0]
   if (whyIncomplete !== undefined) throw new Error(printable(`${algorithm.name}: ${whyIncomplete}`))
   if ((coverage.verdicts[asked]?.held ?? 0) === 0 || !tookEffect(result, request)) {
     const first = run(planOfRun(algorithm, sourceOf(request), 0), { algorithm })
     throw new Error(untestedText(asked, request, result, first))
   }
+  if (asked === 'invariant') warnIfWeak(algorithm, examination)
   return { pass: true, message: () => unbrokenText(asked, request, result) }
 }

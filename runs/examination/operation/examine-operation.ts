@@ -46,7 +46,16 @@ class OperationExaminer {
 
   /** Whether scenes that look for this name can add nothing. */
   private isSettled(name: JobEndingName): boolean {
-    const { guarantee: wanted = 'invariant', endsAtDefect = false } = this.options
+    const { guarantee, isCompared = false } = this.options
+    const wantsBoth = isCompared && guarantee === undefined && isDefect(name)
+    return (
+      this.hasFound(name, guarantee ?? 'invariant') &&
+      (!wantsBoth || this.hasFound(name, 'progress'))
+    )
+  }
+
+  private hasFound(name: JobEndingName, wanted: string): boolean {
+    const { endsAtDefect = false } = this.options
     return this.failures.some(
       ({ guarantee, ending }) =>
         (guarantee === wanted && (ending === name || ending === 'race')) ||

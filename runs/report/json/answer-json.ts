@@ -23,6 +23,8 @@ export const ANSWER_FIELDS = {
       rule: v.exactOptional(v.string()),
       /** The stage of the hold in which it does. */
       stage: v.exactOptional(v.picklist(HOLD_STAGES)),
+      /** For an operation: set if its invariant fails only because the outcome of a job is unknown. */
+      forgetsUnknown: v.exactOptional(v.boolean()),
       /** What happens, in words. */
       text: v.string(),
     }),
@@ -55,7 +57,11 @@ export const answerJson = (algorithm: AnyAlgorithm, { ending, repair, evidence }
       : {
           name: ending.name,
           isDefect: isDefect(ending.name),
-          ...given({ rule: ending.rule, stage: ending.breach?.stage }),
+          ...given({
+            rule: ending.rule,
+            stage: ending.breach?.stage,
+            forgetsUnknown: ending.forgetsUnknown,
+          }),
           text: endingText(algorithm, ending),
         },
   fix:

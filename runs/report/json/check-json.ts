@@ -11,6 +11,7 @@ import type { ExitCode } from '../../run/outcome.ts'
 import { counterexampleSchema } from '../../shrink/counterexample.ts'
 import { ANSWER_FIELDS } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
+import { searchedJson, searchedSchema } from './operation-json.ts'
 
 /** The exit code: 0 if all is as recorded or was recorded now, 1 for any difference. */
 export const checkExitCode = ({ locks }: CheckResult): ExitCode =>
@@ -77,6 +78,8 @@ export const checkJsonSchema = v.object({
       edits: v.array(v.string()),
       /** Changes that do not fail the check: new tokens, a new limit, a defect that is gone or was hidden. */
       notes: v.array(v.string()),
+      /** Only for an operation. */
+      operation: v.exactOptional(searchedSchema),
       /** How the lock differs from what is recorded. */
       differences: v.array(
         v.object({
@@ -111,7 +114,7 @@ export const checkJson = (result: CheckResult): CheckJson => ({
   ...given({ shard: result.shard }),
   exitCode: checkExitCode(result),
   locks: result.locks.map(
-    ({ algorithm, budget, files, verdicts, recorded, edits, notes, differences }) => ({
+    ({ algorithm, budget, files, verdicts, recorded, edits, notes, differences, operation }) => ({
       algorithm,
       ...budget,
       verdicts: Object.entries(verdicts).map(([guarantee, verdict]) => ({
@@ -128,6 +131,7 @@ export const checkJson = (result: CheckResult): CheckJson => ({
       })),
       edits,
       notes,
+      ...(operation && { operation: searchedJson(operation) }),
       differences: differences.map(
         ({ kind, guarantee, file, message, counterexample, evidence }) => ({
           ...given({ evidence }),

@@ -18,6 +18,8 @@ import {
   failedRun,
 } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
+import { operationWarnings } from '../operation-diff.ts'
+import { searchedJson, searchedSchema } from './operation-json.ts'
 
 const text = v.string()
 const count = v.number()
@@ -50,6 +52,8 @@ const version = v.object({
   failedRuns: count,
   /** The first few of these runs. */
   failures: v.array(failedRun),
+  /** Only for an operation. */
+  operation: v.exactOptional(searchedSchema),
 })
 
 /** The schema of the value. */
@@ -83,6 +87,8 @@ export const diffJsonSchema = v.object({
   tokens: v.nullable(v.picklist(TOKEN_CHANGES)),
   /** How its profile and its `accepts` have changed, a sentence each. */
   profileChanges: v.exactOptional(v.array(text)),
+  /** For an operation: why it may be worse than its runs show, a sentence each. */
+  warnings: v.exactOptional(v.array(text)),
   /** Guarantees that both versions violate. */
   violatedByBoth: v.array(text),
   /** Reasons why the runs prove little. */
@@ -99,6 +105,7 @@ const versionJson = (side: Side, { result, names }: DiffReportInput): DiffJson['
     verdicts: Object.fromEntries(
       Object.entries(guarantees).map(([name, { counts }]) => [name, counts]),
     ),
+    ...(result.operations && { operation: searchedJson(result.operations[side]) }),
     failedRuns: errors,
     failures: firstErrors.map(({ run, seed, message }) => ({ run: run + 1, seed, message })),
   }
@@ -138,6 +145,7 @@ export const diffJson = (input: DiffReportInput): DiffJson => {
       ...result.profileChanges.map((one) => one.text),
       ...newlyAccepted(result.versions.before.accepts, result.versions.after.accepts),
     ],
+    ...(result.operations && { warnings: operationWarnings(result) }),
     violatedByBoth: summary.shared,
     whyInconclusive: isUnchanged ? [] : diffOutcome(result).whyInconclusive,
   }

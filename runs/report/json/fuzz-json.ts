@@ -1,6 +1,8 @@
 /** A campaign as one JSON value: the output of `fuzz --json`. */
 
 import * as v from 'valibot'
+import { isOperation } from '#algorithms'
+import type { Operation } from '#algorithms'
 import type { AnsweredCampaign } from '../../campaign/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../campaign/fuzz-request.ts'
 import { profileSchema } from '../../examination/profile.ts'
@@ -16,6 +18,8 @@ import {
   failedRun,
 } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
+import { groupsOf } from '../../plan/lock-setup.ts'
+import { sweepSchema } from './operation-json.ts'
 
 const text = v.string()
 const count = v.number()
@@ -49,6 +53,19 @@ const coverage = v.object({
   fixedRuns: v.exactOptional(count),
   /** What the fixed runs measured. */
   profile: v.exactOptional(profileSchema),
+  /** For an operation: what the fixed runs covered. */
+  sweep: v.exactOptional(sweepSchema),
+  /** For an operation: the jobs of the random runs. */
+  jobs: v.exactOptional(
+    v.object({
+      /** How many began. */
+      begun: count,
+      /** How many returned. */
+      returned: count,
+    }),
+  ),
+  /** For an operation: the servers that never lost their data, because the invariant is about them. */
+  dataServers: v.exactOptional(v.array(text)),
   /** The limits that do not fail the campaign. */
   accepts: v.exactOptional(v.array(text)),
   /** Runs in which clients competed. */
@@ -107,6 +124,13 @@ export const fuzzJsonSchema = v.object({
 
 type FuzzJson = ReadonlyDeep<v.InferInput<typeof fuzzJsonSchema>>
 
+const dataServersOf = (operation: Operation): readonly string[] => [
+  ...groupsOf(operation, undefined).flatMap(({ service, nodes }) =>
+    service === 'sql' ? nodes : [],
+  ),
+  ...operation.observed.dataServers,
+]
+
 const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] => {
   const { algorithm, coverage: seen, neverReleased, processEnded, stopped, examination } = result
   const warnings = [...result.answer.warnings, ...[examination.whyIncomplete ?? []].flat()]
@@ -115,7 +139,8 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     algorithm: algorithm.name,
     runs: seen.runs,
     fixedRuns: examination.runs,
-    ...given({ profile: examination.profile }),
+    ...given({ profile: examination.profile, sweep: examination.sweep, jobs: seen.jobs }),
+    ...(isOperation(algorithm) && { dataServers: dataServersOf(algorithm) }),
     accepts: result.accepts,
     contended: seen.contended,
     faults: Object.fromEntries(

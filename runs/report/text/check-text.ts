@@ -21,6 +21,7 @@ import { evidenceLines } from './evidence-text.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
+import { failuresText, unaccepted } from '../../diff/job-failures.ts'
 
 /** The stories of the violations, by the difference that they explain. */
 export type Stories = ReadonlyMap<CheckDifference, Story>
@@ -36,10 +37,35 @@ const signOfDifferences = (differences: readonly CheckDifference[]): Sign => {
   return violated.length > 0 ? signOfViolated(violated) : 'failed'
 }
 
+/** The failures that an operation does not accept, in words; empty if there are none. */
+const openText = ({ operation }: LockCheck): string =>
+  operation === undefined ? '' : failuresText(unaccepted(operation, operation.failures))
+
+/** What a check of an operation that passes must not hide, a sentence each. */
+export const warningsOfCheck = (check: LockCheck): readonly string[] => {
+  const { algorithm, operation, update, differences } = check
+  if (differences.some(({ kind }) => kind !== 'no longer broken')) return []
+  const open = openText(check)
+  const { weakness } = operation?.sweep ?? {}
+  const state =
+    update === undefined ? 'it still fails' : 'you have recorded an operation that fails'
+  return [
+    ...(open === ''
+      ? []
+      : [
+          `${state}: ${open}. \`check\` passes unless it gets worse. To see why it fails: ${commandLine(['fuzz', algorithm])}`,
+        ]),
+    ...(weakness === undefined ? [] : [weakness]),
+  ].map((text) => `WARNING: ${text}`)
+}
+
 /** The result for one lock in a line, and below it the changes in its code. `all` are the names of all locks. */
 export const checkLine = (check: LockCheck, all: readonly string[], style: Style): string => {
   const { edits, update, notes } = check
-  const line = resultLine(check, all, style)
+  const warnings = warningsOfCheck(check).flatMap((text) =>
+    indented(2, text, style, style.paint.strong),
+  )
+  const line = pageOf([resultLine(check, all, style).trimEnd(), ...warnings])
   // With --update, the code is recorded as well.
   if (update !== undefined) return line
   const changed =
@@ -54,9 +80,12 @@ export const checkLine = (check: LockCheck, all: readonly string[], style: Style
 }
 
 const resultLine = (check: LockCheck, all: readonly string[], style: Style): string => {
-  const { algorithm, budget, files, verdicts, differences, notes, recorded, update } = check
+  const { algorithm, budget, files, verdicts, differences, notes, recorded, update, operation } =
+    check
+  const fixed = operation === undefined ? '' : `${countOf(operation.runs, 'fixed run')}, `
+  const accepted = operation?.accepts.length ? `; it accepts ${listOf(operation.accepts)}` : ''
   const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
-  const tested = `${countOf(files.length, 'counterexample')}, ${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}`
+  const tested = `${countOf(files.length, 'counterexample')}, ${fixed}${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}${accepted}`
   const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
   const first = check.needsUpdate === true ? 'its record needs --update; ' : ''
   const line = (sign: Sign, told: string): string =>
@@ -72,11 +101,12 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
     const count = countOf(differences.length, 'difference')
     return line(signOfDifferences(differences), `${count} in ${tested}`)
   }
-  if (update !== undefined) return line('good', `checked: ${tested}`)
+  const passed = warningsOfCheck(check).length === 0 ? 'good' : 'aside'
+  if (update !== undefined) return line(passed, `checked: ${tested}`)
   if (notes.length > 0) return line('aside', `no worse than recorded: ${tested}`)
-  if (recorded !== undefined) return line('good', `as recorded: ${tested}`)
-  return violated.length === 0
-    ? line('good', `held: ${tested}`)
+  if (recorded !== undefined) return line(passed, `as recorded: ${tested}`)
+  return violated.length === 0 || operation !== undefined
+    ? line(passed, `held: ${tested}`)
     : line('aside', `not documented, and violated: ${listOf(violated)}; ${tested}`)
 }
 
@@ -140,14 +170,23 @@ const differenceOf = (
   ]
 }
 
+const nounFor = (checks: readonly LockCheck[]): string => {
+  const operations = checks.filter(({ operation }) => operation !== undefined)
+  if (operations.length === 0) return 'lock'
+  return operations.length === checks.length ? 'operation' : 'module'
+}
+
 const hintOf = (
   { folder, locks, service, shard }: CheckResult,
   style: Style,
 ): readonly string[] => {
   const kinds = new Set(locks.flatMap(({ differences }) => differences.map(({ kind }) => kind)))
-  if (kinds.size === 1 && kinds.has('fails')) return ['Fix the code of the lock.']
+  const noun = nounFor(locks.filter(({ differences }) => differences.length > 0))
+  if (kinds.size === 1 && kinds.has('fails')) return [`Fix the code of the ${noun}.`]
+  if (noun === 'operation' && kinds.has('untested'))
+    return ['Too little was tested, so this cannot be recorded.']
   const advice = kinds.has('broken')
-    ? 'Fix the lock. Or accept these results: record them, and commit the files.'
+    ? `Fix the ${noun}. Or accept these results: record them, and commit the files.`
     : 'If the change is intended, record it, and commit the files:'
   // The next check uses these parameters only if they are recorded.
   const asked = locks.find(
@@ -169,7 +208,7 @@ const hintOf = (
 /** Which part of the locks was checked; empty without a shard. */
 export const shardLine = ({ shard, locks }: CheckResult, style: Style): string => {
   if (shard === undefined) return ''
-  const total = countOf(shard.totalLocks, 'lock')
+  const total = countOf(shard.totalLocks, nounFor(locks) === 'lock' ? 'lock' : 'module')
   const what =
     shard.index > shard.totalLocks
       ? `nothing to check, with only ${total} for ${shard.count} shards`

@@ -103,8 +103,10 @@ const STOPPED = {
 } as const
 
 /** How many plans there were, and why there were no more. */
-export const plansText = ({ runs, stopped, preparedLeftOut }: DiffResult): string =>
-  `${countOf(runs, 'plan')} with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'prepared plan')} left out`}`
+export const plansText = ({ runs, stopped, preparedLeftOut, operations }: DiffResult): string =>
+  operations
+    ? `${countOf(operations.before.runs + operations.after.runs, 'fixed run')}, and ${countOf(runs, 'random run')} of each version${STOPPED[stopped]}`
+    : `${countOf(runs, 'plan')} with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'prepared plan')} left out`}`
 
 /** The rows of a story without its legend, if the usual story does not fit the screen. */
 const FEWER_ROWS = [7, 6, 5] as const
@@ -115,7 +117,9 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { sign, conclusion, worse, better, changes, shared } = diffSummary(input)
   const answer = statement(sign, `${result.versions.after.name} ${conclusion}`, style)
   if (isUnchanged) return pageOf(answer)
-  const [top, ...others] = worse
+  const [top] = worse
+  // The conclusion on an operation says all that this list would.
+  const others = result.operations === undefined ? worse.slice(1) : []
   const stories = (rows?: number): readonly string[] =>
     full
       ? [...worse, ...changes, ...better].flatMap((difference) => [
