@@ -3,6 +3,7 @@
 import { note, services } from '#sim'
 import type { AnyService, Line, Reply, ServiceName, Waiter } from '#sim'
 import { isUpkeep } from '../requests/message-rows.ts'
+import { askedText } from './asked-text.ts'
 import { stubProblemIn } from './builtins/stub-mark.ts'
 import type { SocketEvent, Pipe } from './outside.ts'
 import { connectToDirectory } from './directory.ts'
@@ -64,7 +65,7 @@ export const connect = (
 
   const line: Line = {
     memory: nodeProcess.memory(),
-    ask(body, done) {
+    ask(body, done, words) {
       const own = jobs.buffered.take(session, body) ?? (nodeProcess.realm.frame as Frame)
       // Requests that keep a connection alive do not belong to any client.
       const asking = isUpkeep(body) ? own : jobs.frameOfRequest(own, body)
@@ -82,7 +83,8 @@ export const connect = (
       })
       const source = nodeProcess.realm.lineNow?.()?.text ?? asking.line
       const origin = jobs.originToSend(asking.origin)
-      if (!isUpkeep(body)) nodeProcess.announce(origin, socket.server, () => quotedText(body))
+      if (!isUpkeep(body))
+        nodeProcess.announce(origin, socket.server, () => askedText(body, words), source)
       nodeProcess.asked.push(() => socket.send(body, origin, waiter, source))
     },
     say: (bytes) => onEvent({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),

@@ -294,9 +294,11 @@ export class NodeProcess implements RealmProcess, Runtime {
   }
 
   /** States that a request is about to be sent, if its workload wants that. */
-  announce({ hold }: Origin, to: string, textOf: () => string): void {
+  announce({ hold }: Origin, to: string, textOf: () => string, source?: string): void {
     if (this.environment.statesRequests === true)
-      this.asked.push(() => mark({ kind: 'job-asks', hold, to, text: textOf() }))
+      this.asked.push(() =>
+        mark({ kind: 'job-asks', hold, to, text: textOf(), ...(source && { source }) }),
+      )
   }
 
   /** The event loop, which runs as long as the process lives. */

@@ -37,9 +37,11 @@ const wordsOf = (body: unknown): readonly unknown[] => {
 
 const LENGTH_MAX = 280
 
-/** The text of a request, with random values shortened. */
-export const quotedText = (body: unknown): string => {
-  const text = wordsOf(body).join(' ').replaceAll(LONG_ID, '$1…').replaceAll(/\s+/g, ' ').trim()
+/** Words as one line, with random values shortened. */
+export const spokenWords = (words: readonly unknown[]): string => {
+  const text = words.join(' ').replaceAll(LONG_ID, '$1…').replaceAll(/\s+/g, ' ').trim()
   const half = LENGTH_MAX / 2
   return text.length <= LENGTH_MAX ? text : `${text.slice(0, half)} … ${text.slice(-half)}`
 }
+
+export const quotedText = (body: unknown): string => spokenWords(wordsOf(body))

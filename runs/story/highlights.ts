@@ -2,6 +2,7 @@
 
 import { isLiveness } from '#checkers'
 import { faults } from '#sim'
+import { rankForData, rankForProgress } from './jobs/job-rank.ts'
 import type { Row } from './rows.ts'
 import type { Clash, Story } from './story.ts'
 
@@ -133,6 +134,14 @@ const rankOfTurns: Rank = (row) => {
   return isOneOf(TURNS, row) ? 2 : undefined
 }
 
+const rankIn = ({ about, rows }: Story, clash: Clash | undefined): Rank => {
+  if (about !== 'operation')
+    return clash === undefined ? rankOfTurns : withRequests(rows, rankFor(rows, clash))
+  return clash !== undefined && isLiveness(clash.guarantee)
+    ? rankForProgress(rows, clashingRows(rows, clash).at(-1) ?? rows.length)
+    : rankForData
+}
+
 /** So many rows leave room for the rest of a report on one screen. */
 const ROWS_MAX = 12
 
@@ -147,7 +156,7 @@ export const highlightsOf = (
 ): Story => {
   const { rows, clashes } = story
   const clash = clashes.find((one) => one.guarantee === guarantee)
-  const rankOf = clash === undefined ? rankOfTurns : withRequests(rows, rankFor(rows, clash))
+  const rankOf = rankIn(story, clash)
   const ranked = rows.flatMap((row, index) => {
     const rank = rankOf(row, index)
     return rank === undefined ? [] : [{ index, rank }]
@@ -164,5 +173,6 @@ export const highlightsOf = (
       .filter((_row, index) => kept.includes(index))
       .map(({ wallMs: _wallMs, ...row }) => row),
     clashes: clash === undefined ? [] : [clash],
+    ...(story.about === 'operation' && { leftOut: rows.length - kept.length }),
   }
 }

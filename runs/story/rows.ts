@@ -16,6 +16,7 @@ import {
   volleyText,
 } from '../requests/message-rows.ts'
 import type { Answers } from '../requests/message-rows.ts'
+import type { Step } from './jobs/job-steps.ts'
 import { overwritesOf } from './overwrites.ts'
 import { PROMPT_MS, sentenceOf } from './sentences.ts'
 import type { SentenceContext, Sentence, Tone } from './sentences.ts'
@@ -29,7 +30,7 @@ export interface Row extends Wording {
   readonly wallMs?: number
   /** The kind of its main event. */
   readonly kind: TraceEvent['kind']
-  /** The client that a row of a server is about. */
+  /** The client that a row of a server is about. In an operation, whose actors are jobs, the node of the row. */
   readonly client?: string
   /** The kind of the fault that begins with it. */
   readonly fault?: AnyFaultPlan['kind']
@@ -49,6 +50,10 @@ export interface Row extends Wording {
   readonly explainedBy?: readonly number[]
   /** The board after the row: beliefs and grants. */
   readonly board: Snapshot
+  /** In an operation: the parts of a request, with its server or host. */
+  readonly request?: Pick<Step, 'text' | 'result' | 'remark' | 'effect'> & { readonly to: string }
+  /** In an operation: how little it explains of the data. */
+  readonly rank?: number
 }
 
 /** A row before merging. */

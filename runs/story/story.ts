@@ -5,6 +5,7 @@ import type { TraceEvent } from '#sim'
 import type { RunResult } from '../run/run-plan.ts'
 import type { RunSetup } from '../run/setup.ts'
 import { explainingRequestsOf } from './explaining-requests.ts'
+import { jobRowsOf } from './jobs/job-rows.ts'
 import { nearMissOf } from './near-miss.ts'
 import type { NearMiss } from './near-miss.ts'
 import { rowsOf } from './rows.ts'
@@ -30,13 +31,15 @@ export interface Clash {
 /** What happened in a run, row by row, with what each client believed. It does not change by `JSON.parse(JSON.stringify(story))`. */
 export interface Story {
   readonly setup: RunSetup
-  readonly about: 'lock' | 'commit'
+  readonly about: 'lock' | 'commit' | 'operation'
   /** Clients, jobs of the lock, servers, and the store. */
   readonly nodes: readonly StoryNode[]
   readonly rows: readonly Row[]
   readonly clashes: readonly Clash[]
   /** The first write without the lock, if no guarantee was violated. */
   readonly nearMiss?: NearMiss
+  /** In the highlights of an operation: how many rows are left out. */
+  readonly leftOut?: number
 }
 
 /** The input for a story: a run and its events, or a saved trace and its verdicts. */
@@ -79,7 +82,8 @@ const isSame = (one: TraceEvent, other: TraceEvent): boolean =>
   ('hold' in one ? one.hold : '') === ('hold' in other ? other.hold : '')
 
 const clashOf = ({ guarantee, witness }: Verdict<string>, events: readonly TraceEvent[]): Clash => {
-  const clashing = witness?.events ?? []
+  // The beginning of a job only says from when on its checker counts.
+  const clashing = witness?.events.filter(({ kind }) => kind !== 'job-began') ?? []
   return {
     guarantee,
     events: events.flatMap((event, index) =>
@@ -92,15 +96,18 @@ const clashOf = ({ guarantee, witness }: Verdict<string>, events: readonly Trace
 /** The story of a run. */
 export const storyOf = ({ plan, setup, events, verdicts }: StoryInput): Story => {
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated')
-  const nearMiss = violated.length > 0 ? undefined : nearMissOf(setup, events)
+  const { kind } = setup.lock
+  const nearMiss =
+    violated.length > 0 || kind === 'operation' ? undefined : nearMissOf(setup, events)
   const clashes = violated.map((verdict) => clashOf(verdict, events))
   const clashing = (name: string): readonly number[] =>
     clashes.find(({ guarantee }) => guarantee === name)?.events ?? []
+  const rows = rowsOf(plan, setup, events, explainingRequestsOf(events, clashing))
   return {
     setup,
-    about: setup.lock.kind === 'protocol' ? 'commit' : 'lock',
+    about: kind === 'protocol' ? 'commit' : kind,
     nodes: nodesOf(setup.nodes, events),
-    rows: rowsOf(plan, setup, events, explainingRequestsOf(events, clashing)),
+    rows: kind === 'operation' ? jobRowsOf(events, rows) : rows,
     clashes,
     ...(nearMiss === undefined ? {} : { nearMiss }),
   }

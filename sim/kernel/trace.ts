@@ -257,7 +257,13 @@ export const FACTS = {
   /** The client calls `job(n)` of an operation. `hold` names that job in this and the following kinds. */
   'job-began': { ...hold, n: number },
   /** A process of an operation is about to send a request, in the words of its protocol. */
-  'job-asks': { ...hold, to: text, text },
+  'job-asks': {
+    ...hold,
+    to: text,
+    text,
+    /** The line of the code that sends it. Full traces only. */
+    source: v.exactOptional(text),
+  },
   /** The job returned or threw. */
   'job-ended': {
     ...hold,
@@ -284,6 +290,8 @@ export const FACTS = {
   'data-checked': {
     /** Its message, if it failed. */
     why: v.exactOptional(text),
+    /** The line of the assertion that failed. */
+    source: v.exactOptional(text),
     /** Set if it fails only because the outcome of a job is unknown. */
     forgetsUnknown: v.exactOptional(flag),
   },

@@ -84,8 +84,8 @@ export interface Machine {
 export interface Line {
   /** Of the client's process. */
   readonly memory: Memory
-  /** Sends a request to the model. Replies come in the order of the requests. */
-  ask(body: unknown, done: (reply: Reply<unknown>) => void): void
+  /** Sends a request to the model. Replies come in the order of the requests. `words` are the command as the client wrote it. */
+  ask(body: unknown, done: (reply: Reply<unknown>) => void, words?: readonly string[]): void
   /** Sends bytes to the client, one character each. */
   say(bytes: string): void
   /** Calls `heard` with everything that the server pushes to this channel from now on. */

@@ -15,6 +15,8 @@ import { fitsScreen, hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
 const ROWS_MAX = 9
+/** The story of an operation has no legend, and mostly one line per row. */
+const JOB_ROWS_MAX = 14
 /** Fewer rows explain nothing: a narrow terminal has to scroll. */
 const ROWS_MIN = 5
 
@@ -83,7 +85,7 @@ export const briefPage = (
       ...(more === undefined ? [] : hanging(dim('more:  '), more, style)),
       `${dim('again:')} ${repeat}`,
     ])
-  let rowsMax = ROWS_MAX
+  let rowsMax = story.about === 'operation' ? JOB_ROWS_MAX : ROWS_MAX
   let leftOut = 0
   while (!fitsScreen(page(rowsMax, leftOut), style)) {
     if (rowsMax > ROWS_MIN) rowsMax--

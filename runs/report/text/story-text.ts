@@ -7,6 +7,7 @@ import { shortNamesOf } from '../../story/short-names.ts'
 import type { Clash, Story } from '../../story/story.ts'
 import { signed, signOfViolated } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
+import { jobTableOf } from './job-story-text.ts'
 import { indented, listed, pageOf, printable, roomBehind, same, wrap } from './style.ts'
 import type { Glyphs, Style } from './style.ts'
 
@@ -233,6 +234,15 @@ export const clashSign = (
   return sign === 'both' ? 'unsafe' : sign
 }
 
+const boardTableOf = (story: Story, clashes: readonly Clash[], style: Style) => {
+  const layout = layoutOf(story, clashes, style)
+  return {
+    ...layout,
+    linesOf: (row: Row, sign: Sign | undefined) => rowLines(row, sign, layout, style),
+    below: ['', ...legend(story, layout.nodes, style)],
+  }
+}
+
 /** The table of events, and its legend. */
 const partsOf = (story: Story, style: Style, guarantees?: readonly string[]) => {
   if (story.rows.length === 0) return { table: ['no events to show'], below: [] }
@@ -240,14 +250,17 @@ const partsOf = (story: Story, style: Style, guarantees?: readonly string[]) => 
     ({ guarantee }) => guarantees === undefined || guarantees.includes(guarantee),
   )
   const clashing = (row: Row): Sign | undefined => clashSign(row, clashes)
-  const layout = layoutOf(story, clashes, style)
+  const layout =
+    story.about === 'operation'
+      ? { ...jobTableOf(story, style), below: [] }
+      : boardTableOf(story, clashes, style)
   const lines = abridged(story.rows, (row) => clashing(row) !== undefined).flatMap((row) =>
     typeof row === 'number'
       ? indented(layout.leadColumns, `… ${numeral(row)} lines left out …`, style, style.paint.dim)
-      : rowLines(row, clashing(row), layout, style),
+      : layout.linesOf(row, clashing(row)),
   )
   const table = [style.paint.dim(layout.head), ...lines]
-  return { table, below: ['', ...legend(story, layout.nodes, style)] }
+  return { table, below: layout.below }
 }
 
 /** Formats a story. The clashes of `guarantees` are marked; those of all violated guarantees if left out. */

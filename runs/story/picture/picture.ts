@@ -13,6 +13,7 @@ import { highlightsOf } from '../highlights.ts'
 import { printableData } from '../../plan/printable.ts'
 import type { Row } from '../rows.ts'
 import { storyOf } from '../story.ts'
+import type { Story } from '../story.ts'
 import { transactionsOf } from './commits.ts'
 import type { Transactions } from './commits.ts'
 import { disturbancesOf } from './disturbances.ts'
@@ -57,7 +58,7 @@ export interface PictureVerdict {
 
 /** The picture of a run. It does not change by `JSON.parse(JSON.stringify(picture))`. */
 export interface Picture extends Holds, Transactions {
-  readonly about: 'lock' | 'commit'
+  readonly about: Story['about']
   readonly plan: PlanInput
   readonly setup: RunSetup
   readonly hash: string

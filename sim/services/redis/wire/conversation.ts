@@ -55,6 +55,8 @@ export class Conversation {
   /** CLIENT REPLY: which answers are suppressed. */
   private silence: 'none' | 'next' | 'all' = 'none'
   private isOver = false
+  /** The command that is being handled. */
+  private words: Words | undefined
 
   constructor(line: Line, understand: Understand) {
     this.line = line
@@ -73,6 +75,7 @@ export class Conversation {
 
   private command(words: Words): void {
     const name = `${words[0]}`.toLowerCase()
+    this.words = words
     try {
       const asked = this.refusal(name, words) ?? this.read(name, words)
       if (asked !== undefined) this.ask(asked)
@@ -103,11 +106,12 @@ export class Conversation {
     const { silence } = this
     if (silence === 'next') this.silence = 'none'
     if (this.queue !== undefined && canWait(request)) this.queue.push(write)
-    this.line.ask(request, (reply) => {
+    const done = (reply: Reply<unknown>): void => {
       const text = answer(reply, write, this.version)
       if (silence === 'none') this.line.say(text)
       then?.()
-    })
+    }
+    this.line.ask(request, done, this.words)
   }
 
   /** The last reply of the server. */
