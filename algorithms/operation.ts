@@ -21,6 +21,8 @@ export interface ExportResult {
   readonly hasReturned: boolean
   /** Its value as JSON, which is empty for undefined; or the message of its error. */
   readonly text: string
+  /** The line that made the error, if it is known. */
+  readonly source?: string
 }
 
 /** Calls an export of the module in one process. */

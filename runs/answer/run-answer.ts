@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import type { TraceEvent } from '#sim'
 import { isDefect } from '../endings/endings.ts'
 import { HARMFUL } from '../endings/hold-readers.ts'
 import { given } from '../plan/defaults.ts'
@@ -14,6 +15,7 @@ import type { RunSetup } from '../run/setup.ts'
 import { warningsOn } from '../run/unjudged-work.ts'
 import { causeAndHarmOf, causeSentence, findNeededFaults } from '../shrink/cause.ts'
 import type { CauseAndHarm } from '../shrink/cause.ts'
+import { runForJobFacts } from '../shrink/necessary.ts'
 import { advise } from './advise.ts'
 import { assumedWorkOf, withRemedy } from './answer.ts'
 import type { Answer, Finding } from './answer.ts'
@@ -87,6 +89,12 @@ const flawWarnings = (algorithm: AnyAlgorithm | undefined): readonly string[] =>
   return flaw === undefined ? [] : [`\`fuzz\` tells whether this is a defect: ${flaw.hint}`]
 }
 
+const findJobFacts = (run: RunToAnswer, effort: AnswerOptions['effort']): readonly TraceEvent[] => {
+  if (run.setup.operation === undefined) return []
+  if ('events' in run && Array.isArray(run.events)) return run.events
+  return run.algorithm && effort !== 'none' ? runForJobFacts(run.algorithm, run.plan) : []
+}
+
 export const answerRun = (
   run: RunToAnswer,
   { effort = 'repair', known }: AnswerOptions = {},
@@ -102,7 +110,7 @@ export const answerRun = (
     const guarantee = verdict.guarantee as GuaranteeName
     const isDeep = verdict === main && effort === 'repair'
     const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
-    const cause = causeAndHarmOf(run, verdict, needed)
+    const cause = causeAndHarmOf(run, verdict, needed, findJobFacts(run, effort))
     const found = { guarantee, cause, sentence: causeSentence(cause) }
     if (isDeep && known?.repair)
       return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }

@@ -81,7 +81,8 @@ export const connect = (
           endIfDone()
         } else fail(error)
       })
-      const source = nodeProcess.realm.lineNow?.()?.text ?? asking.line
+      const source =
+        nodeProcess.realm.lineNow?.()?.text ?? (nodeProcess.hasExactLines ? own : asking).line
       const origin = jobs.originToSend(asking.origin)
       if (!isUpkeep(body))
         nodeProcess.announce(origin, socket.server, () => askedText(body, words), source)

@@ -21,7 +21,7 @@ import type { Frame, Realm, RealmProcess } from './realm.ts'
 import { connect } from './connect-socket.ts'
 import { connectToServices } from './send-http.ts'
 import type { Service } from './send-http.ts'
-import { followCode } from './source-line.ts'
+import { followCode, withHiddenFrames } from './source-line.ts'
 import { connectToRest, isRestHost } from './upstash/connect-rest.ts'
 import type { JobCall } from './jobs.ts'
 
@@ -76,7 +76,7 @@ const firstLine = (text: string): string => text.split('\n', 1)[0] as string
  */
 const withoutStacks = (body: () => void): void => {
   const { prepareStackTrace } = Error
-  Error.prepareStackTrace = (error) => Error.prototype.toString.call(error)
+  Error.prepareStackTrace = withHiddenFrames
   try {
     body()
   } finally {
@@ -129,6 +129,10 @@ export class NodeProcess implements RealmProcess, Runtime {
     const ring: Task = { frame: undefined, run: () => undefined }
     this.alarm = machine.alarm(() => this.inbox.put(ring))
     this.mayBeIdle = machine.runs(this)
+  }
+
+  get hasExactLines(): boolean {
+    return this.environment.statesRequests === true
   }
 
   get isIdle(): boolean {
@@ -343,7 +347,8 @@ export class NodeProcess implements RealmProcess, Runtime {
 
   private runTask(task: Task): void {
     const { environment, realm } = this
-    if (environment.machine.isTraced) this.lineNow ??= followCode(environment.folder, this.runTask)
+    if (environment.machine.isTraced)
+      this.lineNow ??= followCode(environment.folder, this.runTask, this.hasExactLines)
     realm.lineNow = this.lineNow
     this.jobs.task = task.frame?.origin
     realm.enter(this, task.frame, task.run)

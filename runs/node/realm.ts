@@ -40,6 +40,8 @@ const withStores = (frame: Frame, { stores }: AsyncContext): Frame =>
 /** A simulated process in the realm. */
 export interface RealmProcess extends Outside, Owner {
   readonly jobs?: Jobs
+  /** Whether each promise keeps its own line, for requests that run in parallel or begin only when they are awaited. */
+  readonly hasExactLines?: boolean
 }
 
 /** The path of the bundle of a file in `builtins/`. */
@@ -57,6 +59,9 @@ const GLOBALS = [
   ...'Date Buffer Uint8Array setTimeout clearTimeout setInterval clearInterval'.split(' '),
   ...'setImmediate clearImmediate queueMicrotask process console'.split(' '),
 ]
+
+/** Enough to get out of a library for assertions. */
+const ERROR_FRAMES = 12
 
 const FRAME = Symbol('frame')
 const HANDLED = Symbol('handled')
@@ -101,6 +106,7 @@ export class Realm {
   /** Whether errors have lines, to explain why a module does not load. */
   hasStacks = false
   private readonly own: OwnGlobals
+  private readonly errors: ErrorConstructor
   frame: Frame | undefined
   private running: RealmProcess | undefined
   /** Finds the current line of the user's code, if a trace needs it. */
@@ -142,6 +148,7 @@ export class Realm {
       died: (error) => currentProcess().died(error),
     }
     const global = new Script('globalThis').runInContext(this.context) as object
+    this.errors = (global as typeof globalThis).Error
     const language = LANGUAGE.map((name) => Reflect.get(global, name) as unknown)
     const builtin = (id: string): unknown => {
       const found = this.inside.builtin(id)
@@ -306,6 +313,11 @@ export class Realm {
     this.own.note()
   }
 
+  /** From now on, the errors of the running process know where they were made. Their stacks still show no lines. */
+  keepFrames(): void {
+    this.errors.stackTraceLimit = ERROR_FRAMES
+  }
+
   /** Notes that the running job begins to wait. */
   beginWait(describe: DescribeWait): void {
     if (this.frame !== undefined) this.running?.jobs?.beginWait(this.frame, describe)
@@ -352,15 +364,21 @@ export class Realm {
     this.settled = []
   }
 
+  private noteLine(parent: Watched | undefined): void {
+    const { frame } = this
+    const isExact = this.running?.hasExactLines === true
+    // A promise that follows the one just made mostly comes from the same call, whose line is known.
+    if (frame === undefined || (!isExact && parent !== undefined && parent === this.newest)) return
+    const line = this.lineNow?.()
+    if (line === undefined || line.text === frame.line) return
+    if (isExact) this.frame = { ...frame, line: line.text }
+    else if (line.calls) frame.line = line.text
+  }
+
   private made(promise: Watched, of: Watched | undefined): void {
     this.hasPromises = true
-    const { frame, lineNow } = this
-    promise[FRAME] = frame
-    // A promise that follows the one just made comes from the same call, whose line is known.
-    if (lineNow !== undefined && frame !== undefined && (of === undefined || of !== this.newest)) {
-      const line = lineNow()
-      if (line?.calls === true) frame.line = line.text
-    }
+    if (this.lineNow !== undefined) this.noteLine(of)
+    promise[FRAME] = this.frame
     this.newest = promise
     if (of === undefined) return
     if (of[HANDLED] === 'reported') this.handledLate.push(of)

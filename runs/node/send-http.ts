@@ -129,6 +129,7 @@ export const connectToServices = (
       return
     }
     const { origin } = nodeProcess.frameOfRequest()
+    const source = nodeProcess.realm.lineNow?.()?.text ?? nodeProcess.realm.frame?.line
     const answered = waiterFor(nodeProcess, nodeProcess.realm.frame, (reply) => {
       const code = errorWhileOpen(reply)
       if (code !== undefined) tell({ kind: 'error', code })
@@ -142,6 +143,7 @@ export const connectToServices = (
         origin,
         socket.server,
         () => `${asked.method} ${asked.host}${asked.path}`,
+        source,
       )
       nodeProcess.asked.push(() =>
         socket.send(bodyOf(nodeProcess, service, asked), origin, answered),

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { isOwnCode } from '../files/version.ts'
 import { lockLineOf } from './lock-lines.ts'
 import { isPackageFile, packageWith } from './loader/package-file.ts'
+import { wrapperLinesOf } from './wrapper-lines.ts'
 
 type Frames = readonly NodeJS.CallSite[]
 
@@ -45,6 +46,23 @@ export interface SourceLine {
   readonly calls: boolean
 }
 
+export interface CodePlace {
+  readonly file: string
+  readonly line: number
+}
+
+export const shownPath = (root: string, file: string): string =>
+  relative(root, file).replaceAll(sep, '/')
+
+const cached = <Value>(valueOf: (file: string) => Value) => {
+  const values = new Map<string, Value>()
+  return (file: string): Value => {
+    const value = values.get(file) ?? valueOf(file)
+    values.set(file, value)
+    return value
+  }
+}
+
 /** Each frame takes time, and the user's line is nearly always among the innermost. */
 const FRAME_LIMITS = [16, Infinity]
 
@@ -52,31 +70,60 @@ const FRAME_LIMITS = [16, Infinity]
  * Returns a function that finds the innermost line of the user's code. It returns undefined if a client library acts on its own.
  *
  * @param outermost the function of locksim that calls the code. Its callers may be the user's program, too, such as a test
+ * @param skipsWrappers whether the caller of a function that only passes a request on is named instead of it
  */
 export const followCode = (
   root: string,
   outermost: { readonly name: string },
+  skipsWrappers = false,
 ): (() => SourceLine | undefined) => {
-  const shownPaths = new Map<string, string>()
-  const shown = (file: string): string => {
-    const path = shownPaths.get(file) ?? relative(root, file).replaceAll(sep, '/')
-    shownPaths.set(file, path)
-    return path
-  }
+  const shown = cached((file) => shownPath(root, file))
+  const wrapperLines = cached(wrapperLinesOf)
   return () => {
+    let found: SourceLine | undefined
     for (const limit of FRAME_LIMITS) {
       let calls = false
+      let isOutside = false
       for (const frame of framesNow(limit)) {
         const file = fileOf(frame)
-        if (file === undefined) continue
+        // The functions that await a wrapper follow all those that are running.
+        if (file === undefined || (isOutside && !frame.isAsync())) continue
         if (isOwnCode(file)) {
-          if (frame.getFunctionName() === outermost.name) return undefined
+          isOutside ||= frame.getFunctionName() === outermost.name
+          if (isOutside && found === undefined) return undefined
         } else if (isPackageFile(file)) calls = true
-        else return { text: `${shown(file)}:${frame.getLineNumber()}`, calls }
+        else {
+          const line = frame.getLineNumber() ?? 0
+          found = { text: `${shown(file)}:${line}`, calls }
+          if (!skipsWrappers || !wrapperLines(file).includes(line)) return found
+        }
       }
     }
-    return undefined
+    return found
   }
+}
+
+const framesOfErrors = new WeakMap<object, Frames>()
+
+/** A format for stacks that prints no frames, and keeps them for `placeOfError`. */
+export const withHiddenFrames = (error: Error, frames: Frames): string => {
+  framesOfErrors.set(error, frames)
+  return Error.prototype.toString.call(error)
+}
+
+/** The innermost line of the user's code when an error was made. To be called while its process runs. */
+export const placeOfError = (
+  error: unknown,
+  isOfProgram: (file: string) => boolean,
+): CodePlace | undefined => {
+  // The engine formats a stack when it is first read.
+  if ((error as Error | null | undefined)?.stack === undefined) return undefined
+  for (const frame of framesOfErrors.get(error as Error) ?? []) {
+    const file = fileOf(frame)
+    if (file !== undefined && isOfProgram(file) && !isPackageFile(file))
+      return { file, line: frame.getLineNumber() ?? 0 }
+  }
+  return undefined
 }
 
 /** The innermost line of a program on the current stack: of the user's own code, or else of a package. */

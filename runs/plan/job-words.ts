@@ -3,7 +3,7 @@
 import type { AnyFaultPlan, FactOf, TraceEvent } from '#sim'
 
 /** At most `max` characters. The middle is left out, because a statement has its condition at the end. */
-export const withoutMiddle = (text: string, max: number): string => {
+const withoutMiddle = (text: string, max: number): string => {
   if (text.length <= max) return text
   const head = text.slice(0, Math.ceil(0.6 * max)).replace(/ \S{0,12}$/, '')
   const tail = text.slice(text.length - (max - head.length - 2)).replace(/^\S{0,12} |^./, '')
@@ -28,6 +28,23 @@ export const briefRequest = (text: string, max = 50, limit = max): string =>
     limit,
   )
 
+const VALUES = /'[^']*'|[\w.+/=-]*[\d…][\w.+/=…-]*/g
+
+/** The same for requests that differ only in their values. */
+export const shapeOfText = ({ text }: { readonly text: string }): string =>
+  text.replaceAll(VALUES, '?')
+
+/** Leaves out the ends of the processes that locksim ends itself. */
+export const withoutOwnEnds = <Event extends TraceEvent>(
+  events: readonly Event[],
+): readonly Event[] => {
+  const over = events.findIndex(({ kind }) => kind === 'jobs-over')
+  return events.filter(
+    ({ kind }, at) =>
+      kind !== 'crashed' || ((over < 0 || at < over) && events[at + 1]?.kind !== 'data-prepared'),
+  )
+}
+
 /** The server of a request; for HTTP its host. */
 export const receiverOf = ({ to, text }: FactOf<'job-asks'>): string =>
   to === 'store' ? (text.split(/[ /]/)[1] ?? to) : to
@@ -44,7 +61,7 @@ export const inJobTerms = (text: string, events: readonly TraceEvent[], index: n
   })
 
 /** The request before which a fault begins. */
-export const requestAt = ({ at }: AnyFaultPlan, events: readonly TraceEvent[]) =>
+const requestAt = ({ at }: AnyFaultPlan, events: readonly TraceEvent[]) =>
   typeof at === 'object' && 'event' in at && at.event === 'job-asks'
     ? events.filter(
         (one): one is FactOf<'job-asks'> => one.kind === at.event && one.node === at.node,

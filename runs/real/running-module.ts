@@ -175,19 +175,20 @@ export interface CallResult {
   readonly value: unknown
 }
 
-/** Calls a function of the module and waits for its result. `seen` gets it while the process still runs. */
+/** Calls a function of the module and waits for its result. `seen` gets it, or `caught` its error, while the process still runs. */
 export function* callProgram(
   me: Pick<StartingClient, 'machine' | 'origin'>,
   program: Program,
   call: (exports: Exports) => unknown,
   seen: (value: unknown) => unknown = (value) => value,
+  caught: (error: unknown) => unknown = (error) => error,
 ): Process<CallResult> {
   const answers = me.machine.mailbox<CallResult>()
   program.nodeProcess.call(
     me.origin(),
     () => call(program.exports),
     [],
-    (ok, value) => answers.put({ ok, value: ok ? seen(value) : value }),
+    (ok, value) => answers.put({ ok, value: ok ? seen(value) : caught(value) }),
   )
   return (yield* receive(answers)) as CallResult
 }

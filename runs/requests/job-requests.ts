@@ -68,11 +68,7 @@ export const jobsIn = (facts: readonly TraceEvent[]): readonly JobOfRun[] => {
   return jobs
 }
 
-const VALUES = /'[^']*'|[\w.+/=-]*[\d…][\w.+/=…-]*/g
-
-/** The same for requests that differ only in their values. */
-export const shapeOfText = ({ text }: { readonly text: string }): string =>
-  text.replaceAll(VALUES, '?')
+export { shapeOfText } from '../plan/job-words.ts'
 
 /** Whether a request changes nothing, as far as its first word says. */
 export const onlyReads = ({ text }: { readonly text: string }): boolean =>

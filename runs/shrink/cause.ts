@@ -5,16 +5,17 @@ import type { AnyAlgorithm } from '#algorithms'
 import { inMs, numeral } from '#checkers'
 import type { Verdict } from '#checkers'
 import { faults as faultKinds, listOf } from '#sim'
-import type { AnyFaultPlan } from '#sim'
+import type { AnyFaultPlan, TraceEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import { longestWorkMs } from '../plan/work.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { parametersOf } from '../plan/resolve.ts'
 import { sharingWords } from '../plan/shared-process.ts'
 import { briefFaultWords, faultWords, spokenDuration } from '../plan/fault-words.ts'
+import { jobFaultWords } from '../plan/job-words.ts'
 import type { RunResult } from '../run/run-plan.ts'
 import { workloadOf } from '../workloads/index.ts'
-import { runForVerdict, weighFaults } from './necessary.ts'
+import { runForJobFacts, runForVerdict, weighFaults } from './necessary.ts'
 
 const listed = (parts: readonly string[]): string => parts.join('; ')
 
@@ -132,14 +133,17 @@ const clausesOf = (
   limits: Limits,
   faults: readonly AnyFaultPlan[],
   verdict: Verdict<string>,
+  facts: readonly TraceEvent[],
   wordsOf = faultWords,
 ): CauseAndHarm => ({
   wrong: [
     ...clockWords(plan),
     ...(limits.ofWorkload ?? []),
     ...serviceWords(plan),
-    ...workWords(plan, limits),
-    ...withoutRepetition(faults, (fault) => wordsOf(fault, limits.leaseMs)),
+    ...(facts.length > 0 ? [] : workWords(plan, limits)),
+    ...withoutRepetition(faults, (fault) =>
+      jobFaultWords(wordsOf(fault, limits.leaseMs), fault, plan.faults.indexOf(fault), facts),
+    ),
   ],
   harm: harmOf(verdict),
 })
@@ -181,7 +185,13 @@ export const causeOf = (
   if ('message' in verdict) return `the run fails: ${verdict.message}`
   if (verdict.verdict !== 'violated') return `this plan does not violate ${guarantee}`
   const faults = everyFault ? plan.faults : faultsNeeded(algorithm, plan, guarantee)
-  const clauses = clausesOf(plan, limitsOf(algorithm, plan), faults, verdict)
+  const clauses = clausesOf(
+    plan,
+    limitsOf(algorithm, plan),
+    faults,
+    verdict,
+    runForJobFacts(algorithm, plan),
+  )
   return causeSentence(withSharing(clauses, plan, algorithm))
 }
 
@@ -202,13 +212,14 @@ export const findNeededFaults = (
 ): readonly AnyFaultPlan[] | undefined =>
   plan.faults.length <= WEIGHED_MAX ? faultsNeeded(algorithm, plan, guarantee) : undefined
 
-/** The cause and the harm in a run. Without `needed` it names every fault that took effect. */
+/** The cause and the harm in a run. Without `needed` it names every fault that took effect. `facts` name the jobs of an operation. */
 export const causeAndHarmOf = (
   run: Pick<RunResult, 'plan' | 'landed' | 'setup'> & {
     readonly algorithm?: AnyAlgorithm | undefined
   },
   verdict: Verdict<string>,
   needed?: readonly AnyFaultPlan[],
+  facts: readonly TraceEvent[] = [],
 ): CauseAndHarm => {
   const { plan, landed, algorithm } = run
   const leaseMs = run.setup.lock.leaseMs ?? Infinity
@@ -221,6 +232,13 @@ export const causeAndHarmOf = (
   const lock = algorithm ?? algorithms.find(({ name }) => name === plan.algorithm)
   const limits =
     lock === undefined ? { leaseMs, holdMaxMs: leaseMs } : { ...limitsOf(lock, plan), leaseMs }
-  const clauses = clausesOf({ ...plan, services: {} }, limits, named, verdict, briefFaultWords)
+  const clauses = clausesOf(
+    { ...plan, services: {} },
+    limits,
+    named,
+    verdict,
+    facts,
+    briefFaultWords,
+  )
   return withSharing(clauses, plan, algorithm)
 }

@@ -1,13 +1,16 @@
 /** Finds out which faults of a plan a violation needs: each is removed alone, with everything else unchanged. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Verdict } from '#checkers'
 import { SimulationError } from '#sim'
+import type { AnyFaultPlan, FactEvent } from '#sim'
 import { checkersFor } from '../workloads/index.ts'
 import type { NecessaryFault } from './counterexample.ts'
 import type { Plan } from '../plan/plan.ts'
 import { runOrRecall } from '../run/recall.ts'
 import { faultWords } from '../plan/fault-words.ts'
+import { jobFaultWords } from '../plan/job-words.ts'
 import { without } from './reduction.ts'
 
 /** The verdict on one guarantee in a run of this plan; a message if the lock's own code fails. */
@@ -63,13 +66,19 @@ export const weighFaults = (
     }
   })
 
+/** The facts by which the faults of an operation are put into words; none for a lock. */
+export const runForJobFacts = (algorithm: AnyAlgorithm, plan: Plan): readonly FactEvent[] =>
+  isOperation(algorithm) ? runOrRecall(plan, { algorithm }).facts : []
+
 /** Every fault of a plan, with the verdict on the guarantee if only this fault is removed. */
 export const necessaryFaults = (
   algorithm: AnyAlgorithm,
   plan: Plan,
   guarantee: string,
-): readonly NecessaryFault[] =>
-  weighFaults(algorithm, plan, guarantee).map(({ fault, without: words }) => ({
-    fault,
+): readonly NecessaryFault[] => {
+  const facts = runForJobFacts(algorithm, plan)
+  return weighFaults(algorithm, plan, guarantee).map(({ fault, without: words }, index) => ({
+    fault: jobFaultWords(fault, plan.faults[index] as AnyFaultPlan, index, facts),
     without: words,
   }))
+}

@@ -2,6 +2,8 @@
 
 import type { Verdict } from '#checkers'
 import type { FactEvent, FactKind } from '#sim'
+import { briefRequest, shapeOfText, withoutOwnEnds } from '../plan/job-words.ts'
+import { isClient } from '../plan/lock-setup.ts'
 
 /** Marks omitted lines. */
 const ELLIPSIS = '…'
@@ -37,7 +39,18 @@ const lineOf = (event: FactEvent): Line | undefined => {
     case 'service-renewed':
     case 'paused':
     case 'resumed':
+    case 'data-prepared':
+    case 'key-leased':
+    case 'jobs-over':
       return undefined
+    case 'job-asks':
+      return { who: node, what: `${kind}: ${briefRequest(shapeOfText(event))}` }
+    case 'key-ended':
+      return event.cause === 'request'
+        ? undefined
+        : { who: event.client, what: `${kind}: ${event.cause}` }
+    case 'data-checked':
+      return { who: node, what: `${kind}: ${event.why === undefined ? 'holds' : 'fails'}` }
     case 'service-granted':
     case 'queued':
     case 'unqueued':
@@ -61,6 +74,7 @@ const lineOf = (event: FactEvent): Line | undefined => {
       return { who: node, what: `${kind}: ${event.vote}` }
     case 'decided':
       return { who: node, what: `${kind}: ${event.decision}` }
+    case 'job-ended':
     case 'transaction-ended':
       return { who: node, what: `${kind}: ${event.outcome}` }
     case 'fault-began':
@@ -83,11 +97,17 @@ export const storyLines = (facts: readonly FactEvent[]): readonly string[] => {
   const lines: string[] = []
   const counts = new Map<string, number>()
   const repeating = new Map<string, Set<FactKind>>()
-  for (const event of facts) {
+  const lastRequests = new Map<string, string>()
+  for (const event of withoutOwnEnds(facts)) {
     const line = lineOf(event)
     if (line === undefined) continue
     const { who, what } = line
     const text = `${who} ${what}`
+    if (event.kind === 'job-asks') {
+      // How often a job polls differs from run to run.
+      if (!isClient(who) || lastRequests.get(event.hold) === what) continue
+      lastRequests.set(event.hold, what)
+    }
     if (NEWS.has(event.kind)) repeating.delete(who)
     if (REPEATED.has(event.kind)) {
       const said = repeating.get(who) ?? new Set()
@@ -184,6 +204,11 @@ const NOUNS: Readonly<Record<string, string>> = {
   restarted: 'restart of',
   decided: 'decision of',
   voted: 'vote of',
+  'job-began': 'job of',
+  'job-asks': 'request by',
+  'job-ended': 'end of a job of',
+  'key-ended': 'end of a key of',
+  'data-checked': 'result of the',
 }
 
 /** A line of a story as a noun phrase: `the 2nd grant to client-1`. */

@@ -22,8 +22,12 @@ interface Arrow {
   readonly isRefused?: boolean
 }
 
-/** The message that a row is about, if it is one: an operation on the store, or a grant. */
-const arrowOf = ({ kind, actor, client }: Row, store: string | undefined): Arrow | undefined => {
+/** The message that a row is about, if it is one: a request of a job, an operation on the store, or a grant. */
+const arrowOf = (
+  { kind, actor, client, request }: Row,
+  store: string | undefined,
+): Arrow | undefined => {
+  if (request !== undefined) return { from: actor, to: request.to }
   switch (kind) {
     case 'store-read':
     case 'store-written':
@@ -54,8 +58,11 @@ const textOf = ({ atMs, text, times }: Row, isClashing: boolean): string => {
  * texts may come from anywhere: they cannot add anything to the diagram.
  */
 export const mermaidOf = (story: Story, guarantee?: string): string => {
-  const { nodes, rows, clashes } = highlightsOf(story, guarantee)
-  const names = nodes.map(({ name }) => name)
+  const { nodes, rows, clashes, setup } = highlightsOf(story, guarantee)
+  const actors = rows.flatMap(({ actor }) => actor || [])
+  const names = setup.operation
+    ? [...new Set([...actors, 'invariant'])]
+    : nodes.map(({ name }) => name)
   const store = nodes.find(({ role }) => role === 'store')?.name
   const clashing = new Set(clashes.flatMap(({ events }) => events))
   const drawn = rows.map((row) => {

@@ -1,5 +1,6 @@
 /** Names and times as the page writes them. */
 
+import type { Moment } from '../core.ts'
 import { capitalised } from '../story/wording.ts'
 
 const NO_BREAK = '\u00a0'
@@ -36,6 +37,10 @@ export const clauseOf = (text: string, isExact = false): string =>
 /** The same as a sentence of its own. */
 export const pageSentence = (text: string, isExact = false): string =>
   capitalised(clauseOf(text, isExact))
+
+/** The sentence of an event. A request stays as its code wrote it. */
+export const eventSentence = ({ text, request }: Moment, isExact: boolean): string =>
+  request === undefined ? pageSentence(text, isExact) : capitalised(text)
 
 /** A duration: `15 s`, `1.5 s`, `20 ms`. */
 export const lengthText = (ms: number): string => {

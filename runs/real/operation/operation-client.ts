@@ -1,17 +1,16 @@
 /** A process of a module that exports `job` and `invariant`. Values cross between processes as JSON. */
 
-import { stripVTControlCharacters } from 'node:util'
-import type { CallExport, OperationParts } from '#algorithms'
+import { dirname } from 'node:path'
+import type { CallExport, ExportResult, OperationParts } from '#algorithms'
+import { placeOfError, shownPath } from '../../node/source-line.ts'
 import { callProgram, programFor } from '../running-module.ts'
 import type { ProgramSource } from '../running-module.ts'
+import { thrownText } from './thrown-text.ts'
 
-const MESSAGE_MAX = 300
-
-/** All lines, because the first one of a failed assertion does not have the values. */
-const wholeMessageOf = (error: unknown): string => {
-  const message = (error as Error | null | undefined)?.message || String(error)
-  const text = stripVTControlCharacters(String(message)).replaceAll(/\s+/g, ' ').trim()
-  return text.length > MESSAGE_MAX ? `${text.slice(0, MESSAGE_MAX - 1)}…` : text
+const resultOfError = (error: unknown, { file, realm }: ProgramSource): ExportResult => {
+  const place = placeOfError(error, (one) => realm.modules.isLoaded(one))
+  const source = place && { source: `${shownPath(dirname(file), place.file)}:${place.line}` }
+  return { hasReturned: false, text: thrownText(error, place), ...source }
 }
 
 /** A value that contains itself, such as an entity or a client, counts as none. */
@@ -31,10 +30,14 @@ export const operationClient = (source: ProgramSource): Pick<OperationParts, 'lo
       const { ok, value } = yield* callProgram(
         me,
         program,
-        (exports) => exports[name]?.(...(source.realm.inside.parse(json) as unknown[])),
+        (exports) => {
+          if (name === 'invariant') source.realm.keepFrames()
+          return exports[name]?.(...(source.realm.inside.parse(json) as unknown[]))
+        },
         jsonOf,
+        (error) => resultOfError(error, source),
       )
-      return { hasReturned: ok, text: ok ? (value as string) : wholeMessageOf(value) }
+      return ok ? { hasReturned: true, text: value as string } : (value as ExportResult)
     }
     return call
   },

@@ -1,5 +1,6 @@
 /** The data of the page of a campaign: its locks, the worst first, and one sentence on all of them. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf } from '#checkers'
 import { isDefectFound } from '../../answer/answer.ts'
@@ -46,7 +47,8 @@ type Standing = keyof typeof STANDINGS
 
 const standingOf = (result: AnsweredCampaign, everyLock: boolean): Standing => {
   if (everyLock && result.algorithm.canary === true) return 'canary'
-  if (result.answer.findings.some(isDefectFound)) return 'defect'
+  if (result.answer.findings.some((one) => isDefectFound(one) && !isAccepted(result, one)))
+    return 'defect'
   const { exitCode, undocumented } = result.answer
   if (exitCode === EXIT.broken) return 'violated'
   if (exitCode === EXIT.input || exitCode === EXIT.bug) return 'failed'
@@ -74,6 +76,7 @@ export const campaignPageOf = (input: CampaignPageInput): CampaignPage => {
   const locks = groups.flatMap(({ own }) => own.map(({ section }) => section))
   const counts = groups.map(({ words, own }) => `${own.length} ${words}`).join(', ')
   const { sign, isHarm } = locks[0]?.headline ?? withSign('unsure', '')
-  const summary = { sign, isHarm, text: `${countOf(locks.length, 'lock')}: ${counts}` }
+  const noun = campaigns.some((one) => isOperation(one.input.result.algorithm)) ? 'module' : 'lock'
+  const summary = { sign, isHarm, text: `${countOf(locks.length, noun)}: ${counts}` }
   return { summary: locks.length === 1 ? undefined : summary, locks, again }
 }

@@ -1,10 +1,13 @@
 /** The result of one lock for the page of a campaign, in the words of the terminal. */
 
 import { basename } from 'node:path'
+import { isOperation } from '#algorithms'
 import { isAnswered, isDefectFound } from '../../answer/answer.ts'
+import { isAccepted } from '../../campaign/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../campaign/fuzz-request.ts'
 import type { ListedViolation, LockSection, SignedText } from '../../explore/campaign-page.ts'
 import { EXIT } from '../../run/outcome.ts'
+import { highlightsOf } from '../../story/highlights.ts'
 import type { Picture } from '../../story/picture/picture.ts'
 import { capitalised } from '../../story/wording.ts'
 import { adviceText, answerText } from '../text/answer-text.ts'
@@ -27,7 +30,9 @@ import {
   troublesOf,
 } from '../text/fuzz-text.ts'
 import type { FuzzReportInput } from '../text/fuzz-text.ts'
+import { coveredRows, greenHeadlineOf } from '../text/operation-text.ts'
 import { profileRows, profileTitle } from '../text/profile-text.ts'
+import { storyText } from '../text/story-text.ts'
 import { plainStyle } from '../text/style.ts'
 import { isAlarming, signed, signOfOutcome } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
@@ -39,6 +44,8 @@ export const withSign = (sign: Sign, text: string): SignedText => ({
   text,
 })
 
+const WIDE = { ...plainStyle, columns: 110 }
+
 const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): ListedViolation => {
   const { algorithm, runs } = input.result
   const aside = one.decides ? '' : `; ${algorithm.name} does not document it`
@@ -48,7 +55,7 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
       isAnswered(one) ? capitalised(answerText(algorithm, one)) : one.guarantee,
     ),
     hasEnding: isAnswered(one),
-    evidence: evidenceLines(one.evidence, { ...plainStyle, columns: 110 }),
+    evidence: evidenceLines(one.evidence, WIDE),
     cause: one.counterexample.sentence,
     // Runs are counted by guarantee, so a number would be the same for all causes.
     note: isAnswered(one)
@@ -91,8 +98,7 @@ const caveatsOf = (input: FuzzReportInput): readonly SignedText[] => {
   ]
 }
 
-/** The section of a lock. `picture` is that of its first counterexample. */
-export const lockSection = (input: FuzzReportInput, picture: Picture | undefined): LockSection => {
+const sectionOfLock = (input: FuzzReportInput, picture: Picture | undefined): LockSection => {
   const { algorithm, answer } = input.result
   const { name } = algorithm
   const [top] = answer.findings
@@ -131,6 +137,52 @@ export const lockSection = (input: FuzzReportInput, picture: Picture | undefined
     ],
     again: againLine(input),
   }
+}
+
+/** What differs for an operation: its stories, what a green result covers, and that a failure is accepted or not. */
+const ofOperation = (
+  input: FuzzReportInput,
+  { headline, picture }: LockSection,
+): Partial<LockSection> => {
+  const { result, stories } = input
+  const { findings, warnings } = result.answer
+  const open = findings.filter((one) => !isAccepted(result, one))
+  const [top, ...others] = open
+  const told = (one: ViolatedGuarantee): ListedViolation => {
+    const [listed, story] = [listedViolation(input, one), stories.get(one)]
+    return {
+      ...listed,
+      ...withSign(open.includes(one) ? signOfFound(one) : 'aside', listed.text),
+      evidence: story
+        ? storyText(highlightsOf(story, one.guarantee), WIDE).trimEnd().split('\n')
+        : [],
+    }
+  }
+  const green = result.stopped === 'interrupted' ? undefined : greenHeadlineOf(result)
+  const first = top ? headlineOf(result, top) : green
+  const rows = top ? [] : coveredRows(result)
+  return {
+    headline: first ? withSign(...first) : findings.length > 0 ? conclusionOf(input) : headline,
+    caveats: [
+      ...(top ? [] : warnings.map((text) => withSign('unsure', text))),
+      ...caveatsOf(input),
+    ],
+    worst: top && told(top),
+    picture: top === findings[0] ? picture : undefined,
+    profile: rows.length === 0 ? undefined : { title: 'What this result covers', rows },
+    groups: [
+      { title: 'Also found', violations: others.map(told) },
+      { title: 'Accepted', violations: findings.filter((one) => !open.includes(one)).map(told) },
+    ].filter(({ violations }) => violations.length > 0),
+  }
+}
+
+/** The section of a lock or an operation. `picture` is that of its first counterexample. */
+export const lockSection = (input: FuzzReportInput, picture: Picture | undefined): LockSection => {
+  const section = sectionOfLock(input, picture)
+  return isOperation(input.result.algorithm)
+    ? { ...section, ...ofOperation(input, section) }
+    : section
 }
 
 /** The section of a lock that was not run. */

@@ -17,16 +17,19 @@ const cut = (text: string, max: number): string =>
 
 const timesText = ({ times }: Row): string => (times === 1 ? '' : ` (${numeral(times)} times)`)
 
-/** One line. Only faults, the verdict and writes of SQL may take more, because each of their words may matter. */
+/** One line. Only faults, the verdict and writes by SQL or MULTI may take more, because each of their words may matter. */
 const briefText = (row: Row, room: number): string => {
   const { request, kind } = row
-  if (request === undefined) return cut(row.text, kind === 'job-ended' ? room : 3 * room)
+  const isCut =
+    kind === 'job-ended' ||
+    (kind === 'fault-began' && row.text.slice(0, room - 12).includes(' before '))
+  if (request === undefined) return cut(row.text, isCut ? room : 3 * room)
   const { text, remark, effect, to } = request
   const tail = `${remark && ` (${remark})`}${timesText(row)}`
   const resultMax = Math.max(RESULT_MIN, room - text.length - tail.length - 3)
   const result = ` → ${cut(request.result, resultMax)}${tail}`
   const max = Math.max(RESULT_MIN, room - result.length)
-  const mayWrap = effect === 'writes' && to.startsWith('database')
+  const mayWrap = effect === 'writes' && (to.startsWith('database') || text.startsWith('MULTI'))
   return briefRequest(text, max, mayWrap ? max + Math.floor(0.8 * room) : max) + result
 }
 

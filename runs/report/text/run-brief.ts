@@ -9,6 +9,7 @@ import type { Sign } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
 import { conclusionText } from './conclusion.ts'
 import { evidenceLines } from './evidence-text.ts'
+import { doubtLines } from './run-report.ts'
 import type { RunReportInput } from './run-report.ts'
 import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, listed, pageOf } from './style.ts'
@@ -67,6 +68,7 @@ export const briefPage = (
   const { dim } = style.paint
   const page = (rowsMax: number, leftOut: number): string =>
     pageOf([
+      ...doubtLines(input, style),
       ...statement(signOfOutcome(answer), `${name}${cutOff}: ${headline}`, style),
       ...(main === undefined && story.nearMiss !== undefined
         ? statement('aside', nearMissText(story.nearMiss), style)
@@ -110,7 +112,7 @@ export const runBrief = (input: RunReportInput, style: Style): string =>
       },
       more:
         input.isSaved === true && input.answer.broken.length > 0
-          ? '--full shows every event; `replay` runs the lock to find a repair'
+          ? `--full shows every event; \`replay\` runs the ${input.setup.operation ? 'jobs' : 'lock'} to find a repair`
           : '--full shows every event, and the evidence for each verdict',
     },
     style,

@@ -4,6 +4,9 @@ import { countOf, numeral, withNumerals } from '#checkers'
 import type { OrphanPhantom } from '#checkers'
 import { faults } from '#sim'
 import type { WithAnswer } from '../../answer/run-answer.ts'
+import { FORGETS_UNKNOWN, forgetsUnknownIn } from '../../endings/job-endings.ts'
+import { faultWords } from '../../plan/fault-words.ts'
+import { jobFaultWords } from '../../plan/job-words.ts'
 import { withStatedText } from '../../plan/service-options.ts'
 import type { RunSetup } from '../../run/setup.ts'
 import { scenarios } from '../../scenarios/index.ts'
@@ -43,10 +46,16 @@ const castText = ({ lock, nodes: { clients, servers: groups }, fencing }: RunSet
     all: 'a store that checks all tokens',
     compare: 'a store that compares and sets',
   }
-  return lock.kind === 'protocol'
-    ? [countOf(clients.length, 'coordinator'), ...servers].join(', ')
-    : [countOf(clients.length, 'client'), ...servers, checks[fencing]].join(', ')
+  return [
+    countOf(clients.length, lock.kind === 'protocol' ? 'coordinator' : 'client'),
+    ...servers,
+    ...(lock.kind === 'lock' ? [checks[fencing]] : []),
+  ].join(', ')
 }
+
+/** What comes before all else if the invariant is the likely mistake. */
+export const doubtLines = ({ verdicts }: RunReportInput, style: Style): readonly string[] =>
+  forgetsUnknownIn(verdicts) ? statement('unsure', FORGETS_UNKNOWN, style) : []
 
 /** The lock, its setup and its faults. */
 const runTitle = (input: RunReportInput, style: Style): string => {
@@ -62,7 +71,9 @@ const runTitle = (input: RunReportInput, style: Style): string => {
     ...(plan.sequence === undefined ? [] : [`, sequence ${plan.sequence}`]),
   ].join('')
   const faultLines = plan.faults.map((fault, index) => {
-    const text = withNumerals(`${fault.kind}: ${faults[fault.kind].text(fault)}`)
+    const text = setup.operation
+      ? jobFaultWords(faultWords(fault), fault, index, input.events)
+      : withNumerals(`${fault.kind}: ${faults[fault.kind].text(fault)}`)
     return landed.includes(index) ? text : `${text} (never took effect)`
   })
   const faultTexts = faultLines.length === 0 ? ['no faults'] : faultLines
@@ -76,6 +87,7 @@ const runTitle = (input: RunReportInput, style: Style): string => {
     ...(scenario === undefined ? faultTexts : []),
   ]
   return pageOf([
+    ...doubtLines(input, style),
     paint.strong(
       printable(
         `${setup.lock.name}${under}, seed ${plan.seed}${cutOff === undefined ? '' : `, ${cutOff}`}`,
@@ -101,7 +113,7 @@ const measured = (input: RunReportInput, style: Style): string => {
   ]
   return pageOf(
     [
-      ...(setup.lock.kind === 'protocol' ? [] : intervals),
+      ...(setup.lock.kind === 'lock' ? intervals : []),
       `the run ${END_TEXT[why]} at ${numeral(endedAtMs)} ms, hash ${hash}`,
     ].flatMap((line) => indented(0, line, style, style.paint.dim)),
   )

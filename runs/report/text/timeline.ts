@@ -1,10 +1,12 @@
 /** One run as lanes: who had the lock, what each client believed, and the data. Below them, the sentences of the brief report. */
 
 import { numeral } from '#checkers'
+import { keysShown } from '../../story/picture/job-spans.ts'
 import { drawPicture } from '../../story/picture/picture.ts'
 import type { Picture } from '../../story/picture/picture.ts'
 import { nodesShown, serversShown } from '../../story/picture/shown-nodes.ts'
 import type { Story } from '../../story/story.ts'
+import { jobTableOf } from './job-story-text.ts'
 import { briefPage } from './run-brief.ts'
 import type { RunReportInput } from './run-report.ts'
 import { clashSign, clockText, rowLines } from './story-text.ts'
@@ -13,9 +15,17 @@ import type { Style } from './style.ts'
 import { numbersLine, timesLine } from './timeline/timeline-axis.ts'
 import type { Cells } from './timeline/lane-cells.ts'
 import { chartOf } from './timeline/timeline-chart.ts'
-import { clientLane, dataLane, lockLane, participantLane, serverLane } from './timeline/lanes.ts'
+import {
+  clientLane,
+  dataLane,
+  jobLane,
+  lockLane,
+  participantLane,
+  serverLane,
+} from './timeline/lanes.ts'
 
 const CLIENTS_MAX = 4
+const KEYS_MAX = 2
 const SERVERS_MAX = 2
 const PARTICIPANTS_MAX = 4
 const NAME_COLUMNS_MAX = 14
@@ -43,8 +53,9 @@ const lanesOf = (picture: Picture, leftOut: number): Lanes => ({
 
 const lanesText = (picture: Picture, { rows }: Story, leftOut: number, style: Style): string => {
   const { clients, servers } = lanesOf(picture, leftOut)
-  const longest = Math.max(...['lock', ...clients, ...servers].map(({ length }) => length))
-  const nameColumns = Math.min(NAME_COLUMNS_MAX, longest + 2)
+  const keys = picture.operation ? keysShown(picture.operation, leftOut > 2 ? 0 : KEYS_MAX) : []
+  const longest = Math.max(...['lock', ...keys, ...clients, ...servers].map(({ length }) => length))
+  const nameColumns = Math.min(NAME_COLUMNS_MAX * (keys.length > 0 ? 1.5 : 1), longest + 2)
   const chart = chartOf(picture, rows, style, style.columns - nameColumns)
   const named = (name: string, line: Cells): string => {
     const shown = printable(name)
@@ -52,15 +63,22 @@ const lanesText = (picture: Picture, { rows }: Story, leftOut: number, style: St
       .padEnd(nameColumns)
     return `${clients.includes(name) ? chart.colourOf(name).bar(shown) : shown}${line.text()}`.trimEnd()
   }
-  const lanes =
-    picture.about === 'commit'
-      ? [...clients, ...servers].map((name) => named(name, participantLane(chart, name)))
+  const { operation } = chart.picture
+  const ofClients = (): readonly string[] =>
+    operation
+      ? [
+          ...keys.map((key) => named(key, jobLane(chart, key, operation.keys))),
+          ...clients.map((name) => named(name, jobLane(chart, name, operation.jobs))),
+        ]
       : [
           named('lock', lockLane(chart)),
           ...clients.map((name) => named(name, clientLane(chart, name))),
           named('data', dataLane(chart)),
-          ...servers.map((name) => named(name, serverLane(chart, name))),
         ]
+  const lanes =
+    picture.about === 'commit'
+      ? [...clients, ...servers].map((name) => named(name, participantLane(chart, name)))
+      : [...ofClients(), ...servers.map((name) => named(name, serverLane(chart, name)))]
   const hidden = picture.setup.nodes.clients.length - clients.length
   return pageOf([
     ...lanes,
@@ -93,12 +111,22 @@ const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string =>
   )
 }
 
+const requestsText = (story: Story, style: Style): string => {
+  const { head, linesOf } = jobTableOf(story, { ...style, columns: style.columns - 3 })
+  const lines = story.rows.flatMap((row, index) =>
+    linesOf(row, clashSign(row, story.clashes)).map(
+      (line, at) => `${style.paint.strong(String(at === 0 ? index + 1 : '').padStart(2))} ${line}`,
+    ),
+  )
+  return pageOf([`   ${style.paint.dim(head)}`, ...lines])
+}
+
 /** The timeline of a run, on one screen. */
 export const runTimeline = (input: RunReportInput, style: Style): string => {
   const picture = drawPicture(input, input.story)
   const show = (highlights: Story, leftOut: number): string => {
     const lanes = lanesText(picture, highlights, leftOut, style)
-    const text = `${lanes}${leftOut < 2 ? '\n' : ''}${sentencesText(highlights, style)}`
+    const text = `${lanes}${leftOut < 2 ? '\n' : ''}${(picture.operation ? requestsText : sentencesText)(highlights, style)}`
     return leftOut === OPTIONAL ? text.trimEnd() : text
   }
   return briefPage(input, { show, optional: OPTIONAL }, style)

@@ -4,6 +4,7 @@ import type { FactOf, TraceEvent } from '#sim'
 import { given } from '../../plan/defaults.ts'
 import { inSeconds } from '../../plan/fault-words.ts'
 import { briefRequest, inJobTerms, receiverOf } from '../../plan/job-words.ts'
+import { INVARIANT_NODE } from '../../plan/lock-setup.ts'
 import { nodesText } from '../../requests/nodes-text.ts'
 import type { Row } from '../rows.ts'
 import { PROMPT_MS } from '../sentences.ts'
@@ -108,7 +109,8 @@ export const jobRowsOf = (
       request: { to: receiverOf(asked), text, result, remark, effect },
       tone: effect === 'idle' ? 'quiet' : 'plain',
       rank: Math.min(ranks.get(step) ?? RANK.aside, RANK.aside),
-      times,
+      // locksim may call the invariant several times.
+      times: asked.node === INVARIANT_NODE ? 1 : times,
       untilMs,
     }
   }
@@ -134,8 +136,7 @@ export const jobRowsOf = (
           ? `${request}${server ? ` to ${server}` : ''}`
           : `the reply${server ? ` of ${server}` : ''} to ${request}`
       words = subject + words.slice(words.indexOf(' is '))
-    } else if (asked !== undefined)
-      words += ` before ${briefRequest(asked.text, Math.max(28, 54 - words.length))}`
+    } else if (asked !== undefined) words += ` before ${briefRequest(asked.text)}`
     return { ...row, ...states('', words), ...given({ source: asked?.source }), rank: RANK.fault }
   }
 

@@ -91,13 +91,14 @@ export const rankSteps = (steps: readonly Step[], troubled: readonly Step[]) => 
           troubled.includes(step) ||
           (main.length > 0 ? main.some((one) => conflict(one, step)) : mayWrite(step)),
       ]
-      return RANK.conflict + 1.25 * reasons.filter((holds) => !holds).length
+      return RANK.conflict + reasons.filter((holds) => !holds).length
     }
     // Data that a job uses outside of its lock.
     const outside = effect === 'takes' ? job.slice(0, at) : effect === 'frees' ? job.slice(at) : []
     if (troubled.includes(step) || outside.some((one) => one.effect === 'writes' || isOnData(one)))
       return RANK.conflict + 0.5
-    if (effect === 'takes' || /^(?:commit|rollback)/i.test(text)) return RANK.conflict + 1.5
+    if (/^(?:commit|rollback)/i.test(text)) return RANK.conflict + 1.5
+    if (effect === 'takes') return RANK.context + 0.1
     return effect === 'frees' || own.some((one) => overlap(one, step)) ? RANK.context + 2 : Infinity
   }
 

@@ -3,6 +3,7 @@
 import { checkers, numeral } from '#checkers'
 import type { Checker } from '#checkers'
 import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
+import { FORGETS_UNKNOWN, forgetsUnknownIn } from '../../endings/job-endings.ts'
 import { weigh } from '../../run/outcome.ts'
 import type { NearMiss } from '../near-miss.ts'
 import { capitalised } from '../wording.ts'
@@ -31,7 +32,7 @@ const reasonsOf = ({ setup, answer, verdicts, asked }: HeadlineInput): readonly 
   if (!untested.some(({ guarantee }) => guarantee === 'contention')) return answer.whyInconclusive
   const explained = weigh(setup.lock, untested, asked).whyInconclusive
   return [
-    'no two clients competed for the lock',
+    setup.operation ? 'no two jobs ran at once' : 'no two clients competed for the lock',
     ...answer.whyInconclusive.filter((one) => !explained.includes(one)),
   ]
 }
@@ -47,6 +48,12 @@ export const pictureHeadline = (
   const cutOff = answer.cutOff === undefined ? [] : [`this run was ${answer.cutOff}`]
   if (main !== undefined) {
     const { wrong, harm } = main.cause
+    if (forgetsUnknownIn(input.verdicts))
+      return {
+        tone: 'harm',
+        text: capitalised(FORGETS_UNKNOWN),
+        detail: capitalised(main.sentence),
+      }
     const refused = operations.find(({ kind }) => kind === 'refused')
     const isHarmful = answer.broken.length > 0
     const isOfGuarantee = main.guarantee === input.explained
@@ -82,7 +89,7 @@ export const pictureHeadline = (
       }
     : {
         tone: 'good',
-        text: 'No guarantee was violated',
+        text: input.setup.operation ? 'The invariant held' : 'No guarantee was violated',
         detail: 'One run is evidence, not proof',
       }
 }

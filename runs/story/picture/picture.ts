@@ -5,6 +5,7 @@ import type { Checker, VerdictName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
 import type { Advice } from '../../endings/endings.ts'
+import { withoutOwnEnds } from '../../plan/job-words.ts'
 import type { PlanInput } from '../../plan/plan.ts'
 import { sparsePlan } from '../../plan/sparse.ts'
 import { decidesWith, isClaimed } from '../../run/outcome.ts'
@@ -22,6 +23,8 @@ import { pictureHeadline } from './headline.ts'
 import type { Headline } from './headline.ts'
 import { holdsOf } from './holds.ts'
 import type { Holds } from './holds.ts'
+import { jobSpansOf } from './job-spans.ts'
+import type { JobSpans } from './job-spans.ts'
 import { messagesOf } from './message-lines.ts'
 import type { Message } from './message-lines.ts'
 import { operationsOf } from './operations.ts'
@@ -38,6 +41,8 @@ export interface Moment extends Pick<Row, 'atMs' | 'text' | 'tone' | 'source' | 
   readonly isKey: boolean
   /** Whether it is one of the events that clash. */
   readonly isClash: boolean
+  /** The request of a job, with its result unless it writes. */
+  readonly request?: string
 }
 
 /** The verdict on one guarantee, with everything that a reader needs to judge it. */
@@ -70,6 +75,8 @@ export interface Picture extends Holds, Transactions {
   readonly disturbances: readonly Disturbance[]
   /** When the clock of each client reached a due time; left out if no work is due. */
   readonly dues?: readonly (Span & { readonly node: string })[]
+  /** Left out unless the run is that of an operation. */
+  readonly operation?: JobSpans
   readonly operations: readonly Operation[]
   readonly messages: readonly Message[]
   readonly votes: readonly Vote[]
@@ -92,8 +99,11 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
   const { plan, setup, events, verdicts, asked, answer, hash } = input
   const endMs = events.reduce((latest, { atMs }) => Math.max(latest, atMs), input.endedAtMs)
   const [main] = answer.findings
+  const isOperation = story.about === 'operation'
   const key = new Set(
-    highlightsOf(story, main?.guarantee, KEY_MOMENTS_MAX).rows.map(({ events: [first] }) => first),
+    highlightsOf(story, main?.guarantee, isOperation ? undefined : KEY_MOMENTS_MAX).rows.map(
+      ({ events: [first] }) => first,
+    ),
   )
   const clashOf = (guarantee: string | undefined): readonly number[] => {
     const clashing = story.clashes.find((one) => one.guarantee === guarantee)?.events ?? []
@@ -103,7 +113,7 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
   }
   const mainClash = clashOf(main?.guarantee)
   const holds = holdsOf(events, endMs, setup.lock.leaseMs, setup.lock.permits)
-  const operations = operationsOf(events, holds.grants)
+  const operations = isOperation ? [] : operationsOf(events, holds.grants)
   return printableData({
     about: story.about,
     plan: sparsePlan(plan),
@@ -117,14 +127,15 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
       verdict,
       evidence,
       kind: checkers.find((checker) => checker.guarantee === guarantee)?.kind ?? 'safety',
-      isDocumented: isClaimed(setup.lock, guarantee),
+      isDocumented: !isOperation && isClaimed(setup.lock, guarantee),
       decides: decidesWith(setup.lock, { guarantee, verdict }, asked, answer.defective),
       proof: witness?.proof ?? [],
       clash: clashOf(guarantee),
     })),
     ...holds,
     ...transactionsOf(events, endMs),
-    disturbances: disturbancesOf(plan, events, endMs),
+    disturbances: disturbancesOf(plan, withoutOwnEnds(events), endMs),
+    ...(isOperation && { operation: jobSpansOf(events, endMs) }),
     ...(setup.due && {
       dues: events.flatMap(({ kind, node, atMs }) =>
         kind === 'due' ? [{ node, fromMs: atMs, toMs: atMs }] : [],
@@ -134,13 +145,15 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
     messages: messagesOf(events),
     votes: votesOf(events, endMs),
     moments: story.rows.map((row, index) => {
-      const { atMs, actor, sentence, tone, source, times, events: own } = row
+      const { atMs, sentence, tone, source, times, request, events: own } = row
+      const actor = (isOperation && row.client) || row.actor
       return {
         atMs,
         node: actor === '' ? (events[own[0] ?? -1]?.node ?? '') : actor,
         text: sentence,
         tone,
         ...(source === undefined ? {} : { source }),
+        ...(request && { request: request.effect === 'writes' ? request.text : row.text }),
         times,
         isKey: key.has(own[0]),
         isClash: mainClash.includes(index),

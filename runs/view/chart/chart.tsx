@@ -8,6 +8,7 @@ import { DataLane, Writes } from './data-lane.tsx'
 import { DoubleGrants } from './double-grants.tsx'
 import { colourOf, COLOURS } from './drawing.ts'
 import type { Drawing } from './drawing.ts'
+import { InvariantLane, JobLane, KeyLane } from './job-lanes.tsx'
 import { LaneName } from './lane-name.tsx'
 import type { Lane } from './layout.ts'
 import { Ground, LockBand } from './lock-band.tsx'
@@ -45,11 +46,14 @@ const LANES: Readonly<
   client: ClientLane,
   participant: ParticipantLane,
   data: DataLane,
+  key: KeyLane,
+  invariant: InvariantLane,
 }
 
 const LaneBody = ({ drawing, lane }: { readonly drawing: Drawing; readonly lane: Lane }) => {
   const isCommit = drawing.picture.about === 'commit'
-  const Body = (isCommit ? ParticipantLane : LANES[lane.kind]) as typeof ClientLane
+  const own = drawing.picture.operation && lane.kind === 'client' ? JobLane : LANES[lane.kind]
+  const Body = (isCommit ? ParticipantLane : own) as typeof ClientLane
   return <Body drawing={drawing} lane={lane} />
 }
 

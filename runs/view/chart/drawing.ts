@@ -35,7 +35,17 @@ const SHORTFALL_PIXELS = 31
 
 /** The moments of a run that its scale gives room to. */
 const anchorsOf = (
-  { beliefs, grants, disturbances, operations, doubts, decisions, messages }: Picture,
+  {
+    beliefs,
+    grants,
+    disturbances,
+    operations,
+    doubts,
+    decisions,
+    messages,
+    operation,
+    moments,
+  }: Picture,
   view: ChartView,
 ): readonly Anchor[] => [
   ...[...beliefs, ...doubts].flatMap(({ fromMs, toMs }) => [
@@ -52,6 +62,9 @@ const anchorsOf = (
   ]),
   ...operations.map(({ atMs, kind }) => ({ atMs, hasSign: kind !== 'read' })),
   ...decisions.map(({ atMs }) => ({ atMs, hasSign: true })),
+  ...(operation
+    ? moments.map(({ atMs, isKey, request }) => ({ atMs, hasSign: isKey || request !== undefined }))
+    : []),
   ...(view.messages
     ? messages.flatMap(({ sentMs, arrivedMs = sentMs, repliedMs = sentMs }) =>
         [sentMs, arrivedMs, repliedMs].map((atMs) => ({ atMs, hasSign: false })),

@@ -6,7 +6,17 @@ import type { Drawing } from './drawing.ts'
 import type { Lane } from './layout.ts'
 import { Icon } from './signs.tsx'
 
-const NAMES = { lock: 'The lock', data: 'The data' } as const
+const NAMES: Partial<Record<Lane['kind'], string>> = {
+  lock: 'The lock',
+  data: 'The data',
+  invariant: 'Invariant',
+}
+const ICONS: Partial<Record<Lane['kind'], 'lock' | 'data'>> = {
+  lock: 'lock',
+  key: 'lock',
+  data: 'data',
+  invariant: 'data',
+}
 
 /** The longest name that fits into the margin. */
 const CHARACTERS_MAX = 14
@@ -23,8 +33,7 @@ export const LaneName = ({ drawing, lane }: { readonly drawing: Drawing; readonl
   const { kind, name, top, height } = lane
   const y = isNarrow ? top - 11 : top + height / 2
   const isClient = kind === 'client'
-  const text =
-    kind === 'lock' || kind === 'data' ? NAMES[kind] : shorten(isClient ? titleOf(name) : name)
+  const text = NAMES[kind] ?? shorten(isClient ? titleOf(name) : name)
   return (
     <g>
       {isClient ? (
@@ -41,16 +50,12 @@ export const LaneName = ({ drawing, lane }: { readonly drawing: Drawing; readonl
           </text>
         </>
       ) : (
-        <Icon
-          x={isNarrow ? 3 : 7}
-          y={y - 8}
-          name={kind === 'lock' || kind === 'data' ? kind : 'server'}
-        />
+        <Icon x={isNarrow ? 3 : 7} y={y - 8} name={ICONS[kind] ?? 'server'} />
       )}
       <text
         x={isNarrow ? 26 : 32}
         y={y + 5}
-        class={kind === 'server' || kind === 'participant' ? 'name small' : 'name'}
+        class={isClient || kind in NAMES ? 'name' : 'name small'}
       >
         {text}
         {text.includes('…') && <title>{name}</title>}

@@ -1,5 +1,6 @@
 /** The lanes of a chart, from top to bottom: the lock, servers, clients, the data. */
 
+import { keysShown } from '../../story/picture/job-spans.ts'
 import { SHORT_WINDOW_MS } from '../../story/picture/scale.ts'
 import { nodesShown, serversShown } from '../../story/picture/shown-nodes.ts'
 import type { Picture } from '../../core.ts'
@@ -13,12 +14,16 @@ export interface ChartView {
 }
 
 export interface Lane {
-  readonly kind: 'lock' | 'server' | 'client' | 'participant' | 'data'
+  readonly kind: 'lock' | 'server' | 'client' | 'participant' | 'data' | 'key' | 'invariant'
   /** The node, or the name of the lane. */
   readonly name: string
   readonly top: number
   readonly height: number
 }
+
+/** Whether a lane is that of a node, which has a clock and can get faults. */
+export const isOfNode = ({ kind }: Lane): boolean =>
+  kind === 'client' || kind === 'server' || kind === 'participant'
 
 /** Where everything is. */
 export interface Layout {
@@ -41,6 +46,13 @@ const CLIENTS_MAX = 8
 /** With more clients than this, lanes are lower. */
 const CROWDED = 3
 
+const KEYS_MAX = 4
+
+/** The lines below the lane of a client for the texts of its requests, and the height of each. */
+export const labelLinesOf = ({ setup }: Picture): number =>
+  setup.nodes.clients.length > CROWDED ? 3 : 4
+export const LABEL_HEIGHT = 14
+
 /** Whether a server takes part in the violation, or had granted the lock in a run in which another one took over. */
 const isInvolved = ({ moments, votes, disturbances }: Picture, server: string): boolean =>
   moments.some(({ isClash, node }) => isClash && node === server) ||
@@ -61,7 +73,9 @@ export const layoutOf = (picture: Picture, view: ChartView, width: number): Layo
     top += height + gap
   }
   if (isLock) add('lock', 'lock', isNarrow ? 38 : 48, isNarrow ? 12 : 24)
-  if (isLock) {
+  const { operation } = picture
+  for (const key of operation ? keysShown(operation, KEYS_MAX) : []) add('key', key, 20, 16)
+  if (isLock || operation) {
     const servers = serversShown(
       picture,
       (name) => view.messages || hasOwnTime(picture, name) || isInvolved(picture, name),
@@ -78,9 +92,12 @@ export const layoutOf = (picture: Picture, view: ChartView, width: number): Layo
     const hasClock = view.clocks || hasOwnTime(picture, client)
     // On a narrow page, "two at once" has a line of its own above the next name.
     const gap = isNarrow ? (isLock && client !== clients.at(-1) ? 28 : 14) : isCrowded ? 14 : 36
-    add('client', client, isNarrow || isCrowded ? 36 : 48, gap + (hasClock ? 14 : 0))
+    if (operation)
+      add('client', client, 24, 22 + LABEL_HEIGHT * (labelLinesOf(picture) + Number(hasClock)))
+    else add('client', client, isNarrow || isCrowded ? 36 : 48, gap + (hasClock ? 14 : 0))
   }
-  if (!isLock) {
+  if (operation) add('invariant', 'invariant', 32, 0)
+  else if (!isLock) {
     for (const node of picture.setup.nodes.servers.flatMap(({ nodes }) => nodes)) {
       add('participant', node, isNarrow ? 30 : 36, 16)
     }

@@ -2,7 +2,7 @@
 
 import type { Picture } from '../../core.ts'
 import type { Drawing } from './drawing.ts'
-import { hasOwnTime } from './layout.ts'
+import { hasOwnTime, isOfNode } from './layout.ts'
 import type { Lane } from './layout.ts'
 
 const MILLION = 1_000_000
@@ -30,7 +30,7 @@ const text = (ms: number): string => String(+(ms / 1_000).toFixed(Math.abs(ms) >
 
 export const OwnClock = ({ drawing, lane }: { readonly drawing: Drawing; readonly lane: Lane }) => {
   const { picture, view, scale, layout } = drawing
-  if (lane.kind === 'lock' || lane.kind === 'data') return null
+  if (!isOfNode(lane)) return null
   if (!view.clocks && !hasOwnTime(picture, lane.name)) return null
   const y = lane.top + lane.height + (lane.kind === 'client' ? 21 : 11)
   let edge = layout.left - 10

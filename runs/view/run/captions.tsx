@@ -2,7 +2,7 @@
 
 import type { Moment } from '../../core.ts'
 import type { Drawing } from '../chart/drawing.ts'
-import { momentText, pageSentence } from '../words.ts'
+import { eventSentence, momentText } from '../words.ts'
 
 /** A moment with its index in the run. */
 export interface Numbered {
@@ -52,7 +52,8 @@ export const Captions = ({
   readonly onChoose: (index: number) => void
   readonly onZoom: (atMs: number) => void
 }) => {
-  const isWide = !drawing.layout.isNarrow && shown.length > 0
+  // Statements are too long for columns.
+  const isWide = !drawing.layout.isNarrow && !drawing.picture.operation && shown.length > 0
   const anchors = shown.map(({ moment }) => drawing.scale.x(moment.atMs))
   const places = placesOf(anchors, width)
   return (
@@ -67,7 +68,7 @@ export const Captions = ({
           ))}
         </svg>
       )}
-      <ol class={isWide ? 'captions wide' : 'captions'}>
+      <ol class={isWide ? 'captions wide' : drawing.layout.isNarrow ? 'captions' : 'captions rows'}>
         {shown.map(({ index, moment }, place) => (
           <li
             key={index}
@@ -85,7 +86,7 @@ export const Captions = ({
               onDblClick={() => onZoom(moment.atMs)}
             >
               <time>{momentText(moment.atMs, drawing.layout.isShort)}</time>{' '}
-              <span>{pageSentence(moment.text, drawing.layout.isShort)}.</span>
+              <span>{eventSentence(moment, drawing.layout.isShort)}.</span>
               {moment.source !== undefined && <code>{moment.source}</code>}
             </button>
           </li>

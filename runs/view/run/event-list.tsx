@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks'
 import type { Picture } from '../../core.ts'
-import { momentText, pageSentence } from '../words.ts'
+import { eventSentence, momentText } from '../words.ts'
 
 /** Longer lists make the page slow; a search finds the rest. */
 const SHOWN_MAX = 300
@@ -58,7 +58,7 @@ export const EventList = ({
                 >
                   <time>{momentText(moment.atMs, true)}</time>{' '}
                   <span>
-                    {pageSentence(moment.text, true)}
+                    {eventSentence(moment, true)}
                     {moment.times > 1 && ` (${moment.times} times)`}
                   </span>
                   {moment.source !== undefined && <code>{moment.source}</code>}

@@ -56,7 +56,7 @@ const SIGNS = { warning: '~', unclear: '?', good: '✓' } as const
 const aboutText = ({ plan, setup, about }: Picture): string => {
   const { clients, servers } = setup.nodes
   const count = servers.reduce((sum, { nodes }) => sum + nodes.length, 0)
-  const people = about === 'lock' ? 'client' : 'coordinator'
+  const people = about === 'commit' ? 'coordinator' : 'client'
   const numbered = (many: number, noun: string): string => `${many} ${noun}${many === 1 ? '' : 's'}`
   return [
     setup.lock.name,

@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks'
 import type { Drawing } from '../chart/drawing.ts'
+import { isOfNode } from '../chart/layout.ts'
 import { followPointer } from '../chart/pointer.ts'
 import type { TimeWindow } from './gestures.ts'
 
@@ -43,13 +44,12 @@ export const Selection = ({
     const svg = (event.currentTarget as SVGElement).ownerSVGElement
     if (svg === null || onAdd === undefined) return
     const { left: x, top: y } = svg.getBoundingClientRect()
-    const lane = drawing.layout.lanes.find(
-      ({ kind, top, height }) =>
-        kind !== 'lock' &&
-        kind !== 'data' &&
-        event.clientY - y >= top - LANE_MARGIN &&
-        event.clientY - y <= top + height + LANE_MARGIN,
-    )
+    const lane = drawing.layout.lanes
+      .filter(isOfNode)
+      .find(
+        ({ top, height }) =>
+          event.clientY - y >= top - LANE_MARGIN && event.clientY - y <= top + height + LANE_MARGIN,
+      )
     if (lane !== undefined) onAdd(lane.name, drawing.scale.timeAt(event.clientX - x))
   }
   const [from, to] = selected ?? [0, 0]

@@ -12,10 +12,13 @@ export const VALUE_MAX = 300
 export const resultOfReturned = (n: number, json: string): JobResult =>
   json === '' ? { n, outcome: 'ok' } : { n, outcome: 'ok', value: JSON.parse(json) }
 
-function* whyWrong(call: CallExport, jobs: readonly JobResult[]): Process<string | undefined> {
-  const { hasReturned, text } = yield* call('invariant', jobs)
-  if (!hasReturned) return text
-  return text === 'false' ? 'it returned false' : undefined
+function* whyWrong(
+  call: CallExport,
+  jobs: readonly JobResult[],
+): Process<{ readonly why: string; readonly source?: string } | undefined> {
+  const { hasReturned, text, source } = yield* call('invariant', jobs)
+  if (!hasReturned) return { why: text, ...(source && { source }) }
+  return text === 'false' ? { why: 'it returned false' } : undefined
 }
 
 /** The lists in which each unknown job has either returned its usual value, or never ran. */
@@ -38,10 +41,10 @@ export function* checkData(
   jobs: readonly JobResult[],
   observed: ObservedOperation,
 ): Process<Fact> {
-  const why = yield* whyWrong(call, jobs)
-  if (why === undefined) return { kind: 'data-checked' }
-  const failed = { kind: 'data-checked', why } as const
-  if (why === observed.whyNotUntouched && jobs.every(({ outcome }) => outcome === 'unknown'))
+  const wrong = yield* whyWrong(call, jobs)
+  if (wrong === undefined) return { kind: 'data-checked' }
+  const failed = { kind: 'data-checked', ...wrong } as const
+  if (wrong.why === observed.whyNotUntouched && jobs.every(({ outcome }) => outcome === 'unknown'))
     return { ...failed, forgetsUnknown: true }
   for (const list of listsWithoutUnknown(jobs, observed)) {
     if ((yield* whyWrong(call, list)) !== undefined) continue

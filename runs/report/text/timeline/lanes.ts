@@ -2,6 +2,8 @@
 
 import { numeral } from '#checkers'
 import { beliefParts } from '../../../story/picture/belief-parts.ts'
+import { spanTexts } from '../../../story/picture/job-spans.ts'
+import type { JobSpan } from '../../../story/picture/job-spans.ts'
 import { beliefTexts } from '../../../story/picture/lane-texts.ts'
 import { counterOf } from '../../../story/picture/operations.ts'
 import type { Operation } from '../../../story/picture/operations.ts'
@@ -64,6 +66,21 @@ export const clientLane = (chart: Chart, client: string): Cells => {
   drawWritesFromAbove(chart, client, line)
   nameFaults(chart, client, line)
   for (const part of parts) line.label(part.from, part.to, beliefTexts(part), !part.isTrue)
+  return line
+}
+
+/** The jobs of a client, or the jobs that had a key. */
+export const jobLane = (chart: Chart, lane: string, spans: readonly JobSpan[]): Cells => {
+  const { style, columnOf, colourOf } = chart
+  const line = laneOf(chart, style.glyphs.lane)
+  const own = spans.filter((span) => span.lane === lane)
+  for (const { client, fromMs, toMs } of own) {
+    const { bar, text } = colourOf(client)
+    line.fill(columnOf(fromMs), columnOf(toMs), style.glyphs.believes, bar, text)
+  }
+  drawFaults(chart, lane, line)
+  for (const span of own) line.label(columnOf(span.fromMs), columnOf(span.toMs), spanTexts(span))
+  nameFaults(chart, lane, line)
   return line
 }
 

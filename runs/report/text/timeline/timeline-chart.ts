@@ -33,7 +33,7 @@ const anchorsOf = (picture: Picture, rows: readonly Row[]): readonly Anchor[] =>
     spans.flatMap(({ fromMs, toMs }) => [fromMs, toMs].map((atMs) => ({ atMs, hasSign })))
   const writes = operations.filter(({ kind }) => kind !== 'read')
   return [
-    ...edges([...beliefs, ...grants, ...doubts], false),
+    ...edges([...beliefs, ...grants, ...doubts, ...(picture.operation?.jobs ?? [])], false),
     ...edges(disturbances, true),
     ...[...writes, ...decisions, ...rows].map(({ atMs }) => ({ atMs, hasSign: true })),
   ]
@@ -65,6 +65,9 @@ const within = (picture: Picture, { fromMs, toMs }: Span): Picture => {
     disturbances: spans(picture.disturbances),
     operations: moments(picture.operations),
     decisions: moments(picture.decisions),
+    ...(picture.operation && {
+      operation: { jobs: spans(picture.operation.jobs), keys: spans(picture.operation.keys) },
+    }),
   }
 }
 
