@@ -13,6 +13,7 @@ const GROUPS: Readonly<Record<string, string>> = {
     defineAlgorithm defineProtocol isProtocol duration count flag oneOf clock monotonic sleep all race spawn stop post receive note
     Algorithm AnyAlgorithm Protocol Client Coordinator Outsider Grant Gives Due Claim Needs Fencing ReleaseOutcome
     Process Effect Task Mailbox Reply Origin DurationParameter CountParameter FlagParameter ChoiceParameter ParameterValues`,
+  'Test an operation': `isOperation JobResult`,
   'Who holds the lock': `
     redisOwners redisMajorityOwners redisQuorumOwners sqlRowOwners sqlAdvisoryOwners zookeeperFirstOwner zookeeperOwners
     etcdFirstOwner etcdOwners consulOwner dynamodbOwners hazelcastOwner memcachedOwners Views ServerView ServiceViews`,
@@ -31,7 +32,7 @@ const GROUPS: Readonly<Record<string, string>> = {
     run outcomeOf randomChoice recordingChoice replayingChoice
     RunOptions RunResult Outcome Choice Stream Recording TraceEvent FactEvent`,
   'Check guarantees': `
-    defineChecker checkers lockCheckers commitCheckers
+    defineChecker checkers lockCheckers commitCheckers operationCheckers
     Checker Judgement RunHeader RunEnd SharedHistory Verdict VerdictName Witness GuaranteeName`,
   'Find and shrink counterexamples': `
     fuzz fuzzHere diff plansFor runCampaign shrink breaks failsWhere weakenings necessaryFaults causeOf closestHeld auditDeterminism

@@ -15,6 +15,8 @@ import { wholeNumber } from '../option-values.ts'
 import { styleOf, writePage } from '../paint.ts'
 import { liveCampaign } from '../progress.ts'
 import { askService, SERVICE } from '../service-flag.ts'
+import { warn } from '../../runs/plan/warn.ts'
+import { warningsOfCheck } from '../../runs/report/operation-warnings.ts'
 
 interface NewOptions {
   readonly real?: string
@@ -114,6 +116,7 @@ const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<numbe
   const records = recorded.changes.filter(({ what }) => what === 'recorded').map(({ path }) => path)
   const files = [...new Set(records), ...(workflow.isNew ? [workflow.path] : [])]
   if (json) {
+    warningsOfCheck(checked).forEach(warn)
     writeJson({ format: 'locksim-new/1', files, next }, io)
     return EXIT.held
   }

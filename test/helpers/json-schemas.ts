@@ -32,10 +32,17 @@ interface Document {
 const ANSWERING = ['run', 'fuzz', 'diff']
 const ANSWER_FILE = 'runs/report/json/answer-json.ts'
 
+/** These print the sweep of an operation. */
+const SWEEPING = ['fuzz', 'check', 'diff']
+
 const output = (command: string, file: string, schema: v.GenericSchema): Document => ({
   title: `What \`locksim ${command} --json\` prints`,
   schema: v.union([schema, errorJsonSchema]),
-  files: [`runs/report/json/${file}`, ...(ANSWERING.includes(command) ? [ANSWER_FILE] : [])],
+  files: [
+    `runs/report/json/${file}`,
+    ...(ANSWERING.includes(command) ? [ANSWER_FILE] : []),
+    ...(SWEEPING.includes(command) ? ['runs/report/json/operation-json.ts'] : []),
+  ],
 })
 
 const DOCUMENTS: Readonly<Record<string, Document>> = {

@@ -6,10 +6,24 @@ import type { Stories } from '../text/check-text.ts'
 import { checkFindings } from './check-findings.ts'
 import { byPlace, textOf } from './finding.ts'
 import { annotationLines } from './workflow-commands.ts'
+import { warningsOfCheck } from '../operation-warnings.ts'
+import { moduleStart } from './place.ts'
 
 const listOnce = (texts: readonly string[]): string => [...new Set(texts)].join(', ')
 
-/** An error for each line that a difference is about. */
+const warningLines = ({ locks }: CheckResult): string =>
+  annotationLines(
+    locks.flatMap((lock) =>
+      warningsOfCheck(lock).map((message) => ({
+        level: 'warning' as const,
+        place: moduleStart(lock.algorithm),
+        title: lock.algorithm,
+        message,
+      })),
+    ),
+  )
+
+/** An error for each line that a difference is about, and the warnings on operations. */
 export const checkGithub = (result: CheckResult, stories: Stories): string =>
   annotationLines(
     byPlace(checkFindings(result, stories)).map((group) => {
@@ -22,4 +36,4 @@ export const checkGithub = (result: CheckResult, stories: Stories): string =>
         message: textOf(group),
       }
     }),
-  )
+  ) + warningLines(result)

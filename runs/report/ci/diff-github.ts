@@ -14,12 +14,16 @@ export const diffGithub = (input: DiffReportInput): string => {
   const { names, references, result, stories } = input
   const { after: reference } = references
   if (reference === undefined || !isPathReference(reference)) return ''
-  const { worse, exitCode, conclusion } = diffSummary(input)
+  const { worse, exitCode, conclusion, sign } = diffSummary(input)
   const { name } = result.versions.after
   const start = moduleStart(reference)
   if (exitCode === EXIT.input || (exitCode === EXIT.broken && worse.length === 0)) {
     return annotationLines([{ place: start, title: name, message: `${name} ${conclusion}` }])
   }
+  if (sign === 'aside')
+    return annotationLines([
+      { level: 'warning', place: start, title: name, message: `${name} ${conclusion}` },
+    ])
   return annotationLines(
     worse.map((difference) => {
       const { guarantee, counterexample } = difference

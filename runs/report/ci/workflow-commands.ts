@@ -21,20 +21,21 @@ const escaped = (text: string): string =>
 const escapedProperty = (text: string): string =>
   escaped(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
 
-/** An error at a line of a file, or of the step as a whole. */
+/** An error or a warning at a line of a file, or of the step as a whole. */
 export interface Annotation {
   readonly place?: Place
   readonly title: string
   readonly message: string
+  readonly level?: 'warning'
 }
 
-const annotationLine = ({ place, title, message }: Annotation): string => {
+const annotationLine = ({ place, title, message, level }: Annotation): string => {
   const properties = Object.entries({
     ...(place === undefined ? {} : { file: place.file, line: String(place.line) }),
     title: shortened(printable(title), TITLE_MAX),
   }).map(([name, value]) => `${name}=${escapedProperty(value)}`)
   const text = shortened(printableLines(message), MESSAGE_MAX)
-  return `::error ${properties.join(',')}::${escaped(text)}\n`
+  return `::${level ?? 'error'} ${properties.join(',')}::${escaped(text)}\n`
 }
 
 /** A line for each title, with its place or how often it occurs. */
@@ -52,6 +53,7 @@ export const annotationLines = (annotations: readonly Annotation[]): string => {
   const shown = annotations.slice(0, ANNOTATIONS_MAX - 1)
   const rest = annotations.slice(ANNOTATIONS_MAX - 1)
   const summary = {
+    ...(rest.every(({ level }) => level === 'warning') && { level: 'warning' as const }),
     title: `and ${rest.length} more`,
     message: [
       `and ${rest.length} more; the log of this step describes all of them:`,

@@ -55,7 +55,7 @@ const coverage = v.object({
   profile: v.exactOptional(profileSchema),
   /** For an operation: what the fixed runs covered. */
   sweep: v.exactOptional(sweepSchema),
-  /** For an operation: the jobs of the random runs. */
+  /** For an operation: its jobs. Those of the fixed runs are counted in `sweep` only. */
   jobs: v.exactOptional(
     v.object({
       /** How many began. */

@@ -30,7 +30,7 @@ export const searchedSchema = v.object({
   /** What they covered; left out if its code ended the thread. */
   sweep: v.exactOptional(sweepSchema),
   /** All its failures, new or not. A `race` hides the others of its guarantee. */
-  failures: v.array(
+  found: v.array(
     v.object({
       /** `invariant` or `progress`. */
       guarantee: v.string(),
@@ -45,7 +45,7 @@ export const searchedSchema = v.object({
 export const searchedJson = (searched: SearchedOperation) => ({
   fixedRuns: searched.runs,
   ...given({ sweep: searched.sweep }),
-  failures: searched.failures.map((one) => ({
+  found: searched.failures.map((one) => ({
     guarantee: one.guarantee,
     name: one.ending ?? one.guarantee,
     accepted: unaccepted(searched, [one]).length === 0,

@@ -21,7 +21,7 @@ import { evidenceLines } from './evidence-text.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
-import { failuresText, unaccepted } from '../../diff/job-failures.ts'
+import { warningsOfCheck } from '../operation-warnings.ts'
 
 /** The stories of the violations, by the difference that they explain. */
 export type Stories = ReadonlyMap<CheckDifference, Story>
@@ -37,33 +37,11 @@ const signOfDifferences = (differences: readonly CheckDifference[]): Sign => {
   return violated.length > 0 ? signOfViolated(violated) : 'failed'
 }
 
-/** The failures that an operation does not accept, in words; empty if there are none. */
-const openText = ({ operation }: LockCheck): string =>
-  operation === undefined ? '' : failuresText(unaccepted(operation, operation.failures))
-
-/** What a check of an operation that passes must not hide, a sentence each. */
-export const warningsOfCheck = (check: LockCheck): readonly string[] => {
-  const { algorithm, operation, update, differences } = check
-  if (differences.some(({ kind }) => kind !== 'no longer broken')) return []
-  const open = openText(check)
-  const { weakness } = operation?.sweep ?? {}
-  const state =
-    update === undefined ? 'it still fails' : 'you have recorded an operation that fails'
-  return [
-    ...(open === ''
-      ? []
-      : [
-          `${state}: ${open}. \`check\` passes unless it gets worse. To see why it fails: ${commandLine(['fuzz', algorithm])}`,
-        ]),
-    ...(weakness === undefined ? [] : [weakness]),
-  ].map((text) => `WARNING: ${text}`)
-}
-
 /** The result for one lock in a line, and below it the changes in its code. `all` are the names of all locks. */
 export const checkLine = (check: LockCheck, all: readonly string[], style: Style): string => {
   const { edits, update, notes } = check
   const warnings = warningsOfCheck(check).flatMap((text) =>
-    indented(2, text, style, style.paint.strong),
+    indented(2, `WARNING: ${text}`, style, style.paint.strong),
   )
   const line = pageOf([resultLine(check, all, style).trimEnd(), ...warnings])
   // With --update, the code is recorded as well.
@@ -85,7 +63,10 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
   const fixed = operation === undefined ? '' : `${countOf(operation.runs, 'fixed run')}, `
   const accepted = operation?.accepts.length ? `; it accepts ${listOf(operation.accepts)}` : ''
   const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
-  const tested = `${countOf(files.length, 'counterexample')}, ${fixed}${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}${accepted}`
+  // "0 counterexamples" would contradict the warning on a failure that is being recorded.
+  const saved =
+    operation && files.length === 0 ? '' : `${countOf(files.length, 'counterexample')}, `
+  const tested = `${saved}${fixed}${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}${accepted}`
   const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
   const first = check.needsUpdate === true ? 'its record needs --update; ' : ''
   const line = (sign: Sign, told: string): string =>

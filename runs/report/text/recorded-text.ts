@@ -11,9 +11,9 @@ import { signOfViolated, statement } from '../verdict-signs.ts'
 import { profileSentence } from './profile-text.ts'
 import { indented } from './style.ts'
 import type { Style } from './style.ts'
+import { checkLine } from './check-text.ts'
 
-/** The lines about a lock that was just recorded. Defects are named, so that nobody accepts one unknowingly. */
-export const recordedLines = (
+const lockLines = (
   { algorithm, budget, verdicts, update }: LockCheck,
   style: Style,
 ): readonly string[] => {
@@ -64,5 +64,19 @@ export const recordedLines = (
             `  ${fuzz}`,
           ]),
     ...(profile === undefined ? [] : indented(0, profileSentence(profile), style)),
+  ]
+}
+
+/** The lines about a module that was just recorded. Defects are named, so that nobody accepts one unknowingly. */
+export const recordedLines = (check: LockCheck, style: Style): readonly string[] => {
+  const { algorithm, operation } = check
+  if (operation === undefined) return lockLines(check, style)
+  return [
+    ...indented(
+      0,
+      `${algorithm} is recorded: the check now fails if its data go wrong, or its jobs get stuck, in a new way.`,
+      style,
+    ),
+    ...checkLine(check, [algorithm], style).trimEnd().split('\n'),
   ]
 }

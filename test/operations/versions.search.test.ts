@@ -1,0 +1,1 @@
+await import('./versions.long.test.ts')
