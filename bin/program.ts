@@ -10,7 +10,7 @@ const commands: Readonly<
   Record<string, { readonly summary: string; readonly load: () => Promise<CommandModule> }>
 > = {
   new: {
-    summary: 'Sets up a test of your own lock',
+    summary: 'Sets up a test of your own lock or operation',
     load: () => import('./commands/new.ts'),
   },
   fuzz: {

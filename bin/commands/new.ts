@@ -1,4 +1,4 @@
-/** `new`: writes a model of a lock with its test, the module that runs real code, or the check for CI. */
+/** `new`: writes a model of a lock with its test, the module that runs a real lock or job, or the check for CI. */
 
 import type { Workflow } from '../../runs/new/create-ci.ts'
 import { createLock } from '../../runs/new/create-model.ts'
@@ -20,6 +20,7 @@ import { warningsOfCheck } from '../../runs/report/operation-warnings.ts'
 
 interface NewOptions {
   readonly real?: string
+  readonly job?: string
   readonly ci?: string | true
   readonly shards?: number
   readonly service?: readonly string[]
@@ -40,9 +41,34 @@ const nextLines = (next: readonly string[]): readonly string[] => [
 const writeLines = (lines: readonly string[], io: Io): void =>
   writePage(lines.map((line) => `${line}\n`).join(''), io)
 
+const guessLines = ({ guesses }: NewRealLock, io: Io): readonly string[] =>
+  guesses.length === 0
+    ? []
+    : [
+        '',
+        'guessed; change the module where your application differs:',
+        ...guesses.flatMap((guess) => hanging('  - ', guess, styleOf(io))),
+      ]
+
+/** What a job did in its trial run, and what is left to write. */
+const jobLines = (created: NewRealLock, io: Io): readonly string[] => {
+  const { file, steps, problem, toChange, next } = created
+  const style = styleOf(io)
+  return [
+    `${file}  ${problem === undefined ? 'runs your job; now write its invariant' : 'is written, but its job does not work yet'}`,
+    ...[...(problem?.split('\n') ?? []), ...steps].flatMap((text) => indented(2, text, style)),
+    ...(toChange.length === 0 ? [] : ['', 'to do:']),
+    ...toChange.flatMap(({ line, code }) =>
+      hanging(`  line ${line}: `, code.replace(/^.*TODO: /, ''), style),
+    ),
+    ...guessLines(created, io),
+    ...nextLines(next),
+  ]
+}
+
 /** The result of trying real code, or the reason why it does not run yet. */
 const realLines = (created: NewRealLock, io: Io): readonly string[] => {
-  const { file, steps, guesses, problem, toChange, next } = created
+  const { file, steps, problem, toChange, next } = created
   const style = styleOf(io)
   const answer =
     problem === undefined
@@ -57,27 +83,29 @@ const realLines = (created: NewRealLock, io: Io): readonly string[] => {
             style,
           ),
         ]
-  const guessed = guesses.flatMap((guess) => hanging('  - ', guess, style))
-  const title = ['', 'guessed; change the module where your application differs:']
-  return [...answer, ...(guessed.length === 0 ? [] : title), ...guessed, ...nextLines(next)]
+  return [...answer, ...guessLines(created, io), ...nextLines(next)]
 }
 
-/** `--real`: returns the exit code. */
+/** `--real` and `--job`: returns the exit code. */
 const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promise<number> => {
   const { createRealLock } = await import('../../runs/new/real/create-real.ts')
   const { signal, follow, clear, exitCode } = liveCampaign(io)
-  follow(() => ({ subject: request.what, phase: 'trying its functions' }))
+  const { what, isJob = false } = request
+  follow(() => ({ subject: what, phase: isJob ? 'trying the job' : 'trying its functions' }))
   const created = await createRealLock({ ...request, signal })
     .catch((error: unknown) => {
       if (!signal.aborted) throw error
     })
     .finally(clear)
   if (created === undefined) return exitCode(EXIT.inconclusive)
-  const { file, problem = null, guesses, toChange, next } = created
+  const { file, problem = null, steps, guesses, toChange, next } = created
   if (json)
-    writeJson({ format: 'locksim-new/1', files: [file], problem, guesses, toChange, next }, io)
-  else writeLines(realLines(created, io), io)
-  return problem === null ? EXIT.held : EXIT.input
+    writeJson(
+      { format: 'locksim-new/1', files: [file], problem, steps, guesses, toChange, next },
+      io,
+    )
+  else writeLines((isJob ? jobLines : realLines)(created, io), io)
+  return problem === null || isJob ? EXIT.held : EXIT.input
 }
 
 const workflowLine = ({ path, isNew }: Workflow, shards = 1): string =>
@@ -136,13 +164,17 @@ const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<numbe
 
 export const command = defineCommand<NewOptions>({
   example:
-    'npx locksim new --real ./my-lock.ts\nnpx locksim new --real ./locks.ts#withJobLock\nnpx locksim new --real redlock\nnpx locksim new my-lock\nnpx locksim new --ci ./my-lock.sim.ts',
+    'npx locksim new --real ./my-lock.ts\nnpx locksim new --real ./locks.ts#withJobLock\nnpx locksim new --real redlock\nnpx locksim new --job ./bank.ts#withdraw\nnpx locksim new my-lock\nnpx locksim new --ci ./my-lock.sim.ts',
   declare(command) {
     command
       .argument('[name]', 'name of the lock, e.g. my-lock')
       .option(
         '--real <file or package>',
         'test real code on Redis or PostgreSQL: your own file (./file.ts#name chooses the function), or a package such as redlock; without it, a model is written',
+      )
+      .option(
+        '--job <file#function>',
+        'test a whole operation: write the module that runs this function or method (./bank.ts#Bank.withdraw) as a job; you add the invariant on its data',
       )
       .option(
         '--ci [lock]',
@@ -163,7 +195,15 @@ export const command = defineCommand<NewOptions>({
       .addHelpText('after', '\nNo file that you wrote is ever overwritten.')
   },
   async run([name], options, io) {
-    const { real, ci, service, dir, js = false, json = false } = options
+    const { real, job, ci, service, dir, js = false, json = false } = options
+    if (job !== undefined && real !== undefined)
+      throw new InputError(
+        'use either --job, which tests the data of an operation, or --real, which tests a lock',
+      )
+    if (job !== undefined && ci !== undefined)
+      throw new InputError(
+        '--ci records a finished module; run --job without it, write the invariant, and then pass the module to `npx locksim new --ci`',
+      )
     if (ci !== undefined) {
       const [lock, another] = ci === true ? [name] : [ci, name]
       if (real === undefined && another === undefined)
@@ -180,8 +220,13 @@ export const command = defineCommand<NewOptions>({
         "--service needs --ci; a module says it with `export const locksim = { service: { persistence: 'always' } }`",
       )
     }
-    if (real !== undefined)
-      return writeReal({ what: real, name, folder: dir, javascript: js }, json, io)
+    const what = real ?? job
+    if (what !== undefined)
+      return writeReal(
+        { what, isJob: job !== undefined, name, folder: dir, javascript: js },
+        json,
+        io,
+      )
     if (name === undefined) {
       throw new InputError(
         'name the lock: `npx locksim new my-lock` writes a model of one, and `npx locksim new --real ./my-lock.ts` tests your own code',

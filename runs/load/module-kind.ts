@@ -83,6 +83,7 @@ export const applicationError = (path: string, { locks, problem }: ApplicationFi
     [
       `${path} is not a module for locksim${meant.length === 0 ? '' : `; did you mean ${meant.join(' or ')}?`}`,
       `to write one for its lock: ${commandLine(['new', '--real', path])}`,
+      `to check the data that one of its functions changes: ${commandLine(['new', '--job', `${path}#myFunction`])}`,
       ...(problem === undefined
         ? []
         : [

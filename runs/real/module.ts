@@ -3,7 +3,7 @@
 import { didYouMean, InputError } from '../plan/errors.ts'
 import { moduleError } from '../node/loader/module-error.ts'
 import type { Provided } from '../node/loader/modules.ts'
-import { exportsText, formOf, hasForm } from './forms/index.ts'
+import { exportsText, formOf, hasForm, hasOnlyOperation } from './forms/index.ts'
 import { firstSqlOf } from './migrations/read-migrations.ts'
 import { checkedExport, FUNCTIONS, namedExports, partOf, settingsSchema } from './module-exports.ts'
 import type { ModuleExports } from './module-exports.ts'
@@ -36,17 +36,22 @@ const chosenFrom = (
   all: ModuleExports,
   exportName: string | undefined,
 ): ModuleExports => {
+  const locks = locksIn(all)
+  const parts = [all, ...locks.map((name) => partOf(all, name) ?? {})].filter(hasForm)
+  const operations = parts.filter(hasOnlyOperation).length
+  const hasLocks = operations === 0 || operations < parts.length
   if (exportName !== undefined) {
     const chosen = partOf(all, exportName)
     if (chosen !== undefined) return chosen
+    const functions = hasLocks ? '`acquire` and `release`' : '`job` and `invariant`'
     throw new InputError(
-      `${path}: there is no export "${exportName}"${didYouMean(exportName, Object.keys(all))} with the functions \`acquire\` and \`release\`; ${exportsText(all)}`,
+      `${path}: there is no export "${exportName}"${didYouMean(exportName, Object.keys(all))} with the functions ${functions}; ${exportsText(all)}`,
     )
   }
-  const locks = locksIn(all)
   if ('acquire' in all || hasForm(all) || locks.length === 0) return all
   const names = locks.map((name) => `${path}#${name}`).join(', ')
-  throw new InputError(`${path}: found locks in its exports; choose one: ${names}`)
+  const kinds = [...(hasLocks ? ['locks'] : []), ...(operations > 0 ? ['operations'] : [])]
+  throw new InputError(`${path}: found ${kinds.join(' and ')} in its exports; choose one: ${names}`)
 }
 
 /**

@@ -1,10 +1,11 @@
-/** `new --real` in the process of the test, which loads each client library only once. */
+/** `new --real` or `--job` in the process of the test, which loads each client library only once. */
 
 import { readFileSync } from 'node:fs'
 import type { AnyLock } from '#algorithms'
 import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 import { createRealLock } from '../../runs/new/real/create-real.ts'
 import type { RealLockRequest } from '../../runs/new/real/create-real.ts'
+import { writeJobModule } from '../../runs/new/real/job/write-job-module.ts'
 import { writeModule } from '../../runs/new/real/search/write-module.ts'
 
 /** What the command reports, the text of its module, and a function that loads it. */
@@ -12,7 +13,7 @@ export const newModule = async (
   request: Pick<RealLockRequest, 'what'> & Partial<RealLockRequest>,
 ) => {
   const made = await createRealLock({ javascript: false, ...request }, async (target) =>
-    writeModule(target),
+    target.isJob ? writeJobModule(target) : writeModule(target),
   )
   const load = async () => (await loadAlgorithms([made.file]))[0] as AnyLock
   return { ...made, text: readFileSync(made.file, 'utf8'), load }

@@ -1,4 +1,4 @@
-/** `locksim new --real`: writes the module that runs the user's own code or a package, and tries it. */
+/** `locksim new --real` and `--job`: writes the module that runs the user's own code or a package, and tries it. */
 
 import { existsSync, realpathSync, rmSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
@@ -21,7 +21,7 @@ import { refuseLocks, refuseBackendClient } from './refuse.ts'
 import type { WrittenModule } from './search/write-module.ts'
 import { specifierOf } from './text.ts'
 
-/** The options of `locksim new --real`. */
+/** The options of `locksim new --real` and `--job`. */
 export interface RealLockRequest {
   /** The path of a file, or the name of a package; after `#`, the function to test. */
   readonly what: string
@@ -31,6 +31,8 @@ export interface RealLockRequest {
   readonly folder?: string | undefined
   /** JavaScript, even if the file is TypeScript. */
   readonly javascript: boolean
+  /** Whether the function is the job of an operation, and no lock. */
+  readonly isJob?: boolean
   /** Ends the search; then nothing is written. */
   readonly signal?: AbortSignal
 }
@@ -43,7 +45,7 @@ export interface NewRealLock extends WrittenModule {
 }
 
 /** A target with the folder of its module, which has no name yet. */
-type Source = Omit<Target, 'module' | 'chosen'> & { readonly folder: string }
+type Source = Omit<Target, 'module' | 'chosen' | 'isJob'> & { readonly folder: string }
 
 const SOURCE = /\.[cm]?[jt]sx?$/i
 
@@ -122,25 +124,28 @@ export const createRealLock = async (
   request: RealLockRequest,
   write = writeInThread,
 ): Promise<NewRealLock> => {
-  const [, what = request.what, chosen] =
-    (!existsSync(request.what) && /^(.+)#([\w$.]+)$/.exec(request.what)) || []
-  const source = isPathReference(what)
-    ? await fileTarget({ ...request, what })
-    : packageTarget({ ...request, what })
+  const [, what = request.what, named] =
+    (!existsSync(request.what) && /^(.+)#([^#/\\]*)$/.exec(request.what)) || []
+  const [chosen, isJob] = [named || undefined, request.isJob === true]
+  const source =
+    isJob || isPathReference(what)
+      ? await fileTarget({ ...request, what })
+      : packageTarget({ ...request, what })
   const { folder, typescript } = source
   const name = request.name ?? defaultName(source)
   const path = join(folder, `${name}.sim.${typescript ? 'ts' : 'mjs'}`)
   const file = relativeReference(resolve(path))
   if (existsSync(path)) {
     throw new InputError(
-      `${path} already exists; nothing was written. To run it: ${commandLine(['run', file])}. For a second one: ${commandLine(['new', `${name}-2`, '--real', request.what])}`,
+      `${path} already exists; nothing was written. To run it: ${commandLine(['run', file])}. For a second one: ${commandLine(['new', `${name}-2`, isJob ? '--job' : '--real', request.what])}`,
     )
   }
   try {
-    const written = await write({ ...source, chosen, module: resolve(path) }, request.signal)
+    const written = await write({ ...source, chosen, isJob, module: resolve(path) }, request.signal)
     refuseOtherStore(source, written)
-    const next =
-      written.problem === undefined
+    const next = isJob
+      ? [`${commandLine(['fuzz', file])}  # after you have written the invariant`]
+      : written.problem === undefined
         ? [commandLine(['run', file, '--scenario', 'gc-pause']), commandLine(['fuzz', file])]
         : [`${commandLine(['run', file])}  # after you have completed it`]
     return { ...written, file, next }

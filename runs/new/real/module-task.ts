@@ -2,10 +2,11 @@
 
 import { armLastingTraps } from '../../traps/traps.ts'
 import type { Target } from './draft/draft.ts'
+import { writeJobModule } from './job/write-job-module.ts'
 import { writeModule } from './search/write-module.ts'
 import type { WrittenModule } from './search/write-module.ts'
 
 export const writeModuleTask = async (target: Target): Promise<WrittenModule> => {
   await armLastingTraps()
-  return writeModule(target)
+  return target.isJob ? writeJobModule(target) : writeModule(target)
 }

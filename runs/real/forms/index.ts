@@ -44,6 +44,9 @@ export const hasForm = (exports: ModuleExports): boolean =>
   typeof exports['acquire'] === 'function' ||
   [...FORMS, operationForm].some((form) => isWhole(exports, form))
 
+export const hasOnlyOperation = (exports: ModuleExports): boolean =>
+  isWhole(exports, operationForm) && !FORMS.some((form) => isWhole(exports, form))
+
 /**
  * The form of a module, with a warning for each further form that it has.
  *

@@ -66,9 +66,15 @@ const factsOf = (operation: Operation, plan: ScenarioPlan): readonly FactEvent[]
 const whyWrongIn = (facts: readonly TraceEvent[]): string | undefined =>
   facts.findLast((one) => one.kind === 'data-checked')?.why
 
+export const ONE_JOB = { ...planOf([{}]), ...PATIENCE }
+
+/** The module as an operation of which nothing is known yet. */
+export const unobservedOperation = (unknown: RealLock): RealLock =>
+  withObserved({ ...unknown, isDurable: true }, UNOBSERVED)
+
 /** Finds its servers, and refuses it if one job alone does not work. */
 const withServers = (lock: RealLock, declared: Declared): readonly [RealLock, jobMs: number] => {
-  const alone = runCalm(lock, () => [], { plan: { ...planOf([{}]), ...PATIENCE } })
+  const alone = runCalm(lock, () => [], { plan: ONE_JOB })
   const [first] = jobsIn(alone.events)
   const equipped = withNeededServers(lock, declared, alone, first?.hasReturned === true)
   if (equipped !== undefined) return withServers(equipped, declared)
@@ -146,10 +152,7 @@ const CLAIMS = ['invariant', 'progress'].map((guarantee) => ({ guarantee, from: 
 
 /** @throws SimulationError if one job does not work, or fails the invariant, without any fault */
 export const observeOperation = (unknown: RealLock, declared: Declared): RealLock => {
-  const [lock, firstMs] = withServers(
-    withObserved({ ...unknown, isDurable: true }, UNOBSERVED),
-    declared,
-  )
+  const [lock, firstMs] = withServers(unobservedOperation(unknown), declared)
   const plain = realLock(lock) as Operation
   const serial = factsOf(plain, SERIAL)
   const jobs = jobsIn(serial).map(withoutBackground)

@@ -87,5 +87,7 @@ export const writeApplicationStart = (to: ModuleBuilder): void => {
   const called = importOwn(to, start.exported, start.at) + start.member
   const given = argumentsFor(to, start.parameters, { id: 'start', within: [start] })
   to.statements.push(`await ${called}(${given.join(', ')})`)
-  to.guesses.add(`Your application calls ${called}() before it uses the lock.`)
+  to.guesses.add(
+    `Your application calls ${called}() before ${target.isJob ? 'the job' : 'it uses the lock'}.`,
+  )
 }

@@ -5,11 +5,13 @@ import type { Parameter } from '../source/signatures.ts'
 import { shapeOf } from '../source/type-shape.ts'
 import { objectLiteral } from '../text.ts'
 import { clientArgument, storeOf, takesClient } from './client-argument.ts'
+import { dataFieldsOf, elementOf, exampleFor, isData } from './examples.ts'
 import type { ModuleBuilder } from './module-builder.ts'
 import { fieldsOf, isOptional, kindOf } from './parameter-kind.ts'
-import { isStoreLike, loggerArgument, serviceArgument } from './services.ts'
+import { isStoreLike, serviceArgument } from './services.ts'
 import { quantityFor, slotArgument } from './slots.ts'
 import type { ArgumentPlace } from './slots.ts'
+import { loggerArgument, mayCarryData, placeholderFor } from './stubs.ts'
 
 /** Arguments that the form of the module prescribes, by the name of their parameter. */
 export type Prescribed = ReadonlyMap<string, string>
@@ -52,6 +54,10 @@ const functionArgument = (
     return '(ms«: number») => new Promise«<void>»((wake) => setTimeout(wake, ms))'
   if (shapeOf(result.type).kind === 'string')
     return `() => ${slotArgument(to, name, 'string', { ...place, job: undefined })}`
+  if (mayCarryData(to, parameter)) {
+    to.unbuilt.add(name)
+    return placeholderFor(to, parameter)
+  }
   to.stubbed.add(name)
   return '«(»async () => {}«) as never»'
 }
@@ -118,6 +124,7 @@ class ArgumentWriter {
           kindOf(field) !== 'record' && this.isNeeded({ ...field, isOptional: true }, place),
       )
     if (parameter.hasDefault) return false
+    if (this.isOfJob(parameter, place)) return !parameter.isOptional
     // JavaScript also tests a key to refuse the call, or to wrap it in a list.
     if (kind === 'plain')
       return (
@@ -131,12 +138,38 @@ class ArgumentWriter {
       )
     const connects =
       kind === 'client' || kind === 'address' || (kind === 'service' && isStoreLike(parameter))
-    if (!connects || this.isConnected) return false
+    if (!connects || (this.isConnected && !this.to.target.isJob)) return false
     const isRare = place.isOfCall === true && parameter.isOptional
     return this.to.choose(`pass ${parameter.name}`, isRare ? [false, true] : [true, false])
   }
 
+  /** Whether it is part of the data with which a job is called. */
+  private isOfJob(parameter: Parameter, { isOfCall }: ArgumentPlace): boolean {
+    return this.to.target.isJob && isOfCall === true && isData(parameter)
+  }
+
+  private record(all: readonly Parameter[], place: ArgumentPlace): string {
+    const fields = place.id.split('.').length > NESTING_MAX ? [] : all
+    const values = this.writeAll(fields, { ...place, reached: undefined })
+    return objectLiteral(
+      fields.flatMap(({ name }, index) =>
+        values[index] === undefined ? [] : [[name, values[index]] as const],
+      ),
+    )
+  }
+
+  private example(parameter: Parameter, place: ArgumentPlace): string {
+    const element = elementOf(parameter)
+    if (element !== undefined) return `[${this.write(element, place)}]`
+    const fields = dataFieldsOf(parameter)
+    const { kind } = shapeOf(parameter.type)
+    const text = fields.length > 0 ? this.record(fields, place) : exampleFor(this.to, parameter)
+    const isUnread = parameter.type !== undefined && ['package', 'unknown', 'typeof'].includes(kind)
+    return isUnread ? `${text}« as never»` : text
+  }
+
   private write(parameter: Parameter, place: ArgumentPlace): string {
+    if (this.isOfJob(parameter, place)) return this.example(parameter, place)
     const { to } = this
     const kind = kindOf(parameter)
     this.isConnected ||= kind === 'client' || kind === 'address'
@@ -152,15 +185,8 @@ class ArgumentWriter {
         return functionArgument(to, parameter, place)
       case 'plain':
         return plainArgument(to, parameter, place)
-      case 'record': {
-        const fields = place.id.split('.').length > NESTING_MAX ? [] : fieldsOf(parameter)
-        const values = this.writeAll(fields, { ...place, reached: undefined })
-        return objectLiteral(
-          fields.flatMap(({ name }, index) =>
-            values[index] === undefined ? [] : [[name, values[index]] as const],
-          ),
-        )
-      }
+      case 'record':
+        return this.record(fieldsOf(parameter), place)
     }
   }
 }

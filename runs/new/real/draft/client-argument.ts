@@ -41,7 +41,7 @@ export const recipesFor = ({ from, name }: ExportRef): readonly ClientRecipe[] =
 
 const clientTypeOf = (shape: TypeShape): ExportRef | undefined => {
   const types =
-    shape.kind === 'typeof' ? originsOf(shape.at) : shape.kind === 'package' ? [shape] : []
+    shape.kind === 'typeof' ? originsOf(shape.at).exports : shape.kind === 'package' ? [shape] : []
   return types.find((type) => recipesFor(type).length > 0)
 }
 
@@ -93,8 +93,14 @@ const likelyRecipes = (target: Target, parameter: Parameter): readonly ClientRec
       : storeOf(target)
   const isUsed = ({ library }: ClientRecipe): boolean => librariesOf(target).includes(library)
   const rankOf = (recipe: ClientRecipe): number =>
-    2 * Number(words.some((word) => recipe.sign?.test(word))) + Number(isUsed(recipe))
-  const all = CLIENT_RECIPES.filter((recipe) => recipe.store === store && recipe.needsType !== true)
+    4 * Number(words.some((word) => recipe.sign?.test(word))) +
+    2 * Number(recipe.store === store) +
+    Number(isUsed(recipe))
+  // The file of a job often uses both stores.
+  const mayBeAny = target.isJob && !/redis/i.test(parameter.name)
+  const all = CLIENT_RECIPES.filter(
+    (recipe) => (mayBeAny || recipe.store === store) && recipe.needsType !== true,
+  )
   // A package says in its manifest which clients it supports.
   const supported = isPathReference(target.what) || store === 'sql' ? all : all.filter(isUsed)
   return supported.toSorted((one, other) => rankOf(other) - rankOf(one))

@@ -4,6 +4,7 @@ import { dirname } from 'node:path'
 import { DATABASE_URL } from '../../../real/backends/postgres/postgres-templates.ts'
 import { installedVersion } from '../installed.ts'
 import type { ExportRef } from '../source/declarations.ts'
+import { nearbyEntities } from '../source/nearby-exports.ts'
 import { indent, objectLiteral } from '../text.ts'
 import type { ModuleBuilder } from './module-builder.ts'
 
@@ -98,7 +99,12 @@ const postgresIn = (to: ModuleBuilder): string =>
   )
 
 const dataSourceIn = (to: ModuleBuilder, { entity }: WantedClient): string => {
-  const entities = entity === undefined ? '' : `, entities: [${to.import(entity)}]`
+  const all = [
+    ...(to.target.isJob ? nearbyEntities(to.target.file) : []),
+    ...(entity ? [entity] : []),
+  ]
+  const names = new Set(all.map((one) => to.import(one)))
+  const entities = names.size === 0 ? '' : `, entities: [${[...names].join(', ')}]`
   const made = `new ${to.import({ from: 'typeorm', name: 'DataSource' })}({ type: 'postgres', url: ${DATABASE_URL}${entities} })`
   return declared(to, 'dataSource', made, 'await $.initialize()')
 }

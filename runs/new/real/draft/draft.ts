@@ -2,7 +2,7 @@
 
 import type { Member } from '../source/member-reader.ts'
 
-/** The file or package with the lock. */
+/** The file or package with the lock or the job. */
 export interface Target {
   /** As given by the user, without `#name`. */
   readonly what: string
@@ -14,6 +14,8 @@ export interface Target {
   /** The absolute path of the module. */
   readonly module: string
   readonly typescript: boolean
+  /** Whether the chosen function is the job of an operation. */
+  readonly isJob: boolean
 }
 
 /** A function that may be the lock. */
@@ -52,7 +54,7 @@ export interface Release {
 
 export interface ModuleDraft {
   readonly candidate: Candidate
-  readonly form: 'wrapper' | 'pair' | 'leader'
+  readonly form: 'wrapper' | 'pair' | 'leader' | 'job'
   /** Where the source allows several readings: the number of the one to take, if it is not the first. */
   readonly choices: Readonly<Record<string, number>>
   readonly slots: Readonly<Record<string, Slot>>

@@ -8,6 +8,7 @@ import type { ModuleDraft, Slot, Target } from './draft.ts'
 /** Names that the module itself uses. */
 const RESERVED =
   'acquire release withLock campaign resign isLeader locksim name work value held ready start tx elected deposed default'
+const RESERVED_FOR_JOB = 'setup job invariant services n assert query openRedis logging'
 
 /** Code around a function body, which gets a transaction as `tx`. */
 export type Enclosure = (body: string) => string
@@ -32,6 +33,8 @@ export class ModuleBuilder {
   readonly stubbed = new Set<string>()
   /** Those of the latter that seem to lead to the servers. */
   readonly unbuilt = new Set<string>()
+  /** The parameters of a job that get an example value. */
+  readonly examples = new Set<string>()
   /** How to open a transaction on the client that the called function takes. */
   enclosure: Enclosure | undefined
   private readonly imports = new Map<string, Map<string, string>>()
@@ -41,6 +44,7 @@ export class ModuleBuilder {
   constructor(target: Target, draft: ModuleDraft) {
     this.target = target
     this.draft = draft
+    if (target.isJob) for (const name of RESERVED_FOR_JOB.split(' ')) this.taken.add(name)
   }
 
   /** One of several readings, the most likely first. The search tries the others if the lock does not run. */

@@ -19,19 +19,19 @@ export const commentOn = (guesses: readonly string[]): string => {
   return `// locksim guessed the following. Change the code below where your application differs.\n${lines.join('\n')}\n\n`
 }
 
-const paragraphs = (...parts: readonly (readonly string[])[]): string =>
+export const paragraphs = (...parts: readonly (readonly string[])[]): string =>
   `${parts
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n')}\n`
 
-const settingsLines = (settings: readonly string[]): readonly string[] =>
+export const settingsLines = (settings: readonly string[]): readonly string[] =>
   settings.length === 0
     ? []
     : ['export const locksim = {', ...settings.map((one) => `${indent(one)},`), '}']
 
 /** The variables that some statements read. */
-const variablesIn = (code: string): ReadonlySet<string> => {
+export const variablesIn = (code: string): ReadonlySet<string> => {
   const nodes = nodesIn(parseSource(`async () => {${inLanguage(code, false)}}`))
   const labels = new Set<unknown>(
     nodes.map((node) => ('key' in node ? node.key : 'property' in node && node.property)),
@@ -53,6 +53,20 @@ const startLines = (statements: readonly string[], result: string): readonly str
   '})',
 ]
 
+/** What each process does once, and the line with which a function waits for that and gets the variables that it uses. */
+export const processStart = (
+  { statements, variables }: ModuleBuilder,
+  used: ReadonlySet<string>,
+) => {
+  if (!statements.some((line) => line.includes('await '))) return { lines: statements, waiting: [] }
+  const shared = [...variables].filter((name) => used.has(name))
+  const result = shared.length === 0 ? '' : `{ ${shared.join(', ')} }`
+  return {
+    lines: startLines(statements, result),
+    waiting: [`  ${result && `const ${result} = `}await ready`],
+  }
+}
+
 /** @param settings further properties of the export `locksim` */
 export const moduleText = (
   built: ModuleBuilder,
@@ -61,19 +75,16 @@ export const moduleText = (
   settings: readonly string[],
 ): string => {
   const { entry, body, further } = calls
-  const { statements } = built
   const used = variablesIn(body)
-  const isAsync = statements.some((line) => line.includes('await '))
-  const shared = [...built.variables].filter((name) => used.has(name))
-  const result = shared.length === 0 ? '' : `{ ${shared.join(', ')} }`
+  const start = processStart(built, used)
   const parameters = [`${used.has('name') ? '' : '_'}name«: string»`, ...calls.parameters]
   return paragraphs(
     [...around.imports, ...built.importLines()],
     settingsLines([...built.settings, ...around.settings, ...settings]),
-    isAsync ? startLines(statements, result) : statements,
+    start.lines,
     [
       `export const ${entry} = async (${parameters.join(', ')}) => {`,
-      ...(isAsync ? [`  ${result && `const ${result} = `}await ready`] : []),
+      ...start.waiting,
       indent(body),
       '}',
       ...further,
@@ -81,13 +92,19 @@ export const moduleText = (
   )
 }
 
-/** A module that only imports the code. It is left to the user if no lock is found. */
-export const skeletonText = ({ from }: Target, around: Surroundings): string =>
+/** The beginning of a module that only imports the code. */
+export const importingText = ({ from }: Target, around: Surroundings): string =>
   paragraphs(
     [...around.imports, `import * as code from ${stringLiteral(from)}`],
     around.problem === undefined || around.settings.length > 0
       ? settingsLines(around.settings)
       : [`export const locksim = { env: {}, mocks: {} }`],
+  )
+
+/** It is left to the user if no lock is found. */
+export const skeletonText = (target: Target, around: Surroundings): string =>
+  paragraphs(
+    [importingText(target, around).trimEnd()],
     [
       '// Clients of Redis and PostgreSQL reach a simulated server, whatever host they name.',
       'export const withLock = async (name«: string», work«: () => Promise<void>») => {',

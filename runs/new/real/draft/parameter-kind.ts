@@ -16,7 +16,8 @@ const LOGGER = /^_?log$|logger/i
 const ADDRESS =
   /(?:ur[il]|dsn|conn(?:ection)?_?str(?:ing)?|^host|[a-z]_?host|^port|redis_?port|db_?port)$/i
 
-const isOfPrimitive = (name: string): boolean => ['', [], 0].some((value) => name in Object(value))
+export const isOfPrimitive = (name: string): boolean =>
+  ['', [], 0].some((value) => name in Object(value))
 
 export type ParameterKind =
   | 'address'

@@ -1,4 +1,4 @@
-/** Builds what a lock takes besides data: services of its application, its configuration, and its logger. */
+/** Builds what a lock takes besides data: services of its application, and its configuration. */
 
 import { basename } from 'node:path'
 import { nameIn } from '../../../files/syntax-tree.ts'
@@ -23,6 +23,7 @@ import { configService, NEST_CONFIG } from './config-service.ts'
 import type { ModuleBuilder } from './module-builder.ts'
 import { reachedBy, startsAmong, writeStarts } from './object-start.ts'
 import type { ArgumentPlace } from './slots.ts'
+import { mayCarryData, namesOf, placeholderFor, stubFor } from './stubs.ts'
 
 /** Writes the arguments of a constructor, which may be services again. */
 type WriteArguments = (
@@ -35,25 +36,6 @@ const STORE_LIKE =
   /redis|valkey|cache|database|db|postgres|prisma|drizzle|store|repo|lock|lease|connection|pool|config|env|setting/i
 const TELEMETRY = /metric|telemetry|trac(?:er|ing)|logg|sentry|prometheus|monitor|audit/i
 const SERVICES_DEEP = 4
-
-/** It has no `then`, because code may await it. */
-const STUB = `new Proxy(() => {}, {
-  get: (_, key, self) => (key === 'then' ? undefined : key === Symbol.toPrimitive ? () => '' : self),
-  apply: ()«: unknown» => stub,
-})« as never»`
-
-const stubFor = (to: ModuleBuilder, { name }: Parameter): string => {
-  to.stubbed.add(name)
-  return to.once(STUB, () => to.declare('stub', STUB))
-}
-
-export const loggerArgument = (to: ModuleBuilder, parameter: Parameter): string => {
-  const called = parameter.use.members('called')
-  const fitsConsole = called.length > 0 && called.every((name) => name in console)
-  return fitsConsole ? 'console« as never»' : stubFor(to, parameter)
-}
-
-const namesOf = ({ name, type }: Parameter): string => [name, ...wordsIn(type?.node)].join()
 
 /** Whether a service may lead to the servers or to their settings. */
 export const isStoreLike = (parameter: Parameter): boolean =>
@@ -158,10 +140,12 @@ export const serviceArgument = (
       )
     }
   })
-  const stub = (): string => stubFor(to, parameter)
+  const hasData = mayCarryData(to, parameter)
+  const stub = (): string => (hasData ? placeholderFor : stubFor)(to, parameter)
   const client = (): string => clientArgument(to, parameter, place.isOfCall === true)
   const isPlain = (at: Located): boolean => constructorParameters(lineageOf(at)).length === 0
   const matters =
+    hasData ||
     isStoreLike(parameter) ||
     (!TELEMETRY.test(namesOf(parameter)) &&
       found.some(({ at }) => at && (importsClient(at) || isPlain(at))))

@@ -17,6 +17,7 @@ import { constructionOf } from './services.ts'
 const CREATES_TABLE =
   /^(?:set_?up|migrate|install|(?:create|ensure|init|setup)_?\w*(?:tables?|schema))$/i
 const DEFAULT_NAMES = { class: 'TheLock', value: 'theLock', function: 'runLocked' }
+const DEFAULT_NAMES_OF_JOB = { class: 'Service', value: 'service', function: 'runJob' }
 
 const WORK = {
   nothing: 'work',
@@ -45,7 +46,7 @@ const firstOfJob = ({ candidate: { owners }, form, slots, release }: ModuleDraft
 }
 
 /** Writes the chain of calls from an export to the tested function. */
-class CallWriter {
+export class CallWriter {
   /** The statements of each job before that call. */
   readonly job: string[] = []
   readonly signals: LeaderSignals | undefined
@@ -73,7 +74,7 @@ class CallWriter {
     if (object !== undefined) return accessOf(object, name)
     return to.import(
       { from: to.target.file, name },
-      name === 'default' ? DEFAULT_NAMES[kind] : name,
+      name === 'default' ? (to.target.isJob ? DEFAULT_NAMES_OF_JOB : DEFAULT_NAMES)[kind] : name,
     )
   }
 
@@ -142,6 +143,7 @@ class CallWriter {
       owner.kind === 'class'
         ? constructionOf(to, `new ${call}`, owner.at, place, argumentsFor)
         : `${owner.isAsync === true ? 'await ' : ''}${call}`
+    if (to.target.isJob) return to.declare('service', made)
     const isLast = index === to.draft.candidate.owners.length - 1
     if (isLast && to.draft.form !== 'leader')
       to.guesses.add(

@@ -34,6 +34,16 @@ export const progressOf = (bench: Workbench, draft: ModuleDraft): number => {
     : PROGRESS.loaded
 }
 
+/** The drafts that answer a question in another way; none if it is decided. */
+export const otherReadings = <Draft extends ModuleDraft>(
+  draft: Draft,
+  [question, count]: readonly [string, number],
+): readonly Draft[] =>
+  Array.from({ length: question in draft.choices ? 0 : count - 1 }, (_, index) => ({
+    ...draft,
+    choices: { ...draft.choices, [question]: index + 1 },
+  }))
+
 /** The drafts that differ from this one in one decision. Values matter only when requests are sent. */
 export const variantsOf = (
   bench: Workbench,
@@ -45,12 +55,7 @@ export const variantsOf = (
   const isLate = (question: string): number => Number(/^(?:value|type) /.test(question) !== hasSent)
   const readings = [...questions]
     .toSorted(([one], [other]) => isLate(one) - isLate(other))
-    .flatMap(([question, count]) =>
-      Array.from({ length: question in draft.choices ? 0 : count - 1 }, (_, index) => ({
-        ...draft,
-        choices: { ...draft.choices, [question]: index + 1 },
-      })),
-    )
+    .flatMap((question) => otherReadings(draft, question))
   const wentOn = trial.grants.length > 0 && trial.requests.length === 0
   return [
     ...(enclosure === undefined ? [] : [{ ...draft, opensTransaction: true }]),

@@ -27,7 +27,7 @@ const slotText = ({ name, role, value, unitMs = 1, isByName }: Slot): string => 
 }
 
 /** A sentence with a list; none for an empty list. */
-const listing = (title: string, names: Iterable<string>): readonly string[] => {
+export const listing = (title: string, names: Iterable<string>): readonly string[] => {
   const all = [...new Set(names)]
   const more = all.length > NAMES_MAX ? ` and ${all.length - NAMES_MAX} more` : ''
   return all.length === 0 ? [] : [`${title}: ${all.slice(0, NAMES_MAX).join(', ')}${more}.`]

@@ -42,6 +42,13 @@ const REFUSALS_MAX = 3
 const SERVER_ERROR =
   /"(?:severity":"ERROR","code":"\w+","text|why":"refused".*?"code)":("(?:\\.|[^"\\])*")/
 
+export const serverErrorsIn = (events: readonly TraceEvent[]): readonly string[] =>
+  events.flatMap((event) => {
+    const [, text] =
+      (event.kind === 'reply-sent' && SERVER_ERROR.exec(JSON.stringify(event.body))) || []
+    return text === undefined || text.includes('NOSCRIPT') ? [] : (JSON.parse(text) as string)
+  })
+
 const isHopeless = (events: readonly TraceEvent[]): boolean =>
   events.some(({ kind }) => kind === 'crashed') ||
   events.filter(({ kind }) => kind === 'denied').length >= REFUSALS_MAX
@@ -92,11 +99,6 @@ const observeCall = (path: string, module: string, options: TrialOptions): Trial
         ? JSON.stringify(one.body)
         : [],
     )
-  const serverErrors = events.flatMap((event) => {
-    const [, text] =
-      (event.kind === 'reply-sent' && SERVER_ERROR.exec(JSON.stringify(event.body))) || []
-    return text === undefined || text.includes('NOSCRIPT') ? [] : (JSON.parse(text) as string)
-  })
   const held = (options.startMs === undefined ? watches : [])
     .flatMap((one) => one.candidates(endpoints))
     .toSorted(
@@ -108,7 +110,7 @@ const observeCall = (path: string, module: string, options: TrialOptions): Trial
     grants,
     held,
     requests,
-    serverErrors,
+    serverErrors: serverErrorsIn(events),
     ...(grants.length === 0 && { failure: calmFailure(path, calm, form) }),
   }
 }

@@ -1,18 +1,22 @@
 /** Writes drafts into the file of the module and runs them, with the surroundings and tables that they need. */
 
 import { writeWhole } from '../../../files/text-file.ts'
+import { importsOf } from '../../../load/imports.ts'
+import { isPackageFile } from '../../../node/loader/package-file.ts'
 import { theRealm } from '../../../real/backends/index.ts'
+import { exportsOf } from '../../../real/module.ts'
 import { heartbeat, ownWork } from '../../../run/heartbeat.ts'
 import type { ModuleDraft, Target } from '../draft/draft.ts'
 import { ModuleBuilder } from '../draft/module-builder.ts'
-import { moduleText } from '../draft/module-text.ts'
+import { importingText, moduleText } from '../draft/module-text.ts'
 import { writeCalls } from '../draft/write-calls.ts'
 import type { WrittenCalls } from '../draft/write-calls.ts'
 import { LockTables } from '../source/lock-tables.ts'
+import { MemberReader } from '../source/member-reader.ts'
 import { findSurroundings } from '../surroundings/find-surroundings.ts'
 import type { Surroundings } from '../surroundings/find-surroundings.ts'
 import { inLanguage, stringLiteral } from '../text.ts'
-import { reachOf } from './candidates.ts'
+import { candidatesIn, reachOf } from './candidates.ts'
 import { tryModule } from './trial-run.ts'
 import type { Trial, TrialOptions } from './trial-run.ts'
 
@@ -38,16 +42,27 @@ export class Workbench {
 
   constructor(target: Target) {
     this.target = target
-    this.tables = new LockTables(target.file, target.module)
+    this.tables = new LockTables(target.file, target.module, target.isJob)
   }
 
   /** The surroundings for the lock's file and these others. */
-  around(others: readonly string[] = []): Surroundings {
-    const { file, module } = this.target
+  around(others: readonly string[] = [], variables: readonly string[] = []): Surroundings {
+    const { file, module, isJob, chosen } = this.target
     const files = [...new Set([file, ...others])]
-    const found = this.surroundings.get(files.join()) ?? findSurroundings({ files, module })
-    this.surroundings.set(files.join(), found)
+    const key = [...files, ...variables].join()
+    const job = isJob ? chosen : undefined
+    const found = this.surroundings.get(key) ?? findSurroundings({ files, module, job, variables })
+    this.surroundings.set(key, found)
     return found
+  }
+
+  /** Loads the file, whose surroundings must have no problem, and lists its functions. */
+  load() {
+    const { what, file, module } = this.target
+    this.save(`${importingText(this.target, this.around())}export const loaded = { ...code }`)
+    const exports = exportsOf(what, module)['loaded'] as Readonly<Record<string, unknown>>
+    const reader = new MemberReader(isPackageFile(file) ? [] : ownWork(() => importsOf(file).files))
+    return { exports, reader, candidates: candidatesIn(exports, reader) }
   }
 
   write(draft: ModuleDraft): WrittenDraft {

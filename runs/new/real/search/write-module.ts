@@ -2,19 +2,14 @@
 
 import { dirname } from 'node:path'
 import { relativeReference } from '../../../files/module-path.ts'
-import { importsOf } from '../../../load/imports.ts'
-import { isPackageFile } from '../../../node/loader/package-file.ts'
 import { didYouMean, InputError } from '../../../plan/errors.ts'
-import { exportsOf } from '../../../real/module.ts'
-import { ownWork } from '../../../run/heartbeat.ts'
 import { labelOf } from '../draft/draft.ts'
 import type { Target } from '../draft/draft.ts'
 import { commentOn, skeletonText } from '../draft/module-text.ts'
 import { knownModule } from '../known-packages.ts'
 import { refuseModule } from '../refuse.ts'
-import { MemberReader } from '../source/member-reader.ts'
 import { inLanguage } from '../text.ts'
-import { candidatesIn, likelihoodOf } from './candidates.ts'
+import { likelihoodOf } from './candidates.ts'
 import { isNamed, LockSearch } from './choose-lock.ts'
 import type { TriedCandidate } from './choose-lock.ts'
 import { checkModule } from './final-check.ts'
@@ -33,7 +28,7 @@ export interface WrittenModule extends CheckedModule {
 const TODO = 'TODO'
 
 /** Saves the final text. `marks` are parts of the lines that are to blame for a problem. */
-const finish = (
+export const finish = (
   bench: Workbench,
   code: string,
   guesses: readonly string[],
@@ -88,7 +83,7 @@ const finishAttempt = (
 
 /** @throws InputError if the file needs no module, or lacks the function that the user chose */
 export const writeModule = (target: Target): WrittenModule => {
-  const { what, chosen, file, module } = target
+  const { what, chosen, module } = target
   const bench = new Workbench(target)
   const known = chosen === undefined ? knownModule(what, dirname(module)) : undefined
   if (known !== undefined) {
@@ -104,10 +99,7 @@ export const writeModule = (target: Target): WrittenModule => {
   const giveUp = (problem: string, marks: readonly string[]) =>
     finish(bench, skeleton, around.guesses, { steps: [], problem }, marks)
   if (around.problem !== undefined) return giveUp(around.problem, ['export const locksim', TODO])
-  bench.save(`${skeleton}export const loaded = { ...code }`)
-  const exports = exportsOf(what, module)['loaded'] as Readonly<Record<string, unknown>>
-  const reader = new MemberReader(isPackageFile(file) ? [] : ownWork(() => importsOf(file).files))
-  const candidates = candidatesIn(exports, reader)
+  const { reader, candidates } = bench.load()
   if (chosen === undefined && around.settings.length === 0) refuseModule(target, candidates)
 
   const search = new LockSearch(bench, reader)

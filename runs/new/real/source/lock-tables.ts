@@ -28,6 +28,7 @@ const CREATES = new RegExp(
   'i',
 )
 const INDEXES = new RegExp(String.raw`^create\s+unique\s+index\b[^(]*?\bon\s+${TABLE}`, 'i')
+const REFERS = new RegExp(String.raw`\breferences\s+${TABLE}`, 'gi')
 /** In a migration, these belong to the table as well. */
 const CHANGES = new RegExp(
   String.raw`^(?:(?:alter|drop)\s+table\s+(?:if\s+exists\s+|only\s+)*|insert\s+into\s+)${TABLE}`,
@@ -125,8 +126,10 @@ export class LockTables {
   private readonly definitions = new Map<string, readonly string[] | undefined>()
   private readonly folders = new Map<string, string | undefined>()
   private readonly module: string
+  private readonly takesWholeSchema: boolean
 
-  constructor(file: string, module: string) {
+  constructor(file: string, module: string, takesWholeSchema: boolean) {
+    this.takesWholeSchema = takesWholeSchema
     this.module = module
     this.file = file
   }
@@ -148,7 +151,7 @@ export class LockTables {
     const named = code
       .flatMap(stringsIn)
       .flatMap((text) => [...text.matchAll(USES)].map(([, table = '']) => table.toLowerCase()))
-    const tables = [...new Set([...named, ...this.missed])]
+    const tables = this.withParents([...named, ...this.missed])
     const folder = tables.map((table) => this.folderOf(table)).find(Boolean)
     const lines = tables
       .filter((table) => folder === undefined || this.folderOf(table) !== folder)
@@ -169,13 +172,24 @@ export class LockTables {
     ]
   }
 
+  /** Each table once, after those to which it refers. */
+  private withParents(tables: readonly string[], seen = new Set<string>()): readonly string[] {
+    return tables.flatMap((table) => {
+      if (seen.has(table)) return []
+      seen.add(table)
+      const sql = this.folderOf(table) === undefined ? this.definitionOf(table)?.join() : undefined
+      const parents = [...(sql ?? '').matchAll(REFERS)].map(([, name = '']) => name.toLowerCase())
+      return [...this.withParents(parents, seen), table]
+    })
+  }
+
   /** The path from the module to the migrations that create a table, if all of them load. */
   private folderOf(table: string): string | undefined {
     const { file, module, folders } = this
     if (!folders.has(table) && !isPackageFile(file)) {
       const own = packageOf(dirname(file)).folder
       const files = [...new Set([own, projectFolder(own)])].flatMap((each) => migrationsIn(each))
-      folders.set(table, wholeMigrations(table, files, module))
+      folders.set(table, wholeMigrations(table, files, module, this.takesWholeSchema))
     }
     return folders.get(table)
   }

@@ -58,7 +58,7 @@ export const namedCodeIn = (root: Node | undefined): readonly (readonly [string,
     return name && isCode(value) ? [[name, value] as const] : []
   })
 
-const functionAt = (
+export const functionAt = (
   name: string,
   at: Located | undefined,
   isPublic = !name.startsWith('_'),

@@ -4,8 +4,9 @@ import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { isPackageFile } from '../../../node/loader/package-file.ts'
 import { isScript } from '../../../plan/reference.ts'
-import { bindingsOf, declarationOf, exportedBy, ownFileOf } from './declarations.ts'
+import { bindingsOf, declarationOf, dottedName, exportedBy, ownFileOf } from './declarations.ts'
 import type { ExportRef, Located } from './declarations.ts'
+import { isClassNode, valueIn } from './signatures.ts'
 
 export interface OwnExport {
   readonly at: Located
@@ -32,6 +33,21 @@ export const exportsIn = (file: string): readonly OwnExport[] =>
     const at = exportedBy(file, name)?.at
     return at?.file === file ? { at, exported: { from: file, name } } : []
   })
+
+/** The entities of TypeORM in those files. */
+export const nearbyEntities = (entry: string): readonly ExportRef[] =>
+  declaringFiles(entry)
+    .flatMap(exportsIn)
+    .filter(({ at }) => {
+      const node = valueIn(at.node)
+      const calls = isClassNode(node)
+        ? (node.decorators ?? []).map((one) => one.expression)
+        : [node]
+      return calls.some(
+        (one) => 'callee' in one && /\bEntity(?:Schema)?$/.test(dottedName(one.callee) ?? ''),
+      )
+    })
+    .map(({ exported }) => exported)
 
 /** The exports of those files, and of the files in the lock's folder that are named after a store. */
 export const nearbyExports = (entry: string): readonly OwnExport[] => {

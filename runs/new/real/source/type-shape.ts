@@ -168,8 +168,8 @@ export const shapeOf = (type: Located | undefined, depth = 0): TypeShape => {
 
 const ORIGINS_MAX = 40
 
-/** The exports of packages from which a declaration is made, the nearest first. */
-export const originsOf = (start: Located): readonly ExportRef[] => {
+/** The exports of packages and the files of the project from which a declaration is made, the nearest first. */
+export const originsOf = (start: Located, declarationsMax = ORIGINS_MAX) => {
   const visited = new Map([[start.node, start.file]])
   const found: ExportRef[] = []
   for (const [node, file] of visited) {
@@ -177,8 +177,8 @@ export const originsOf = (start: Located): readonly ExportRef[] => {
       const { at, exported } = declarationOf(file, name) ?? {}
       if (exported !== undefined && (at === undefined || name === 'PrismaClient'))
         found.push(exported)
-      else if (at !== undefined && visited.size < ORIGINS_MAX) visited.set(at.node, at.file)
+      else if (at !== undefined && visited.size < declarationsMax) visited.set(at.node, at.file)
     }
   }
-  return found
+  return { exports: found, files: [...visited.values()] }
 }

@@ -56,11 +56,24 @@ const createsClient = (node: Node): boolean =>
       (node.type === 'NewExpression' ? CREATES_CLIENT : /^createClient$/).test(one.name),
   )
 
+/** The variable and the list of `for (const item of items)` or `items.map((item) => …)`. */
+const loopIn = (node: Node): readonly (readonly [element: Node, list: Node])[] => {
+  if (node.type === 'ForOfStatement' && node.left.type === 'VariableDeclaration')
+    return node.left.declarations.map(({ id }) => [id, node.right])
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return []
+  const [visit] = node.arguments
+  const element = visit?.type === 'ArrowFunctionExpression' ? visit.params[0] : undefined
+  return element && /\.(?:map|flatMap|forEach|filter)$/.test(pathOf(node.callee))
+    ? [[element, node.callee.object]]
+    : []
+}
+
 const noteNode = (index: PathIndex, node: Node): void => {
   const add = (usage: Usage, paths: readonly string[]): void => {
     for (const path of paths) index[usage].add(path)
   }
   add('read', [pathOf(node)])
+  for (const [element, list] of loopIn(node)) noteCopy(index, element, `${pathOf(list)}[]`)
   if ('callee' in node && 'arguments' in node) {
     const [callee, [first]] = [pathOf(node.callee), node.arguments]
     add('called', [callee.replace(/\.(?:call|apply|bind)$/, '')])
@@ -127,7 +140,15 @@ export class ValueUse {
       const dot = used.lastIndexOf('.')
       return dot > 0 && this.paths.includes(used.slice(0, dot)) ? used.slice(dot + 1) : []
     })
-    return [...new Set(names)]
+    return [...new Set(names)].filter((name) => !name.endsWith('[]'))
+  }
+
+  /** The use of its elements, if it is a list. */
+  get element(): ValueUse {
+    return new ValueUse(
+      this.index,
+      this.paths.map((path) => `${path}[]`),
+    )
   }
 
   member(name: string): ValueUse {

@@ -26,16 +26,24 @@ const creates = (folder: string, table: string): boolean => {
   }
 }
 
-/** Among the folders of these files, the first whose migrations load and create a table; as a path from the module. */
+/**
+ * Among the folders of these files, the first whose migrations load and create a table; as a path from the module.
+ *
+ * @param mayBeFile whether a single file such as `schema.sql` will do, if there is no such folder
+ */
 export const wholeMigrations = (
   table: string,
   files: readonly string[],
   module: string,
+  mayBeFile: boolean,
 ): string | undefined => {
-  const folders = files
-    .filter((file) => readCode(file).toLowerCase().includes(table))
-    .flatMap(folderOf)
-  const found = [...new Set(folders)].find((folder) => creates(folder, table))
+  const naming = files.filter((file) => readCode(file).toLowerCase().includes(table))
+  const single = naming.filter(
+    (file) => mayBeFile && file.endsWith('.sql') && folderOf(file).length === 0,
+  )
+  const found = [...new Set(naming.flatMap(folderOf)), ...single].find((folder) =>
+    creates(folder, table),
+  )
   return (
     found &&
     relative(dirname(module), found)

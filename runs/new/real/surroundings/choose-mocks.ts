@@ -8,6 +8,7 @@ import { isPackageFile } from '../../../node/loader/package-file.ts'
 import { findImport } from '../../../node/loader/resolve-import.ts'
 import { effectsOf, narrowIndexes } from './index-files.ts'
 import type { Definition, NarrowIndex } from './index-files.ts'
+import { jobPartTest } from './job-parts.ts'
 import { lockPartTest } from './lock-parts.ts'
 import { SourceGraph } from './source-graph.ts'
 import type { Edge } from './source-graph.ts'
@@ -37,6 +38,7 @@ export class MockChoices {
   private readonly graph = new SourceGraph()
   private readonly files: readonly string[]
   private readonly module: string
+  private readonly job: string | undefined
   private readonly stubs = new Map<string, StubReason>()
   private readonly failed = new Set<string>()
   private isLockPart: ReturnType<typeof lockPartTest> | undefined
@@ -45,7 +47,8 @@ export class MockChoices {
   chosen: ReadonlyMap<string, ChosenMock> = new Map()
 
   /** @param files those that the module imports, that of the lock first */
-  constructor(files: readonly string[], module: string) {
+  constructor(files: readonly string[], module: string, job?: string) {
+    this.job = job
     this.files = files
     this.module = module
     this.update()
@@ -64,13 +67,16 @@ export class MockChoices {
     return this.sources.length < before
   }
 
-  /** Replaces the innermost of these imports that the user has written; false if the lock may need it. */
+  /** Replaces the innermost of these imports that the user has written; false if the lock or the job may need it. */
   stub(imports: readonly FailedImport[]): boolean {
     const failed = ownImportIn(imports)
     if (failed === undefined) return false
     const { id, from } = failed
     const key = this.keyOf(failed)
-    this.isLockPart ??= lockPartTest(this.graph, this.files)
+    this.isLockPart ??=
+      this.job === undefined
+        ? lockPartTest(this.graph, this.files)
+        : jobPartTest(this.graph, this.files, this.job)
     const isGiven = this.files.some((file) => this.specifierOf(file) === key)
     if (isGiven || this.stubs.has(key) || this.isLockPart(id, from)) return false
     const exists = (this.graph.fileOf(id, from) ?? findImport(id, from, true)) !== undefined

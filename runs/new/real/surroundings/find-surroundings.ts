@@ -33,6 +33,8 @@ interface Request {
   readonly files: readonly string[]
   /** The absolute path of the module. Trials are written there. */
   readonly module: string
+  /** The function in the first file, if it is the job of an operation. */
+  readonly job?: string | undefined
   /** Further variables that must get a value. */
   readonly variables?: readonly string[]
 }
@@ -82,8 +84,8 @@ const passCheck = (env: EnvChoices, trial: () => LoadResult): void => {
   for (const [name, choice] of before) env.chosen.set(name, choice)
 }
 
-const search = ({ files, module, variables = [] }: Request): Surroundings => {
-  const mocks = new MockChoices(files, module)
+const search = ({ files, module, job, variables = [] }: Request): Surroundings => {
+  const mocks = new MockChoices(files, module, job)
   const env = new EnvChoices(files)
   const trial = ({ hasStacks = false, check = '' } = {}): LoadResult => {
     const lines = [

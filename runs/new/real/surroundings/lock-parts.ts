@@ -24,9 +24,14 @@ const wordsIn = (file: string): string =>
  * Returns the test for an import. If the lock's file shows its store, the client of another store is no part of it.
  *
  * @param files those that the module imports, that of the lock first
+ * @param usesAnyStore whether the clients of all stores count
  */
-export const lockPartTest = (graph: SourceGraph, files: readonly string[]) => {
-  const words = wordsIn(files[0] ?? '')
+export const lockPartTest = (
+  graph: SourceGraph,
+  files: readonly string[],
+  usesAnyStore = false,
+) => {
+  const words = usesAnyStore ? '' : wordsIn(files[0] ?? '')
   const [onRedis, onSql] = [OF_REDIS.test(words), SQL_LOCK.test(words)]
   const patterns = [
     OF_LOCK,

@@ -3,6 +3,7 @@
 import type { Node, Program } from '@babel/types'
 import { childrenOf, nameIn, nodesIn, withoutTypes } from '../../../files/syntax-tree.ts'
 import { treeOf } from '../../../node/loader/imports-in.ts'
+import { dottedName } from '../source/declarations.ts'
 
 /** One place that names a variable. */
 export interface VariableUse {
@@ -137,6 +138,16 @@ const useAt = (node: Node, parents: Parents): Found | undefined => {
   return { name, isRule: true, hasDefault, literals: literalsIn(value) }
 }
 
+/** `Redis.fromEnv()` of Upstash reads them inside its package. */
+const impliedBy = (node: Node): readonly Found[] =>
+  node.type === 'CallExpression' && dottedName(node.callee) === 'Redis.fromEnv'
+    ? ['URL', 'TOKEN'].map((end) => ({
+        name: `UPSTASH_REDIS_REST_${end}`,
+        hasDefault: false,
+        literals: [],
+      }))
+    : []
+
 const findUses = (tree: Program, file: string): readonly VariableUse[] => {
   const nodes = nodesIn(tree)
   const parents = new Map(
@@ -147,7 +158,7 @@ const findUses = (tree: Program, file: string): readonly VariableUse[] => {
     const isChecked = checks.some((check) => throwsWithout(check, use.alias ?? use.name))
     return { ...use, file, isRequired: use.isRequired === true || isChecked }
   }
-  return nodes.flatMap((node) => useAt(node, parents) ?? []).map(complete)
+  return nodes.flatMap((node) => useAt(node, parents) ?? impliedBy(node)).map(complete)
 }
 
 const known = new WeakMap<Program, readonly VariableUse[]>()

@@ -46,8 +46,8 @@ export const serverWith = (tables: string, epochMs: number) =>
   })
 
 export class MigrationSession extends TableLoader {
-  constructor(epochMs: number) {
-    super(serverWith('', epochMs + MIGRATED_AT_MS))
+  constructor(epochMs: number, tables = '') {
+    super(serverWith(tables, epochMs + MIGRATED_AT_MS))
   }
 
   /** The answers to the last statement of a text; undefined if they are unknown. */
