@@ -2,6 +2,7 @@
 
 import { quotedText, spokenWords } from '../requests/quoted-text.ts'
 import { isSqlQuery, sqlText } from '../requests/sql-text.ts'
+import type { HttpRequest } from './outside.ts'
 
 const WORD_MAX = 60
 /** A list of columns with more characters is left out. */
@@ -44,6 +45,10 @@ const wordText = (bytes: string): string => {
   const word = /[\x80-\xFF]/.test(bytes) ? Buffer.from(bytes, 'latin1').toString() : bytes
   return word.length > WORD_MAX ? `${word.slice(0, WORD_MAX - 1)}…` : word || "''"
 }
+
+/** With the beginning of its body. Headers are left out, because they hold credentials. */
+export const httpText = ({ method, host, path, body }: HttpRequest): string =>
+  spokenWords([method, host + path, body.length === 0 ? '' : wordText(body.toString('latin1'))])
 
 /** `words` are those of a command of Redis. */
 export const askedText = (body: unknown, words?: readonly string[]): string => {

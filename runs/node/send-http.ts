@@ -3,6 +3,7 @@
 import { SimulationError, wordsOf } from '#sim'
 import type { HostAnswer, HostRequest } from '#sim'
 import { withoutTraps } from '../traps/traps.ts'
+import { httpText } from './asked-text.ts'
 import { accepted, isExport } from './collectors.ts'
 import type { NodeProcess } from './node-process.ts'
 import { backendAdvice, backendOfRequest } from './other-backends.ts'
@@ -139,12 +140,7 @@ export const connectToServices = (
       if (isLast(asked) || isLast(response)) hangUp()
     })
     const send = (): void => {
-      nodeProcess.announce(
-        origin,
-        socket.server,
-        () => `${asked.method} ${asked.host}${asked.path}`,
-        source,
-      )
+      nodeProcess.announce(origin, socket.server, () => httpText(asked), source)
       nodeProcess.asked.push(() =>
         socket.send(bodyOf(nodeProcess, service, asked), origin, answered),
       )

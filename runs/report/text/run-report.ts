@@ -123,16 +123,18 @@ const measured = (input: RunReportInput, style: Style): string => {
 export const runReport = (input: RunReportInput, style: Style): string => {
   const { setup, verdicts, asked, answer, story, repeat } = input
   const { lock: algorithm } = setup
+  const ofOperation = setup.operation !== undefined
   const { broken, undocumented, defective, findings } = answer
   const fix = fixLines(findings[0]?.repair, input.docs, style)
     .map((line) => `${line}\n`)
     .join('')
   const marked = (broken.length > 0 ? broken : undocumented).map(({ guarantee }) => guarantee)
-  const proof = proofs({ algorithm, verdicts, asked, defective }, style)
+  // The story of an operation has all that its proof would say.
+  const proof = ofOperation ? '' : proofs({ algorithm, verdicts, asked, defective }, style)
   return [
     runTitle(input, style),
     storyText(story, style, marked),
-    verdictTable({ algorithm, verdicts, asked, defective }, style),
+    verdictTable({ algorithm, verdicts, asked, defective, ofOperation }, style),
     ...answer.warnings.map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),
     ...(findings[0]?.evidence === undefined

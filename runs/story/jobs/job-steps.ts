@@ -21,7 +21,7 @@ export interface Step {
   readonly remark: string
   /** Its tables, keys or host. */
   readonly touches: readonly string[]
-  /** The first column of its condition with its value, which tell rows of one table apart. */
+  /** The name and the value of an id, which tell rows of one table apart. */
   readonly where: readonly string[]
   /** `takes` and `frees` are about a lock. `idle` is a refusal, or anything else that leaves a lock as it is. */
   readonly effect: 'reads' | 'writes' | 'takes' | 'frees' | 'idle'
@@ -74,6 +74,9 @@ const touchedBy = ({ asked, sent }: JobRequest): readonly string[] => {
     asked.text.toLowerCase().match(/(?<=\b(?:from|join|into|(?<!for |do )update) )[\w.]+/g) ?? []
   )
 }
+
+const WANTED_ID = /\bwhere \(*(\w*id) = ([^\s)]+)/i
+const INSERTED_ID = /\((\w*id)\b[^()]*\) values \((\d+|'[^']*')[^()]*\)(?!,)/i
 
 const resultOf = ({ asked, arrivedMs, answered }: JobRequest): string => {
   if (answered !== undefined) return resultText(answered.body, asked.text)
@@ -176,7 +179,7 @@ export const stepsOf = (events: readonly TraceEvent[]): readonly Step[] => {
       result,
       remark: remarkOn(last),
       touches,
-      where: /\bwhere \(*(\w*id) = ([^\s)]+)/i.exec(text)?.slice(1) ?? [],
+      where: (/^insert/i.test(text) ? INSERTED_ID : WANTED_ID).exec(text)?.slice(1) ?? [],
       effect: isOfLock ? (change ?? 'idle') : effectOnData(text, result),
       times: 1,
       untilMs: event.atMs,

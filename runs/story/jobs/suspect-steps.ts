@@ -105,12 +105,15 @@ export const rankSteps = (steps: readonly Step[], troubled: readonly Step[]) => 
   // Of similar steps of a job, the one nearest to the pivot stands for the others.
   const seen = new Map<string, number>()
   const away = ({ event }: Step): number => Math.abs(event.atMs - (pivot?.event.atMs ?? 0))
+  const nearest = ofJobs.toSorted(
+    (one, other) => distanceOf(jobOf(one)) - distanceOf(jobOf(other)) || away(one) - away(other),
+  )
   const ranks = new Map<Step, number>(
     ofInvariant.filter(isOnData).map((one) => [one, RANK.context + 0.25]),
   )
-  for (const step of ofJobs.toSorted((one, other) => away(one) - away(other)).slice(0, REACH)) {
+  for (const step of new Set([...main, ...nearest.slice(0, REACH)])) {
     const rank = rankOf(step)
-    const key = [jobOf(step), step.effect, rank].join()
+    const key = [distanceOf(jobOf(step)) || jobOf(step), step.effect, rank].join()
     const count = seen.get(key) ?? 0
     seen.set(key, count + 1)
     ranks.set(step, rank + distanceOf(jobOf(step)) + 0.4 * count)
