@@ -1,6 +1,6 @@
 /** The interface of an operation: a job of an application, with an invariant on its data. */
 
-import type { Process } from '#sim'
+import type { Process, TraceEvent } from '#sim'
 import type { AnyAlgorithm, Client } from './algorithm.ts'
 import type { Needs } from './base.ts'
 
@@ -66,6 +66,17 @@ export interface ObservedOperation {
   readonly whyNotUntouched?: string | undefined
 }
 
+/** A run that violates a guarantee. */
+export interface OperationFailure {
+  /** Its name, such as `race`. */
+  readonly ending: string
+  readonly isStuck: boolean
+  readonly forgetsUnknown: boolean
+  readonly events: readonly TraceEvent[]
+  /** The trace of as many jobs without faults, one after the other. */
+  readonly calmEvents: readonly TraceEvent[]
+}
+
 export interface OperationParts {
   readonly hasSetup: boolean
   /** How many jobs must be able to run at once, if the module says so. */
@@ -75,6 +86,8 @@ export interface OperationParts {
   load(
     me: Pick<Client<Needs, undefined>, 'name' | 'machine' | 'origin' | 'jitterMs'>,
   ): Process<CallExport>
+  /** What to change. The operation brings this, because browsers run no real code and need not load it. */
+  repairOf(failure: OperationFailure): { readonly text: string; readonly brief: string }
 }
 
 /**

@@ -205,7 +205,7 @@ describe('work that exclusion/effect cannot judge', () => {
     [
       'both',
       `await redis.incr('n'); ${CHARGE}`,
-      'does not cover the data that work changes in Redis',
+      'does not cover the data that work changes in Redis; to check these data, use `locksim new --job`',
     ],
   ])('is described as it was observed: %s', async (name, body, reason) => {
     expect((await said('run', withWork(name, body), '--scenario', 'calm')).text).toContain(reason)

@@ -36,7 +36,7 @@ const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) 
 /** The evidence of a defect with its rule, or the usual repair of a limit. It tries no repair. */
 export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Advised => {
   const { algorithm, guarantee } = target
-  if (isOperation(algorithm)) return adviseOperation(target, plan, ending)
+  if (isOperation(algorithm)) return { repair: adviseOperation(algorithm, guarantee, plan, ending) }
   const { breach } = ending
   if (breach === undefined) return { repair: chooseRepair(algorithm, plan, ending.way as WayName) }
   const checkers = checkersFor(algorithm, explainedBy(guarantee))

@@ -1,11 +1,37 @@
-/** The advice on a failure of an operation. */
+/** The advice on a failure of an operation, from its run and from the same jobs without faults. */
 
-import type { CheckTarget } from '../diagnosis/observe-run.ts'
-import type { Ending } from '../endings/endings.ts'
+import type { Operation } from '#algorithms'
+import { isLiveness } from '#checkers'
+import type { TraceEvent } from '#sim'
+import type { Ending, Repair } from '../endings/endings.ts'
+import { jobScene, planJobScene } from '../examination/operation/job-scenes.ts'
 import type { Plan } from '../plan/plan.ts'
-import type { Advised } from './advise.ts'
+import { jobsIn } from '../requests/job-requests.ts'
+import { run } from '../run/run-plan.ts'
 
-export const adviseOperation = (_target: CheckTarget, _plan: Plan, _ending: Ending): Advised => {
-  const text = 'let the write itself check that it is still right'
-  return { repair: { text, brief: text, page: 'fencing.md' } }
+/** Work that a job has not awaited ends before the next job begins, so that its requests count as its own. */
+const APART_MS = 1_000
+
+const runTraced = (algorithm: Operation, plan: Plan): readonly TraceEvent[] => {
+  const events: TraceEvent[] = []
+  run(plan, { algorithm, lines: 'none', record: (event) => events.push(event) })
+  return events
+}
+
+export const adviseOperation = (
+  operation: Operation,
+  guarantee: string,
+  plan: Plan,
+  { name, forgetsUnknown }: Ending,
+): Repair => {
+  const events = runTraced(operation, plan)
+  const scene = jobScene(Math.max(1, jobsIn(events).length), [])
+  const calm = { ...scene, workload: { ...scene.workload, thinkMs: APART_MS } }
+  return operation.repairOf({
+    ending: name,
+    isStuck: isLiveness(guarantee),
+    forgetsUnknown: forgetsUnknown === true,
+    events,
+    calmEvents: runTraced(operation, planJobScene(operation, calm, plan.statedOptions ?? {})),
+  })
 }

@@ -90,7 +90,7 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
     return [{ ...chooseRepair(lock, plan, 'paused'), plan: checked, lock: () => numbered(lock) }]
   const what = plan.store.fencing === 'writes' ? 'the tokens of reads, too' : 'tokens'
   const text = `let the store check ${what} ${IDEMPOTENCY}`
-  return [{ brief: 'check its tokens', kind: 'tokens', plan: checked, text, options }]
+  return [{ ...REPAIRS.tokens, brief: 'check its tokens', plan: checked, text, options }]
 }
 
 /** Only if the lock is in a Redis that can choose that: a cache beside its servers does not count. */

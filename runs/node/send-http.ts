@@ -75,11 +75,24 @@ const answerBy = (
 }
 
 /** A request for the model of the store; `service` answers when it arrives. */
+const KEY_IN_BODY = /idempoten\w*\W+[^"&]+/i
+
+const payloadOf = ({ headers, body }: HttpRequest): NonNullable<HostRequest['payload']> => {
+  const [names, text] = [Object.keys(headers), body.toString()]
+  const keyName = names.find((name) => /idempoten|dedup|paypal-request-id/.test(name))
+  return {
+    content: text.replace(KEY_IN_BODY, ''),
+    idempotencyKey: keyName === undefined ? KEY_IN_BODY.exec(text)?.[0] : String(headers[keyName]),
+    isConditional: names.some((name) => /^if-|fenc|^(?:x-)?version/.test(name)),
+  }
+}
+
 const bodyOf = (nodeProcess: NodeProcess, service: Service, asked: HttpRequest): HostRequest => ({
   op: 'host',
   host: asked.host,
   what: `${asked.method} ${asked.path}`,
   writes: !READS.includes(asked.method),
+  ...(nodeProcess.environment.statesRequests === true && { payload: payloadOf(asked) }),
   answer(memory, errorStatus): HostAnswer {
     const response = responseOf(
       errorStatus === undefined

@@ -48,6 +48,7 @@ const SILENT = new Set([
   'alias',
   'origin',
   'messages',
+  'payload',
 ])
 
 const shorten = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)

@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 
 const LIMIT = 'locksim judges only requests with fetch or http; leave work out to use its own store'
+const OWN_DATA = 'to check these data, use `locksim new --job`'
 
 /** The warning, if there is one. `isUntested` says whether the runs left `exclusion/effect` untested. */
 const workWarnings = (
@@ -19,9 +20,9 @@ const workWarnings = (
   if (!isUntested || requests.some(({ writes }) => writes)) {
     return stores === ''
       ? []
-      : [`exclusion/effect does not cover the data that work changes in ${stores}`]
+      : [`exclusion/effect does not cover the data that work changes in ${stores}; ${OWN_DATA}`]
   }
-  if (stores !== '') return [`work changes only data in ${stores}; ${LIMIT}`]
+  if (stores !== '') return [`work changes only data in ${stores}; ${LIMIT}; ${OWN_DATA}`]
   if (isSilent) return [`work makes no request; ${LIMIT}`]
   return [`work makes no successful write; ${LIMIT}`]
 }

@@ -32,6 +32,14 @@ export interface HostRequest {
   readonly what: string
   /** Whether it is a write. */
   readonly writes: boolean
+  /** Only in an operation, whose advice must recognise a repeated write. */
+  readonly payload?: {
+    /** The body, without an idempotency key. */
+    readonly content: string
+    readonly idempotencyKey: string | undefined
+    /** Whether a header has a condition or a version. */
+    readonly isConditional: boolean
+  }
   /** The implementation of the host. `memory` is its state between requests. With `errorStatus`, it fails before it does anything. */
   answer(memory: object, errorStatus?: number): HostAnswer
 }

@@ -22,6 +22,7 @@ import type { Declared } from '../module-exports.ts'
 import { withNeededServers } from '../needed-servers.ts'
 import { realLock } from '../real-lock.ts'
 import type { RealLock } from '../real-lock.ts'
+import { chooseJobRepair } from './advice/choose-repair.ts'
 import { whyUnfit } from './unfit-operation.ts'
 
 /** So many jobs run one after the other, to see those that take another path. */
@@ -45,7 +46,12 @@ const UNOBSERVED: ObservedOperation = {
 }
 
 const withObserved = (lock: RealLock, observed: ObservedOperation, more = {}): RealLock => {
-  const fields = { observed, hasSetup: lock.functions.has('setup'), ...more }
+  const fields = {
+    observed,
+    hasSetup: lock.functions.has('setup'),
+    repairOf: chooseJobRepair,
+    ...more,
+  }
   return { ...lock, ofForm: { fields, steps: [] } }
 }
 

@@ -31,7 +31,7 @@ const NO_TOKENS = 'Mails and payments need an idempotency key'
 /** What the repair with tokens means, for somebody who has not read the manual. */
 const tokensText = ({ kind, options }: Repair, docs: string): string => {
   if (options !== undefined)
-    return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must. ${NO_TOKENS}.`
+    return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must. ${NO_TOKENS}: ${docs}fencing.md`
   const own =
     kind === 'own-connection' ? 'Writes on the connection that has the lock are safe. ' : ''
   return `${own}A fencing token is a number that grows with each holder. Your database refuses writes with an old one. ${NO_TOKENS}: ${docs}fencing.md`

@@ -128,7 +128,7 @@ describe('the timeline of a run', () => {
       ~ violated, but not guaranteed by redlock: exclusion/belief, lost-update
       ✗ violated: exclusion/effect
       fix:   let the store check tokens (mails and payments need an idempotency key):
-             --set tokenCounter=true --fencing all (tried)
+             --set tokenCounter=true --fencing all, see docs/fencing.md (tried)
       again: npx locksim run redlock --scenario gc-pause --seed 42
       "
     `)

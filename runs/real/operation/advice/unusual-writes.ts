@@ -1,0 +1,119 @@
+/** Finds writes that were repeated, left out or not awaited, by comparing jobs with those of a run without faults. */
+
+import { isRelative } from './accesses.ts'
+import type { Access } from './accesses.ts'
+import { isLike } from './failed-jobs.ts'
+import type { FailedJobs, TracedJob } from './failed-jobs.ts'
+import { JOB_REPAIRS } from './job-repairs.ts'
+
+const ADDS = /incr|decr|push|pop|append|xadd/i
+const SKIPS_KNOWN = /sadd|sismember|exists|nx\b/i
+
+/** Whether the second of two such writes changes the data again. */
+const addsUp = (first: Access, second: Access): boolean => {
+  const { store, verb, content = '', text } = second
+  if (store === 'http') return verb === 'POST' || verb === 'PATCH'
+  if (verb === 'EVAL') return ADDS.test(content) && !SKIPS_KNOWN.test(content)
+  if (store === 'redis') return ADDS.test(verb)
+  const isInsert = verb === 'INSERT' && !/ do update /i.test(text)
+  return isInsert || isRelative(second) || (first.isReplyLost && first.text !== text)
+}
+
+function* adviseRepeated([first, second]: readonly Access[]) {
+  if (first === undefined || second === undefined || !addsUp(first, second)) return
+  const { store, name, idempotencyKey } = second
+  if (store === 'redis') yield JOB_REPAIRS.onceInRedis(name)
+  else if (store === 'sql') yield JOB_REPAIRS.onceInSql(name)
+  else if (idempotencyKey === undefined) yield JOB_REPAIRS.sendKey(name)
+  else if (idempotencyKey !== first.idempotencyKey) yield JOB_REPAIRS.keepKey(name)
+}
+
+/** A job has sent a write again, for lack of a reply. */
+export function* repeatedInJob({ jobs, calm, isChecked }: FailedJobs) {
+  for (const { writes, requests } of jobs) {
+    for (const write of writes.filter(isChecked)) {
+      const alike = writes.filter(isLike(write))
+      const again = alike[alike.indexOf(write) + 1]
+      const isUsual = calm.some((job) => job.writes.filter(isLike(write)).length >= alike.length)
+      if (again === undefined || isUsual) continue
+      const between = requests.slice(0, requests.indexOf(again))
+      if (between.some((one) => one.isReplyLost || one.doneMs > again.askedMs))
+        yield* adviseRepeated([write, again])
+    }
+  }
+}
+
+/** Two jobs have made the same HTTP write, which one makes without faults. */
+export function* repeatedByNextJob({ jobs, calm, isChecked }: FailedJobs) {
+  const all = jobs.flatMap(({ writes }) => writes)
+  const usual = calm.flatMap(({ writes }) => writes)
+  for (const write of all.filter((one) => one.store === 'http' && isChecked(one))) {
+    const isSame = ({ text, content }: Access) => text === write.text && content === write.content
+    if (usual.filter(isSame).length === 1) yield* adviseRepeated(all.filter(isSame))
+  }
+}
+
+const haveReturned = (jobs: readonly TracedJob[]) =>
+  jobs.filter(({ ended }) => ended?.outcome === 'ok')
+
+/** Without faults, so that a request which its job has given up does not count. */
+export function* unawaited({ calm, isChecked }: FailedJobs) {
+  for (const { writes, ended } of haveReturned(calm))
+    for (const write of writes.filter(isChecked))
+      if (write.doneMs > (ended?.atMs ?? 0)) yield JOB_REPAIRS.awaitWork(write.name)
+}
+
+/** A write had no effect, and its job has ended like one in which it had. */
+export function* ignoredResult({ jobs, calm, isChecked }: FailedJobs) {
+  const writesAfter = ({ writes }: TracedJob, { askedMs }: Access): string =>
+    writes.flatMap((one) => (one.askedMs > askedMs && isChecked(one) ? one.shape : [])).join()
+  for (const job of haveReturned(jobs)) {
+    for (const write of job.data.filter((one) => one.isWrite && one.result !== 'done')) {
+      if (job.data.filter(({ name }) => name === write.name).length > 1) continue
+      const rest = writesAfter(job, write)
+      const isAsUsual = haveReturned(calm).some((usual) => {
+        const done = usual.writes.find(isLike(write))
+        if (done === undefined || writesAfter(usual, done) !== rest) return false
+        return rest !== '' || (isChecked(write) && usual.ended?.text === job.ended?.text)
+      })
+      if (!isAsUsual) continue
+      if (write.result === 'error') yield JOB_REPAIRS.reportError(write.name)
+      // A job may rightly go on after an INSERT or a DELETE that was not needed.
+      else if (write.verb === 'UPDATE' && isChecked(write)) yield JOB_REPAIRS.checkCount(write.name)
+    }
+  }
+}
+
+/** A job has taken a lost reply for a failure, and has made a write that it otherwise never makes. */
+export function* wronglyUndone({ jobs, calm, isChecked }: FailedJobs) {
+  const isUnusual = (write: Access) => !calm.some(({ data }) => data.some(isLike(write)))
+  for (const { writes } of jobs) {
+    const index = writes.findIndex(({ isReplyLost }) => isReplyLost)
+    const [lost, next] = [writes[index], writes[index + 1]]
+    if (lost && next && lost.endedMs < next.askedMs && isChecked(next) && isUnusual(next))
+      yield JOB_REPAIRS.askBeforeUndo(lost.name, next.name)
+  }
+}
+
+/** A job has stopped between two of its usual writes. */
+export function* halfDone({ jobs, calm, ending, isChecked }: FailedJobs) {
+  for (const [index, { writes, ended }] of ending === 'interrupted' ? jobs.entries() : []) {
+    const usual = calm[index]?.writes ?? []
+    const isBeginning = writes.every((one, position) => one.shape === usual[position]?.shape)
+    const done = writes.findLast(isChecked) ?? writes.at(-1)
+    if (ended?.outcome === 'ok' || !isBeginning || done === undefined) continue
+    const rest = usual.slice(writes.length).filter((one) => isChecked(one) || isChecked(done))
+    const elsewhere = rest.find((one) => one.store !== done.store && isChecked(one))
+    const missing = elsewhere ?? rest.find(isChecked) ?? rest[0]
+    if (missing === undefined) continue
+    const names = [
+      done.name,
+      `${missing.name === done.name ? 'the next ' : ''}${missing.name}`,
+    ] as const
+    if (missing.store === done.store && done.store !== 'http')
+      yield JOB_REPAIRS[done.store === 'sql' ? 'oneTransaction' : 'oneScript'](...names)
+    // A job that writes to one table before and after the other store may keep such a record already.
+    else if (!writes.some(({ target }) => rest.some((one) => one.target === target)))
+      yield JOB_REPAIRS.finishLater(...names)
+  }
+}

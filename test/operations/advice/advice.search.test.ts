@@ -1,0 +1,1 @@
+await import('./advice.long.test.ts')
