@@ -7,6 +7,7 @@ import type { MatrixRow } from '../../runs/explore/cells.ts'
 import { describeLock } from '../../runs/explore/description.ts'
 import { recordedRow } from '../../runs/files/recorded-table.ts'
 import { referenceOf } from '../../runs/plan/loaded.ts'
+import { refuseOperations } from '../../runs/plan/only-locks.ts'
 import { PLAN_FORMAT, parsePlan } from '../../runs/plan/plan.ts'
 import { describeJson, describeReport } from '../../runs/report/text/describe-text.ts'
 import { EXIT } from '../../runs/run/outcome.ts'
@@ -44,6 +45,7 @@ export const command = defineCommand<{
   async run([name = ''], { seeds, workers, json }, io) {
     const [algorithm] = await loadUntrusted([name], { typed: [name] })
     if (algorithm === undefined) return EXIT.inconclusive
+    refuseOperations('describe', [algorithm])
     // The costs are measured in this thread, so a lock that hangs or crashes must be detected before.
     await dryRunIfUntrusted(parsePlan({ format: PLAN_FORMAT, algorithm: referenceOf(algorithm) }))
     const { signal, showShare, clear, exitCode } = liveCampaign(io)

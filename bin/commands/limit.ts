@@ -1,4 +1,4 @@
-/** `limit`: the shortest pause that breaks a lock, or the TTL that pauses of some length need. */
+/** `limit`: the shortest pause that breaks a lock or an operation, or the TTL that pauses of some length need. */
 
 import { InvalidArgumentError } from 'commander'
 import { oneOfWords } from '../../runs/draw/request.ts'
@@ -24,6 +24,7 @@ interface LimitOptions extends LockFlags {
   readonly longest?: number
   readonly of?: string
   readonly ttl?: number
+  readonly html?: string
   readonly json?: boolean
 }
 
@@ -40,8 +41,12 @@ export const command = defineCommand<LimitOptions>({
   example: 'npx locksim limit redlock --work 5s\nnpx locksim limit redis-semaphore --pause 20s',
   declare(command) {
     command
-      .argument('<lock>', 'the name of a lock, or a path to your own')
-      .option('--pause <time>', 'find the TTL for pauses of this length instead', wholeTime)
+      .argument('<lock>', 'the name of a lock, or a path to your own lock or operation')
+      .option(
+        '--pause <time>',
+        'find the TTL for pauses of this length instead; for an operation, the same as --longest',
+        wholeTime,
+      )
       .option(
         '--work <time>',
         'the time from read to write (default: 100ms; two leases if the lock renews)',
@@ -59,6 +64,7 @@ export const command = defineCommand<LimitOptions>({
       .option(...SET_FLAG)
       .option(...SERVICE)
       .option('--trust', 'as in run; a path that you type does not need it')
+      .option('--html <file>', 'write the run with the shortest pause as a page for the browser')
       .option('--json', 'print the result as JSON')
   },
   async run([reference = ''], options, io) {
@@ -80,11 +86,14 @@ export const command = defineCommand<LimitOptions>({
       settings: options.set,
       ...askService(options.service),
     }
+    const page = options.html === undefined ? undefined : await import('../limit-page.ts')
+    const writeHtml = page?.prepareLimitPage(options, reference)
     const { follow, clear } = startProgress(io)
     follow(() => ({ phase: 'searching' }))
     const answer = await askLimit(task).finally(clear)
     if (options.json === true) writeJson(limitJson(answer), io)
     else writePage(limitText(limitWords(answer), answer.warnings, styleOf(io)), io)
+    if (writeHtml !== undefined) io[options.json === true ? 'err' : 'out'](await writeHtml(answer))
     return pauseExitCode(answer)
   },
 })

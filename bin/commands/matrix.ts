@@ -8,6 +8,7 @@ import { usualClassesOf } from '../../runs/draw/kinds.ts'
 import { oneOfWords } from '../../runs/draw/request.ts'
 import { plannedCells } from '../../runs/explore/witness.ts'
 import { recordedSeeds } from '../../runs/files/recorded-table.ts'
+import { refuseOperations } from '../../runs/plan/only-locks.ts'
 import { parametersOf } from '../../runs/plan/resolve.ts'
 import { serviceFlags } from '../../runs/plan/service-options.ts'
 import { settingFlags } from '../../runs/plan/workload-settings.ts'
@@ -78,6 +79,7 @@ export const command = defineCommand<MatrixOptions>({
     const asNamed = everyLock
       ? algorithms
       : await loadUntrusted([...new Set(names)], { typed: names })
+    refuseOperations('matrix', asNamed)
     const overrides = { parameters: {}, ...askPlanOptions(asNamed, options) }
     const { parameters, fencing, service } = overrides
     const classes =

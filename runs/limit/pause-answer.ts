@@ -14,7 +14,7 @@ export type PauseKind = (typeof PAUSE_KINDS)[number]
 /** The time that every message takes, so that answers can be checked by hand. */
 export const LATENCY_MS = 1
 
-/** A run in which a pause violates `exclusion/effect`. */
+/** A run in which a pause violates `exclusion/effect`, or the invariant of an operation. */
 export interface BreakingPause {
   /** 0 if the run needs none. */
   readonly ms: number
@@ -24,9 +24,10 @@ export interface BreakingPause {
   readonly harm: string
   /**
    * How another client got the lock. `expired`: the holder was too late for its lease. `given-up`: it was in time, but stopped renewing.
-   * `cut-short`: the servers ended the lease before its TTL was over. `other`: the lease played no part.
+   * `cut-short`: the servers ended the lease before its TTL was over. `other`: the lease played no part, or it is an operation.
+   * `race`: an operation needs no more than the delays that every process has.
    */
-  readonly how: 'expired' | 'given-up' | 'cut-short' | 'other'
+  readonly how: 'expired' | 'given-up' | 'cut-short' | 'other' | 'race'
   /** The lease that expired, if a renewal had set a shorter one than the first. */
   readonly renewedLeaseMs?: number
   /** The reason that the holder was told, if it gave up. */
@@ -73,6 +74,24 @@ export type TtlAnswer =
   | { readonly outcome: 'nothing-to-set' }
   | { readonly outcome: 'untested'; readonly why: string }
 
+/** A job that is paused right before a request. */
+export interface PausedJob {
+  readonly job: number
+  readonly ms: number
+  readonly request: string
+  readonly to: string
+}
+
+/** What only the answer on an operation has. Its fields are described in the schema of the JSON. */
+export interface PausedOperation {
+  readonly paused: readonly PausedJob[]
+  readonly forgetsUnknown: boolean
+  readonly acceptsLate: boolean
+  readonly clients: number
+  readonly jobs: number
+  readonly returned: number
+}
+
 /** All that `limit` has found out. */
 export interface PauseAnswer {
   readonly name: string
@@ -85,13 +104,15 @@ export interface PauseAnswer {
   readonly finding: PauseFinding
   /** Only if a TTL was asked for, for pauses of `finding.longestMs`. */
   readonly ttl: TtlAnswer | undefined
+  readonly operation?: PausedOperation
   readonly runs: number
   readonly warnings: readonly string[]
 }
 
 /** The verdict on pauses up to the length that was asked for. */
 export const pauseVerdict = ({ shortest, longestMs, untested }: PauseFinding) => {
-  if (shortest !== undefined && shortest.ms <= longestMs) return 'violated'
+  if (shortest !== undefined && (shortest.ms <= longestMs || shortest.how === 'race'))
+    return 'violated'
   return untested === undefined ? 'held' : 'untested'
 }
 

@@ -1,5 +1,6 @@
 /** `calm` and `slow-holder`: no faults. */
 
+import { withOperationLimits } from '../workloads/operation/operation-times.ts'
 import { withSlowWork } from './own-work.ts'
 import { defineScenario } from './scenario.ts'
 
@@ -8,6 +9,9 @@ export const calm = defineScenario({
   name: 'calm',
   summary: 'three clients take the lock three times each, without faults',
   source: 'the negative control',
+  jobPlans: (operation) => [
+    withOperationLimits(operation, { clients: operation.clients ?? 3, rounds: 3 }),
+  ],
   plan: () => ({
     clients: 3,
     rounds: 3,

@@ -1,6 +1,7 @@
 /** `clock-jump`: the wall clock of one server jumps ahead while the lock is held on a bare majority. */
 
 import type { ScenarioPlan, Skip } from '../plan/plan.ts'
+import { troubledJobs } from './job-scenarios.ts'
 import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
@@ -24,6 +25,7 @@ export const clockJump = defineScenario({
   summary:
     'the clock of one server jumps ahead while the lock is held on a bare majority of servers',
   source: 'Kleppmann (2016), "clock on node C jumps forward"',
+  jobPlans: troubledJobs(['clock']),
   plan(setup) {
     const plan = jump(setup)
     if ('skip' in plan) return plan

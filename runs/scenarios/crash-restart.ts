@@ -1,5 +1,6 @@
 /** `crash-restart`: a server of a bare majority crashes before the lock is on its disk, and restarts. */
 
+import { troubledJobs } from './job-scenarios.ts'
 import { withSlowWork } from './own-work.ts'
 import { bareMajority, defineScenario, pivot } from './scenario.ts'
 
@@ -8,6 +9,10 @@ export const crashRestart = defineScenario({
   name: 'crash-restart',
   summary: 'a server that has granted the lock crashes, loses what was not on disk, and restarts',
   source: 'redis.io, Distributed Locks with Redis, "Performance, crash recovery and fsync"',
+  jobPlans: troubledJobs(
+    ['restart', 'empty-restart'],
+    'no server can restart and keep the data of the invariant',
+  ),
   plan(setup) {
     const { leaseMs, servers } = setup
     if (servers.length === 0) return { skip: 'it has no servers' }

@@ -2,6 +2,7 @@
 
 import { hasOwnReplicas } from '../plan/awaited-replicas.ts'
 import type { ScenarioPlan, Skip } from '../plan/plan.ts'
+import { troubledJobs } from './job-scenarios.ts'
 import { withSlowWork } from './own-work.ts'
 import { defineScenario, ensembleOf, isQuorum, nodesOf } from './scenario.ts'
 import type { LockSetup } from '../plan/lock-setup.ts'
@@ -41,6 +42,10 @@ export const failover = defineScenario({
   source:
     'redis.io, Distributed Locks with Redis, "Why failover-based implementations are not enough"',
   ruledOut: whyNoFailover,
+  jobPlans: troubledJobs(
+    ['failover'],
+    'only a single Redis fails over, and only if neither setup nor invariant use it',
+  ),
   plan(setup) {
     const { leaseMs } = setup
     const ensemble = ensembleOf(setup)

@@ -1,5 +1,6 @@
 /** `gc-pause`: the holder is paused for longer than its lease, and then writes. */
 
+import { troubledJobs } from './job-scenarios.ts'
 import { beforeLastWrite } from './own-work.ts'
 import { defineScenario } from './scenario.ts'
 
@@ -9,6 +10,7 @@ export const gcPause = defineScenario({
   summary:
     'the lock holder is paused for longer than its lease; another client takes over; then the first one resumes and writes',
   source: 'Kleppmann, How to do distributed locking (2016), first figure; also HBase',
+  jobPlans: troubledJobs(['pause']),
   plan(setup) {
     const { leaseMs } = setup
     const work = setup.algorithm.observedWork

@@ -1,5 +1,6 @@
 /** The registry of scenarios: one line per scenario. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm, Fencing } from '#algorithms'
 import { settingsIn } from '../plan/workload-settings.ts'
 import type { WorkloadSettings } from '../plan/workload-settings.ts'
@@ -25,6 +26,7 @@ import { crashRestart } from './crash-restart.ts'
 import { diskStall } from './disk-stall.ts'
 import { failover } from './failover.ts'
 import { gcPause } from './gc-pause.ts'
+import { tryAims } from './job-scenarios.ts'
 import { lateAbort, lateDecision } from './late-abort.ts'
 import { lateReply } from './late-reply.ts'
 import { lateRequest } from './late-request.ts'
@@ -110,7 +112,16 @@ const timesFor = (leaseMs: number): ScenarioPlan =>
 
 const SUBJECTS = { locks: ['lock', 'locks'], commits: ['protocol', 'commit protocols'] } as const
 
-/** The plan of a scenario for a lock, or the reason why it does not apply to the lock. */
+const notForOperations = ({ about }: Scenario): Skip => {
+  const why =
+    about === 'commits'
+      ? 'it is for commit protocols'
+      : 'it aims at the acquire or the work of a lock, which are hidden inside a job'
+  const names = scenarios.flatMap(({ name, jobPlans }) => (jobPlans ? name : []))
+  return { skip: `${why}; use fuzz, or one of ${names.join(', ')}` }
+}
+
+/** The plan of a scenario for a lock, or the reason why it does not apply to the lock. For an operation, it takes trial runs. */
 export const planScenario = (
   scenario: Scenario,
   algorithm: AnyAlgorithm,
@@ -121,24 +132,31 @@ export const planScenario = (
   const usual = lockSetupWith(algorithm, parameters, servers)
   const { kind, scaleScenario, fitScenario } = workloadOf(algorithm, overrides)
   const setup = scaleScenario?.(usual) ?? usual
+  const stated = statedFor(algorithm, overrides.service)
+  const skip = scenario.ruledOut?.(stated)
+  const completed = (plan: ScenarioPlan): Plan => {
+    const planned = parsePlan({
+      format: PLAN_FORMAT,
+      algorithm: referenceOf(algorithm),
+      scenario: scenario.name,
+      seed,
+      ...timesFor(setup.leaseMs),
+      ...plan,
+      parameters: { ...plan.parameters, ...parameters },
+      ...given({ servers }),
+      ...(fencing === undefined ? {} : { store: { fencing } }),
+    })
+    const timed = fitScenario?.(planned, plan) ?? planned
+    return parsePlan(withMoreWork(onStatedServers(timed, stated), overrides))
+  }
+  if (isOperation(algorithm)) {
+    if (skip !== undefined) return { skip }
+    const plans = scenario.jobPlans?.(algorithm, stated) ?? notForOperations(scenario)
+    return 'skip' in plans ? plans : tryAims(algorithm, plans.map(completed))
+  }
   const [wanted, words] = SUBJECTS[scenario.about ?? 'locks']
   if (kind !== wanted) return { skip: `it is for ${words}` }
   const plan = scenario.plan(setup)
   if ('skip' in plan) return plan
-  const stated = statedFor(algorithm, overrides.service)
-  const skip = scenario.ruledOut?.(stated)
-  if (skip !== undefined) return { skip }
-  const planned = parsePlan({
-    format: PLAN_FORMAT,
-    algorithm: referenceOf(algorithm),
-    scenario: scenario.name,
-    seed,
-    ...timesFor(setup.leaseMs),
-    ...plan,
-    parameters: { ...plan.parameters, ...parameters },
-    ...given({ servers }),
-    ...(fencing === undefined ? {} : { store: { fencing } }),
-  })
-  const timed = fitScenario?.(planned, plan) ?? planned
-  return parsePlan(withMoreWork(onStatedServers(timed, stated), overrides))
+  return skip === undefined ? completed(plan) : { skip }
 }

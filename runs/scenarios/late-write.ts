@@ -2,6 +2,7 @@
 
 import { HOST_OPERATION } from '#sim'
 import type { LockSetup } from '../plan/lock-setup.ts'
+import { troubledJobs } from './job-scenarios.ts'
 import { lastWriteOf, withoutRequest } from './own-work.ts'
 import { defineScenario } from './scenario.ts'
 
@@ -32,6 +33,7 @@ export const lateWrite = defineScenario({
   name: 'late-write',
   summary: 'the network delays the holder’s write by three leases; meanwhile the holder crashes',
   source: 'github.blog, incident of 22 December 2012 (packets delayed by some 90 s)',
+  jobPlans: troubledJobs(['late']),
   plan(setup) {
     const { leaseMs } = setup
     const aims = aimsOf(setup)

@@ -6,6 +6,7 @@ import type { LockSetup } from '../plan/lock-setup.ts'
 import type { PlanInput, ScenarioPlan, Skip } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import { workloadOf } from '../workloads/index.ts'
+import type { JobPlans } from './job-scenarios.ts'
 
 /** A timeline of faults. It makes a plan for any lock. */
 export interface Scenario {
@@ -19,6 +20,8 @@ export interface Scenario {
   ruledOut?(stated: StatedOptions): string | undefined
   /** The plan, or the reason why the scenario does not apply to this lock. */
   plan(setup: LockSetup): ScenarioPlan | Skip
+  /** Left out if it does not apply to operations. */
+  readonly jobPlans?: JobPlans
 }
 
 /** Defines a scenario. */

@@ -5,17 +5,7 @@ import { groupsOf } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { renamed, swapping } from './node-names.ts'
 import type { Reduction } from './reduction.ts'
-import { startsOf, withStarts } from './starts.ts'
-
-/** The plan with two clients exchanged. */
-const withClientsSwapped = (plan: Plan, one: number, other: number): Plan => {
-  const starts = startsOf(plan)
-  ;[starts[one], starts[other]] = [starts[other] as number, starts[one] as number]
-  return {
-    ...withStarts(plan, starts),
-    ...renamed(plan, swapping(`client-${one + 1}`, `client-${other + 1}`)),
-  }
-}
+import { clientIndexesOf, withClientsAt } from './starts.ts'
 
 /** Clients with higher numbers are not tried one by one. */
 const NAMES_MAX = 8
@@ -24,7 +14,8 @@ const NAMES_MAX = 8
 export const lowerNames: Reduction = function* (plan, algorithm) {
   const clients = Math.min(plan.clients, NAMES_MAX)
   for (let other = 1; other < clients; other++) {
-    for (let one = 0; one < other; one++) yield withClientsSwapped(plan, one, other)
+    for (let one = 0; one < other; one++)
+      yield withClientsAt(plan, algorithm, clientIndexesOf(plan).with(one, other).with(other, one))
   }
   for (const { nodes } of groupsOf(algorithm, plan.servers)) {
     const few = nodes.slice(0, NAMES_MAX)

@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { FactEvent, FactKind } from '#sim'
+import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { runOrRecall } from '../run/recall.ts'
 
@@ -35,6 +36,8 @@ export interface Landmarks {
   readonly facts: readonly Landmark[]
   /** When each fault took effect, by its index. */
   readonly beganAtMs: ReadonlyMap<number, number>
+  /** When the `setup` of an operation ended. No fault is moved before that. */
+  readonly readyMs: number
 }
 
 /** Longer stories are not searched for moments. */
@@ -47,12 +50,14 @@ const landmarksIn = (events: readonly FactEvent[]): Landmarks => {
   for (const event of events) {
     if (event.kind === 'fault-began') beganAtMs.set(event.fault, event.atMs)
     if (!TELLING.includes(event.kind) || facts.length >= LANDMARKS_MAX) continue
+    if (event.kind === 'job-asks' && !isClient(event.node)) continue
     const key = `${event.node} ${event.kind}`
     const nth = (counts.get(key) ?? 0) + 1
     counts.set(key, nth)
     facts.push({ atMs: event.atMs, node: event.node, event: event.kind, nth })
   }
-  return { facts, beganAtMs }
+  const readyMs = events.find(({ kind }) => kind === 'data-prepared')?.atMs ?? -Infinity
+  return { facts, beganAtMs, readyMs }
 }
 
 const factsOf = (plan: Plan, algorithm: AnyAlgorithm): readonly FactEvent[] => {

@@ -1,9 +1,8 @@
 /** Weaker plans with fewer faults, clients, rounds or servers. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { numberedNames } from '#sim'
 import { hasOwnReplicas } from '../plan/awaited-replicas.ts'
-import { groupsOf, isClient, numberOfNode } from '../plan/lock-setup.ts'
+import { groupsOf } from '../plan/lock-setup.ts'
 import type { ServerGroup } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
 import { workloadOf } from '../workloads/index.ts'
@@ -13,7 +12,7 @@ import { simplerNumbers } from './simpler-numbers.ts'
 import { without } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 import { momentsSpelledOut } from './simpler-moments.ts'
-import { startsOf, withStarts } from './starts.ts'
+import { clientIndexesOf, withClientsAt } from './starts.ts'
 
 /** Fewer faults: none, half of them, one less. */
 export const fewerFaults: Reduction = function* (plan) {
@@ -28,58 +27,31 @@ export const fewerFaults: Reduction = function* (plan) {
   for (const index of faults.keys()) yield { ...plan, faults: without(faults, index) }
 }
 
-/** The plan without the client at this index. Later clients get the next lower number. */
-const withoutClient = (plan: Plan, index: number): Plan => {
-  const renaming: Renaming = (name) => {
-    if (!isClient(name)) return name
-    const number = numberOfNode(name)
-    if (number === index + 1) return undefined
-    return number > index + 1 ? `client-${number - 1}` : name
-  }
-  return {
-    ...withStarts(plan, without(startsOf(plan), index)),
-    ...renamed(plan, renaming),
-    clients: plan.clients - 1,
-  }
-}
-
 /** With more clients than this, many are removed at once first. */
 const CLIENTS_FEW = 4
 
-/** The plan with this many clients: those that the plan names, then the first of the others. */
-const withFewClients = (plan: Plan, count: number): Plan => {
-  const names = numberedNames('client', plan.clients)
+/** The indexes of the clients that the plan names, then those of the others. */
+const namedFirst = (plan: Plan): readonly number[] => {
+  const all = clientIndexesOf(plan)
   const text = JSON.stringify([plan.faults, plan.clocks])
-  const isNamed = (name: string): boolean => text.includes(`"${name}"`)
-  const stay = [...names.filter(isNamed), ...names.filter((name) => !isNamed(name))].slice(0, count)
-  const renaming: Renaming = (name) => {
-    if (!names.includes(name)) return name
-    const place = stay.indexOf(name)
-    return place < 0 ? undefined : `client-${place + 1}`
-  }
-  const starts = startsOf(plan)
-  return {
-    ...withStarts(
-      plan,
-      stay.map((name) => starts[names.indexOf(name)] as number),
-    ),
-    ...renamed(plan, renaming),
-    clients: count,
-  }
+  const isNamed = (index: number): boolean => text.includes(`"client-${index + 1}"`)
+  return [...all.filter(isNamed), ...all.filter((index) => !isNamed(index))]
 }
 
 /** Fewer clients: only a few, or one less, without the faults that affect it or are aimed at it. */
 export const fewerClients: Reduction = function* (plan, algorithm) {
   const { clients } = plan
   if (clients > CLIENTS_FEW) {
-    for (const fewer of simplerNumbers(clients, { least: 1 })) yield withFewClients(plan, fewer)
+    for (const fewer of simplerNumbers(clients, { least: 1 }))
+      yield withClientsAt(plan, algorithm, namedFirst(plan).slice(0, fewer))
   }
   if (clients === 1) return
   // From the last one on, so that the others keep their names and their random choices.
   for (let index = clients - 1; index >= Math.max(0, clients - CLIENTS_FEW * 2); index--) {
-    yield withoutClient(plan, index)
+    const others = without(clientIndexesOf(plan), index)
+    yield withClientsAt(plan, algorithm, others)
     const spelledOut = momentsSpelledOut(plan, algorithm, `client-${index + 1}`)
-    if (spelledOut !== undefined) yield withoutClient(spelledOut, index)
+    if (spelledOut !== undefined) yield withClientsAt(spelledOut, algorithm, others)
   }
 }
 

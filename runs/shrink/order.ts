@@ -8,6 +8,7 @@ import type { Plan } from '../plan/plan.ts'
 import { DEFAULTS, isSame } from '../plan/defaults.ts'
 import type { FaultFields } from './simpler-faults.ts'
 import { isLess, rankOfNumber } from './simpler-numbers.ts'
+import { scriptsToShrink } from './starts.ts'
 
 const rankOfMoment = (at: Moment): readonly number[] => {
   if (at === 0) return [0, 0, 0, 0, 0, 0, 0, 0]
@@ -106,7 +107,11 @@ const RANKS: readonly Rank[] = [
       eventsMax === DEFAULTS.eventsMax ? 0 : 1,
     ]
   },
-  (plan) => [countUnusual(plan)],
+  (plan, algorithm) => {
+    const turns = scriptsToShrink(plan, algorithm)?.flat()
+    const timed = turns?.filter(({ atMs }) => atMs !== undefined)
+    return [turns === undefined ? 0 : 1 + turns.length, timed?.length ?? 0, countUnusual(plan)]
+  },
   ({ faults: planned, clocks }) => [
     sumOf([...planned.flatMap(nodesOf), ...Object.keys(clocks)].map(numberOfNode)),
     ...Object.values(clocks).flatMap(({ offsetMs, driftPpm }) => [
@@ -116,6 +121,8 @@ const RANKS: readonly Rank[] = [
     ...planned.flatMap(rankOfFault),
   ],
   (plan) => [...rankOfNetwork(plan), ...rankOfWorkload(plan), plan.seed],
+  (plan, algorithm) =>
+    (scriptsToShrink(plan, algorithm) ?? []).flat().flatMap(({ atMs = 0 }) => rankOfNumber(atMs)),
 ]
 
 /** How simple a plan is, as one list. */

@@ -89,8 +89,9 @@ export const simplerMoments: Reduction = function* (plan, algorithm) {
   const faults: readonly FaultPlan[] = plan.faults
   for (const [index, { at: now, node }] of faults.entries()) {
     if (now === 0) continue
-    for (const at of otherMoments(now, index, node, landmarksOf(plan, algorithm))) {
-      yield withMoment(plan, index, at)
+    const landmarks = landmarksOf(plan, algorithm)
+    for (const at of otherMoments(now, index, node, landmarks)) {
+      if (typeof at !== 'number' || at > landmarks.readyMs) yield withMoment(plan, index, at)
     }
   }
 }

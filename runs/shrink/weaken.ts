@@ -1,5 +1,6 @@
 /** All plans that are one step weaker than a plan: one fault less, one client less, a shorter pause, a rounder time. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../plan/plan.ts'
 import { settingsIn } from '../plan/workload-settings.ts'
@@ -7,6 +8,7 @@ import { workloadOf } from '../workloads/index.ts'
 import { leavesNobody } from './unrecoverable.ts'
 import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
 import { evenerWork } from './even-work.ts'
+import { plainerScripts, shorterWithRivals } from './job-reductions.ts'
 import { lowerNames, noLabels, rounderSeed, underOtherSeeds } from './labels.ts'
 import { fewerClients, fewerFaults, fewerRounds, fewerServers } from './members.ts'
 import { simplerMoments } from './simpler-moments.ts'
@@ -21,11 +23,22 @@ import {
   usualForLonger,
 } from './surroundings.ts'
 
+const forOperations =
+  (part: Reduction): Reduction =>
+  (plan, algorithm) =>
+    isOperation(algorithm) ? part(plan, algorithm) : []
+
+const exceptOperations =
+  (part: Reduction): Reduction =>
+  (plan, algorithm) =>
+    isOperation(algorithm) ? [] : part(plan, algorithm)
+
 /** The parts of a plan that may add a second cause to its failure. */
 const roughParts: readonly Reduction[] = [
   fewerFaults,
   fewerClients,
   fewerRounds,
+  forOperations(plainerScripts),
   evenerWork,
   fewerServers,
   noLabels,
@@ -36,16 +49,18 @@ const roughParts: readonly Reduction[] = [
 /** All parts of a plan that can be weakened, the largest steps first. */
 const parts: readonly Reduction[] = [
   ...roughParts,
+  forOperations(shorterWithRivals),
   calmerNetwork,
   plainerWork,
-  usualForLonger,
+  // The length of a pause tells the owner of an operation which lease has expired.
+  exceptOperations(usualForLonger),
   calmerKinds,
   fewerFields,
   smallerGroups,
   lowerNames,
   simplerMoments,
   smallerAmounts,
-  usualBudget,
+  exceptOperations(usualBudget),
   underOtherSeeds(fewerFaults),
   underOtherSeeds(fewerClients),
   underOtherSeeds(fewerRounds),

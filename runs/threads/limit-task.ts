@@ -1,6 +1,8 @@
 /** A task for a guarded thread: loads a lock and answers a question of `limit`, so that real code is loaded only once. */
 
+import { isOperation } from '#algorithms'
 import { parametersFor } from '../draw/request.ts'
+import { answerJobPause } from '../limit/answer-job-pause.ts'
 import { answerPause } from '../limit/answer-pause.ts'
 import type { PauseQuestion } from '../limit/answer-pause.ts'
 import type { PauseAnswer } from '../limit/pause-answer.ts'
@@ -20,5 +22,6 @@ export const answerLimit = async (task: LimitTask): Promise<PauseAnswer> => {
   const { lock } = await lockOf(task.reference)
   checkStated('--service', [lock], task.service)
   beginRun(0)
+  if (isOperation(lock)) return answerJobPause(lock, task)
   return answerPause(lock, { ...task, parameters: parametersFor(lock, task) })
 }

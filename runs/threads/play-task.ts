@@ -9,6 +9,7 @@ import { playRun } from '../explore/play/play-run.ts'
 import type { Played } from '../explore/play/play-run.ts'
 import { InputError } from '../plan/errors.ts'
 import { filesOf, loadedAlgorithm } from '../plan/loaded.ts'
+import { refuseOperations } from '../plan/only-locks.ts'
 import { isPathReference } from '../plan/reference.ts'
 import { beginRun } from '../run/heartbeat.ts'
 import { lockOf } from './load-in-thread.ts'
@@ -88,6 +89,7 @@ const answerTo = (
 export const answerPlay = async ({ references, question }: PlayTask): Promise<PlayAnswer> => {
   const own: AnyAlgorithm[] = []
   for (const reference of references) own.push((await lockOf(reference)).lock)
+  refuseOperations('play', own)
   const json = JSON.stringify(answerTo(question, own, references))
   const files: string[] = []
   for (const lock of own) files.push(...((await filesOf(lock)) ?? []))

@@ -1,8 +1,13 @@
 /** Runs plans that are similar to one that violated a guarantee. A lock may hang in these runs only. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
 import { answerRun } from '../answer/run-answer.ts'
 import type { AnswerOptions, RunToAnswer } from '../answer/run-answer.ts'
+import { diagnose } from '../diagnosis/diagnose.ts'
+import { endsLike } from '../diagnosis/observe-run.ts'
+import { planFor } from '../draw/request.ts'
 import type { Plan } from '../plan/plan.ts'
 import { withRecall } from '../run/recall.ts'
 import { causeOf } from '../shrink/cause.ts'
@@ -19,6 +24,7 @@ export const SEARCHES = {
   answer: (algorithm: AnyAlgorithm, run: RunToAnswer, options: AnswerOptions) =>
     withRecall(algorithm, () => answerRun({ ...run, algorithm }, options)),
   closest: closestHeld,
+  plan: planFor,
   async smallest(algorithm: AnyAlgorithm, plan: Plan, goal: ShrinkGoal, options: ShrinkOptions) {
     if ('predicate' in goal)
       return shrink(
@@ -27,7 +33,11 @@ export const SEARCHES = {
         failsWhere(algorithm, await loadPredicate(goal.predicate)),
         options,
       )
-    const smallest = shrink(algorithm, plan, breaks(algorithm, goal.guarantee), options)
+    const target = { algorithm, guarantee: goal.guarantee as GuaranteeName }
+    // An operation has one invariant for all that can go wrong, so its failure must keep its name.
+    const named = isOperation(algorithm) ? diagnose(target, plan) : undefined
+    const fails = named ? endsLike(target, named.ending) : breaks(algorithm, goal.guarantee)
+    const smallest = shrink(algorithm, named?.plan ?? plan, fails, options)
     // The report on the smallest plan runs it again without each fault.
     causeOf(algorithm, smallest.plan, goal.guarantee)
     return smallest

@@ -9,11 +9,11 @@ import { limitWords } from '../text/ttl-words.ts'
 import { exitCode } from './error-json.ts'
 
 const result = v.object({
-  /** Of `exclusion/effect`, for pauses up to `longestMs`. */
+  /** Of `exclusion/effect`, or of the `invariant` of an operation, for pauses up to `longestMs`. */
   verdict: v.picklist(['held', 'violated', 'untested']),
   /** Null if the lock has none. */
   leaseMs: v.nullable(v.number()),
-  /** The time between the read and the write; with `careful` the longest. */
+  /** The time between the read and the write; with `careful` the longest. For an operation, the time of a job. */
   workMs: v.number(),
   /** The longest pause that the verdict is about. */
   longestMs: v.number(),
@@ -71,6 +71,34 @@ export const limitJsonSchema = v.object({
       tooShort: v.nullable(triedTtl),
     }),
   ),
+  /** Only for an operation, whose `ttl` is always null. */
+  operation: v.optional(
+    v.object({
+      /** The pauses of `result.plan`, the longest first. */
+      paused: v.array(
+        v.object({
+          /** The number of the paused job. */
+          job: v.number(),
+          /** The length of its pause. */
+          ms: v.number(),
+          /** The request that it was about to send. */
+          request: v.string(),
+          /** The receiver of that request. */
+          to: v.string(),
+        }),
+      ),
+      /** Whether the invariant fails only because it does not allow for the outcome `unknown`. */
+      forgetsUnknown: v.boolean(),
+      /** Whether the module accepts `late`. This does not change the exit code of `limit`. */
+      acceptsLate: v.boolean(),
+      /** The most jobs that ran at once in a run with a pause. */
+      clients: v.number(),
+      /** The jobs of all runs. */
+      jobs: v.number(),
+      /** Those of them that returned. */
+      returned: v.number(),
+    }),
+  ),
   /** Runs of all searches. */
   runs: v.number(),
   /** What the answer does not cover. */
@@ -118,7 +146,7 @@ const ttlJson = (ttl: TtlAnswer): LimitJson['ttl'] => {
 
 /** The JSON value of an answer. */
 export const limitJson = (answer: PauseAnswer): LimitJson => {
-  const { reference, kind, careful, fencing, finding, ttl, runs, warnings } = answer
+  const { reference, kind, careful, fencing, finding, ttl, operation, runs, warnings } = answer
   return {
     format: 'locksim-limit/1',
     algorithm: reference,
@@ -129,6 +157,7 @@ export const limitJson = (answer: PauseAnswer): LimitJson => {
     fencing,
     result: resultJson(finding),
     ttl: ttl === undefined ? null : ttlJson(ttl),
+    ...(operation && { operation }),
     runs,
     warnings,
   }

@@ -1,5 +1,6 @@
 /** The result of shrinking a plan as text and as JSON: its size before and after, the necessary faults, and the cause. */
 
+import { isOperation } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { NecessaryFault } from '../../shrink/counterexample.ts'
 import type { PlanInput } from '../../plan/plan.ts'
@@ -87,11 +88,12 @@ const sizeTable = (
   ]
 }
 
-const certificate = ({ shrunk, guarantee }: ShrinkReportInput): string => {
+const certificate = ({ shrunk, guarantee, after }: ShrinkReportInput): string => {
   const { tries, minimal, weaker } = shrunk
   const tried = `${countOf(tries, 'plan')} tried`
   if (!minimal) return `not 1-minimal: ${tried}, the limit set by --tries`
-  const does = guarantee === undefined ? 'does it' : `violates ${guarantee}`
+  const how = isOperation(after.algorithm) ? ' in the same way' : ''
+  const does = guarantee === undefined ? 'does it' : `violates ${guarantee}${how}`
   return `1-minimal: none of the ${countOf(weaker, 'plan')} that ${weaker === 1 ? 'is' : 'are'} one step smaller ${does} (${tried})`
 }
 

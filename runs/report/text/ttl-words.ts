@@ -17,6 +17,7 @@ import {
   whenText,
 } from './limit-text.ts'
 import type { LimitWords } from './limit-text.ts'
+import { jobPauseWords } from './job-pause-words.ts'
 
 type Outcome<Name> = Extract<TtlAnswer, { readonly outcome: Name }>
 
@@ -150,5 +151,7 @@ const ttlWords = (answer: PauseAnswer, ttl: TtlAnswer): LimitWords => {
 }
 
 /** The answer to the question that was asked. */
-export const limitWords = (answer: PauseAnswer): LimitWords =>
-  answer.ttl === undefined ? pauseWords(answer) : ttlWords(answer, answer.ttl)
+export const limitWords = (answer: PauseAnswer): LimitWords => {
+  if (answer.operation !== undefined) return jobPauseWords(answer, answer.operation)
+  return answer.ttl === undefined ? pauseWords(answer) : ttlWords(answer, answer.ttl)
+}

@@ -1,0 +1,36 @@
+/** Refuses an operation in the commands that are only for locks. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { InputError } from './errors.ts'
+import { referenceOf } from './loaded.ts'
+import { commandLine } from './repeat.ts'
+
+/** For each command: the reason, and the command to use. */
+const REFUSALS = {
+  matrix: [
+    'it runs only random plans, which miss failures that a fault at each request shows',
+    'fuzz',
+  ],
+  describe: ['it lists the guarantees and costs of a lock', 'fuzz'],
+  play: [
+    'its controls set the work and the store of a lock',
+    'run',
+    '--scenario',
+    'gc-pause',
+    '--open',
+  ],
+} as const
+
+/** @throws InputError if one of these is an operation */
+export const refuseOperations = (
+  command: keyof typeof REFUSALS,
+  algorithms: readonly AnyAlgorithm[],
+): void => {
+  const operation = algorithms.find(isOperation)
+  if (operation === undefined) return
+  const [why, other, ...flags] = REFUSALS[command]
+  throw new InputError(
+    `${command} does not apply to the operation ${operation.name}: ${why}\nuse: ${commandLine([other, referenceOf(operation), ...flags])}`,
+  )
+}

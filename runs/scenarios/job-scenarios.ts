@@ -1,0 +1,74 @@
+/** Scenarios for an operation: a trouble hits its first job, at the request where trial runs show that it does harm. */
+
+import type { Operation } from '#algorithms'
+import type { Plan, ScenarioPlan, Skip } from '../plan/plan.ts'
+import type { StatedOptions } from '../plan/service-options.ts'
+import { tryTrial } from '../run/trial.ts'
+import { troublesOf } from '../workloads/operation/job-troubles.ts'
+import type { JobTroubleName } from '../workloads/operation/job-troubles.ts'
+import {
+  longMsOf,
+  overtakeMsOf,
+  timesOf,
+  withOperationLimits,
+} from '../workloads/operation/operation-times.ts'
+
+/** The plans of a scenario for an operation, one for each request that it may hit; or why it does not apply. */
+export type JobPlans = (
+  operation: Operation,
+  stated: StatedOptions,
+) => readonly ScenarioPlan[] | Skip
+
+const REQUESTS_MAX = 48
+
+/** The requests of the first job, from its last but one backwards: that is mostly the write, and the last one the release. */
+const aimsOf = ({ observed }: Operation) => {
+  const requests = observed.jobs[0]?.requests ?? []
+  const aims = requests.flatMap(({ nth, atMs }) => {
+    const together = requests.filter((one) => one.atMs === atMs)
+    return together[0]?.nth === nth
+      ? { nth, atMs, to: [...new Set(together.map(({ to }) => to))] }
+      : []
+  })
+  return [...aims.slice(-REQUESTS_MAX, -1).reverse(), ...aims.slice(-1)]
+}
+
+/** Plans with the last of these troubles that can happen. The other clients come while the job is held up. */
+export const troubledJobs =
+  (names: readonly JobTroubleName[], skip = 'it has no servers'): JobPlans =>
+  (operation, stated) => {
+    const trouble = troublesOf(operation, { stated }).findLast(({ name }) => names.includes(name))
+    if (trouble === undefined) return { skip }
+    const { clients = 2, observed } = operation
+    const isLate = trouble.ending === 'late'
+    const lengthsMs = isLate
+      ? observed.waitsMs.map((ms) => longMsOf(operation, ms))
+      : [timesOf(operation).raceMs]
+    return lengthsMs.flatMap((forMs) =>
+      aimsOf(operation).map((aim) => {
+        const startMs = Math.ceil(aim.atMs + (isLate ? forMs - overtakeMsOf(operation) : forMs / 4))
+        return withOperationLimits(operation, {
+          ...trouble.at({ ...aim, client: 'client-1', forMs }),
+          clients,
+          workload: { startMs: [0, startMs] },
+        })
+      }),
+    )
+  }
+
+/** The first plan in which the invariant fails, or else the first of all. */
+export const tryAims = (operation: Operation, plans: readonly Plan[]): Plan | Skip => {
+  const fails = (plan: Plan): boolean => {
+    let isWrong = false
+    tryTrial(operation, plan, {
+      fact(one) {
+        if (one.kind === 'data-checked') isWrong = one.why !== undefined
+      },
+    })
+    return isWrong
+  }
+  return (
+    plans.find((plan) => plans.length === 1 || fails(plan)) ??
+    plans[0] ?? { skip: 'its job sends no request' }
+  )
+}
