@@ -20,6 +20,8 @@ export type JobPlans = (
 ) => readonly ScenarioPlan[] | Skip
 
 const REQUESTS_MAX = 48
+/** Two clients cannot overfill a semaphore, so more are tried after them. */
+const CROWD = 4
 
 /** The requests of the first job, from its last but one backwards: that is mostly the write, and the last one the release. */
 const aimsOf = ({ observed }: Operation) => {
@@ -39,21 +41,22 @@ export const troubledJobs =
   (operation, stated) => {
     const trouble = troublesOf(operation, { stated }).findLast(({ name }) => names.includes(name))
     if (trouble === undefined) return { skip }
-    const { clients = 2, observed } = operation
+    const { clients = CROWD, observed } = operation
     const isLate = trouble.ending === 'late'
     const lengthsMs = isLate
       ? observed.waitsMs.map((ms) => longMsOf(operation, ms))
       : [timesOf(operation).raceMs]
-    return lengthsMs.flatMap((forMs) =>
+    const plans = lengthsMs.flatMap((forMs) =>
       aimsOf(operation).map((aim) => {
         const startMs = Math.ceil(aim.atMs + (isLate ? forMs - overtakeMsOf(operation) : forMs / 4))
         return withOperationLimits(operation, {
           ...trouble.at({ ...aim, client: 'client-1', forMs }),
-          clients,
+          clients: 2,
           workload: { startMs: [0, startMs] },
         })
       }),
     )
+    return [...plans, ...plans.map((plan) => ({ ...plan, clients }))]
   }
 
 /** The first plan in which the invariant fails, or else the first of all. */

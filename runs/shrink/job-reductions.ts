@@ -1,8 +1,10 @@
 /** Weaker plans of an operation: plainer scripts, and shorter faults with earlier rivals. */
 
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { omitted } from '../plan/defaults.ts'
 import type { Plan, ScriptTurn } from '../plan/plan.ts'
-import { lengthOfFault } from '../workloads/operation/operation-times.ts'
+import { lengthOfFault, timesOf } from '../workloads/operation/operation-times.ts'
 import { replaced, without } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 import { withLengths } from './simpler-faults.ts'
@@ -48,4 +50,17 @@ export const shorterWithRivals: Reduction = function* (plan) {
       }
     }
   }
+}
+
+/** Whether a client that comes late in a long fault would come earlier. It would only poll, which makes the story longer. */
+export const hastensRival = (weaker: Plan, plan: Plan, algorithm: AnyAlgorithm): boolean => {
+  if (!isOperation(algorithm)) return false
+  const isLong = (ms: number): boolean => ms > timesOf(algorithm).raceMs
+  const starts = startsOf(weaker)
+  return (
+    plan.faults.map(lengthOfFault).some(isLong) &&
+    startsOf(plan).some(
+      (ms, client) => isLong(ms) && (starts[client] ?? 0) < Math.min(ms, Number(ms.toPrecision(2))),
+    )
+  )
 }

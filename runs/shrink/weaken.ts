@@ -8,7 +8,7 @@ import { workloadOf } from '../workloads/index.ts'
 import { leavesNobody } from './unrecoverable.ts'
 import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
 import { evenerWork } from './even-work.ts'
-import { plainerScripts, shorterWithRivals } from './job-reductions.ts'
+import { hastensRival, plainerScripts, shorterWithRivals } from './job-reductions.ts'
 import { lowerNames, noLabels, rounderSeed, underOtherSeeds } from './labels.ts'
 import { fewerClients, fewerFaults, fewerRounds, fewerServers } from './members.ts'
 import { simplerMoments } from './simpler-moments.ts'
@@ -51,7 +51,8 @@ const parts: readonly Reduction[] = [
   ...roughParts,
   forOperations(shorterWithRivals),
   calmerNetwork,
-  plainerWork,
+  (plan, algorithm) =>
+    [...plainerWork(plan, algorithm)].filter((one) => !hastensRival(one, plan, algorithm)),
   // The length of a pause tells the owner of an operation which lease has expired.
   exceptOperations(usualForLonger),
   calmerKinds,

@@ -1,0 +1,1 @@
+import './operation-limit.long.test.ts'
