@@ -2,7 +2,6 @@
 
 import { omitted } from '../plan/defaults.ts'
 import { groupsOf } from '../plan/lock-setup.ts'
-import type { Plan } from '../plan/plan.ts'
 import { renamed, swapping } from './node-names.ts'
 import type { Reduction } from './reduction.ts'
 import { clientIndexesOf, withClientsAt } from './starts.ts'

@@ -43,13 +43,20 @@ describe('limit of an operation', () => {
     expect((await locksim(['run', '--plan', /--plan '(.*)'/.exec(out)?.[1] ?? ''])).code).toBe(1)
   })
 
-  it('finds a later request at which a shorter pause is enough, and says that a still shorter one does no harm', async () => {
-    const { result, exitCode } = await limit(slowJob("value >= count(jobs, 'ok')"), '--pause', '2s')
-    expect(result.shortestMs).toBeCloseTo(3_000, -2)
-    expect([result.verdict, exitCode]).toEqual(['held', 0])
-  })
+  itInSearch(
+    'finds a later request at which a shorter pause is enough, and says that a still shorter one does no harm',
+    async () => {
+      const { result, exitCode } = await limit(
+        slowJob("value >= count(jobs, 'ok')"),
+        '--pause',
+        '2s',
+      )
+      expect(result.shortestMs).toBeCloseTo(3_000, -2)
+      expect([result.verdict, exitCode]).toEqual(['held', 0])
+    },
+  )
 
-  it('fails for a race, however short the pause that is asked for', async () => {
+  itInSearch('fails for a race, however short the pause that is asked for', async () => {
     const { answer, exitCode } = await limit(app('signup#faulty'), '--pause', '1ms')
     expect(answer).toContain('fails without a pause')
     expect(exitCode).toBe(1)

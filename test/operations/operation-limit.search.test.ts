@@ -1,1 +1,1 @@
-import './operation-limit.long.test.ts'
+await import('./operation-limit.long.test.ts')
