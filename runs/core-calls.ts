@@ -8,7 +8,7 @@ import { withKnownOptions } from './plan/unknown-names.ts'
 import type { OptionNames } from './plan/unknown-names.ts'
 import * as runs from './run/run-plan.ts'
 import type { RunOptions } from './run/run-plan.ts'
-import * as scenarios from './scenarios/index.ts'
+import { aimScenario } from './scenarios/aim-scenario.ts'
 import type { Overrides } from './scenarios/index.ts'
 
 export const RUN_OPTIONS: OptionNames<RunOptions> = {
@@ -46,7 +46,7 @@ export const run = withKnownOptions('run', 1, RUN_OPTIONS, runs.run)
 export const drawPlan = withKnownOptions('drawPlan', 2, DRAW_OPTIONS, draw.drawPlan)
 
 /** The plan of a scenario for a lock, or the reason why it does not apply to the lock. */
-export const planScenario = withKnownOptions('planScenario', 3, OVERRIDES, scenarios.planScenario)
+export const planScenario = withKnownOptions('planScenario', 3, OVERRIDES, aimScenario)
 
 /** The page of a run, as data. */
 export const runPageOf = withKnownOptions('runPageOf', 1, PAGE_OPTIONS, page.runPageOf)

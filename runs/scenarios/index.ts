@@ -26,7 +26,6 @@ import { crashRestart } from './crash-restart.ts'
 import { diskStall } from './disk-stall.ts'
 import { failover } from './failover.ts'
 import { gcPause } from './gc-pause.ts'
-import { tryAims } from './job-scenarios.ts'
 import { lateAbort, lateDecision } from './late-abort.ts'
 import { lateReply } from './late-reply.ts'
 import { lateRequest } from './late-request.ts'
@@ -121,13 +120,13 @@ const notForOperations = ({ about }: Scenario): Skip => {
   return { skip: `${why}; use fuzz, or one of ${names.join(', ')}` }
 }
 
-/** The plan of a scenario for a lock, or the reason why it does not apply to the lock. For an operation, it takes trial runs. */
-export const planScenario = (
+/** The plans of a scenario, or why it does not apply: one for a lock, and for an operation one for each request that it may hit. */
+export const plansOfScenario = (
   scenario: Scenario,
   algorithm: AnyAlgorithm,
   seed: number,
   overrides: Overrides = {},
-): Plan | Skip => {
+): readonly [Plan, ...Plan[]] | Skip => {
   const { parameters = {}, servers, fencing } = overrides
   const usual = lockSetupWith(algorithm, parameters, servers)
   const { kind, scaleScenario, fitScenario } = workloadOf(algorithm, overrides)
@@ -152,11 +151,19 @@ export const planScenario = (
   if (isOperation(algorithm)) {
     if (skip !== undefined) return { skip }
     const plans = scenario.jobPlans?.(algorithm, stated) ?? notForOperations(scenario)
-    return 'skip' in plans ? plans : tryAims(algorithm, plans.map(completed))
+    if ('skip' in plans) return plans
+    const [first, ...others] = plans.map(completed)
+    return first === undefined ? { skip: 'its job sends no request' } : [first, ...others]
   }
   const [wanted, words] = SUBJECTS[scenario.about ?? 'locks']
   if (kind !== wanted) return { skip: `it is for ${words}` }
   const plan = scenario.plan(setup)
   if ('skip' in plan) return plan
-  return skip === undefined ? completed(plan) : { skip }
+  return skip === undefined ? [completed(plan)] : { skip }
+}
+
+/** The plan of a scenario for a lock, or the reason why it does not apply to the lock. It makes no run; operations need `aimScenario`. */
+export const planScenario = (...input: Parameters<typeof plansOfScenario>): Plan | Skip => {
+  const plans = plansOfScenario(...input)
+  return 'skip' in plans ? plans : plans[0]
 }

@@ -1,9 +1,8 @@
-/** Scenarios for an operation: a trouble hits its first job, at the request where trial runs show that it does harm. */
+/** Scenarios for an operation: a trouble hits a request of its first job. */
 
 import type { Operation } from '#algorithms'
-import type { Plan, ScenarioPlan, Skip } from '../plan/plan.ts'
+import type { ScenarioPlan, Skip } from '../plan/plan.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
-import { tryTrial } from '../run/trial.ts'
 import { troublesOf } from '../workloads/operation/job-troubles.ts'
 import type { JobTroubleName } from '../workloads/operation/job-troubles.ts'
 import {
@@ -58,20 +57,3 @@ export const troubledJobs =
     )
     return [...plans, ...plans.map((plan) => ({ ...plan, clients }))]
   }
-
-/** The first plan in which the invariant fails, or else the first of all. */
-export const tryAims = (operation: Operation, plans: readonly Plan[]): Plan | Skip => {
-  const fails = (plan: Plan): boolean => {
-    let isWrong = false
-    tryTrial(operation, plan, {
-      fact(one) {
-        if (one.kind === 'data-checked') isWrong = one.why !== undefined
-      },
-    })
-    return isWrong
-  }
-  return (
-    plans.find((plan) => plans.length === 1 || fails(plan)) ??
-    plans[0] ?? { skip: 'its job sends no request' }
-  )
-}
