@@ -54,13 +54,15 @@ export interface ObservedOperation {
   readonly jobs: readonly ObservedJob[]
   /** The longest time that one of them took. */
   readonly jobMs: number
-  /** The TTLs of the keys that a job sets and removes, and a declared lease, the shortest first. */
+  /** The shortest and the longest lease: declared, or the TTL of a key that a job sets and removes. */
   readonly leasesMs: readonly number[]
   /** Whether job 2 returns, both after job 1 and without it. */
   readonly secondReturns: boolean
   /** The Redis servers that `setup` fills or `invariant` reads. They never lose their data. */
   readonly dataServers: readonly string[]
-  /** The times after which a lease may be over, the shortest first. Long faults outlast them. */
+  /** The servers to which jobs write, and which `invariant` does not read. */
+  readonly unreadServers: readonly string[]
+  /** The times after which a lease or a timeout may be over, the shortest first. Long faults outlast them. */
   readonly waitsMs: readonly number[]
   /** Why the invariant fails if the only job is cut off before its first request; undefined if it holds. */
   readonly whyNotUntouched?: string | undefined

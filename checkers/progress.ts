@@ -24,6 +24,10 @@ const calmPart = (facts: readonly FactEvent[], { raceMs }: OperationTimes) => {
   return end < 0 ? facts : facts.slice(0, end)
 }
 
+/** A lock may draw its TTL. */
+const isLease = (ttlMs: number, leasesMs: readonly number[]): boolean =>
+  ttlMs >= 0.8 * Math.min(...leasesMs) && ttlMs <= 1.2 * Math.max(...leasesMs)
+
 /** A time in which jobs ran and none ended, and which lasted until a lease expired, or for ever. */
 const findStall = (facts: readonly FactEvent[], { leasesMs, jobMs }: OperationTimes) => {
   const running = new Map<string, string>()
@@ -37,7 +41,7 @@ const findStall = (facts: readonly FactEvent[], { leasesMs, jobMs }: OperationTi
     if (event.kind === 'jobs-over')
       return stalled(since, event, `No job ended for ${inMs(Math.round(waitedMs))}`)
     const isLeaseOver =
-      event.kind === 'key-ended' && event.cause === 'expired' && leasesMs.includes(event.ttlMs)
+      event.kind === 'key-ended' && event.cause === 'expired' && isLease(event.ttlMs, leasesMs)
     // A job that takes longer than its lease is slow, but waits for nothing.
     if (isLeaseOver && waitedMs > event.ttlMs / 2 + jobMs)
       return stalled(since, event, `No job ended until the key ${event.key} expired`)

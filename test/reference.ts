@@ -45,7 +45,7 @@ scenarios that do not apply to it.`,
         `## ${name}`,
         sentence(summary),
         [
-          `- For: ${about === 'commits' ? 'commit protocols' : 'locks'}`,
+          `- For: ${about === 'commits' ? 'commit protocols' : (about ?? 'locks')}`,
           `- Source: ${source}`,
           `- Plan: ${link(scenarioFile(name))}`,
         ].join('\n'),

@@ -16,7 +16,13 @@ import { defineCommand } from '../command.ts'
 import { prepareReport } from '../fuzz-input.ts'
 import { writeJson } from '../io.ts'
 import { fuzzActivity } from '../fuzz-activity.ts'
-import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../fuzz-budget.ts'
+import {
+  RUNS_MAX,
+  RUNS_OF_EACH,
+  RUNS_OF_ONE,
+  RUNS_OF_OPERATION,
+  RUNS_OF_REAL_CODE,
+} from '../fuzz-budget.ts'
 import { delayOptimizer } from '../late-optimizer.ts'
 import {
   DUE_FLAG,
@@ -41,7 +47,7 @@ export const command = defineCommand<FuzzOptions>({
       .argument(...LOCKS_ARGUMENT)
       .option(
         '--runs <n>',
-        `random runs for each lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
+        `random runs for each lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of an operation ${RUNS_OF_OPERATION}, of several locks ${RUNS_OF_EACH} each)`,
         wholeNumber(1, RUNS_MAX),
       )
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)

@@ -1,6 +1,6 @@
 /** The sweep of an operation: each trouble at each request, then pauses at each pair of requests of two jobs. */
 
-import type { Operation } from '#algorithms'
+import type { ObservedJob, Operation } from '#algorithms'
 import { numeral } from '#checkers'
 import type { JobEndingName } from '../../endings/job-endings.ts'
 import type { ScenarioPlan } from '../../plan/plan.ts'
@@ -9,6 +9,7 @@ import type { JobOfRun } from '../../requests/job-requests.ts'
 import { pauseAt } from '../../workloads/operation/job-troubles.ts'
 import type { PossibleTrouble, TroublePlan } from '../../workloads/operation/job-troubles.ts'
 import {
+  briefWaitsOf,
   longMsOf,
   overtakeMsOf,
   shortMsOf,
@@ -34,6 +35,12 @@ const PAIRS_MAX = 300
 const SERVER_PAIRS_MAX = 50
 /** For so long a rival may poll, or watch the lock, before the first job goes on. */
 const PATIENCE_MS = 15_000
+
+/** The first requests of a job take a lock over, and a rival is at most so many ahead. */
+const TAKEOVER_STEPS_MAX = 8
+const TAKEOVER_LEAD_MAX = 3
+
+const pathOf = (job: ObservedJob): string => shapesOfJob(job).join()
 
 const repeated = (count: number, ms: number): readonly number[] =>
   Array.from({ length: count }, () => ms)
@@ -65,7 +72,8 @@ export class JobSweep {
     for (const trouble of this.troubles.filter((one) => one.ending === ending)) {
       if (trouble.name === 'pause') yield* this.longPauses(trouble)
       else if (trouble.name === 'race') yield* this.inPairs(trouble, shortMsOf(this.operation))
-      else if (ending === 'late') yield* this.heldUp(trouble, this.longMs(this.hasLease ? 0 : 1))
+      else if (ending === 'late')
+        yield* this.heldUp(trouble, this.longMs(briefWaitsOf(this.operation).length - 1))
       else if (trouble.pausesJob === true) yield* this.inPairs(trouble, shortMsOf(this.operation))
       else yield* this.interrupted(trouble)
     }
@@ -185,6 +193,7 @@ export class JobSweep {
   private *interrupted(trouble: PossibleTrouble): JobScenes {
     const { operation } = this
     const lateMs = longMsOf(operation, timesOf(operation).recoveryMs)
+    const known = new Set(operation.observed.jobs.map(pathOf))
     for (const step of this.steps) {
       const after = (...ms: readonly number[]) =>
         this.sceneAt(
@@ -199,7 +208,25 @@ export class JobSweep {
       yield after(1)
       // Two jobs find what the dead one has left, and both take it over.
       const heirs = after(this.longMs(-1), this.longMs(-1))
-      yield { ...heirs, faults: [...heirs.faults, ...this.slowCommits] }
+      const jobs = yield { ...heirs, faults: [...heirs.faults, ...this.slowCommits] }
+      const paths = jobs.slice(-2).map(pathOf)
+      if (paths.every((path) => known.has(path))) continue
+      // They have taken a path that no earlier run has, so one overtakes the other on it.
+      for (const path of paths) known.add(path)
+      yield* this.takeovers(after)
+    }
+  }
+
+  /** The first heir is paused at one of its requests, and goes on while the second has made some of its own. */
+  private *takeovers(after: (...ms: readonly number[]) => ReturnType<typeof jobScene>): JobScenes {
+    const [overMs, forMs] = [this.longMs(-1), shortMsOf(this.operation)]
+    const heir = (yield after(overMs)).at(-1)
+    const steps = (heir ? stepsOfJob(heir) : []).slice(1, TAKEOVER_STEPS_MAX)
+    for (const [index, { nth, atMs }] of steps.entries()) {
+      for (const ahead of steps.slice(index, index + TAKEOVER_LEAD_MAX)) {
+        const scene = after(overMs, overMs + Math.max(1, atMs + forMs - ahead.atMs - 1))
+        yield { ...scene, faults: [...scene.faults, pauseAt({ client: SECOND, nth, forMs })] }
+      }
     }
   }
 }

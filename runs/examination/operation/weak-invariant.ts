@@ -16,8 +16,8 @@ const valuesIn = (reply: unknown): readonly string[] => {
   if (typeof reply !== 'object' || reply === null || ArrayBuffer.isView(reply))
     return [String(reply)]
   if ('answers' in reply)
-    return (reply.answers as readonly { values?: unknown }[]).flatMap(({ values = [] }) =>
-      valuesIn(values),
+    return (reply.answers as readonly { cells?: unknown }[]).flatMap(({ cells = [] }) =>
+      valuesIn(cells),
     )
   if ('status' in reply && 'body' in reply) return valuesIn(reply.body)
   return Object.values(reply).flatMap(valuesIn)

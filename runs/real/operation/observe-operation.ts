@@ -8,11 +8,12 @@ import { STEADY_NETWORK } from '../../diagnosis/lock-intent.ts'
 import { spokenDuration } from '../../plan/fault-words.ts'
 import { INVARIANT_NODE } from '../../plan/lock-setup.ts'
 import type { ScenarioPlan, ScriptTurn } from '../../plan/plan.ts'
-import { jobsIn, shapeOfText } from '../../requests/job-requests.ts'
+import { jobsIn, onlyReads, shapeOfText } from '../../requests/job-requests.ts'
 import type { JobOfRun } from '../../requests/job-requests.ts'
 import { runTrial } from '../../run/trial.ts'
 import {
   LONGEST_LEASE_MS,
+  LONGEST_TIMEOUT_MS,
   longMsOf,
   withOperationLimits,
 } from '../../workloads/operation/operation-times.ts'
@@ -27,8 +28,8 @@ import { whyUnfit } from './unfit-operation.ts'
 
 /** So many jobs run one after the other, to see those that take another path. */
 const SERIAL_JOBS = 12
-/** The leases that are assumed if no key shows one. */
-const USUAL_LEASES_MS = [10_000, 60_000]
+/** The shortest lease that is assumed if no key shows one. */
+const USUAL_LEASE_MS = 10_000
 /** How long the first job may take. */
 const PATIENCE = {
   progressWithinMs: LONGEST_LEASE_MS,
@@ -42,6 +43,7 @@ const UNOBSERVED: ObservedOperation = {
   leasesMs: [],
   secondReturns: false,
   dataServers: [],
+  unreadServers: [],
   waitsMs: [],
 }
 
@@ -118,6 +120,19 @@ const dataServersIn = (facts: readonly FactEvent[]): readonly string[] => {
   return [...new Set(used)].filter((node) => node.startsWith('redis'))
 }
 
+const unreadServersIn = (
+  facts: readonly FactEvent[],
+  jobs: readonly JobOfRun[],
+): readonly string[] => {
+  const written = jobs
+    .flatMap(({ requests }) => requests)
+    .flatMap((one) => (onlyReads(one) ? [] : one.to))
+  const read = facts.flatMap((one) =>
+    one.kind === 'job-asks' && one.node === INVARIANT_NODE ? one.to : [],
+  )
+  return [...new Set(written)].filter((node) => !read.includes(node))
+}
+
 /** After its end, a job keeps each kind of request once: work that it has not awaited, but not every turn of a timer. */
 const withoutBackground = (job: JobOfRun): JobOfRun => {
   const later = job.requests.filter(({ atMs }) => atMs > (job.endedMs ?? job.beganMs))
@@ -173,8 +188,12 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
   const leasesMs = [...new Set([...leasesIn(serial), declared.leaseMs ?? Infinity])]
     .filter(Number.isFinite)
     .sort((one, other) => one - other)
-  const known = leasesMs.length === 0 ? USUAL_LEASES_MS : leasesMs.slice(-1)
-  const all = known.some((ms) => ms >= LONGEST_LEASE_MS) ? known : [...known, LONGEST_LEASE_MS]
+    .filter((_ms, index, { length }) => index === 0 || index === length - 1)
+  const firstWaitMs = leasesMs.at(-1) ?? USUAL_LEASE_MS
+  const all = [
+    firstWaitMs,
+    ...[LONGEST_TIMEOUT_MS, LONGEST_LEASE_MS].filter((ms) => ms > firstWaitMs),
+  ]
   const { waitsMs, warnings } = judgeableWaits(plain, all)
   const [secondAlone] = jobsIn(factsOf(renumbered(plain, [2]), planOf([{}])))
   const cutOff = {
@@ -189,6 +208,7 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
     waitsMs,
     secondReturns: jobs[1]?.hasReturned === true && secondAlone?.hasReturned === true,
     dataServers: dataServersIn(serial),
+    unreadServers: unreadServersIn(serial, jobs),
     whyNotUntouched: whyWrongIn(factsOf(plain, { ...planOf([{}]), faults: [cutOff] })),
   }
   return withObserved(
@@ -198,7 +218,7 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
       summary: 'an operation of real code, run unmodified',
       steps: stepsOf(lock, observed),
       claims: CLAIMS,
-      clients: declared.clients,
+      clients: declared.clients ?? (declared.permits && declared.permits + 2),
       holdMaxMs: () => Infinity,
     },
   )

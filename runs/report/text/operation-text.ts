@@ -11,6 +11,7 @@ import { spokenDuration } from '../../plan/fault-words.ts'
 import { EXIT } from '../../run/outcome.ts'
 import type { JobTroubleName } from '../../workloads/operation/job-troubles.ts'
 import type { Sign } from '../verdict-signs.ts'
+import { STORE } from '../../plan/lock-setup.ts'
 
 const TROUBLE_WORDS: Readonly<Record<JobTroubleName, string>> = {
   race: 'pauses',
@@ -41,6 +42,16 @@ const keptText = ({ needs, observed }: Operation): string => {
           `${listOf(dataServers)} never lost a key, not even a lock, because setup or invariant use it`,
         ]),
   ].join('; ')
+}
+
+/** Writes to Redis may be those of a lock. */
+const unreadText = ({ observed }: Operation): string => {
+  const names = observed.unreadServers.flatMap((node) =>
+    node === STORE ? 'your HTTP services' : node.startsWith('redis') ? [] : 'PostgreSQL',
+  )
+  return names.length === 0
+    ? ''
+    : `jobs write to ${listOf(names)}, which the invariant does not read`
 }
 
 const acceptedText = ({ accepts, answer }: AnsweredCampaign): string => {
@@ -77,6 +88,7 @@ export const coveredRows = (result: AnsweredCampaign): readonly (readonly [strin
     'longest pause': pauseText(operation, sweep),
     accepted: acceptedText(result) || 'nothing',
     'kept its data': keptText(operation),
+    'not checked': unreadText(operation),
     tried: [...tried].join(', ') || 'no faults',
     'not tried': [...new Set(untried), 'power loss', 'wrong client clocks'].join(', '),
     'left out': sweep.leftOut.join('; '),

@@ -8,7 +8,13 @@ import type { ScenarioPlan, Skip } from '../../plan/plan.ts'
 import type { Shape } from '../workload.ts'
 import { troublesOf } from './job-troubles.ts'
 import type { PossibleTrouble, TroubleLimits } from './job-troubles.ts'
-import { longMsOf, shortMsOf, timesOf, withOperationLimits } from './operation-times.ts'
+import {
+  briefWaitsOf,
+  longMsOf,
+  shortMsOf,
+  timesOf,
+  withOperationLimits,
+} from './operation-times.ts'
 
 const CALM_ONE_IN = 4
 
@@ -38,10 +44,10 @@ const drawTroubled = (
   stream: Stream,
   troubles: readonly PossibleTrouble[],
 ): ScenarioPlan => {
-  const { jobs, jobMs, waitsMs, leasesMs } = operation.observed
+  const { jobs, jobMs } = operation.observed
   const crowd = drawCrowd(operation, stream)
   const [shortMs, { raceMs }] = [shortMsOf(operation), timesOf(operation)]
-  const longMs = longMsOf(operation, pickOne(stream, waitsMs.slice(0, leasesMs.length > 0 ? 1 : 2)))
+  const longMs = longMsOf(operation, pickOne(stream, briefWaitsOf(operation)))
   const requests = jobs.slice(0, crowd.rounds).flatMap((job) => job.requests)
   const aim = (trouble: PossibleTrouble, client: number, retries: number) => {
     const { nth, to }: ObservedRequest = pickOne(stream, requests)

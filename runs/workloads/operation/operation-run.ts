@@ -12,9 +12,11 @@ import { redisViewOf, watchExpiringKeys } from './expiring-keys.ts'
 import { lengthOfFault } from './operation-times.ts'
 
 /** Time for late messages, and for work that nobody has awaited. */
-export const QUIET_MS = 5_000
+const QUIET_MS = 5_000
 /** Time for the servers to notice that the clients are gone, and to roll back. */
 const HANG_UP_MS = 500
+/** Time for assertions that the invariant has not awaited, as in `rows.forEach(async …)`. They end its process. */
+const UNAWAITED_MS = 200
 
 const outsideJobs = (name: string): Origin => ({ client: name, hold: name, activity: 'opening' })
 
@@ -50,6 +52,7 @@ export class OperationRun implements RunningWorkload {
     const { kind, atMs, node } = event
     if (kind === 'job-began' || kind === 'job-ended') this.stayUntil(atMs)
     if (kind === 'crashed' && isClient(node)) this.isCalm = false
+    if (kind === 'crashed' && node === INVARIANT_NODE) this.after(0, () => this.failWith(event.why))
     if (kind !== 'fault-began') return
     this.isCalm = false
     // The invariant would fail for a reason other than the data.
@@ -173,6 +176,12 @@ export class OperationRun implements RunningWorkload {
     this.after(HANG_UP_MS + Math.max(QUIET_MS, progressWithinMs), () => world.kernel.halt())
   }
 
+  private failWith(why = 'it ended its process'): void {
+    const { world } = this.context
+    world.state(world.node(INVARIANT_NODE), { kind: 'data-checked', why })
+    world.kernel.halt()
+  }
+
   private *check(node: Node): Process {
     const { world } = this.context
     yield* sleep(HANG_UP_MS)
@@ -181,7 +190,9 @@ export class OperationRun implements RunningWorkload {
     )
     if (canRead) {
       const call = yield* this.load(node)
-      yield* mark(yield* checkData(call, this.results, this.operation.observed))
+      const checked = yield* checkData(call, this.results, this.operation.observed)
+      if (!('why' in checked)) yield* sleep(UNAWAITED_MS)
+      yield* mark(checked)
     }
     world.kernel.halt()
   }

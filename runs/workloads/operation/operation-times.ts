@@ -9,6 +9,13 @@ import type { ScenarioPlan } from '../../plan/plan.ts'
 /** No lease is assumed to be longer, unless one is known. */
 export const LONGEST_LEASE_MS = 900_000
 
+/** The same for the timeout of a request. */
+export const LONGEST_TIMEOUT_MS = 60_000
+
+/** The waits for faults during which the job goes on: its timers would make the longest one slow. */
+export const briefWaitsOf = ({ observed }: Operation): readonly number[] =>
+  observed.waitsMs.filter((ms, index) => index === 0 || ms <= LONGEST_TIMEOUT_MS)
+
 /** No delay beyond this counts as a race, however long the lease is. */
 const RACE_MAX_MS = 1_000
 

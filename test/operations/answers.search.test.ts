@@ -1,0 +1,1 @@
+await import('./answers.long.test.ts')
