@@ -41,18 +41,19 @@ export const command = defineCommand<{
     if (needsLock) await loadUntrusted([saved.algorithm], { trust })
     const trace = readTrace(path)
     const { plan, events, end, lock, defective } = trace
-    const result = withAnswer({
+    const judged = {
       ...end,
       ...judgeTrace(trace),
       plan,
       defective,
       setup: setupIn(trace),
-    })
+    }
+    const result = withAnswer({ ...judged, events })
     const repeat = commandLine(['replay', path])
     const html = await htmlWanted(page, lock.name)
     const output = { json: wanted === 'json', format: wanted, full: full === true, repeat, html }
-    const value = () => ({ ...runJson(result), trace: events })
-    await writeRun({ ...result, events, isSaved: true }, value, output, io)
+    const value = () => ({ ...runJson({ ...judged, answer: result.answer }), trace: events })
+    await writeRun({ ...result, isSaved: true }, value, output, io)
     return 0
   },
 })

@@ -122,6 +122,8 @@ export class Realm {
   private hasPromises = false
   /** The promise created last, if nothing has happened since. */
   private newest: Watched | undefined
+  /** The frame that got a line in the running task, and the frame before that. */
+  private lined: { readonly inner: Frame; readonly outer: Frame } | undefined
 
   constructor(libraries: readonly ClientLibraries[]) {
     this.patches = new Patcher(libraries)
@@ -235,7 +237,7 @@ export class Realm {
       isOurs: () => this.running !== undefined,
       made: (promise, of) => this.made(promise, of),
       resumed: (promise) => {
-        this.newest = undefined
+        this.newest = this.lined = undefined
         leaveParent(promise)
         const frame = (promise as Watched)[FRAME]
         this.frame = frame
@@ -253,6 +255,7 @@ export class Realm {
   enter(running: RealmProcess, frame: Frame | undefined, task: () => void): void {
     this.running = running
     this.frame = frame
+    this.lined = undefined
     this.own.enter(running)
     try {
       task()
@@ -370,9 +373,14 @@ export class Realm {
     // A promise that follows the one just made mostly comes from the same call, whose line is known.
     if (frame === undefined || (!isExact && parent !== undefined && parent === this.newest)) return
     const line = this.lineNow?.()
-    if (line === undefined || line.text === frame.line) return
-    if (isExact) this.frame = { ...frame, line: line.text }
-    else if (line.calls) frame.line = line.text
+    if (!isExact) {
+      if (line?.calls === true) frame.line = line.text
+      return
+    }
+    // When a callback of the user has returned, its library goes on with the line that called it.
+    const outer = this.lined?.inner === frame ? this.lined.outer : frame
+    this.frame = line === undefined ? outer : { ...outer, line: line.text }
+    this.lined = { inner: this.frame, outer }
   }
 
   private made(promise: Watched, of: Watched | undefined): void {

@@ -11,6 +11,7 @@ import type { Style } from './style.ts'
 
 /** In a short story, a result keeps so many characters however long its request is. */
 const RESULT_MIN = 20
+const WRITE_RESULT_MIN = 12
 
 const cut = (text: string, max: number): string =>
   text.length > max ? `${text.slice(0, max - 1).trimEnd()}…` : text
@@ -26,11 +27,12 @@ const briefText = (row: Row, room: number): string => {
   if (request === undefined) return cut(row.text, isCut ? room : 3 * room)
   const { text, remark, effect, to } = request
   const tail = `${remark && ` (${remark})`}${timesText(row)}`
-  const resultMax = Math.max(RESULT_MIN, room - text.length - tail.length - 3)
-  const result = ` → ${cut(request.result, resultMax)}${tail}`
-  const max = Math.max(RESULT_MIN, room - result.length)
-  const mayWrap = effect === 'writes' && (to.startsWith('database') || text.startsWith('MULTI'))
-  return briefRequest(text, max, mayWrap ? max + Math.floor(0.8 * room) : max) + result
+  const rest = room - tail.length - ' → '.length
+  const kept = Math.min(request.result.length, effect === 'reads' ? RESULT_MIN : WRITE_RESULT_MIN)
+  const max = Math.max(RESULT_MIN, rest - kept)
+  const mayWrap = effect !== 'reads' && (to.startsWith('database') || text.startsWith('MULTI'))
+  const asked = briefRequest(text, max, mayWrap ? max + Math.floor(0.7 * room) : max)
+  return `${asked} → ${cut(request.result, asked.length > max ? RESULT_MIN : Math.max(kept, rest - asked.length))}${tail}`
 }
 
 const fileOf = (source: string): string => source.replace(/:\d+$/, '')

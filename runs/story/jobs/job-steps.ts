@@ -66,13 +66,14 @@ const groupsOf = (requests: readonly JobRequest[]): readonly Group[] => {
   return [...groups.values()].flat()
 }
 
+/** What follows FROM may also be a function. */
+const TABLES = /(?<=\b(?:into|(?<!for |do )update) )[\w.]+|(?<=\b(?:from|join) )[\w.]+(?![\w.(])/g
+
 const touchedBy = ({ asked, sent }: JobRequest): readonly string[] => {
   const { statement, host, key, keys } = (sent?.body ?? {}) as Record<string, unknown>
   if (statement === undefined)
     return [host ?? key ?? keys ?? asked.text.split(' ')[1] ?? []].flat().map(String)
-  return (
-    asked.text.toLowerCase().match(/(?<=\b(?:from|join|into|(?<!for |do )update) )[\w.]+/g) ?? []
-  )
+  return asked.text.toLowerCase().match(TABLES) ?? []
 }
 
 const WANTED_ID = /\bwhere \(*(\w*id) = ([^\s)]+)/i

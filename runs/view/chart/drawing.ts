@@ -52,7 +52,7 @@ const anchorsOf = (
     { atMs: fromMs, hasSign: true },
     { atMs: toMs, hasSign: false },
   ]),
-  ...grants.flatMap(({ fromMs, toMs }) => [
+  ...[...grants, ...(operation?.keys ?? [])].flatMap(({ fromMs, toMs }) => [
     { atMs: fromMs, hasSign: false },
     { atMs: toMs, hasSign: true },
   ]),
@@ -63,7 +63,9 @@ const anchorsOf = (
   ...operations.map(({ atMs, kind }) => ({ atMs, hasSign: kind !== 'read' })),
   ...decisions.map(({ atMs }) => ({ atMs, hasSign: true })),
   ...(operation
-    ? moments.map(({ atMs, isKey, request }) => ({ atMs, hasSign: isKey || request !== undefined }))
+    ? moments
+        .filter(({ node }) => setup.nodes.clients.includes(node))
+        .map(({ atMs, isKey, request }) => ({ atMs, hasSign: isKey || request !== undefined }))
     : []),
   ...(view.messages
     ? messages.flatMap(({ sentMs, arrivedMs = sentMs, repliedMs = sentMs }) =>
