@@ -28,12 +28,6 @@ export const briefRequest = (text: string, max = 50, limit = max): string =>
     limit,
   )
 
-const VALUES = /'[^']*'|[\w.+/=-]*[\d…][\w.+/=…-]*/g
-
-/** The same for requests that differ only in their values. */
-export const shapeOfText = ({ text }: { readonly text: string }): string =>
-  text.replaceAll(VALUES, '?')
-
 /** Leaves out the ends of the processes that locksim ends itself. */
 export const withoutOwnEnds = <Event extends TraceEvent>(
   events: readonly Event[],

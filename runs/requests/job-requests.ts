@@ -68,7 +68,11 @@ export const jobsIn = (facts: readonly TraceEvent[]): readonly JobOfRun[] => {
   return jobs
 }
 
-export { shapeOfText } from '../plan/job-words.ts'
+const VALUES = /'[^']*'|[\w.+/=-]*[\d…][\w.+/=…-]*/g
+
+/** The same for requests that differ only in their values. */
+export const shapeOfText = ({ text }: { readonly text: string }): string =>
+  text.replaceAll(VALUES, '?')
 
 /** Whether a request changes nothing, as far as its first word says. */
 export const onlyReads = ({ text }: { readonly text: string }): boolean =>

@@ -2,8 +2,9 @@
 
 import type { Verdict } from '#checkers'
 import type { FactEvent, FactKind } from '#sim'
-import { briefRequest, shapeOfText, withoutOwnEnds } from '../plan/job-words.ts'
+import { briefRequest, withoutOwnEnds } from '../plan/job-words.ts'
 import { isClient } from '../plan/lock-setup.ts'
+import { shapeOfText } from '../requests/job-requests.ts'
 
 /** Marks omitted lines. */
 const ELLIPSIS = '…'

@@ -1,6 +1,6 @@
 /** The story of an operation has the statements, keys and lines of its user, on one screen and on a page. */
 
-import { dirname, join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
 import { withAnswer } from '../../runs/answer/run-answer.ts'
@@ -15,8 +15,7 @@ import { mermaidOf } from '../../runs/story/mermaid.ts'
 import { drawPicture } from '../../runs/story/picture/picture.ts'
 import { recordRun } from '../../runs/story/rerun.ts'
 import { storyOf } from '../../runs/story/story.ts'
-import { locksim } from '../helpers/program.ts'
-import { realModule } from '../helpers/real-module.ts'
+import { commandIn } from '../helpers/command-in.ts'
 
 const before = (nth: number) => ({ node: 'client-1', event: 'job-asks', nth })
 const pause = (nth: number) => ({ kind: 'pause', node: 'client-1', at: before(nth), forMs: 9_000 })
@@ -130,6 +129,7 @@ describe('the story of an operation', () => {
   it('names jobs and requests in a counterexample, a timeline, a diagram and a picture', async () => {
     const run = await tell('apps/charge.sim.mjs#faulty', [crash(4)])
     const saved = counterexampleOf({ ...run, guarantee: 'invariant', minimal: false })
+    expect(saved.hash).toBe(run.hash)
     expect(saved.sentence).toContain('job 1 crashed before "UPDATE invoice SET paid = true"; then')
     expect(saved.story.filter((line) => line.includes('crashed'))).toEqual(['client-1 crashed'])
     expect(runTimeline(run, plainStyle)).toMatch(/^lock:invoice:7 .*job 1/m)
@@ -141,13 +141,12 @@ describe('the story of an operation', () => {
     })
   })
 
-  it('is shown from a saved trace, with its violation', async () => {
-    const plan = realModule({
+  it('is shown from a saved trace, with its violation', () => {
+    const { locksim } = commandIn({
       'plan.json': JSON.stringify(planOf('apps/charge.sim.mjs#faulty', [crash(4)])),
     })
-    const trace = join(dirname(plan), 'trace.jsonl')
-    await locksim('run', '--plan', plan, '--trust', '--trace', trace)
-    const { out } = await locksim('show', trace)
+    locksim('run --plan plan.json --trust --trace trace.jsonl')
+    const { out } = locksim('show trace.jsonl')
     expect(out).toMatch(/^✗ charge: job 1 crashed before "UPDATE invoice/)
     expect(out).toMatch(/job 2 +POST payments\/charges → 200 \{"charges":2\} .*:20/)
   })

@@ -1,6 +1,6 @@
 /** Finds the jobs and steps that explain wrong data: those at a fault, those in conflict, and those executed twice or late. */
 
-import { shapeOfText } from '../../plan/job-words.ts'
+import { shapeOfText } from '../../requests/job-requests.ts'
 import { INVARIANT_NODE, isClient } from '../../plan/lock-setup.ts'
 import type { Step } from './job-steps.ts'
 
@@ -8,7 +8,7 @@ import type { Step } from './job-steps.ts'
 export const RANK = { result: 0, fault: 1, cause: 2, conflict: 3, context: 5, aside: 9 } as const
 
 /** Steps that are further apart are not compared, so that a long run takes linear time. */
-const REACH = 300
+const REACH = 500
 
 const jobOf = ({ asked }: Step): string => asked.hold
 

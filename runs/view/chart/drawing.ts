@@ -45,6 +45,7 @@ const anchorsOf = (
     messages,
     operation,
     moments,
+    setup,
   }: Picture,
   view: ChartView,
 ): readonly Anchor[] => [
