@@ -56,6 +56,8 @@ export interface ObservedOperation {
   readonly jobMs: number
   /** The shortest and the longest lease: declared, or the TTL of a key that a job sets and removes. */
   readonly leasesMs: readonly number[]
+  /** The TTLs of the keys that a job sets and does not remove. */
+  readonly keptKeysMs: readonly number[]
   /** Whether job 2 returns, both after job 1 and without it. */
   readonly secondReturns: boolean
   /** The Redis servers that `setup` fills or `invariant` reads. They never lose their data. */

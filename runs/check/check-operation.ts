@@ -31,6 +31,7 @@ import { examinationToRecord } from './examined-differences.ts'
 import type { LockTask } from './lock-task.ts'
 import { budgetToRecord, counterexampleIn, updatedFiles } from './new-record.ts'
 import type { LockUpdate } from './new-record.ts'
+import { lostReleases } from '../diff/lost-release.ts'
 
 /** The runs of a check. */
 export interface CheckRuns {
@@ -116,10 +117,15 @@ export class OperationCheck {
       ...newlyAccepted(record?.accepts, operation.accepts),
     ]
     return {
-      differences: guaranteesOf(operation).flatMap((name) => [
-        ...this.explainWorse(worse.filter(({ guarantee }) => guarantee === name)),
-        ...this.repairOf(name),
-      ]),
+      differences: [
+        ...guaranteesOf(operation).flatMap((name) => [
+          ...this.explainWorse(worse.filter(({ guarantee }) => guarantee === name)),
+          ...this.repairOf(name),
+        ]),
+        ...lostReleases(record?.keys, operation.observed).map((text) =>
+          difference('changed', 'progress', text),
+        ),
+      ],
       notes: record === undefined ? [] : notes,
     }
   }
@@ -127,10 +133,12 @@ export class OperationCheck {
   /** The record, with a counterexample for each failure. */
   makeUpdate(): LockUpdate {
     const { operation: algorithm, failures, saved } = this
+    const { leasesMs, keptKeysMs } = algorithm.observed
     return {
       record: {
         ...budgetToRecord(this.task.budget),
         guarantees: this.verdicts,
+        keys: { leasesMs, keptKeysMs },
         ...examinationToRecord(algorithm, { ...this.runs.examined, defects: [] }),
         failures: failures.flatMap(({ guarantee, ending }) =>
           ending ? { guarantee, ending } : [],

@@ -1,5 +1,6 @@
 /** What the examinations of two versions add to a comparison. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { explainedBy } from '../endings/hold-readers.ts'
@@ -9,8 +10,9 @@ import { profileChanges } from '../examination/profile.ts'
 import type { ProfileChange } from '../examination/profile.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import { given } from '../plan/defaults.ts'
-import type { Side } from './compare.ts'
+import type { Side, Versions } from './compare.ts'
 import { fencingFor } from './version-plan.ts'
+import { lostReleases } from './lost-release.ts'
 
 /** The request for the examination of a version. */
 export const examiningOf = (algorithm: AnyAlgorithm, options: CampaignOptions): ExamineOptions => ({
@@ -19,13 +21,26 @@ export const examiningOf = (algorithm: AnyAlgorithm, options: CampaignOptions): 
   ...given({ fencing: fencingFor(algorithm, options) }),
 })
 
+const releaseChanges = ({ before, after }: Versions): readonly ProfileChange[] =>
+  isOperation(before) && isOperation(after)
+    ? lostReleases(before.observed, after.observed).map((text) => ({
+        text,
+        guarantee: 'progress',
+        weight: 'worse',
+      }))
+    : []
+
 /** The changes of the profile. One that is outside of the requested guarantee or faults is a note. */
 export const comparedProfiles = (
+  versions: Versions,
   { before, after }: Readonly<Record<Side, Examined>>,
   { guarantee: asked, faults }: CampaignOptions,
 ): readonly ProfileChange[] =>
-  profileChanges(before.profile, after.profile).map((change) => {
+  [...profileChanges(before.profile, after.profile), ...releaseChanges(versions)].map((change) => {
     const isAsked = asked === undefined || explainedBy(asked) === change.guarantee
-    const isAllowed = !isLiveness(change.guarantee) || faults?.includes('crash') !== false
+    const isAllowed =
+      isOperation(versions.after) ||
+      !isLiveness(change.guarantee) ||
+      faults?.includes('crash') !== false
     return isAsked && isAllowed ? change : { ...change, weight: 'note' }
   })

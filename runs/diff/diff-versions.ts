@@ -107,7 +107,7 @@ export const diffResultOf = (
     ...counted,
     ...given({ operations }),
     ...sortedDifferences(found, versions, options),
-    profileChanges: examined === undefined ? [] : comparedProfiles(examined, options),
+    profileChanges: examined === undefined ? [] : comparedProfiles(versions, examined, options),
     undecided: operations || examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],
     stopped: 'runs',
   }

@@ -38,6 +38,8 @@ const whole = (least: number) =>
     v.minValue(least, `a whole number, ${least} or more`),
   )
 
+const times = v.pipe(v.array(v.number('a time in ms'), 'a list of times'), v.readonly())
+
 const verdicts = v.object({
   /** The version of locksim that wrote it: another version may draw other runs. */
   locksim: v.string('a version'),
@@ -68,6 +70,8 @@ const verdicts = v.object({
       'a list of failures',
     ),
   ),
+  /** For an operation: the TTLs of the keys that its job removes, and of those that it keeps. */
+  keys: v.exactOptional(v.object({ leasesMs: times, keptKeysMs: times })),
   /** The edition of the fixed runs and rules; 1 if left out. */
   examination: v.exactOptional(whole(1)),
   /** What its fixed runs measured. */

@@ -80,7 +80,9 @@ export const whyWorse = (
   { tokens, profileChanges, operations }: DiffResult,
   worse: readonly FoundDifference[],
 ): string => {
-  if (operations !== undefined) return `it now has ${failuresText(namesIn(worse))}`
+  const ofProfile = profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? text : []))
+  if (operations !== undefined && worse.length > 0)
+    return [`it now has ${failuresText(namesIn(worse))}`, ...ofProfile].join('; ')
   const named = worse.flatMap(({ byName, ending }) =>
     byName && ending !== undefined ? [ending.name] : [],
   )
@@ -89,7 +91,7 @@ export const whyWorse = (
     ...(tokens === undefined || tokens === 'new' ? [] : [LOST_TOKENS[tokens]]),
     ...endingTexts(named).map((text) => `it has ${text}`),
     ...(violated.length === 0 ? [] : [`it violates ${listOf(violated)}`]),
-    ...profileChanges.flatMap(({ weight, text }) => (weight === 'worse' ? text : [])),
+    ...ofProfile,
   ].join('; ')
 }
 

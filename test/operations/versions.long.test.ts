@@ -91,6 +91,14 @@ describe('diff of operations', () => {
     expect(exitCode).toBe(4)
   })
 
+  it('calls a version worse that leaves its key to expire', async () => {
+    const job = `if (!(await redis.set('key', n, 'PX', 5000, 'NX'))) throw new Error('busy'); ${JOBS.correct}`
+    const [releasing, keeping] = [await load(`${job}; await redis.del('key')`), await load(job)]
+    const calm = { ...FEW, under: [] }
+    expect(() => expect(keeping).toBeNoWorseThan(releasing, calm)).toThrow(/no\s+longer\s+removes/)
+    expect(releasing).toBeNoWorseThan(keeping, calm)
+  })
+
   it('refuses a lock as the other version', async () => {
     const versions = { before: algorithmNamed('redlock'), after: await load(JOBS.correct) }
     await expect(diff(versions, FEW)).rejects.toThrow('no guarantee in common')

@@ -41,6 +41,7 @@ const UNOBSERVED: ObservedOperation = {
   jobs: [],
   jobMs: 0,
   leasesMs: [],
+  keptKeysMs: [],
   secondReturns: false,
   dataServers: [],
   unreadServers: [],
@@ -105,6 +106,16 @@ const leasesIn = (facts: readonly FactEvent[]): readonly number[] => {
       ? one.ttlMs
       : []
   })
+}
+
+const keptKeysIn = (facts: readonly FactEvent[]): readonly number[] => {
+  const isRemoved = (key: string): boolean =>
+    facts.some((one) => one.kind === 'key-ended' && one.key === key && one.cause !== 'expired')
+  return [
+    ...new Set(
+      facts.flatMap((one) => (one.kind === 'key-leased' && !isRemoved(one.key) ? one.ttlMs : [])),
+    ),
+  ]
 }
 
 /** What a client library sends to Redis by itself. */
@@ -206,6 +217,7 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
     jobMs,
     leasesMs,
     waitsMs,
+    keptKeysMs: keptKeysIn(serial),
     secondReturns: jobs[1]?.hasReturned === true && secondAlone?.hasReturned === true,
     dataServers: dataServersIn(serial),
     unreadServers: unreadServersIn(serial, jobs),
