@@ -113,7 +113,7 @@ const meaningOf = ({ asked: { text }, sent, answered }: JobRequest): Meaning => 
   const { value } = (answered?.body ?? {}) as { readonly value?: never }
   if (isSqlQuery(body)) return sqlMeaning(sqlText(body), value)
   return 'host' in body
-    ? httpMeaning(text, body as HostRequest, value)
+    ? httpMeaning(text.split(' ', 2).join(' '), body as HostRequest, value)
     : redisMeaning(text, body, value)
 }
 
