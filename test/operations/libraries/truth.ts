@@ -1,4 +1,4 @@
-/** The right answer for each application in this folder, known by reasoning and not from a run. */
+/** The right answer for each application in this folder, known by reasoning or from real servers. */
 
 interface OperationTruth {
   readonly file: string
@@ -81,9 +81,9 @@ export const LIBRARY_TRUTH: readonly OperationTruth[] = [
   {
     file: 'tickets.sim.mjs',
     export: 'half',
-    expected: 'interrupted',
-    guarantee: 'invariant',
-    why: 'The lock ends with its connection, while the ticket is inserted on another one.',
+    expected: 'race',
+    guarantee: 'progress',
+    why: 'Ten buyers take all connections of the pool, and the holder needs another one.',
   },
   {
     file: 'tickets.sim.mjs',
