@@ -97,6 +97,11 @@ exports.order = async ({ items }) => {
 
   it.each([
     ['default', `export default function ${PAY}`, 'runJob(10)'],
+    [
+      'order',
+      `const book = (one) => redis.incrby('paid', one.cents)\nexport const order = (payment) => book(payment)`,
+      'order({ cents: 10 })',
+    ],
     ['bank.pay', `export const bank = { ${PAY} }`, 'bank.pay(10)'],
     ['Bank.pay', `class Bank { ${PAY} }\nexport const main = new Bank()`, 'main.pay(10)'],
     ['pay', `export const createBank = async () => ({ ${PAY} })`, 'await createBank()'],

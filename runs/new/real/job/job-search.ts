@@ -59,6 +59,7 @@ const progressOf = ({ trial: { requests, events, problem } }: TriedJob): number 
   const hasEnded = events.some(({ kind }) => kind === 'job-ended')
   return (
     3 * new Set(done.map(({ asked }) => shapeOfText(asked))).size +
+    Number(requests.length > 0) +
     Number(hasEnded) +
     Number(problem === undefined)
   )

@@ -15,6 +15,7 @@ import { dataKeysIn, improveJob, keySeedsFor, rowSeedsFor, runJob } from './job-
 import type { TriedJob } from './job-search.ts'
 import { jobSkeleton, writeJob } from './job-text.ts'
 import type { JobTrial } from './job-trial.ts'
+import { withPassedUses } from './passed-parameters.ts'
 import { sqlName } from './schema.ts'
 import { usedKeys, usedTables } from './used-data.ts'
 
@@ -26,12 +27,13 @@ const NEEDS_DATA = 'If it needs rows or keys, create them in `setup`. Check its 
 const stepsOf = (trial: JobTrial): readonly string[] => {
   const [job] = jobsIn(trial.events)
   const [tables, keys] = [usedTables(trial), usedKeys(trial)]
-  const hasThrown = job?.endedMs !== undefined && !job.hasReturned
+  const mayLackData =
+    job?.endedMs !== undefined && !job.hasReturned && !job.text.includes("missing('")
   return [
     ...(job?.hasReturned === true
-      ? [`In a trial run it returned${job.text && ` ${job.text}`}.`]
+      ? [`In a trial run it returned${job.text && ` ${job.text.replace(/(?<=^.{48}).+/, '…')}`}.`]
       : []),
-    ...(hasThrown && tables.length + keys.length > 0 ? [NEEDS_DATA] : []),
+    ...(mayLackData && tables.length + keys.length > 0 ? [NEEDS_DATA] : []),
     ...listing(
       'Tables that it writes',
       tables.flatMap(({ table, isChanged }) => (isChanged ? table.id : [])),
@@ -105,7 +107,7 @@ export const writeJobModule = (target: Target): WrittenModule => {
       problem: alone.problem,
     })
   }
-  const candidate = chooseJob(bench)
+  const candidate = withPassedUses(chooseJob(bench))
   const first = runJob(bench, {
     candidate,
     form: 'job',

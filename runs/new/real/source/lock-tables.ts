@@ -122,7 +122,8 @@ const statementsAbout = (table: string, files: readonly string[]): readonly stri
 /** The tables of a lock: those that its statements name, and those that the database has missed in a trial run. */
 export class LockTables {
   private readonly file: string
-  private readonly missed = new Set<string>()
+  /** As the database spells them, by their names in small letters. */
+  private readonly missed = new Map<string, string>()
   private readonly definitions = new Map<string, readonly string[] | undefined>()
   private readonly folders = new Map<string, string | undefined>()
   private readonly module: string
@@ -138,7 +139,7 @@ export class LockTables {
   addMissing(errors: readonly string[]): boolean {
     const { size } = this.missed
     for (const table of errors.flatMap((error) => MISSING.exec(error)?.[1] ?? []))
-      this.missed.add(table.toLowerCase())
+      this.missed.set(table.toLowerCase(), /[A-Z]/.test(table) ? `"${table}"` : table)
     return this.missed.size > size
   }
 
@@ -151,7 +152,7 @@ export class LockTables {
     const named = code
       .flatMap(stringsIn)
       .flatMap((text) => [...text.matchAll(USES)].map(([, table = '']) => table.toLowerCase()))
-    const tables = this.withParents([...named, ...this.missed])
+    const tables = this.withParents([...named, ...this.missed.keys()])
     const folder = tables.map((table) => this.folderOf(table)).find(Boolean)
     const lines = tables
       .filter((table) => folder === undefined || this.folderOf(table) !== folder)
@@ -161,7 +162,9 @@ export class LockTables {
             (statement) =>
               `${statement.replace(/\s*\n\s*/g, '\n    ').replace(/\n +\)$/, '\n  )')};`,
           ) ??
-          (marksUnknown && this.missed.has(table) ? `-- TODO: CREATE TABLE ${table} (…);` : []),
+          (marksUnknown && this.missed.has(table)
+            ? `-- TODO: CREATE TABLE ${this.missed.get(table)} (…);`
+            : []),
       )
     const sql = lines.map((line) => `  ${line.replace(/[\\`]|\$\{/g, String.raw`\$&`)}\n`).join('')
     return [
