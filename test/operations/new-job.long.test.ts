@@ -132,10 +132,10 @@ export const order = async () => { await pay(1); await bill() }`,
     expect(problem).toContain('acme-payments')
   })
 
-  it('throws where the job uses a service that could not be built', async () => {
-    const source = `${REDIS}export const pay = async (gateway: { charge(): void }) => { await redis.incr('paid'); gateway.charge() }`
+  it('fails where the job uses a service that could not be built, even if it catches errors', async () => {
+    const source = `${REDIS}export const pay = async (gateway: { charge(): void }) => { if (await redis.get('due')) try { gateway.charge() } catch {} }`
     const { problem } = await newJob({ 'app.ts': source }, 'pay')
-    expect(problem).toContain(`the job threw: replace missing('gateway') in the module`)
+    expect(problem).toContain(`replace missing('gateway') in the module`)
   })
 })
 

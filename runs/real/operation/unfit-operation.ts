@@ -8,6 +8,9 @@ import type { RealLock } from '../real-lock.ts'
 /** What the invariant of `new --job` throws. */
 export const UNWRITTEN = 'the invariant is not written yet'
 
+/** How its error begins for a service that the user has to pass. */
+export const UNBUILT = 'replace missing('
+
 const HOW_TO_WRITE = `${UNWRITTEN}; at the TODO in \`invariant\`, read your data, and set \`booked\` to the number of jobs that took effect`
 
 const failureIn = ({ events }: CalmResult): string | undefined => {
@@ -18,7 +21,7 @@ const failureIn = ({ events }: CalmResult): string | undefined => {
   const unfinished = exit === undefined ? 'did not return' : `ended its process (${exit})`
   if (prepared === undefined) return `setup ${unfinished}`
   if (prepared.why !== undefined) return `setup threw: ${prepared.why}`
-  if (job?.endedMs === undefined) return `the job ${unfinished}`
+  if (job?.endedMs === undefined || exit?.includes(UNBUILT) === true) return `the job ${unfinished}`
   if (!job.hasReturned) return `the job threw: ${job.text}`
   if (job.requests.length === 0)
     return 'the job sent no request to Redis, PostgreSQL or a service; does it call your function?'

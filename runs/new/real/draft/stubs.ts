@@ -1,5 +1,6 @@
 /** What a module passes in place of a service that it does not build. */
 
+import { UNBUILT } from '../../../real/operation/unfit-operation.ts'
 import { wordsIn } from '../source/signatures.ts'
 import type { Parameter } from '../source/signatures.ts'
 import { HAS_NO_DATA } from '../surroundings/job-parts.ts'
@@ -33,10 +34,10 @@ export const mayCarryData = ({ target }: ModuleBuilder, parameter: Parameter): b
   target.isJob && !HAS_NO_DATA.test(namesOf(parameter)) && !ANSWERS.test(parameter.name)
 
 const PLACEHOLDER = `(name«: string») =>
-  new Proxy(() => assert.fail(\`replace missing('\${name}') in the module\`), {
+  new Proxy(() => process.nextTick(assert.fail, \`${UNBUILT}'\${name}') in the module\`), {
     get: (_, key, self) => (key === 'then' ? undefined : self),
   })« as never»`
 
-/** A value whose methods throw. */
+/** A value whose methods end the process. The job could catch an error, and go on without its writes. */
 export const placeholderFor = (to: ModuleBuilder, { name }: Parameter): string =>
   `${to.once(PLACEHOLDER, () => to.declare('missing', PLACEHOLDER))}(${stringLiteral(name)})`

@@ -1,5 +1,6 @@
 /** Improves the draft of an operation: it keeps each reading of the source and each example row with which the job gets further. */
 
+import { UNBUILT } from '../../../real/operation/unfit-operation.ts'
 import { shapeOfText } from '../../../requests/job-requests.ts'
 import { isSqlQuery } from '../../../requests/sql-text.ts'
 import type { Target } from '../draft/draft.ts'
@@ -91,11 +92,20 @@ const serviceVariablesOf = ({ file }: Target): readonly string[] =>
     )
     .map(({ name }) => name)
 
+const lacksService = ({ problem }: JobTrial): boolean => problem?.includes(UNBUILT) === true
+
 /** The drafts to try next, each with the progress that it must add. An UPDATE also succeeds without its row, so a row need add none. */
 function* variantsOf(
   bench: Workbench,
   { draft, trial }: TriedJob,
 ): Generator<readonly [JobDraft, gain: number]> {
+  const questions = [...writeJob(bench, draft).built.questions]
+  if (lacksService(trial)) {
+    // With other data, the job would only avoid that service.
+    for (const question of questions.filter(([name]) => name.startsWith('service ')))
+      for (const reading of otherReadings(draft, question)) yield [reading, 1]
+    return
+  }
   const seeded = (seeds: JobDraft['seeds']) => ({
     ...draft,
     seeds: new Map([...draft.seeds, ...seeds]),
@@ -110,7 +120,6 @@ function* variantsOf(
   for (const seeds of keySeedsFor(bench.target, trial)) yield [seeded(seeds), 1]
   yield [{ ...draft, variables: serviceVariablesOf(bench.target) }, 1]
   if (trial.problem === undefined && trial.serverErrors.length === 0) return
-  const questions = [...writeJob(bench, draft).built.questions]
   const values = questions.filter(([question]) => question.startsWith('value '))
   // One statement may take several ids.
   for (const reading of [1, 2]) {
@@ -134,7 +143,9 @@ export const improveJob = (
     if (seen.has(text)) continue
     seen.add(text)
     const tried = runJob(bench, draft)
-    if (progressOf(tried) >= progressOf(best) + gain) return improveJob(bench, tried, seen)
+    const leadsToService = draft.seeds !== best.draft.seeds && lacksService(tried.trial)
+    if (leadsToService || progressOf(tried) >= progressOf(best) + gain)
+      return improveJob(bench, tried, seen)
   }
   return best
 }

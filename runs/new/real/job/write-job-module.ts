@@ -27,8 +27,7 @@ const NEEDS_DATA = 'If it needs rows or keys, create them in `setup`. Check its 
 const stepsOf = (trial: JobTrial): readonly string[] => {
   const [job] = jobsIn(trial.events)
   const [tables, keys] = [usedTables(trial), usedKeys(trial)]
-  const mayLackData =
-    job?.endedMs !== undefined && !job.hasReturned && !job.text.includes("missing('")
+  const mayLackData = job?.endedMs !== undefined && !job.hasReturned
   return [
     ...(job?.hasReturned === true
       ? [`In a trial run it returned${job.text && ` ${job.text.replace(/(?<=^.{48}).+/, '…')}`}.`]
