@@ -81,6 +81,10 @@ describe('correct code is not accused', () => {
     expect(text).toMatch(/so only shorter faults were tried.* longest pause 90 s/)
   })
 
+  it('if its jobs wait for a key that is declared to stay', async () => {
+    expect((await fuzzed('throttle', { faults: [] })).exitCode).toBe(0)
+  })
+
   it('if its second job needs the first', async () => {
     expect((await fuzzed('refund')).exitCode).toBe(0)
   })
@@ -97,6 +101,8 @@ describe('the sweep finds', () => {
     ['a semaphore that needs seven jobs to overflow', 'sixPermits', 'invariant late'],
     ['a MULTI that is sent again after a lost reply', 'transfer#half', 'invariant interrupted'],
     ['a write between the read and the write of the next holder', 'balance#half', 'invariant late'],
+    ['work that just outlasts its lease', 'longWork', 'invariant race'],
+    ['a lock that is never released', 'releasesOtherKey', 'progress race'],
     ['keys in opposite order', 'transfer#faulty', 'progress race'],
     ['a release before the commit', 'late-commit#faulty', 'invariant race'],
     ['a race that only the seventh job has', 'lastItem', 'invariant race'],

@@ -156,3 +156,23 @@ export const mail = {
     }),
   invariant: async () => (await logged()).length <= 1,
 }
+
+// Its work takes a little longer than its lease, and a job that is refused gives up.
+export const longWork = {
+  invariant,
+  async job() {
+    if (!(await redis.set('lock', 1, 'PX', 5000, 'NX'))) throw new Error('busy')
+    await inSteps(5200)
+    await redis.del('lock')
+  },
+}
+
+export const releasesOtherKey = {
+  invariant,
+  async job() {
+    while (!(await redis.set('lock:a', 1, 'PX', 5000, 'NX'))) await sleep(500)
+    await atomically().finally(() => redis.del('a'))
+  },
+}
+
+export const throttle = { ...releasesOtherKey, locksim: { ...locksim, staysAfterRelease: true } }

@@ -19,6 +19,7 @@ import { FIRST, SECOND } from '../scene.ts'
 import { jobScene, overtakingAt, slowCommitsOf, stepsOfJob } from './job-scenes.ts'
 import type { JobStep } from './job-scenes.ts'
 import { evenlyOf, shapesOfJob, sweptStepsOf } from './swept-jobs.ts'
+import { RACE_MS } from '../../endings/hindrances.ts'
 
 /** Scenes, each of which is answered with its jobs. `onlyProgress`: it lasts longer than the invariant may allow. */
 export type JobScenes = Generator<
@@ -117,6 +118,10 @@ export class JobSweep {
         if (this.slowCommits.length > 0) yield jobScene(n, rivalsMs, { faults: this.slowCommits })
       }
     }
+    // Work may outlast its lease, so a rival comes just before it ends.
+    for (const [index, { job, atMs }] of this.steps.entries())
+      if (atMs - Math.max(job.beganMs, this.steps[index - 1]?.atMs ?? 0) > 2 * RACE_MS)
+        yield jobScene(job.n, [atMs - RACE_MS])
     const most = Math.max(CROWD, this.clients)
     const crowd = yield jobScene(1, repeated(most - 1, 0))
     const usual = Math.min(...observed.jobs.slice(0, 2).map((job) => shapesOfJob(job).length))

@@ -30,6 +30,10 @@ import { whyUnfit } from './unfit-operation.ts'
 const SERIAL_JOBS = 12
 /** The shortest lease that is assumed if no key shows one. */
 const USUAL_LEASE_MS = 10_000
+/** A job waits for a key if so many requests in a row name it. */
+const POLLS_MIN = 3
+/** A random plan may last for so many of its long faults. */
+const FAULTS_IN_A_ROW = 5
 /** How long the first job may take. */
 const PATIENCE = {
   progressWithinMs: LONGEST_LEASE_MS,
@@ -97,14 +101,22 @@ const withServers = (lock: RealLock, declared: Declared): readonly [RealLock, jo
   return [{ ...known, endpoints, place: { ...lock.place, service } }, jobMs]
 }
 
-/** The TTLs of the keys that a job removes itself, or that expire while it runs. */
-const leasesIn = (facts: readonly FactEvent[]): readonly number[] => {
-  const ended = new Set<string>()
+/** The TTLs of the keys that a job removes itself, that expire while it runs, or for whose end the next job keeps asking. */
+const leasesIn = (
+  facts: readonly FactEvent[],
+  { staysAfterRelease = false }: Declared,
+): readonly number[] => {
+  let running: { readonly hold: string; readonly texts: string[] } | undefined
   return facts.flatMap((one) => {
-    if (one.kind === 'job-ended') ended.add(one.hold)
-    return one.kind === 'key-ended' && (one.by?.hold === one.hold || !ended.has(one.hold))
-      ? one.ttlMs
-      : []
+    if (one.kind === 'job-began') running = { hold: one.hold, texts: [] }
+    if (one.kind === 'job-ended') running = undefined
+    if (one.kind === 'job-asks' && one.hold === running?.hold) running.texts.push(one.text)
+    if (one.kind !== 'key-ended') return []
+    const polls = running?.texts
+      .slice(-POLLS_MIN)
+      .filter((text) => text.split(' ').includes(one.key))
+    const isAwaited = one.cause === 'expired' && polls?.length === POLLS_MIN && !staysAfterRelease
+    return isAwaited || one.by?.hold === one.hold || running?.hold === one.hold ? one.ttlMs : []
   })
 }
 
@@ -162,7 +174,8 @@ const judgeableWaits = (operation: Operation, waitsMs: readonly number[]) => {
   }
   let warnings: readonly string[] = []
   for (let count = waitsMs.length; count > 1; count--) {
-    const longMs = longMsOf(operation, waitsMs[count - 1] as number)
+    const waitMs = waitsMs[count - 1] as number
+    const longMs = longMsOf(operation, waitMs) * (waitMs > LONGEST_TIMEOUT_MS ? 1 : FAULTS_IN_A_ROW)
     const why = whyWrongAfter(longMs)
     if (why === undefined) return { waitsMs: waitsMs.slice(0, count), warnings }
     warnings = [
@@ -196,7 +209,7 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
   const jobMs = Math.ceil(
     Math.max(1, firstMs, ...prompt.map((one) => (one.endedMs ?? 0) - one.beganMs)),
   )
-  const leasesMs = [...new Set([...leasesIn(serial), declared.leaseMs ?? Infinity])]
+  const leasesMs = [...new Set([...leasesIn(serial, declared), declared.leaseMs ?? Infinity])]
     .filter(Number.isFinite)
     .sort((one, other) => one - other)
     .filter((_ms, index, { length }) => index === 0 || index === length - 1)

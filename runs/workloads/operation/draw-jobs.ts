@@ -58,7 +58,9 @@ const drawTroubled = (
   const first = aim(main, 1, 0)
   // With a replica, the servers have other names.
   const mild = troubles.filter(({ ending, name }) =>
-    first.servers === undefined ? isDefect(ending) || ending === main.ending : name === 'race',
+    first.servers === undefined
+      ? isDefect(ending) || (ending === 'late' && main.ending === 'late')
+      : name === 'race',
   )
   const others = Array.from({ length: mild.length && pickOne(stream, [0, 0, 1, 1, 2]) }, () =>
     aim(pickOne(stream, mild), 1 + stream.pick(crowd.clients), pickOne(stream, [0, 0, 1, 2])),

@@ -9,6 +9,7 @@ import { statesEviction, WORST_POLICY } from '../../plan/eviction-policy.ts'
 import { groupsOf, STORE } from '../../plan/lock-setup.ts'
 import type { ScenarioPlan } from '../../plan/plan.ts'
 import type { StatedOptions } from '../../plan/service-options.ts'
+import { longMsOf, overtakeMsOf, roundedUp } from './operation-times.ts'
 
 /** A request of a job, and how long its trouble holds it up. */
 export interface TroubledRequest {
@@ -31,6 +32,8 @@ interface JobServers {
   readonly stated: StatedOptions
   /** A jump of a clock that ends a lease. */
   readonly jumpMs: number
+  /** For so long a replica gets nothing, so that it lacks the lock of any job. */
+  readonly lagMs: number
 }
 
 export interface JobTrouble {
@@ -163,11 +166,11 @@ export const JOB_TROUBLES = {
     kind: 'failover',
     under: 'failover',
     pausesJob: true,
-    faults(one, { ofLocks, isSingleRedis, stated, jumpMs }) {
+    faults(one, { ofLocks, isSingleRedis, stated, lagMs }) {
       if (!isSingleRedis || ofLocks.length === 0 || stated['replication'] === 'none') return []
       const at = before({ ...one, nth: 1 })
       return [
-        { kind: 'partition', groups: [['redis-1'], ['redis-2']], at, forMs: jumpMs },
+        { kind: 'partition', groups: [['redis-1'], ['redis-2']], at, forMs: lagMs },
         { kind: 'failover', to: 'redis-2', at: before(one) },
       ]
     },
@@ -202,7 +205,8 @@ const jobServersOf = (operation: Operation, stated: StatedOptions): JobServers =
     hasReplicas: hasOwnReplicas(operation),
     isSingleRedis: operation.scales === 'redis',
     stated,
-    jumpMs: 1.5 * (waitsMs.at(leasesMs.length > 0 ? 0 : -1) ?? 0),
+    jumpMs: longMsOf(operation, waitsMs.at(leasesMs.length > 0 ? 0 : -1) ?? 0),
+    lagMs: roundedUp((jobs.at(-1)?.beganMs ?? 0) + overtakeMsOf(operation)),
   }
 }
 
