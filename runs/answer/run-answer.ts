@@ -120,7 +120,7 @@ export const answerRun = (
   const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
   const assumed = {
     service: plan.statedOptions ?? {},
-    processes: sharingWords(plan, algorithm),
+    processes: sharingWords(plan, algorithm, setup.operation !== undefined),
     ...assumedWorkOf(algorithm),
   }
   const warnings = [

@@ -39,6 +39,9 @@ export const withoutOwnEnds = <Event extends TraceEvent>(
   )
 }
 
+/** The client of a request. If clients share a process, the node of the fact is the one that started it. */
+export const senderOf = ({ hold }: FactOf<'job-asks'>): string => hold.replace(/#.*/, '')
+
 /** The server of a request; for HTTP its host. */
 export const receiverOf = ({ to, text }: FactOf<'job-asks'>): string =>
   to === 'store' ? (text.split(/[ /]/)[1] ?? to) : to
@@ -83,6 +86,9 @@ export const jobFaultWords = (
     )
     .replace(`the first message from ${to} to ${node} before`, `the reply of ${to} to`)
     .replace('made \0', 'sent \0')
+    .replace(/^(the first .*) before \0/, '$1 after \0')
+    .replace(words.startsWith(node) ? `\0 of ${node}` : '\0', '\0')
+    .replaceAll(/\bclient-\d+/g, (name) => (name === node ? senderOf(asked) : name))
   return inJobTerms(marked, events, events.indexOf(asked)).replace(
     '\0',
     () => `"${briefRequest(asked.text)}"`,

@@ -19,9 +19,11 @@ export const isProcessShared = (plan: Plan, algorithm: AnyAlgorithm | undefined)
 export const sharingWords = (
   plan: Plan,
   algorithm: AnyAlgorithm | undefined,
+  isOfOperation = false,
 ): readonly string[] => {
   if (!isProcessShared(plan, algorithm)) return []
   const jobs = Math.min(plan.clients, plan.workload.clientsPerProcess)
+  if (isOfOperation) return [`up to ${jobs} jobs ran in one process`]
   const first =
     jobs > NAMED_MAX ? `client-1 to client-${jobs}` : listOf(numberedNames('client', jobs))
   const rest = plan.clients - jobs

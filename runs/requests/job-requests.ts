@@ -2,6 +2,7 @@
 
 import type { ObservedJob, ObservedRequest } from '#algorithms'
 import type { FactOf, TraceEvent } from '#sim'
+import { senderOf } from '../plan/job-words.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { answersOf } from './message-rows.ts'
 
@@ -28,9 +29,9 @@ export const jobRequestsIn = (events: readonly TraceEvent[]): readonly JobReques
     const known = 'message' in event ? byMessage.get(event.message) : undefined
     if (event.kind === 'job-asks') {
       requests.push({ asked: event })
-      unsent.set(event.node, requests.at(-1) as JobRequest)
+      unsent.set(senderOf(event), requests.at(-1) as JobRequest)
     } else if (event.kind === 'crashed') unsent.delete(event.node)
-    else if (event.kind === 'request-sent' && next !== undefined) {
+    else if (event.kind === 'request-sent' && next?.asked.to === event.to) {
       next.sent = event
       byMessage.set(event.message, next)
       unsent.delete(event.node)

@@ -1,6 +1,6 @@
 /** The cause of a violation in a sentence: what went wrong, and the harm that it did. */
 
-import { algorithms, leaseMsOf } from '#algorithms'
+import { algorithms, isOperation, leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { inMs, numeral } from '#checkers'
 import type { Verdict } from '#checkers'
@@ -153,8 +153,9 @@ const withSharing = (
   { wrong, harm }: CauseAndHarm,
   plan: Plan,
   algorithm: AnyAlgorithm | undefined,
+  isOfOperation: boolean,
 ): CauseAndHarm => {
-  const sharing = sharingWords(plan, algorithm)
+  const sharing = sharingWords(plan, algorithm, isOfOperation)
   const isCalm = sharing.length > 0 && wrong.length === 0
   return { wrong: [...sharing, ...(isCalm ? ['there was no fault'] : wrong)], harm }
 }
@@ -192,7 +193,7 @@ export const causeOf = (
     verdict,
     runForJobFacts(algorithm, plan),
   )
-  return causeSentence(withSharing(clauses, plan, algorithm))
+  return causeSentence(withSharing(clauses, plan, algorithm, isOperation(algorithm)))
 }
 
 /** With more faults than this, a plan is not run again without each of them. */
@@ -240,5 +241,5 @@ export const causeAndHarmOf = (
     facts,
     briefFaultWords,
   )
-  return withSharing(clauses, plan, algorithm)
+  return withSharing(clauses, plan, algorithm, run.setup.operation !== undefined)
 }

@@ -28,11 +28,16 @@ const lostReply = (nth: number, from: string) => ({
   at: before(nth),
 })
 
-const planOf = (file: string, faults: readonly object[], startsMs = [0, 100]) => ({
+const planOf = (
+  file: string,
+  faults: readonly object[],
+  startsMs = [0, 100],
+  clientsPerProcess = 1,
+) => ({
   format: PLAN_FORMAT,
   algorithm: resolve(import.meta.dirname, file),
   clients: startsMs.length,
-  workload: { scripts: startsMs.map((atMs) => [{ atMs }]) },
+  workload: { clientsPerProcess, scripts: startsMs.map((atMs) => [{ atMs }]) },
   network: { latencyMs: { minMs: 1, maxMs: 1 } },
   faults,
 })
@@ -45,7 +50,7 @@ const tell = async (...given: Parameters<typeof planOf>) => {
   const run = withAnswer({ ...result, events }, { effort: 'none' })
   const input = { ...run, story: storyOf(run), repeat: 'again', docs: '' }
   const page = runBrief(input, plainStyle)
-  expect(fitsScreen(page, plainStyle), page).toBe(true)
+  expect(fitsScreen(page, plainStyle)).toBe(true)
   expect(page).not.toMatch(/.{81}|client-\d|\bstore\b|request \d/)
   return { ...input, text: page.replaceAll(/\s+/g, ' ') }
 }
@@ -118,6 +123,11 @@ describe('the story of an operation', () => {
         'lock:a of job 1 expires',
       ),
     )
+  })
+
+  it('tells the jobs of one process apart', async () => {
+    const { text } = await tell('apps/signup.sim.mjs#faulty', [], [0, 0], 2)
+    expect(text).toMatch(inOrder('job 1 SELECT', 'job 2 SELECT', 'job 1 INSERT', 'job 2 INSERT'))
   })
 
   it('says first that an invariant forgets unknown outcomes', async () => {

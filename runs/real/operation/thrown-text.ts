@@ -31,7 +31,7 @@ const assertionAt = ({ file, line }: CodePlace): string | undefined => {
 const DIFFERENCE = /\n+(?:\+ actual - expected|.* !== .*\n)[^]*/
 
 const assertionText = (error: AssertionError, place: CodePlace | undefined): string => {
-  const { generatedMessage, operator = '', actual, expected } = error
+  const { generatedMessage, operator, actual, expected } = error
   const message = stripVTControlCharacters(String(error.message))
   if (!generatedMessage) return message.replace(DIFFERENCE, '')
   const call = operator === '==' && expected === true && place && assertionAt(place)

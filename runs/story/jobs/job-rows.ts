@@ -3,7 +3,7 @@
 import type { FactOf, TraceEvent } from '#sim'
 import { given } from '../../plan/defaults.ts'
 import { inSeconds } from '../../plan/fault-words.ts'
-import { briefRequest, inJobTerms, receiverOf } from '../../plan/job-words.ts'
+import { briefRequest, inJobTerms, receiverOf, senderOf } from '../../plan/job-words.ts'
 import { INVARIANT_NODE } from '../../plan/lock-setup.ts'
 import { nodesText } from '../../requests/nodes-text.ts'
 import type { Row } from '../rows.ts'
@@ -32,7 +32,7 @@ const outcomesText = (events: readonly TraceEvent[]): string => {
 
 const SERVER = /\bredis-\d+/
 
-/** Joins rows that say the same of several servers: `redis-1…3: lock of job 1 expires`. */
+/** Joins rows that say the same of several servers: `the key a of job 1 expires on redis-1…3`. */
 const acrossServers = (rows: readonly Row[]): readonly Row[] => {
   const groups: [Row, ...Row[]][] = []
   const rest = ({ sentence }: Row): string => sentence.replace(SERVER, '')
@@ -52,7 +52,11 @@ const acrossServers = (rows: readonly Row[]): readonly Row[] => {
       [...new Set(group.flatMap(({ sentence }) => SERVER.exec(sentence) ?? []))].sort(),
     )
     const [actor = '', text = '', sentence = ''] = [first.actor, first.text, first.sentence].map(
-      (one) => one.replace(SERVER, servers),
+      (one) =>
+        one.replace(
+          SERVER,
+          group.length > 1 && first.text.search(SERVER) === 0 ? `each of ${servers}` : servers,
+        ),
     )
     return { ...first, actor, text, sentence, events: group.flatMap(({ events }) => events) }
   })
@@ -105,7 +109,7 @@ export const jobRowsOf = (
       ...does(nameOf(asked.hold), whole, `sends ${whole}`),
       ...given({ source: asked.source }),
       kind: 'job-asks',
-      client: asked.node,
+      client: senderOf(asked),
       request: { to: receiverOf(asked), text, result, remark, effect },
       tone: effect === 'idle' ? 'quiet' : 'plain',
       rank: Math.min(ranks.get(step) ?? RANK.aside, RANK.aside),
@@ -126,13 +130,15 @@ export const jobRowsOf = (
     }
     const step = stepHitAt(index)
     const asked = step?.asked ?? askedBefore(index)
-    let words = named(inSeconds(event.text))
+    let words = named(
+      inSeconds(asked ? event.text.replace(asked.node, senderOf(asked)) : event.text),
+    )
     if (step !== undefined) {
-      const { node, hold } = step.asked
+      const { to, hold } = step.asked
       const server = SERVER.exec(words)?.[0]
       const request = `${nameOf(hold)}’s ${step.text.split(/[ ;]/, 1).join()}`
       const subject =
-        event.node === node
+        event.node !== to
           ? `${request}${server ? ` to ${server}` : ''}`
           : `the reply${server ? ` of ${server}` : ''} to ${request}`
       words = subject + words.slice(words.indexOf(' is '))
@@ -144,7 +150,7 @@ export const jobRowsOf = (
     const { node } = event
     switch (event.kind) {
       case 'job-began':
-        return { ...does(nameOf(event.hold), `begins in the process ${node}`), tone: 'quiet' }
+        return { ...does(nameOf(event.hold), `begins on ${node}`), tone: 'quiet' }
       case 'job-ended': {
         const { hold, outcome, text } = event
         const rank = text === '' ? RANK.aside : RANK.context + distanceOf(hold)

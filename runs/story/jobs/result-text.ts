@@ -40,7 +40,9 @@ const sqlResult = (answers: readonly Fields[], asked: string): string => {
 }
 
 const valueText = (value: unknown, asked: string): string => {
-  if (typeof value !== 'object' || value === null) return String(value === undefined ? 'OK' : value)
+  if (typeof value === 'string') return value
+  if (typeof value !== 'object' || value === null)
+    return value === undefined ? 'OK' : `${value as number}`
   if (Array.isArray(value)) return `[${value.map((one) => valueText(one, asked)).join(', ')}]`
   const { ok, code, answers, status, headers, body, value: inner } = value as Fields
   if (typeof ok === 'boolean') return ok ? valueText(inner, asked) : `error: ${String(code)}`
