@@ -87,7 +87,7 @@ export const CASES: Readonly<
   keepKey: { ...own('writes#keepKey'), scene: lostAt(1, 'store'), says: 'another idempotency key' },
   oneTransaction: {
     ...own('writes#oneTransaction'),
-    scene: crashAt(4),
+    scene: crashAt(2),
     says: 'INSERT INTO orders was committed without UPDATE stock',
   },
   oneScript: {
@@ -175,6 +175,22 @@ export const CASES: Readonly<
     says: 'take the token with the read (UPDATE account SET token',
   },
   refuseOlder: { ...own('writes#refuseOlder'), scene: lateAt(3), says: 'a late PUT search/stock' },
+  compareVersion: {
+    ...own('writes#compareVersion'),
+    scene: lateAt(3),
+    says: 'make sure that search refuses',
+  },
+  sortRows: { ...own('locks#sortRows'), scene: TOGETHER, says: 'rows of orders in opposite order' },
+  ownConnection: {
+    ...own('locks#ownConnection'),
+    scene: scene([70], {
+      kind: 'crash',
+      node: 'database',
+      at: { ...at(3), afterMs: 20 },
+      forMs: 1,
+    }),
+    says: 'UPDATE stock is outside of the transaction that has advisory lock 7',
+  },
   acceptOverlap: {
     ...app('semaphore', 'half', 'repaired'),
     scene: lateAt(3, [6_000, 6_000]),

@@ -114,7 +114,28 @@ export const [sameLock, sameLockFixed] = both((isFixed) =>
 )
 
 export const [lockEverywhere, lockEverywhereFixed] = both((isFixed) =>
-  selling((n) => (isFixed || n % 2 ? withLock('stock', sell) : sell())),
+  selling((n) => (isFixed || n !== 2 ? withLock('stock', sell) : sell())),
+)
+
+export const [sortRows, sortRowsFixed] = both((isFixed) => ({
+  setup: () => pool.query('INSERT INTO orders VALUES (1), (2)'),
+  job: (n) =>
+    inTransaction(async (client) => {
+      for (const id of isFixed || n % 2 ? [1, 2] : [2, 1])
+        await client.query(`UPDATE orders SET state = 'sent' WHERE id = $1`, [id])
+    }),
+  invariant: (jobs) => jobs.every(({ outcome }) => outcome !== 'failed'),
+}))
+
+export const [ownConnection, ownConnectionFixed] = both((isFixed) =>
+  selling(() =>
+    inTransaction(async (client) => {
+      await client.query(XACT_LOCK)
+      const sold = await read(client)
+      await sleep(150)
+      await write(sold + 1, isFixed ? client : pool)
+    }),
+  ),
 )
 
 // It checks a version that it never raises.

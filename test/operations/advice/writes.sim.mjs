@@ -20,8 +20,9 @@ export const locksim = { tables }
 
 export const services = {
   payments,
-  search({ method, body }, data) {
-    if (method === 'PUT' && !(body.version < data.version)) Object.assign(data, body)
+  search({ method, headers, body }, data) {
+    if (headers['if-newer'] && body.version < data.version) return { status: 409 }
+    if (method === 'PUT') Object.assign(data, body)
     return { body: { sold: data.sold ?? 0 } }
   },
 }
@@ -57,11 +58,13 @@ export const [keepKey, keepKeyFixed] = both((isFixed) => ({
 }))
 
 export const [oneTransaction, oneTransactionFixed] = both((isFixed) => ({
-  job: (n) =>
-    inTransaction(async (client) => {
-      await order(n, isFixed ? client : pool)
-      await client.query(ADD)
-    }),
+  job(n) {
+    const place = (db) =>
+      order(n, db)
+        .then(() => db.query(ADD))
+        .then(() => n)
+    return isFixed ? inTransaction(place) : place(pool)
+  },
   invariant: async () => (await orders()) === (await read()),
 }))
 
@@ -113,19 +116,24 @@ export const [checkCount, checkCountFixed] = both((isFixed) =>
   }),
 )
 
-export const [refuseOlder, refuseOlderFixed] = both((isFixed) => ({
+const publishing = (hasVersion, condition) => ({
   job: () =>
     withLock('stock', async () => {
       const { sold } = await one(`${ADD} RETURNING sold`)
       await fetch('http://search/stock', {
         method: 'PUT',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify(isFixed ? { sold, version: sold } : { sold }),
+        headers: { 'content-type': 'application/json', ...condition },
+        body: JSON.stringify(hasVersion ? { sold, version: sold } : { sold }),
       })
     }),
   invariant: async (jobs) =>
     assertCounted(jobs, (await (await fetch('http://search/stock')).json()).sold),
-}))
+})
+
+export const refuseOlder = publishing(false)
+export const compareVersion = publishing(true)
+export const refuseOlderFixed = publishing(true, { 'if-newer': 'version' })
+export const compareVersionFixed = refuseOlderFixed
 
 // Its key is right, so the repeated request is harmless. Its invariant is wrong.
 export const hasKey = {

@@ -18,6 +18,7 @@ interface Meaning {
   /** `nothing`: it found or changed nothing. `error`: also if it never arrived. */
   readonly result: 'done' | 'nothing' | 'error'
   readonly isInTransaction?: boolean
+  readonly isDeadlocked?: boolean
   /** The source of a script, or the body of an HTTP request. */
   readonly content?: string | undefined
   readonly idempotencyKey?: string | undefined
@@ -65,15 +66,16 @@ const sqlMeaning = (statement: string, { summary = '', answers }: SqlReply = {})
     text,
     isWrite: written !== undefined,
     result: hasFailed ? 'error' : isNothing ? 'nothing' : 'done',
+    isDeadlocked: summary === '40P01',
     isInTransaction: /[TE]/.test(answers?.at(-1)?.status ?? ''),
   }
 }
 
-const httpMeaning = (text: string, body: HostRequest, reply?: { status: number }): Meaning => ({
+const httpMeaning = (body: HostRequest, reply?: { status: number }): Meaning => ({
   store: 'http',
-  verb: text.replace(/ .*/, ''),
+  verb: body.what.replace(/ .*/, ''),
   targets: [body.host],
-  text,
+  text: body.what.replace(' ', ` ${body.host}`),
   isWrite: body.writes,
   result: reply !== undefined && reply.status < 400 ? 'done' : 'error',
   ...body.payload,
@@ -112,12 +114,10 @@ const meaningOf = ({ asked: { text }, sent, answered }: JobRequest): Meaning => 
   const body = sent?.body as object
   const { value } = (answered?.body ?? {}) as { readonly value?: never }
   if (isSqlQuery(body)) return sqlMeaning(sqlText(body), value)
-  return 'host' in body
-    ? httpMeaning(text.split(' ', 2).join(' '), body as HostRequest, value)
-    : redisMeaning(text, body, value)
+  return 'host' in body ? httpMeaning(body as HostRequest, value) : redisMeaning(text, body, value)
 }
 
-/** A job that begins another transaction has given up the last one. */
+/** A job that begins another transaction has given up the last one, or uses two connections. Its end is then unknown. */
 const ENDS_TRANSACTION = /^(?:commit|end|exec|rollback(?! to)|discard|begin|start|multi)\b/i
 
 /** The requests of a full trace, in the order in which they were sent. */
@@ -153,7 +153,7 @@ export const accessesIn = (events: readonly TraceEvent[]): readonly Access[] =>
             ? text.replace(/\?.*/, '')
             : `${text.match(/^(?:insert into|delete from)/i)?.[0].toUpperCase() ?? verb} ${target}`,
         shape: shapeOfText(one),
-        endedMs: end?.doneMs ?? Infinity,
+        endedMs: end === undefined || /BEGIN|START|MULTI/.test(end.verb) ? Infinity : end.doneMs,
         hasWritten: one.isWrite && one.result === 'done' && isCommitted,
         isReplyLost: (end ?? one).isReplyLost,
       }

@@ -5,7 +5,7 @@ import type { Repair } from '../../../endings/endings.ts'
 import { failedJobsOf } from './failed-jobs.ts'
 import type { FailedJobs, Finder } from './failed-jobs.ts'
 import { GENERAL_REPAIRS, JOB_REPAIRS } from './job-repairs.ts'
-import { misusedLock } from './misused-locks.ts'
+import { abortedByDeadlock, misusedLock } from './misused-locks.ts'
 import { STUCK } from './stuck-jobs.ts'
 import { overlapAtHost, overtakenWrite, unguardedWrite } from './unguarded-writes.ts'
 import {
@@ -29,6 +29,7 @@ function* noOverlap({ jobs, ending }: FailedJobs) {
 const WRONG_DATA: readonly Finder[] = [
   noOverlap,
   unawaited,
+  abortedByDeadlock,
   misusedLock,
   repeatedInJob,
   wronglyUndone,

@@ -28,6 +28,11 @@ export const JOB_REPAIRS = {
       'one order of locks',
       `two jobs take ${one} and ${other} in opposite order: sort the locks before you take them`,
     ),
+  sortRows: (tables: string) =>
+    tested(
+      'one order of rows',
+      `two jobs lock rows of ${tables} in opposite order, so PostgreSQL aborts one (40P01): lock them in one order, such as by table and id`,
+    ),
   lockOnce: (lock: string) =>
     tested(
       'lock only once',
@@ -174,6 +179,11 @@ export const JOB_REPAIRS = {
       'pg_advisory_xact_lock',
       `another job changes ${table} between the read and ${write}: make both in one READ COMMITTED transaction that begins with pg_advisory_xact_lock`,
     ),
+  ownConnection: (write: string, lock: string) =>
+    tested(
+      'write in that transaction',
+      `${write} is outside of the transaction that has ${lock}, so it goes on when that lock is lost: read and write in that transaction`,
+    ),
   checkVersion: (write: string) =>
     tested(
       'a token or a version',
@@ -190,6 +200,12 @@ export const JOB_REPAIRS = {
     tested(
       'refuse older writes',
       `a late ${write} overwrites a newer one: send the version of the data with it, and let ${receiver} refuse an older one`,
+      FENCING,
+    ),
+  compareVersion: (write: string, host: string) =>
+    tested(
+      'refuse older writes',
+      `a late ${write} succeeds after a newer one: it seems to have a version, so make sure that ${host} refuses an older one`,
       FENCING,
     ),
   acceptOverlap: (host: string, ending: string) =>

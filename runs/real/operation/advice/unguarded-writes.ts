@@ -4,6 +4,7 @@ import { assignmentsOf, columnsIn, conditionOf, isRelative } from './accesses.ts
 import type { Access } from './accesses.ts'
 import { isLike, pairsOf, touches } from './failed-jobs.ts'
 import type { FailedJobs, TracedJob } from './failed-jobs.ts'
+import { isHeldAt } from './held-locks.ts'
 import { JOB_REPAIRS } from './job-repairs.ts'
 import { staleReadsIn } from './stale-reads.ts'
 import type { StaleRead } from './stale-reads.ts'
@@ -48,7 +49,12 @@ function* guardInSql(stale: StaleRead, failed: FailedJobs) {
   const isFirstWrite = job.writes.find((one) => touches(one, write)) === write
   const isSameRow =
     write.verb === 'UPDATE' && missed.name === name && conditionOf(missed) === conditionOf(write)
-  if (columns.length > 0) yield JOB_REPAIRS.uniqueIndex(target, columns.join(', '))
+  const lock = job.locks.findLast(
+    (one) => one.kind === 'transaction' && isHeldAt(one, write.askedMs),
+  )
+  if (lock !== undefined && lock.untilMs !== write.endedMs && failed.ending !== 'race')
+    yield JOB_REPAIRS.ownConnection(name, lock.name)
+  else if (columns.length > 0) yield JOB_REPAIRS.uniqueIndex(target, columns.join(', '))
   else if (token !== undefined && touches(read, write)) {
     if (isFirstWrite) yield JOB_REPAIRS.tokenWithRead(target, token)
   } else if (!isSameRow) {
@@ -80,12 +86,10 @@ export function* unguardedWrite(failed: FailedJobs) {
 
 /** What a write replaces, unless it adds to it or may check a version. */
 const replacedBy = (write: Access): string | undefined => {
-  const { verb, name, text, content = '', isConditional = false } = write
+  const { verb, name, isConditional = false } = write
   if (verb === 'UPDATE')
     return isRelative(write) || isGuarded(write) ? undefined : name + conditionOf(write)
-  const isBlind =
-    /^(?:PUT|SET|SETEX)$/.test(verb) && !isConditional && !VERSION.test(text + content)
-  return isBlind ? name : undefined
+  return /^(?:PUT|SET|SETEX)$/.test(verb) && !isConditional ? name : undefined
 }
 
 /** A job copies data from elsewhere, and its write comes after that of a job which has read later. */
@@ -98,9 +102,14 @@ export function* overtakenWrite({ jobs, isChecked }: FailedJobs) {
       const isBasedOnItself = job.data.some((one) => !one.isWrite && touches(one, write))
       if (newer === undefined || newer.doneMs >= write.doneMs || isBasedOnItself) continue
       if (newer.text === write.text && newer.content === write.content) continue
-      const receiver = { sql: 'its WHERE', redis: 'a script', http: write.target }[write.store]
-      if ((sourceOf(job, write)?.doneMs ?? Infinity) < (sourceOf(other, newer)?.doneMs ?? 0))
-        yield JOB_REPAIRS.refuseOlder(write.name, receiver)
+      if ((sourceOf(job, write)?.doneMs ?? Infinity) >= (sourceOf(other, newer)?.doneMs ?? 0))
+        continue
+      const { store, name, target, text, content = '' } = write
+      const receiver = { sql: 'its WHERE', redis: 'a script', http: target }[store]
+      yield JOB_REPAIRS[VERSION.test(text + content) ? 'compareVersion' : 'refuseOlder'](
+        name,
+        receiver,
+      )
     }
   }
 }

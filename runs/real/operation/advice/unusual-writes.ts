@@ -63,23 +63,27 @@ export function* unawaited({ calm, isChecked }: FailedJobs) {
       if (write.doneMs > (ended?.atMs ?? 0)) yield JOB_REPAIRS.awaitWork(write.name)
 }
 
-/** A write had no effect, and its job has ended like one in which it had. */
+/** A write had no effect, and its job has gone on like one in which it had: with no retry, and with the same writes or value. */
 export function* ignoredResult({ jobs, calm, isChecked }: FailedJobs) {
-  const writesAfter = ({ writes }: TracedJob, { askedMs }: Access): string =>
-    writes.flatMap((one) => (one.askedMs > askedMs && isChecked(one) ? one.shape : [])).join()
+  const attemptsOf = ({ data }: TracedJob) => data.filter((one) => one.isWrite && isChecked(one))
+  const namesOf = (job: TracedJob) =>
+    attemptsOf(job)
+      .map(({ name }) => name)
+      .join()
   for (const job of haveReturned(jobs)) {
-    for (const write of job.data.filter((one) => one.isWrite && one.result !== 'done')) {
-      if (job.data.filter(({ name }) => name === write.name).length > 1) continue
-      const rest = writesAfter(job, write)
-      const isAsUsual = haveReturned(calm).some((usual) => {
-        const done = usual.writes.find(isLike(write))
-        if (done === undefined || writesAfter(usual, done) !== rest) return false
-        return rest !== '' || (isChecked(write) && usual.ended?.text === job.ended?.text)
-      })
-      if (!isAsUsual) continue
+    const attempts = attemptsOf(job)
+    const alike = haveReturned(calm).filter((usual) => namesOf(usual) === namesOf(job))
+    for (const [index, write] of attempts.entries()) {
+      const writesOn = attempts.slice(index).some(({ hasWritten }) => hasWritten)
+      const isAsUsual = alike.some(
+        (usual) =>
+          attemptsOf(usual)[index]?.hasWritten &&
+          (writesOn || usual.ended?.text === job.ended?.text),
+      )
+      if (write.result === 'done' || !isAsUsual) continue
       if (write.result === 'error') yield JOB_REPAIRS.reportError(write.name)
       // A job may rightly go on after an INSERT or a DELETE that was not needed.
-      else if (write.verb === 'UPDATE' && isChecked(write)) yield JOB_REPAIRS.checkCount(write.name)
+      else if (write.verb === 'UPDATE') yield JOB_REPAIRS.checkCount(write.name)
     }
   }
 }
