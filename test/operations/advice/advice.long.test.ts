@@ -29,7 +29,7 @@ const failuresIn = (operation: Operation, scene: ScenarioPlan) =>
 
 /** The mildest failure of the sweep. */
 const sweep = (operation: Operation): HoldFailure | undefined => {
-  const { defects, limits = [] } = examine(operation, { endsAtDefect: true })
+  const { defects, limits } = examine(operation, { endsAtDefect: true })
   return unaccepted(operation, [...defects, ...limits])[0]
 }
 

@@ -183,13 +183,13 @@ export const CASES: Readonly<
   sortRows: { ...own('locks#sortRows'), scene: TOGETHER, says: 'rows of orders in opposite order' },
   ownConnection: {
     ...own('locks#ownConnection'),
-    scene: scene([70], {
+    scene: scene([70], pauseAt({ client, nth: 4, forMs: 200 }), {
       kind: 'crash',
       node: 'database',
-      at: { ...at(3), afterMs: 20 },
+      at: at(4),
       forMs: 1,
     }),
-    says: 'UPDATE stock is outside of the transaction that has advisory lock 7',
+    says: 'INSERT INTO orders is outside of the transaction that has advisory lock 7',
   },
   acceptOverlap: {
     ...app('semaphore', 'half', 'repaired'),

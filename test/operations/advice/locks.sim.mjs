@@ -22,6 +22,13 @@ const take = async (...ttl) => {
   while (!(await redis.set('lock:stock', 'taken', ...ttl, 'NX'))) await sleep(500)
 }
 const release = () => redis.del('lock:stock')
+const releaseAfter = async (work) => {
+  try {
+    await work
+  } finally {
+    await release()
+  }
+}
 const XACT_LOCK = 'SELECT pg_advisory_xact_lock(7)'
 const ignore = () => {}
 const small = new pg.Pool({ host: 'postgres', max: 2 })
@@ -35,14 +42,14 @@ export const [releaseAlways, releaseAlwaysFixed] = both((isFixed) =>
   selling(async (n) => {
     await take('PX', 5000)
     const work = n === 2 ? Promise.reject(new Error('invalid order')) : add()
-    await (isFixed ? work.finally(release) : work.then(release))
+    await (isFixed ? releaseAfter(work) : work.then(release))
   }),
 )
 
 export const [giveTtl, giveTtlFixed] = both((isFixed) =>
   selling(async () => {
     await (isFixed ? take('PX', 10_000) : take())
-    await add().finally(release)
+    await releaseAfter(add())
   }),
 )
 
@@ -105,7 +112,7 @@ export const [outlastWork, outlastWorkFixed] = both((isFixed) =>
     await take('PX', isFixed ? 10_000 : 1000)
     const sold = await read()
     await sleep(2000)
-    await write(sold + 1).finally(release)
+    await releaseAfter(write(sold + 1))
   }),
 )
 
@@ -127,16 +134,16 @@ export const [sortRows, sortRowsFixed] = both((isFixed) => ({
   invariant: (jobs) => jobs.every(({ outcome }) => outcome !== 'failed'),
 }))
 
-export const [ownConnection, ownConnectionFixed] = both((isFixed) =>
-  selling(() =>
+export const [ownConnection, ownConnectionFixed] = both((isFixed) => ({
+  job: (n) =>
     inTransaction(async (client) => {
       await client.query(XACT_LOCK)
-      const sold = await read(client)
-      await sleep(150)
-      await write(sold + 1, isFixed ? client : pool)
+      const { rowCount } = await client.query('SELECT id FROM orders')
+      await redis.get('price')
+      if (rowCount === 0) await order(n, isFixed ? client : small)
     }),
-  ),
-)
+  invariant: async () => (await orders()) <= 1,
+}))
 
 // It checks a version that it never raises.
 export const unraisedVersion = selling(() =>

@@ -140,6 +140,6 @@ export const hasKey = {
   job: (n) =>
     charge(n)
       .catch(() => charge(n).then(() => 'retried'))
-      .finally(add),
+      .then((value) => add().then(() => value)),
   invariant: async (jobs) => (await charges()) === jobs.filter(({ value }) => !value).length,
 }

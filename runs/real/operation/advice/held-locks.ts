@@ -27,7 +27,7 @@ export const lockNamesOf = ({ store, text, target, targets }: Access): readonly 
 
 export const isUnlock = ({ text }: Access): boolean => /pg_advisory_unlock/i.test(text)
 
-export const isSetIfAbsent = ({ text }: Access): boolean => /^SET(?:NX | .* NX\b)/.test(text)
+export const isSetIfAbsent = ({ text }: Access): boolean => /^SET(?:NX | .* NX\b)/i.test(text)
 
 const sqlLock = (name: string, taken: Access, later: readonly Access[]): HeldLock => {
   const isOfSession = /advisory_lock/i.test(taken.text)
