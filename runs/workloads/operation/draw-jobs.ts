@@ -43,6 +43,7 @@ const drawTroubled = (
   operation: Operation,
   stream: Stream,
   troubles: readonly PossibleTrouble[],
+  clientsPerProcess: number,
 ): ScenarioPlan => {
   const { jobs, jobMs } = operation.observed
   const crowd = drawCrowd(operation, stream)
@@ -62,8 +63,11 @@ const drawTroubled = (
       ? isDefect(ending) || (ending === 'late' && main.ending === 'late')
       : name === 'race',
   )
+  // The first client of a process states all its requests.
+  const drawClient = () =>
+    1 + clientsPerProcess * stream.pick(Math.ceil(crowd.clients / clientsPerProcess))
   const others = Array.from({ length: mild.length && pickOne(stream, [0, 0, 1, 1, 2]) }, () =>
-    aim(pickOne(stream, mild), 1 + stream.pick(crowd.clients), pickOne(stream, [0, 0, 1, 2])),
+    aim(pickOne(stream, mild), drawClient(), pickOne(stream, [0, 0, 1, 2])),
   )
   // Most rivals of a job that is gone for long come when its lease is over, and need not poll.
   const isLater = (main.ending === 'late' || main.name === 'crash') && stream.pick(4) !== 0
@@ -89,9 +93,14 @@ export const jobPlanDrawer = (
     return { skip: 'it is an operation, for which this fault is not tried' }
   return (stream) => {
     const isCalm = troubles.length === 0 || (!under && stream.pick(CALM_ONE_IN) === 0)
-    const plan = isCalm ? drawCrowd(operation, stream) : drawTroubled(operation, stream, troubles)
-    const isShared = operation.sharesProcess === true && stream.pick(isCalm ? 3 : 6) === 0
-    const workload = { ...plan.workload, clientsPerProcess: isShared ? 2 : 1 }
-    return withOperationLimits(operation, { ...plan, workload })
+    const clientsPerProcess =
+      operation.sharesProcess === true && stream.pick(isCalm ? 3 : 6) === 0 ? 2 : 1
+    const plan = isCalm
+      ? drawCrowd(operation, stream)
+      : drawTroubled(operation, stream, troubles, clientsPerProcess)
+    return withOperationLimits(operation, {
+      ...plan,
+      workload: { ...plan.workload, clientsPerProcess },
+    })
   }
 }
