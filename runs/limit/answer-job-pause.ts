@@ -39,7 +39,13 @@ const pausedJobsIn = ({ plan, events }: FailedScene): readonly PausedJob[] =>
     return jobsIn(events).flatMap(({ n, client, requests }) =>
       requests
         .filter(({ nth }) => client === at.node && nth === at.nth)
-        .map(({ text, to }) => ({ job: n, ms: fault.forMs ?? 0, request: text, to })),
+        .map(({ text, to }) => ({
+          job: n,
+          ms: fault.forMs ?? 0,
+          request: text,
+          to,
+          isSent: at.afterMs !== undefined,
+        })),
     )
   })
 

@@ -79,6 +79,8 @@ export interface PausedJob {
   readonly job: number
   readonly ms: number
   readonly request: string
+  /** Whether the pause begins right after that request, and not before it. */
+  readonly isSent: boolean
   readonly to: string
 }
 

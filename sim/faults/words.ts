@@ -31,9 +31,9 @@ const DID: Readonly<Partial<Record<FactKind, string>>> = {
   'store-written': 'was written',
   'service-granted': 'granted the lock',
   'service-revoked': 'ended a grant',
-  'job-began': 'began a job',
+  'job-began': 'began',
   'job-asks': 'made a request',
-  'job-ended': 'ended a job',
+  'job-ended': 'ended its job',
 }
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth'] as const

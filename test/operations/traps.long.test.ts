@@ -103,6 +103,8 @@ describe('the sweep finds', () => {
     ['a write between the read and the write of the next holder', 'balance#half', 'invariant late'],
     ['work that just outlasts its lease', 'longWork', 'invariant race'],
     ['a lock that is never released', 'releasesOtherKey', 'progress race'],
+    ['a connection that breaks between two requests', 'otherConnection', 'invariant interrupted'],
+    ['a pause before the job reads its clock', 'lateDate', 'invariant race'],
     ['keys in opposite order', 'transfer#faulty', 'progress race'],
     ['a release before the commit', 'late-commit#faulty', 'invariant race'],
     ['a race that only the seventh job has', 'lastItem', 'invariant race'],

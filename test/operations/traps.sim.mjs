@@ -83,7 +83,8 @@ export const withoutTtl = {
   invariant,
   async job() {
     if (!(await redis.setnx('lock', 1))) throw new Error('busy')
-    await atomically().finally(() => redis.del('lock'))
+    await atomically()
+    await redis.del('lock')
   },
 }
 
@@ -171,8 +172,37 @@ export const releasesOtherKey = {
   invariant,
   async job() {
     while (!(await redis.set('lock:a', 1, 'PX', 5000, 'NX'))) await sleep(500)
-    await atomically().finally(() => redis.del('a'))
+    await atomically()
+    await redis.del('a')
   },
 }
 
 export const throttle = { ...releasesOtherKey, locksim: { ...locksim, staysAfterRelease: true } }
+
+// The lock ends with its connection, and the write opens another one.
+export const otherConnection = {
+  invariant,
+  async job() {
+    const client = await pool.connect()
+    try {
+      await client.query('SELECT pg_advisory_lock(1)')
+      const { rows } = await client.query('SELECT balance FROM account')
+      await sleep(150)
+      await pool.query('UPDATE account SET balance = $1', [rows[0].balance - 10])
+    } finally {
+      client.release(true)
+    }
+  },
+  locksim: { ...locksim, sharesProcess: false },
+}
+
+// The newest copy wins, but its date is from after the read.
+export const lateDate = {
+  async job(n) {
+    await redis.sadd('done', n)
+    const size = await redis.scard('done')
+    await redis.zadd('copies', Date.now(), String(size).padStart(2, '0'))
+  },
+  invariant: async (jobs) =>
+    Number((await redis.zrange('copies', -1, -1))[0] ?? 0) >= count(jobs, 'ok'),
+}

@@ -6,7 +6,7 @@ import type { JobEndingName } from '../../endings/job-endings.ts'
 import type { ScenarioPlan } from '../../plan/plan.ts'
 import { onlyReads } from '../../requests/job-requests.ts'
 import type { JobOfRun } from '../../requests/job-requests.ts'
-import { pauseAt } from '../../workloads/operation/job-troubles.ts'
+import { ANSWERED_MS, pauseAt } from '../../workloads/operation/job-troubles.ts'
 import type { PossibleTrouble, TroublePlan } from '../../workloads/operation/job-troubles.ts'
 import {
   briefWaitsOf,
@@ -71,7 +71,12 @@ export class JobSweep {
   *scenesFor(ending: JobEndingName): JobScenes {
     if (ending === 'race') yield* this.withoutFaults()
     for (const trouble of this.troubles.filter((one) => one.ending === ending)) {
-      if (trouble.name === 'pause') yield* this.longPauses(trouble)
+      if (trouble.followsRequest === true)
+        yield* this.heldUp(
+          trouble,
+          ending === 'late' ? this.longMs(this.hasLease ? 0 : -1) : shortMsOf(this.operation),
+        )
+      else if (trouble.name === 'pause') yield* this.longPauses(trouble)
       else if (trouble.name === 'race') yield* this.inPairs(trouble, shortMsOf(this.operation))
       else if (ending === 'late')
         yield* this.heldUp(trouble, this.longMs(briefWaitsOf(this.operation).length - 1))
@@ -108,6 +113,14 @@ export class JobSweep {
     return jobScene(step.job.n, rivalsMs, trouble.at({ ...step, client: FIRST, forMs }))
   }
 
+  /** A server that fails must be back before the rival asks it. */
+  private rivalAt(step: JobStep, { pausesJob = false }: PossibleTrouble, forMs: number): number {
+    return Math.max(
+      overtakingAt(this.operation, step, forMs),
+      pausesJob ? step.atMs + ANSWERED_MS + 2 : 0,
+    )
+  }
+
   private *withoutFaults(): JobScenes {
     const { observed, sharesProcess = false } = this.operation
     for (const count of new Set([2, 3, observed.jobs.length])) yield jobScene(count, [])
@@ -141,9 +154,7 @@ export class JobSweep {
   /** A rival overtakes the job; then it does so only up to each request that it got to; then many do. */
   private *inPairs(trouble: PossibleTrouble, forMs: number): JobScenes {
     const { operation, steps } = this
-    // A server must have failed before the rival asks it.
-    const startOf = (step: JobStep): number =>
-      Math.max(overtakingAt(operation, step, forMs), trouble.pausesJob === true ? step.atMs + 2 : 0)
+    const startOf = (step: JobStep): number => this.rivalAt(step, trouble, forMs)
     const pairs: (readonly [JobStep, JobStep])[] = []
     for (const step of steps) {
       const rival = (yield this.sceneAt(step, trouble, forMs, [startOf(step)])).at(-1)
@@ -183,7 +194,7 @@ export class JobSweep {
     for (const step of this.steps) {
       const earlyMs = step.atMs + forMs - Math.min(PATIENCE_MS, forMs / 4)
       yield this.sceneAt(step, trouble, forMs, [
-        Math.min(earlyMs, overtakingAt(this.operation, step, forMs)),
+        Math.min(earlyMs, this.rivalAt(step, trouble, forMs)),
       ])
     }
   }

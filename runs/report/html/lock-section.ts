@@ -25,9 +25,7 @@ import {
   concluded,
   coverageTexts,
   endedText,
-  incompleteTexts,
   oftenText,
-  runsText,
   signOfFound,
   troublesOf,
 } from '../text/fuzz-text.ts'
@@ -176,8 +174,6 @@ const ofOperation = (
       { title: 'Also found', violations: others.map(told) },
       { title: 'Accepted', violations: findings.filter((one) => !open.includes(one)).map(told) },
     ].filter(({ violations }) => violations.length > 0),
-    // The counts of faults are those of random runs only.
-    coverage: [runsText(result), ...incompleteTexts(result)],
   }
 }
 

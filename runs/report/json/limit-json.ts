@@ -81,8 +81,10 @@ export const limitJsonSchema = v.object({
           job: v.number(),
           /** The length of its pause. */
           ms: v.number(),
-          /** The request that it was about to send. */
+          /** The request at which it was paused. */
           request: v.string(),
+          /** Whether it had just sent that request; otherwise it was about to. */
+          isSent: v.boolean(),
           /** The receiver of that request. */
           to: v.string(),
         }),

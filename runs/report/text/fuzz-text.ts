@@ -1,5 +1,6 @@
 /** The report of a campaign: what was violated, the story of the most important counterexample, and the coverage. */
 
+import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import { isAnswered } from '../../answer/answer.ts'
@@ -33,6 +34,8 @@ import { profileLines } from './profile-text.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, listed, pageOf } from './style.ts'
 import type { Style } from './style.ts'
+import { coveredRows } from './operation-text.ts'
+import type { Ending } from '../../endings/endings.ts'
 
 export interface FuzzReportInput {
   readonly result: AnsweredCampaign
@@ -80,8 +83,10 @@ const showLines = (one: ViolatedGuarantee, reference: string): readonly string[]
   ...(one.html === undefined ? [] : [`    ${one.html}`]),
 ]
 
-const kindText = ({ ending }: ViolatedGuarantee): string =>
-  isDefect(ending?.name) ? 'a defect' : 'a limit of such locks'
+const kindText = (algorithm: AnyAlgorithm, { name }: Ending): string => {
+  if (isOperation(algorithm)) return name
+  return isDefect(name) ? 'a defect' : 'a limit of such locks'
+}
 
 /** In how many runs its guarantee was violated. */
 export const oftenText = (one: ViolatedGuarantee, runs: number): string =>
@@ -108,14 +113,15 @@ const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style)
   ]
 }
 
-const groupOf = (one: ViolatedGuarantee): string => {
-  if (!isAnswered(one)) return 'violated guarantees'
+const groupIn = (algorithm: AnyAlgorithm, one: ViolatedGuarantee): string => {
+  if (!isAnswered(one) || isOperation(algorithm)) return 'violated guarantees'
   return isDefect(one.ending.name) ? 'defects of this lock' : 'limits of such locks'
 }
 
 /** Everything that was violated: the defects, the limits, and other guarantees. */
 const allFoundText = (input: FuzzReportInput, style: Style): string[] => {
-  const { answer } = input.result
+  const { algorithm, answer } = input.result
+  const groupOf = (one: ViolatedGuarantee): string => groupIn(algorithm, one)
   return [...new Set(answer.findings.map(groupOf))].flatMap((group) => [
     '',
     style.paint.strong(group),
@@ -208,6 +214,9 @@ export const incompleteTexts = (result: AnsweredCampaign): readonly string[] => 
 export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
   const { coverage, cutOff } = result
   const ended = endedText(result)
+  // The counts below leave out the sweep, which decides most answers on an operation.
+  if (isOperation(result.algorithm))
+    return [runsText(result), ...incompleteTexts(result), ...(ended === undefined ? [] : [ended])]
   const { neverLanded } = coverage
   const { untested } = result.answer
   return [
@@ -295,6 +304,7 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
   const { algorithm, answer, runs, seed, nondeterminism } = result
   const { paint } = style
   const [top] = answer.findings
+  const covered = answer.broken.length > 0 ? [] : coveredRows(result).map((row) => row.join(': '))
   const legend = signLegend(answer.findings.map(signOfFound), style, {
     about: aboutOf(answer.findings),
   })
@@ -320,7 +330,9 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
           storyText(highlightsOf(stories.get(top) as Story, top.guarantee), style),
         ]),
     paint.strong('coverage'),
-    ...coverageTexts(result).flatMap((text) => indented(2, text, style, paint.dim)),
+    ...[...coverageTexts(result), ...covered].flatMap((text) =>
+      indented(2, text, style, paint.dim),
+    ),
     '',
     conclusion(concluded(result), style).trimEnd(),
     ...indexLines(input.index, style),
@@ -348,6 +360,7 @@ export const fuzzLine = (result: AnsweredCampaign, style: Style): string => {
       ? []
       : [`its own code failed in ${countOf(mishapCount, 'run')}, first with seed ${failed.seed}`]),
     ...(nondeterminism.length === 0 ? [] : ['the same plan gave different runs']),
+    ...(isOperation(algorithm) ? outcome.warnings : []),
   ].join('; ')
   const lead = `${signed(sign, style)}${gapBehind(sign)}`
   return pageOf(hanging(`${lead}${algorithm.name.padEnd(NAME_COLUMNS)}`, said, style))
@@ -365,7 +378,7 @@ export const fuzzFound = (
     return [
       `${signed(signOfFound(main), style)} ${style.paint.strong(algorithm.name)} ${main.guarantee}`,
       ...(isAnswered(main)
-        ? indented(4, `${kindText(main)}: ${answerText(algorithm, main)}`, style)
+        ? indented(4, `${kindText(algorithm, main.ending)}: ${answerText(algorithm, main)}`, style)
         : []),
       ...indented(4, main.counterexample.sentence, style),
       ...showLines(main, referenceOf(algorithm)),

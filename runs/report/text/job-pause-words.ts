@@ -18,10 +18,10 @@ const leaseText = ({ finding: { leaseMs } }: PauseAnswer): string =>
   leaseMs === Infinity ? 'no lease is known' : `lease ${spokenDuration(leaseMs)}`
 
 const effortText = ({ finding, runs }: PauseAnswer, { clients }: PausedOperation): string =>
-  `${countOf(finding.moments, 'request')}, up to ${clients} jobs at once, ${countOf(runs, 'run')}; each message takes ${inMs(LATENCY_MS)}`
+  `${countOf(finding.moments, 'moment')}, up to ${clients} jobs at once, ${countOf(runs, 'run')}; each message takes ${inMs(LATENCY_MS)}`
 
-const momentText = ({ job, request, to }: PausedJob): string =>
-  `right before job ${job} sends to ${to}: ${request}`
+const momentText = ({ job, request, to, isSent }: PausedJob): string =>
+  `right ${isSent ? 'after' : 'before'} job ${job} sends to ${to}: ${request}`
 
 const failureText = (answer: PauseAnswer, { ms, how, plan }: BreakingPause): string => {
   const [subject, noun] = [`the invariant of ${answer.name}`, pauseNoun(answer)]

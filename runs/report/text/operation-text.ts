@@ -15,13 +15,16 @@ import { STORE } from '../../plan/lock-setup.ts'
 
 const TROUBLE_WORDS: Readonly<Record<JobTroubleName, string>> = {
   race: 'pauses',
+  'race-after': 'pauses',
   pause: 'pauses',
+  'pause-after': 'pauses',
   crash: 'crashes',
   'reply-lost': 'lost messages',
   lost: 'lost messages',
   late: 'late requests',
   'cut-off': 'partitions',
   restart: 'server restarts',
+  'restart-after': 'server restarts',
   'empty-restart': 'a Redis that loses its locks',
   failover: 'a Redis failover',
   clock: 'server clocks that jump',

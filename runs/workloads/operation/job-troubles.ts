@@ -46,6 +46,8 @@ export interface JobTrouble {
   readonly byNameOnly?: boolean
   /** Whether the job is paused as well, so that the next one meets it. */
   readonly pausesJob?: boolean
+  /** Whether it begins after the request, so that the code which follows the reply meets it. */
+  readonly followsRequest?: boolean
   /** None if it cannot happen to these servers. */
   faults(request: TroubledRequest, servers: JobServers): readonly AnyFaultPlan[]
   /** What else its plan needs. */
@@ -61,6 +63,15 @@ export const pauseAt = (request: Omit<TroubledRequest, 'to'>): AnyFaultPlan => (
   at: before(request),
   forMs: request.forMs,
 })
+
+/** Its code may go on to read a clock, or to open a connection. */
+const pauseAfter = (request: TroubledRequest): AnyFaultPlan => ({
+  ...pauseAt(request),
+  at: { ...before(request), afterMs: 1 },
+})
+
+/** The server has answered by then. */
+export const ANSWERED_MS = 5
 
 const messagesAt = (request: TroubledRequest) =>
   request.to.map(
@@ -81,6 +92,13 @@ export const keepsData = ({ persistence, replication }: StatedOptions): boolean 
 /** The mildest first. A duplicated message would accuse every plain INSERT, and a power loss every lock of a session. */
 export const JOB_TROUBLES = {
   race: { ending: 'race', kind: 'pause', under: 'client-pause', faults: (one) => [pauseAt(one)] },
+  'race-after': {
+    ending: 'race',
+    kind: 'pause',
+    under: 'client-pause',
+    followsRequest: true,
+    faults: (one) => [pauseAfter(one)],
+  },
   crash: {
     ending: 'interrupted',
     kind: 'crash',
@@ -107,6 +125,18 @@ export const JOB_TROUBLES = {
     pausesJob: true,
     faults: (one, { durable }) => durable.map((node) => restartOf(node, one)),
   },
+  'restart-after': {
+    ending: 'interrupted',
+    kind: 'crash',
+    under: 'server-crash',
+    pausesJob: true,
+    followsRequest: true,
+    faults: (one, { durable }) =>
+      durable.map((node) => ({
+        ...restartOf(node, one),
+        at: { ...before(one), afterMs: ANSWERED_MS },
+      })),
+  },
   refused: {
     ending: 'interrupted',
     kind: 'refuse',
@@ -128,6 +158,13 @@ export const JOB_TROUBLES = {
     faults: (one) => [{ kind: 'stop', node: one.client, at: before(one) }],
   },
   pause: { ending: 'late', kind: 'pause', under: 'client-pause', faults: (one) => [pauseAt(one)] },
+  'pause-after': {
+    ending: 'late',
+    kind: 'pause',
+    under: 'client-pause',
+    followsRequest: true,
+    faults: (one) => [pauseAfter(one)],
+  },
   late: {
     ending: 'late',
     kind: 'message',
@@ -235,13 +272,16 @@ export const troublesOf = (
 ): readonly PossibleTrouble[] => {
   const servers = jobServersOf(operation, stated)
   return Object.entries<JobTrouble>(JOB_TROUBLES).flatMap(([name, trouble]) => {
-    const { kind, byNameOnly = false, pausesJob = false } = trouble
+    const { kind, byNameOnly = false, pausesJob = false, followsRequest = false } = trouble
     const isUsual = !byNameOnly || (kind === 'evict' && statesEviction(stated))
     const sample = trouble.faults({ client: '', nth: 1, to: [STORE], forMs: 1 }, servers)
     if (!(kinds?.includes(kind) ?? isUsual) || sample.length === 0) return []
     const at = (request: TroubledRequest): TroublePlan => ({
       ...trouble.setting?.(servers),
-      faults: [...(pausesJob ? [pauseAt(request)] : []), ...trouble.faults(request, servers)],
+      faults: [
+        ...(pausesJob ? [(followsRequest ? pauseAfter : pauseAt)(request)] : []),
+        ...trouble.faults(request, servers),
+      ],
     })
     return { ...trouble, name: name as JobTroubleName, at }
   })
