@@ -85,10 +85,11 @@ describe('the mutants', () => {
     expect(missing.map(({ name }) => name)).toEqual([])
   })
 
-  it('are detected by every guarantee that can be violated', () => {
+  it('are detected by every guarantee that a built-in algorithm can violate', () => {
     // Which guarantee it was is known only after the run, except for mutants that name one.
     const wanted = new Set(mutants.filter(isProbed).flatMap(({ probe }) => guaranteesOf(probe)))
-    const owed = checkers.filter(({ kind }) => kind !== 'coverage')
+    // Probes run built-in algorithms, and none is an operation. test/operations has the broken ones.
+    const owed = checkers.filter(({ kind, about }) => kind !== 'coverage' && about !== 'operations')
     expect(
       owed.map(({ guarantee }) => guarantee).filter((guarantee) => !wanted.has(guarantee)),
     ).toEqual([])

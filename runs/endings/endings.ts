@@ -45,7 +45,7 @@ export const LIMITS = [
 ] as const
 
 /** The name of a limit. */
-export type LimitName = (typeof LIMITS)[number]
+type LimitName = (typeof LIMITS)[number]
 
 /** The name of a defect or a limit. */
 export type EndingName = (typeof DEFECTS)[number] | LimitName

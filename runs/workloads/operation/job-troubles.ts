@@ -36,7 +36,7 @@ interface JobServers {
   readonly lagMs: number
 }
 
-export interface JobTrouble {
+interface JobTrouble {
   /** The name of a failure that needs it. */
   readonly ending: JobEndingName
   /** The kind of its main fault, and the class of faults to which it belongs. */
@@ -90,7 +90,7 @@ export const keepsData = ({ persistence, replication }: StatedOptions): boolean 
   (persistence === undefined ? undefined : persistence === 'always')
 
 /** The mildest first. A duplicated message would accuse every plain INSERT, and a power loss every lock of a session. */
-export const JOB_TROUBLES = {
+const JOB_TROUBLES = {
   race: { ending: 'race', kind: 'pause', under: 'client-pause', faults: (one) => [pauseAt(one)] },
   'race-after': {
     ending: 'race',

@@ -25,7 +25,7 @@ export const lockNamesOf = ({ store, text, target, targets }: Access): readonly 
   return LOCKS_ROWS.test(text) ? [`FOR UPDATE on ${target}`] : []
 }
 
-export const isUnlock = ({ text }: Access): boolean => /pg_advisory_unlock/i.test(text)
+const isUnlock = ({ text }: Access): boolean => /pg_advisory_unlock/i.test(text)
 
 export const isSetIfAbsent = ({ text }: Access): boolean => /^SET(?:NX | .* NX\b)/i.test(text)
 
