@@ -105,6 +105,7 @@ describe('the sweep finds', () => {
     ['a lock that is never released', 'releasesOtherKey', 'progress race'],
     ['a connection that breaks between two requests', 'otherConnection', 'invariant interrupted'],
     ['a pause before the job reads its clock', 'lateDate', 'invariant race'],
+    ['a release that is sent again', 'blindRelease', 'invariant interrupted'],
     ['keys in opposite order', 'transfer#faulty', 'progress race'],
     ['a release before the commit', 'late-commit#faulty', 'invariant race'],
     ['a race that only the seventh job has', 'lastItem', 'invariant race'],

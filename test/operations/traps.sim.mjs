@@ -206,3 +206,13 @@ export const lateDate = {
   invariant: async (jobs) =>
     Number((await redis.zrange('copies', -1, -1))[0] ?? 0) >= count(jobs, 'ok'),
 }
+
+// After a lost reply, ioredis sends the DEL again, which removes the lock of the next job.
+export const blindRelease = {
+  invariant,
+  async job() {
+    if (!(await redis.set('lock', 1, 'PX', 30_000, 'NX'))) throw new Error('busy')
+    await inSteps()
+    await redis.del('lock')
+  },
+}

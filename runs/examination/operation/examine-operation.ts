@@ -24,7 +24,7 @@ import { ENDED_EARLY } from '../examined.ts'
 import type { Examined } from '../examined.ts'
 import { planJobScene } from './job-scenes.ts'
 import { JobSweep } from './job-sweep.ts'
-import type { JobScenes } from './job-sweep.ts'
+import type { JobScenes } from './job-scenes.ts'
 import { watchWeakness } from './weak-invariant.ts'
 
 /** Runs scenes, and collects what they show. */

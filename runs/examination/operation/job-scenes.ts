@@ -16,6 +16,14 @@ import {
 } from '../../workloads/operation/operation-times.ts'
 import { COMMIT_MS } from '../fixed-scenes.ts'
 import { SECOND } from '../scene.ts'
+import type { JobOfRun } from '../../requests/job-requests.ts'
+
+/** Scenes, each of which is answered with its jobs. `onlyProgress`: it lasts longer than the invariant may allow. */
+export type JobScenes = Generator<
+  ScenarioPlan & { readonly onlyProgress?: true },
+  void,
+  readonly JobOfRun[]
+>
 
 /** Requests that a job sends at one instant: a pipeline, or the votes of a quorum. */
 export interface JobStep extends Omit<ObservedRequest, 'to'> {
@@ -32,6 +40,17 @@ export const stepsOfJob = (job: ObservedJob): readonly JobStep[] =>
       all.indexOf(together.find(({ to }) => to === request.to) ?? request) === index
     return isFirst ? { ...request, to: [...new Set(alike.map(({ to }) => to))], job } : []
   })
+
+/** The steps at which a pause adds something. Before its first request a job has not begun, and a repeated request is a poll. */
+export const laterStepsOf = (job: ObservedJob | undefined): readonly JobStep[] =>
+  (job ? stepsOfJob(job) : []).filter(
+    ({ text }, index, all) => index > 0 && text !== all[index - 1]?.text,
+  )
+
+export const withFaults = (scene: ScenarioPlan, ...more: TroublePlan['faults']): ScenarioPlan => ({
+  ...scene,
+  faults: [...(scene.faults ?? []), ...more],
+})
 
 /** The first client does the jobs up to this one. Each further client does one job at its time. */
 export const jobScene = (

@@ -1,11 +1,10 @@
 /** The sweep of an operation: each trouble at each request, then pauses at each pair of requests of two jobs. */
 
-import type { ObservedJob, Operation } from '#algorithms'
+import type { Operation } from '#algorithms'
 import { numeral } from '#checkers'
+import { RACE_MS } from '../../endings/hindrances.ts'
 import type { JobEndingName } from '../../endings/job-endings.ts'
-import type { ScenarioPlan } from '../../plan/plan.ts'
 import { onlyReads } from '../../requests/job-requests.ts'
-import type { JobOfRun } from '../../requests/job-requests.ts'
 import { ANSWERED_MS, pauseAt } from '../../workloads/operation/job-troubles.ts'
 import type { PossibleTrouble, TroublePlan } from '../../workloads/operation/job-troubles.ts'
 import {
@@ -13,20 +12,12 @@ import {
   longMsOf,
   overtakeMsOf,
   shortMsOf,
-  timesOf,
 } from '../../workloads/operation/operation-times.ts'
 import { FIRST, SECOND } from '../scene.ts'
-import { jobScene, overtakingAt, slowCommitsOf, stepsOfJob } from './job-scenes.ts'
-import type { JobStep } from './job-scenes.ts'
+import { interruptedScenes } from './interrupted-jobs.ts'
+import { jobScene, laterStepsOf, overtakingAt, slowCommitsOf, withFaults } from './job-scenes.ts'
+import type { JobScenes, JobStep } from './job-scenes.ts'
 import { evenlyOf, shapesOfJob, sweptStepsOf } from './swept-jobs.ts'
-import { RACE_MS } from '../../endings/hindrances.ts'
-
-/** Scenes, each of which is answered with its jobs. `onlyProgress`: it lasts longer than the invariant may allow. */
-export type JobScenes = Generator<
-  ScenarioPlan & { readonly onlyProgress?: true },
-  void,
-  readonly JobOfRun[]
->
 
 /** More jobs than the usual pool has connections. */
 const CROWD = 12
@@ -37,17 +28,11 @@ const SERVER_PAIRS_MAX = 50
 /** For so long a rival may poll, or watch the lock, before the first job goes on. */
 const PATIENCE_MS = 15_000
 
-/** The first requests of a job take a lock over, and a rival is at most so many ahead. */
-const TAKEOVER_STEPS_MAX = 8
-const TAKEOVER_LEAD_MAX = 3
-
-const pathOf = (job: ObservedJob): string => shapesOfJob(job).join()
-
 const repeated = (count: number, ms: number): readonly number[] =>
   Array.from({ length: count }, () => ms)
 
 export class JobSweep {
-  /** How many jobs run beside one that is held up. Two clients cannot overfill a semaphore. */
+  /** How many jobs run at once while one is held up. Two clients cannot overfill a semaphore. */
   clients: number
   private admitsSeveral = false
   private readonly pairs = { tried: 0, all: 0 }
@@ -70,19 +55,8 @@ export class JobSweep {
   /** The scenes that look for failures of this name, the simplest first. */
   *scenesFor(ending: JobEndingName): JobScenes {
     if (ending === 'race') yield* this.withoutFaults()
-    for (const trouble of this.troubles.filter((one) => one.ending === ending)) {
-      if (trouble.followsRequest === true)
-        yield* this.heldUp(
-          trouble,
-          ending === 'late' ? this.longMs(this.hasLease ? 0 : -1) : shortMsOf(this.operation),
-        )
-      else if (trouble.name === 'pause') yield* this.longPauses(trouble)
-      else if (trouble.name === 'race') yield* this.inPairs(trouble, shortMsOf(this.operation))
-      else if (ending === 'late')
-        yield* this.heldUp(trouble, this.longMs(briefWaitsOf(this.operation).length - 1))
-      else if (trouble.pausesJob === true) yield* this.inPairs(trouble, shortMsOf(this.operation))
-      else yield* this.interrupted(trouble)
-    }
+    for (const trouble of this.troubles)
+      if (trouble.ending === ending) yield* this.scenesOf(trouble)
   }
 
   /** What it would have taken too long to try, in words. */
@@ -95,13 +69,19 @@ export class JobSweep {
     ]
   }
 
-  private get hasLease(): boolean {
-    return this.operation.observed.leasesMs.length > 0
-  }
-
-  private longMs(index: number): number {
-    const { waitsMs } = this.operation.observed
-    return longMsOf(this.operation, (waitsMs.at(index) ?? waitsMs.at(-1)) as number)
+  private *scenesOf(trouble: PossibleTrouble): JobScenes {
+    const { operation } = this
+    const { name, ending, followsRequest = false, pausesJob = false } = trouble
+    const { waitsMs, leasesMs } = operation.observed
+    const leaseMs = leasesMs.at(-1) ?? Math.max(...waitsMs)
+    const forMs = ending === 'late' ? longMsOf(operation, leaseMs) : shortMsOf(operation)
+    if (name === 'pause')
+      for (const ms of waitsMs) yield* this.heldUp(trouble, longMsOf(operation, ms))
+    if (followsRequest) yield* this.heldUp(trouble, forMs)
+    else if (trouble.kind === 'pause' || pausesJob) yield* this.inPairs(trouble, forMs)
+    else if (ending === 'late')
+      yield* this.heldUp(trouble, longMsOf(operation, Math.max(...briefWaitsOf(operation))))
+    else yield* interruptedScenes(operation, this.steps, trouble, this.slowCommits)
   }
 
   private sceneAt(
@@ -158,15 +138,9 @@ export class JobSweep {
     const pairs: (readonly [JobStep, JobStep])[] = []
     for (const step of steps) {
       const rival = (yield this.sceneAt(step, trouble, forMs, [startOf(step)])).at(-1)
-      const reached = (rival ? stepsOfJob(rival) : []).filter(
-        ({ atMs }) => atMs < step.atMs + forMs,
-      )
-      // Before its first request a job has not begun, and a repeated request is a poll.
-      const news = reached.filter(
-        ({ text }, index) => index > 0 && text !== reached[index - 1]?.text,
-      )
+      const reached = laterStepsOf(rival).filter(({ atMs }) => atMs < step.atMs + forMs)
       if (step.nth !== step.job.requests[0]?.nth)
-        pairs.push(...news.map((one) => [step, one] as const))
+        pairs.push(...reached.map((one) => [step, one] as const))
     }
     const isOfServer = trouble.pausesJob === true
     const tried = evenlyOf(
@@ -183,7 +157,7 @@ export class JobSweep {
         nth,
         forMs: Math.min(forMs, overtakeMsOf(operation)),
       })
-      yield { ...scene, faults: [...scene.faults, second] }
+      yield withFaults(scene, second)
     }
     for (const step of isOfServer && !this.admitsSeveral ? [] : steps)
       yield this.sceneAt(step, trouble, forMs, repeated(this.clients - 1, startOf(step)))
@@ -196,53 +170,6 @@ export class JobSweep {
       yield this.sceneAt(step, trouble, forMs, [
         Math.min(earlyMs, this.rivalAt(step, trouble, forMs)),
       ])
-    }
-  }
-
-  private *longPauses(trouble: PossibleTrouble): JobScenes {
-    for (const index of this.operation.observed.waitsMs.keys())
-      yield* this.heldUp(trouble, this.longMs(index))
-    yield* this.inPairs(trouble, this.longMs(this.hasLease ? 0 : -1))
-  }
-
-  /** The next job comes when the lease is over. If it fails, it comes again when any lease must be over. */
-  private *interrupted(trouble: PossibleTrouble): JobScenes {
-    const { operation } = this
-    const lateMs = longMsOf(operation, timesOf(operation).recoveryMs)
-    const known = new Set(operation.observed.jobs.map(pathOf))
-    for (const step of this.steps) {
-      const after = (...ms: readonly number[]) =>
-        this.sceneAt(
-          step,
-          trouble,
-          0,
-          ms.map((one) => step.atMs + one),
-        )
-      const next = (yield after(this.longMs(0))).at(-1)
-      if (next?.n === 2 && !next.hasReturned) yield { ...after(lateMs), onlyProgress: true }
-      if (trouble.name !== 'crash') continue
-      yield after(1)
-      // Two jobs find what the dead one has left, and both take it over.
-      const heirs = after(this.longMs(-1), this.longMs(-1))
-      const jobs = yield { ...heirs, faults: [...heirs.faults, ...this.slowCommits] }
-      const paths = jobs.slice(-2).map(pathOf)
-      if (paths.every((path) => known.has(path))) continue
-      // They have taken a path that no earlier run has, so one overtakes the other on it.
-      for (const path of paths) known.add(path)
-      yield* this.takeovers(after)
-    }
-  }
-
-  /** The first heir is paused at one of its requests, and goes on while the second has made some of its own. */
-  private *takeovers(after: (...ms: readonly number[]) => ReturnType<typeof jobScene>): JobScenes {
-    const [overMs, forMs] = [this.longMs(-1), shortMsOf(this.operation)]
-    const heir = (yield after(overMs)).at(-1)
-    const steps = (heir ? stepsOfJob(heir) : []).slice(1, TAKEOVER_STEPS_MAX)
-    for (const [index, { nth, atMs }] of steps.entries()) {
-      for (const ahead of steps.slice(index, index + TAKEOVER_LEAD_MAX)) {
-        const scene = after(overMs, overMs + Math.max(1, atMs + forMs - ahead.atMs - 1))
-        yield { ...scene, faults: [...scene.faults, pauseAt({ client: SECOND, nth, forMs })] }
-      }
     }
   }
 }

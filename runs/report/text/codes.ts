@@ -5,7 +5,9 @@ import type { GuaranteeName } from '#checkers'
 import { faultClassNamed } from '../../draw/classes/index.ts'
 
 export const GUARANTEE_CODES = Object.fromEntries(
-  checkers.map(({ guarantee, code }) => [guarantee, code ?? guarantee.slice(0, 2)]),
+  checkers
+    .filter(({ about }) => about !== 'operations')
+    .map(({ guarantee, code }) => [guarantee, code ?? guarantee.slice(0, 2)]),
 ) as Readonly<Record<GuaranteeName, string>>
 
 export const faultCode = (name: string): string => faultClassNamed(name).code
