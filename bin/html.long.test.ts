@@ -41,8 +41,10 @@ describe('run --html', () => {
 
   it('gives the advice that the terminal gives', async () => {
     const { out } = await locksim([...GC_PAUSE, '--html', at('advice.html')])
-    const { text, options } = dataIn(at('advice.html')).picture.advice ?? {}
-    expect(out.replaceAll(/\s+/g, ' ')).toContain(`fix: ${text}: ${options} (tried) `)
+    const { text, options, page } = dataIn(at('advice.html')).picture.advice ?? {}
+    expect(out.replaceAll(/\s+/g, ' ')).toContain(
+      `fix: ${text}: ${options}, see docs/${page} (tried) `,
+    )
   })
 
   it('shows a command that tries the advice, also for a saved trace', async () => {

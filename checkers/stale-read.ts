@@ -8,12 +8,15 @@ export const explainStaleRead = (
   facts: readonly FactEvent[],
   stale: FactOf<'stale-read'>,
 ): Witness => {
-  const read = facts.find(
-    (one) => one.kind === 'read-returned' && one.hold === stale.hold,
-  ) as FactOf<'read-returned'>
-  const missed = facts.findLast(
-    (one) => one.kind === 'store-written' && one.atMs < read.atMs,
-  ) as FactOf<'store-written'>
+  const read = facts
+    .filter((one) => one.kind === 'read-returned')
+    .find(({ hold }) => hold === stale.hold)
+  const missed =
+    read &&
+    facts.filter((one) => one.kind === 'store-written').findLast(({ atMs }) => atMs < read.atMs)
+  // An edited trace may lack them.
+  if (read === undefined || missed === undefined)
+    return { events: [stale], proof: [`${stale.node} read an old value, and its write failed.`] }
   return {
     events: [missed, read, stale],
     proof: [
