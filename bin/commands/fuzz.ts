@@ -47,7 +47,7 @@ export const command = defineCommand<FuzzOptions>({
       .argument(...LOCKS_ARGUMENT)
       .option(
         '--runs <n>',
-        `random runs for each lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of an operation ${RUNS_OF_OPERATION}, of several locks ${RUNS_OF_EACH} each)`,
+        `random runs for each operation (usually ${RUNS_OF_OPERATION}) or lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
         wholeNumber(1, RUNS_MAX),
       )
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
