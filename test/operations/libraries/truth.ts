@@ -109,7 +109,7 @@ export const LIBRARY_TRUTH: readonly OperationTruth[] = [
     file: 'playlist.sim.mjs',
     export: 'repaired',
     expected: 'none',
-    why: 'The write needs the revision that was read, whoever has the lock.',
+    why: 'The write needs the revision that was read, so it does not depend on the lock.',
   },
   {
     file: 'price-sync.sim.mjs',
