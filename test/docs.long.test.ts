@@ -21,6 +21,7 @@ import { program } from '../bin/program.ts'
 import { redisCounted } from './examples/redis-counted.ts'
 import { anchorsOf, blocksOf, inlineCommandsOf, linksOf, pages } from './helpers/markdown.ts'
 import type { Block } from './helpers/markdown.ts'
+import { commandsOf, edit, excerpt, withTexts } from './helpers/page-blocks.ts'
 import { referencePages } from './reference.ts'
 import { recordedRow } from '../runs/files/recorded-table.ts'
 import { algorithms } from '#algorithms'
@@ -87,20 +88,6 @@ const git = (words: readonly string[]): void => {
   execFileSync('git', [...identity, ...words], { cwd: folder, stdio: 'ignore' })
 }
 
-/** Edits a file as the lines of a block with `-` and `+` say. */
-const edit = (file: string, text: string): void => {
-  const linesWith = (sign: string): string =>
-    [...text.matchAll(/^([+-])(.*\n)/gm)]
-      .flatMap(([, found, line = '']) => (found === sign ? line : []))
-      .join('')
-  const before = readFileSync(join(folder, file), 'utf8')
-  if (!before.includes(linesWith('-'))) throw new Error(`${file} has no such lines`)
-  writeFileSync(
-    join(folder, file),
-    before.replace(linesWith('-'), () => linesWith('+')),
-  )
-}
-
 /** Runs an example once, and returns its output. */
 const outputOf = async (example: () => Promise<unknown>): Promise<string> => {
   let said = ''
@@ -121,24 +108,6 @@ const isKnown = (command: string): boolean =>
   /^(npm ci|npm test|git clone \S+|cd \S+|\.ci\/run|node .*dist\/bench\/index\.js.*)$/.test(
     command,
   ) || Object.keys(scripts).some((name) => `${command} `.startsWith(`npm run ${name} `))
-
-/** The lines of an output from one that contains `from` to the next that contains `to`, for each pair. */
-const excerpt = (out: string, ranges: string): string => {
-  const lines = out.split('\n')
-  let position = 0
-  return ranges
-    .split(';')
-    .map((range) => {
-      const [from = '', to = from] = range.split('..').map((part) => part.trim())
-      const first = lines.findIndex((line, index) => index >= position && line.includes(from))
-      const last = lines.findIndex((line, index) => index >= first && line.includes(to))
-      if (first < 0 || last < 0)
-        throw new Error(`the output has no lines from "${from}" to "${to}"`)
-      position = last + 1
-      return `${lines.slice(first, last + 1).join('\n')}\n`
-    })
-    .join('…\n')
-}
 
 /** An example as a page shows it: without its first line, and a new built-in lock with the imports that it has in `algorithms/`. */
 const asShown = (source: string): string =>
@@ -173,12 +142,12 @@ const rowsShown = (mark: string): string => {
 const follow = async (path: string): Promise<{ problems: string[]; text: string }> => {
   const page = textOf(path)
   const problems: string[] = []
-  const changes: { block: Block; text: string }[] = []
+  const changes = new Map<Block, string>()
   let lastOutput = ''
 
   const generated = (block: Block, text: string): void => {
     if (block.text === text) return
-    changes.push({ block, text })
+    changes.set(block, text)
     if (!UPDATE) problems.push(`${path}:${block.line}: expected\n${text}`)
   }
   const runLine = async (line: string, where: string, expectedCode: number): Promise<void> => {
@@ -207,13 +176,8 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
     }
   }
   const doShell = async (block: Block): Promise<void> => {
-    for (const [index, written] of block.text.trimEnd().split('\n').entries()) {
-      const [line = '', comment = ''] = written.split(/\s+#\s/)
-      const code = /exit (\d)/.exec(comment)?.[1] ?? block.marks.get('exit') ?? '0'
-      if (line.trim() !== '' && !line.startsWith('#')) {
-        await runLine(line.trim(), `${path}:${block.line + index}`, Number(code))
-      }
-    }
+    for (const { command, code, line } of commandsOf(block))
+      await runLine(command, `${path}:${line}`, code)
   }
   const doJson = (block: Block): void => {
     const value = JSON.parse(block.text) as unknown
@@ -235,15 +199,15 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
 
   for (const block of blocksOf(page)) {
     const { marks, language } = block
+    // These need a separate project: see tutorial.long.test.ts and five-questions.long.test.ts.
+    if (marks.has('outside') || marks.has('questions')) continue
     const [output, source, table] = ['output', 'source', 'table'].map((name) => marks.get(name))
     try {
-      // The steps for a separate project are tested in test/outside.long.test.ts.
       const isInstall = marks.has('install')
       if (isInstall) generated(block, `${installCommands().join('\n')}\n`)
-      if (language === 'sh' && !isInstall && !marks.has('outside') && !marks.has('questions'))
-        await doShell(block)
+      if (language === 'sh' && !isInstall) await doShell(block)
       if (language === 'json') doJson(block)
-      if (language === 'diff') edit(marks.get('edit') ?? '', block.text)
+      if (language === 'diff') edit(join(folder, marks.get('edit') ?? ''), block.text)
       if (output !== undefined) generated(block, excerpt(lastOutput, output))
       if (source !== undefined) {
         const text = asShown(textOf(source))
@@ -266,12 +230,7 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
     const { code, out } = await locksim(command)
     if (code === 2 || code === 3) problems.push(`${path}: "locksim ${command}":\n${out}`)
   }
-  const text = changes.reduceRight(
-    (before, { block, text: after }) =>
-      before.slice(0, block.start) + after + before.slice(block.end),
-    page,
-  )
-  return { problems, text }
+  return { problems, text: withTexts(page, changes) }
 }
 
 /** Whether a link on a page leads to no file, or to no heading in it. */

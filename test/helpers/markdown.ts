@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** A fenced block. A comment on the line above it says how to test it: `<!-- exit 1 -->`. */
+/** A fenced block. A comment above it says how to test it: `<!-- exit 1 -->`. Another mark may follow `outside`. */
 export interface Block {
   readonly language: string
   /** Its marks, by name: `exit`, `file`, `output`, `faults`, `source`, `table`, `outside`, `questions`, `install`, `edit`. */
@@ -29,7 +29,9 @@ export const pages = (root: string): readonly string[] => [
 
 const marksIn = (comment: string): ReadonlyMap<string, string> => {
   const [, name = '', value = ''] = /^\s*(\w+):?\s*([^]*?)\s*$/.exec(comment) ?? []
-  return new Map([[name, value]])
+  return name === 'outside' && value !== ''
+    ? new Map([[name, ''], ...marksIn(value)])
+    : new Map([[name, value]])
 }
 
 /** The fenced blocks of a page, in order. */
