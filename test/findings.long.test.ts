@@ -1,6 +1,6 @@
 /** Every finding in `docs/findings.md`: its plan shows it in the published package, and no longer after a repair. */
 
-import { readFileSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
@@ -12,9 +12,11 @@ import type { Plan } from '../runs/plan/plan.ts'
 import { run } from '../runs/run/run-plan.ts'
 import { loadAlgorithms } from '../runs/load/load-locks.ts'
 import { planScenario, scenarioNamed } from '../runs/scenarios/index.ts'
+import { findingsOnPage } from './helpers/findings-page.ts'
 import { findings, holdersIn } from './real/findings.ts'
 import type { Outcome } from './real/findings.ts'
 import { postgresFindings } from './real/postgres-findings.ts'
+import { queueFindings } from './real/queue-findings.ts'
 import { repairedCopy } from './real/repaired.ts'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -35,12 +37,13 @@ const withLateClient = (plan: Plan, late: number): Plan => {
   return { ...plan, workload: { ...plan.workload, startMs } }
 }
 
-describe.each(Object.entries({ ...findings, ...postgresFindings }))('%s', (name, finding) => {
+const ALL = { ...findings, ...queueFindings, ...postgresFindings }
+
+describe.each(Object.entries(ALL))('%s', (name, finding) => {
   const plan = readPlan(join(ROOT, 'test/packages/plans', `${name}.json`))
 
-  it('has a section on the page, with the command that shows it', () => {
-    const page = readFileSync(join(ROOT, 'docs/findings.md'), 'utf8')
-    expect(page).toContain(`\`npx locksim run --plan test/packages/plans/${name}.json\``)
+  it('has one paragraph on the page, which names its plan', () => {
+    expect(findingsOnPage.filter((one) => one.plan === name)).toHaveLength(1)
   })
 
   it('occurs in the published package', async () => {

@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { installedVersion } from '../runs/new/real/installed.ts'
+import { unwrappedPage } from './helpers/findings-page.ts'
 import { execute } from './helpers/outside-project.ts'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -122,8 +123,8 @@ describe('the packages that npm ci leaves out', () => {
     execute(join(top, 'clone'), process.execPath, ['.ci/packages/install.mjs'], false)
 
   it('are installed for the long tests, in the versions of their list', () => {
-    const read = (path: string) => readFileSync(join(ROOT, path), 'utf8')
-    const { dependencies } = JSON.parse(read('.ci/packages/package.json')) as {
+    const list = readFileSync(join(ROOT, '.ci/packages/package.json'), 'utf8')
+    const { dependencies } = JSON.parse(list) as {
       dependencies: Record<string, string>
     }
     for (const [name, wanted] of Object.entries(dependencies)) {
@@ -131,8 +132,8 @@ describe('the packages that npm ci leaves out', () => {
       const version = wanted.split('@').at(-1)
       expect(installedVersion(name, ROOT)).toBe(version)
       // Pages name a package with its version, as in "`redlock` 5.0.0".
-      const named = ['docs/findings.md', 'docs/real-code.md']
-        .flatMap((page) => read(page).split(`\`${name}\` `).slice(1))
+      const named = ['docs/findings.md', 'docs/supported.md']
+        .flatMap((page) => unwrappedPage(page).split(`\`${name}\` `).slice(1))
         .flatMap((after) => /^\d+\.\d+\.\d+/.exec(after) ?? [])
       expect(named.filter((other) => other !== version)).toEqual([])
     }

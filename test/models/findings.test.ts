@@ -1,13 +1,13 @@
-/** Every finding in a model in `docs/findings.md`: its command shows it, and no longer does with the repair that the page names. */
+/** Every finding in a model in `docs/findings.md`: its plan shows it, and no longer does with the repair that the page names. */
 
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readPlan } from '../../runs/files/plan-file.ts'
+import { findingsOnPage } from '../helpers/findings-page.ts'
 import { observedRun } from '../helpers/observed-run.ts'
 
 const PLANS = join(import.meta.dirname, 'plans')
-const page = readFileSync(join(import.meta.dirname, '../../docs/findings.md'), 'utf8')
 
 /** By the name of the plan. */
 const FINDINGS = {
@@ -22,9 +22,9 @@ it('has a finding for each plan', () => {
 describe.each(Object.entries(FINDINGS))('%s', (name, { violates, repair: [parameter, value] }) => {
   const plan = readPlan(join(PLANS, `${name}.json`))
 
-  it('has a section on the page, with its command and its repair', () => {
-    expect(page).toContain(`--plan test/models/plans/${name}.json\``)
-    expect(page).toContain(`\`--set ${parameter}=${value}\``)
+  it('has a paragraph on the page, with its plan and its repair', () => {
+    const finding = findingsOnPage.find((one) => one.plan === name)
+    expect(finding?.text).toContain(`\`--set ${parameter}=${value}\``)
   })
 
   it('occurs in the model', () => {

@@ -14,8 +14,8 @@ import {
 import { basename, dirname, join } from 'node:path'
 import type { Finding } from './findings.ts'
 
-/** With JSON, in which a package may keep its Lua scripts. */
-const CODE = /\.(?:[cm]?[jt]s|json)$/
+/** With Lua scripts, which a package may also keep in JSON. */
+const CODE = /\.(?:[cm]?[jt]s|json|lua)$/
 
 const HELPER = /^[^.]+\.ts$/
 
