@@ -100,7 +100,8 @@ export interface Doorway<Needed extends Needs, Definitions extends ParameterDefi
   readonly name: string
   /**
    * The clients in the queue according to the servers' data, in any order. The holder may be among them. For
-   * checkers only, like `holders`.
+   * checkers only, like `holders`. The time at which a client sent its request would not do, because the request may
+   * still be on its way.
    */
   waiting(
     views: Views<Needed>,

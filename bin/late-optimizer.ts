@@ -10,7 +10,10 @@ const SHORT_MS = 500
 
 const setBudget = (budget: number): void => setFlagsFromString(`--interrupt-budget=${budget}`)
 
-/** For a short time, only the hottest functions are optimized. Only the V8 of Node 20 has this flag with this default. */
+/**
+ * For a short time, only the hottest functions are optimized. Only the V8 of Node 20 has this flag with this default.
+ * It saves CPU time, but little waiting on a machine with a free core.
+ */
 export const delayOptimizer = (): void => {
   if (!process.versions.v8.startsWith('11.3.')) return
   setBudget(SHORT_BUDGET)

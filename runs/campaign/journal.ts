@@ -25,6 +25,7 @@ interface Part {
 
 const CHECKSUM_DIGITS = 16
 
+/** It covers the code and the request, so that a result from before an edit is never reused. */
 const checksumOf = (campaign: string, text: string): string =>
   createHash('sha256').update(`${campaign}\n${text}`).digest('hex').slice(0, CHECKSUM_DIGITS)
 

@@ -1,5 +1,8 @@
 /** A difference between two versions of a lock: a plan with which only one of them violates a guarantee, and not by chance. */
 
+// One run cannot show that: if a version sends one more request, each later fault hits another
+// step. So that version must also fail with similar plans, and the other one must not.
+
 import type { Plan } from '../plan/plan.ts'
 import { shrink } from '../shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions, Shrunk } from '../shrink/shrink-plan.ts'

@@ -1,5 +1,8 @@
 /** The realm: one context per thread in which the code of simulated processes runs, with promises that locksim drains. */
 
+// Promises are drained synchronously, so that `run()` and its callers stay synchronous. That covers
+// only those of the context: a built-in function that returns a promise must be created inside it.
+
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { createContext, Script } from 'node:vm'

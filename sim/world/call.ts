@@ -29,6 +29,8 @@ export const NOTHING = { op: 'nothing' } as const
  *
  * The timeout is scheduled as an event only if it is needed: as soon as it is certain that the reply will not arrive in time. This is
  * checked wherever a message is lost or delayed. A timer for every call would double the events of a run.
+ *
+ * What a message needs only for faults or recording is in separate methods, so that the engine can inline the others.
  */
 export class Call implements Target, RequestInput<unknown> {
   readonly body: unknown

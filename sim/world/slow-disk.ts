@@ -54,7 +54,7 @@ export class SlowDisk implements Outbox {
 
   /**
    * Handles one input, and keeps the outputs until its changes are on disk. The data change at once, because a lease begins when the
-   * command runs and not when it is answered.
+   * command runs and not when it is answered. So a write that waits for its fsync survives a power loss, unlike in reality.
    */
   around(state: unknown, handle: () => void): void {
     const { disk, outputs, server, world } = this

@@ -138,6 +138,7 @@ export class JobSweep {
     const pairs: (readonly [JobStep, JobStep])[] = []
     for (const step of steps) {
       const rival = (yield this.sceneAt(step, trouble, forMs, [startOf(step)])).at(-1)
+      // Only the requests that the rival got to, so that no run tries a pair that cannot occur.
       const reached = laterStepsOf(rival).filter(({ atMs }) => atMs < step.atMs + forMs)
       if (step.nth !== step.job.requests[0]?.nth)
         pairs.push(...reached.map((one) => [step, one] as const))

@@ -1,5 +1,7 @@
 /** Finds the jobs and steps that explain wrong data: those at a fault, those in conflict, and those executed twice or late. */
 
+// Conflicts are guessed from the text of requests, so they choose rows and never a verdict.
+
 import { shapeOfText } from '../../requests/job-requests.ts'
 import { INVARIANT_NODE, isClient } from '../../plan/lock-setup.ts'
 import type { Step } from './job-steps.ts'

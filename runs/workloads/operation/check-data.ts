@@ -1,5 +1,7 @@
 /** Calls the invariant, and finds out whether it fails only because it forgets unknown outcomes. */
 
+// The invariant is the user's code. Its result becomes a fact, so a saved trace needs no module.
+
 import type { CallExport, JobResult, ObservedOperation } from '#algorithms'
 import type { Fact, Process } from '#sim'
 

@@ -99,6 +99,7 @@ export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {
     isExamined: false,
     probes: DUE_PROBES,
     drawPlan(choice, setup, draw) {
+      // A stream of its own, so that plans without due times stay the same.
       const stream = choice.stream('plan-of-due-times')
       if (isOptional && stream.pick(2) !== 0) return draw(setup)
       return drawDuePlan(stream, setup, due, draw)

@@ -1,5 +1,7 @@
 /** Turns SQL text into trees. Whatever `tree.ts` cannot express ends the run. */
 
+// PostgreSQL's own parser only tests this one: it has 1.8 MB, and loads asynchronously.
+
 import { statement } from './commands.ts'
 import { SqlReader } from './reader.ts'
 import type { Tree } from './tree.ts'
