@@ -31,7 +31,7 @@ export const consulSessionPublished = defineAlgorithm({
     'Acquire the key for the session. If the caller wants to wait, retry without a pause.',
     'Release the key, then destroy the session.',
   ],
-  useWhen: 'Never. It is included to show its bugs; use consul-session.',
+  useWhen: 'Never. It is included to show its defects; use consul-session.',
   claims: [{ guarantee: 'exclusion/belief', from: BLOG }],
   needs: { consul: 3 },
   scales: 'consul',

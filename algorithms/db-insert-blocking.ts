@@ -41,7 +41,7 @@ export const dbInsertBlocking = defineAlgorithm({
   scales: 'sql',
   parameters: {
     pollMs: duration(100, 'delay between two attempts'),
-    patienceMs: duration(0, 'how long acquire waits before it gives up; 0: for ever, as published'),
+    patienceMs: duration(0, 'how long acquire waits before it gives up; 0: forever, as published'),
     keepConnection: flag(true, 'a waiting client keeps its connection from the pool'),
     poolSize: count(2, 'connections of one client process'),
     siblings: count(0, 'other requests of the holder’s process that also wait for the lock'),

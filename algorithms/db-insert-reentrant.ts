@@ -53,8 +53,11 @@ export const dbInsertReentrant = defineAlgorithm({
     ),
     readsFrom: oneOf(['primary', 'replica'], 'primary', 'which server the SELECT goes to'),
     checkOwner: flag(false, 'DELETE only a row that has our owner value'),
-    leaseMs: duration(0, 'a job deletes rows that are older than this; 0: no such job'),
-    periodMs: duration(1_000, 'how often that job runs'),
+    leaseMs: duration(
+      0,
+      'a background process deletes rows that are older than this; 0: no such process',
+    ),
+    periodMs: duration(1_000, 'how often that process runs'),
     poolSize: count(1, 'connections of one client process'),
     statementTimeoutMs: duration(1_000, 'timeout of a statement'),
   },

@@ -25,29 +25,29 @@ interface SweptGrant extends Grant {
  */
 export const dbInsertSweeper = defineAlgorithm({
   name: 'db-insert-sweeper',
-  summary: 'the primary-key row lock with a job that deletes rows older than a lease',
+  summary: 'the primary-key row lock with a sweeper that deletes rows older than a lease',
   sources: [`${ARTICLE}: "a scheduled job that removes timed-out rows"`],
   steps: [
     'Acquire: INSERT a row whose primary key is the name of the lock, with a timestamp.',
-    'Hold: a job on its own node periodically deletes all rows that are older than the lease.',
+    'Hold: a background process on its own node periodically deletes all rows that are older than the lease.',
     'Release: DELETE the row.',
   ],
   useWhen:
     'For jobs that are known to take much less than the lease, with `stampedBy=database`, `sweep=one-statement`, `checkOwner` and `renew`. Not when a second holder would do harm.',
   claims: [
     { guarantee: 'exclusion/belief', from: ARTICLE },
-    { guarantee: 'deadlock-freedom', from: `${ARTICLE}: the job is the answer to "no expiry"` },
+    { guarantee: 'deadlock-freedom', from: `${ARTICLE}: the sweeper is the answer to "no expiry"` },
   ],
   needs: { sql: 1 },
   scales: 'sql',
   parameters: {
     leaseMs: duration(30_000, 'rows older than this are deleted'),
-    periodMs: duration(10_000, 'how often the job runs'),
+    periodMs: duration(10_000, 'how often the sweeper runs'),
     stampedBy: oneOf(['client', 'database'], 'client', 'whose clock sets the row’s timestamp'),
     sweep: oneOf(
       ['select-then-delete', 'one-statement'],
       'select-then-delete',
-      'whether the job selects old rows and then deletes them by key, or deletes them in one statement',
+      'whether the sweeper selects old rows and then deletes them by key, or deletes them in one statement',
     ),
     checkOwner: flag(false, 'release deletes only the row of this hold'),
     renew: flag(false, 'the holder renews its row’s timestamp every third of the lease'),

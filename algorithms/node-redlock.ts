@@ -25,7 +25,7 @@ const PARAMETERS = {
   retryCount: count(10, 'attempts after the first'),
   retryDelayMs: duration(200, 'delay between attempts'),
   retryJitterMs: duration(100, 'how much that delay varies in both directions'),
-  commandTimeoutMs: duration(0, 'how long to wait for a server; 0: for ever, as in the package'),
+  commandTimeoutMs: duration(0, 'how long to wait for a server; 0: forever, as in the package'),
   autoExtend: flag(
     false,
     'whether the lock is extended before it expires: by using() in version 5, by the application in version 4',

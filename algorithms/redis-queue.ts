@@ -76,7 +76,7 @@ export const redisQueue = defineAlgorithm({
     pollMs: duration(1_000, 'how long to wait for a message before checking the queue again'),
     staleAfterMs: duration(
       0,
-      'how long an entry is valid, for waiting and holding together; 0: for ever',
+      'how long an entry is valid, for waiting and holding together; 0: forever',
     ),
     pruneBy: oneOf(
       ['client-clock', 'server-expiry'],

@@ -24,7 +24,7 @@ const PARAMETERS = {
     8_000,
     'how often the lock is refreshed (refreshInterval, 0.8 of lockTimeout); 0: never',
   ),
-  commandTimeoutMs: duration(0, 'how long to wait for a server; 0: for ever, as in the package'),
+  commandTimeoutMs: duration(0, 'how long to wait for a server; 0: forever, as in the package'),
   elapsedCheck: flag(
     false,
     'whether RedlockMutex checks that acquiring took less than lockTimeout (Redlock’s step 3)',

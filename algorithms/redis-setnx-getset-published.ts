@@ -33,7 +33,7 @@ interface UtilGrant extends Grant {
 export const redisSetnxGetsetPublished = defineAlgorithm({
   name: 'redis-setnx-getset-published',
   summary:
-    'SETNX with an expiry timestamp, taken over with GETSET; published Java code, bugs included',
+    'SETNX with an expiry timestamp, taken over with GETSET; published Java code with defects',
   sources: [`${ARTICLE}.lock2 and unLock2, and their use`, 'Redis documentation (2025): GETSET'],
   steps: [
     'Acquire: SETNX lock with the current time plus a timeout in the wrong unit. 1 means that we have the lock.',
@@ -63,7 +63,7 @@ export const redisSetnxGetsetPublished = defineAlgorithm({
     release: oneOf(
       ['stored-stamp', 'own-elapsed', 'compare-and-delete'],
       'stored-stamp',
-      'delete the key if its timestamp is in the future (unLock2); if our own lease has not expired (the text, step 5); or if the timestamp is ours',
+      'delete the key if its timestamp is in the future (unLock2); if our own lease has not expired (the article, step 5); or if the timestamp is ours',
     ),
     loserGoesOn: flag(
       false,

@@ -30,7 +30,7 @@ export const redisSetnxPublished = defineAlgorithm({
     'Even-numbered clients: SETNX lock with the current time plus `expire` as ms. If the key exists, GET it, and GETSET if its timestamp has passed.',
     'Release: odd-numbered clients DEL the key; even-numbered ones DEL it if its timestamp is in the future.',
   ],
-  useWhen: 'Never. It is included because two overloads with one name invite this mistake.',
+  useWhen: 'Never. It is included because two overloads with one name invite this defect.',
   claims: [
     { guarantee: 'exclusion/belief', from: ARTICLE },
     { guarantee: 'deadlock-freedom', from: ARTICLE },

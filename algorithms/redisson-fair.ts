@@ -107,7 +107,7 @@ export const redissonFair = defineAlgorithm({
       ['ttl', 'estimate'],
       'ttl',
       'how long a waiting client waits: for the rest of the holder’s lease, or for an estimate from its own ' +
-        'timeout, which becomes negative and then means for ever (before #3004)',
+        'timeout, which becomes negative and then means forever (before #3004)',
     ),
     shiftsTimes: flag(
       true,

@@ -47,7 +47,7 @@ export const retryParameters = {
 /** Parameters of a lock on one Redis server, or on a master with replicas. */
 export const redissonParameters = {
   leaseMs: duration(0, 'the lease that the caller sets; 0: none, and a watchdog renews the lock'),
-  waitMs: duration(0, 'how long tryLock waits; 0: for ever, like lock()'),
+  waitMs: duration(0, 'how long tryLock waits; 0: forever, like lock()'),
   ...watchdogParameters,
   ...retryParameters,
   waitsAtMostTtl: flag(

@@ -14,7 +14,7 @@ const CODE = 'Spring Integration 7.1.1 RedisLockRegistry.java'
 const parameters = {
   expireAfterMs: duration(60_000, 'TTL of the key (RedisLockRegistry’s default)'),
   idleMs: duration(100, 'delay between two attempts while waiting (idleBetweenTries)'),
-  waitMs: duration(0, 'how long tryLock waits; 0: for ever, like lock()'),
+  waitMs: duration(0, 'how long tryLock waits; 0: forever, like lock()'),
   stopsRenewal: oneOf(
     ['if-deleted', 'always'],
     'if-deleted',

@@ -45,7 +45,7 @@ export const twoPhaseCommit = defineProtocol({
     onTimeout: oneOf(
       ['wait', 'ask', 'abort', 'commit'],
       'wait',
-      'what it does then: wait for the coordinator for ever; ask the other participants and keep waiting ' +
+      'what it does then: wait for the coordinator forever; ask the other participants and keep waiting ' +
         'if none of them knows; abort or commit on its own, which is no longer two-phase commit',
     ),
   },

@@ -46,7 +46,7 @@ const nameOf = (lock: string, endsInLock: boolean): string => (endsInLock ? `${l
  */
 export const zkSequentialPublished = defineAlgorithm({
   name: 'zk-sequential-published',
-  summary: 'ZooKeeper: ephemeral sequential nodes; the published Java code, bugs included',
+  summary: 'ZooKeeper: ephemeral sequential nodes; the published Java code with defects',
   sources: [ARTICLE],
   steps: [
     'Acquire: create an ephemeral sequential node in the directory that all locks share.',

@@ -161,7 +161,7 @@ function* unlock(lock: WriteLock): Process<ReleaseOutcome> {
  */
 export const zkWriteLock = defineAlgorithm({
   name: 'zk-writelock',
-  summary: 'ZooKeeper: WriteLock.java, the recipe in its repository, with the bug after exists()',
+  summary: 'ZooKeeper: WriteLock.java, the recipe in its repository, with a defect after exists()',
   sources: [
     RECIPE,
     HOLE,
@@ -173,7 +173,7 @@ export const zkWriteLock = defineAlgorithm({
     'Otherwise watch the node just before ours, and repeat all steps after any event.',
     'Release: delete our node, once.',
   ],
-  useWhen: 'Never: curator-mutex does the same without the bug.',
+  useWhen: 'Never: curator-mutex does the same without the defect.',
   claims: [
     { guarantee: 'exclusion/belief', from: RECIPE },
     { guarantee: 'ownership', from: RECIPE },

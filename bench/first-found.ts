@@ -17,7 +17,6 @@ const PAGE = fileURLToPath(new URL('../../docs/reference/first-found.md', import
 const SO_FAR = fileURLToPath(new URL('../../.first-found.jsonl', import.meta.url))
 const SEEDS_BY_DEFAULT = 20
 const RUNS_MAX = 20_000
-const MEDIAN_TARGET = 300
 
 /** Every lock with the guarantees that the table shows as violated. */
 const knownBreaks = (): readonly { algorithm: string; guarantees: readonly GuaranteeName[] }[] =>
@@ -81,13 +80,13 @@ const pageOf = (rows: readonly Row[], seeds: number): string => {
   return [
     '# How soon `fuzz` finds known violations',
     '',
-    `For each lock and guarantee that [the table](locks.md) shows as violated: the first run of \`fuzz\` that violates it, from a`,
-    `cold start, on one thread. Medians over ${seeds} base seeds; a campaign ends after ${numeral(RUNS_MAX)} runs.`,
+    `For each lock and guarantee that [the table](locks.md) shows as violated, this page gives the first run of \`fuzz\` that violates it, from a`,
+    `cold start, on one thread. The figures are medians over ${seeds} base seeds; a campaign ends after ${numeral(RUNS_MAX)} runs.`,
     '',
     `Measured by \`npm run first-found\` with commit ${commit()} on Node ${process.versions.node}. Another commit may have other plans and another table.`,
     '',
-    `- ${numeral(rows.length)} pairs of lock and guarantee. The median pair takes ${runsText(typical)} runs (target: at most ${MEDIAN_TARGET}).`,
-    `- The slowest pair takes ${runsText(worst)} runs (target: at most ${numeral(RUNS_MAX)}).`,
+    `- There are ${numeral(rows.length)} pairs of lock and guarantee. The median pair takes ${runsText(typical)} runs.`,
+    `- The slowest pair takes ${runsText(worst)} runs.`,
     '',
     '| lock | guarantee | runs | seconds | slowest seed | not found |',
     '|---|---|--:|--:|--:|--:|',

@@ -27,7 +27,7 @@ const typeText = (definition: ParameterDefinition): string => {
     case 'duration':
       return 'ms'
     case 'count':
-      return 'whole number'
+      return 'integer'
     case 'flag':
       return 'true or false'
     case 'choice':
@@ -96,10 +96,10 @@ const overview = (): string =>
   page(
     'Locks',
     `Every lock has a page with its sources, documented guarantees, parameters and violations. Set a parameter with \`--set name=value\`, or
-under \`parameters\` in a [plan](../plans.md). A run fails if a lock violates a guarantee that it documents, or \`exclusion/effect\`, which
+under \`parameters\` in a [plan](../plans.md). A run fails if a lock violates a required guarantee: one that it documents, \`exclusion/effect\`, which
 every user of a lock needs, or \`once\` if [work is due](../schedulers.md).
-For a commit protocol, each client of a plan is a coordinator and each round a transaction; every user needs
-its \`agreement\`, and its participants are a [service](services.md#participant).`,
+For a commit protocol, each client of a plan is a coordinator and each round is a transaction.
+Its \`agreement\` is always required, and its participants are a [service](services.md#participant).`,
     [matrixOverview(recordedRows(), (lock) => `locks/${lock}.md`)],
   )
 

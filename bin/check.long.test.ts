@@ -116,7 +116,7 @@ describe('check, for people', () => {
 
   it.each([
     ['a folder that is not there', ['check', join(root, 'nowhere')], 'no such file or folder'],
-    ['no runs at all', ['check', folder, '--runs', '0'], 'Expected a whole number, 1 to 100000000'],
+    ['no runs at all', ['check', folder, '--runs', '0'], 'Expected an integer, 1 to 100000000'],
     [
       'a lock that it does not know',
       ['check', folder, '--only', 'redlock'],

@@ -36,9 +36,10 @@ export const refuseFaultAsOption = (
   )
   if (meant === undefined) return
   const isFollowed = attached === undefined && isLength(words[index + 1] ?? '')
-  const right = words.toSpliced(index, isFollowed ? 2 : 1, meant.flag, name)
+  const scenario = meant.flag === '--scenario' ? findNamed(name, scenarios) : undefined
+  const right = words.toSpliced(index, isFollowed ? 2 : 1, meant.flag, scenario?.name ?? name)
   const length =
-    meant.flag === '--scenario' && (isFollowed || attached !== undefined)
+    scenario !== undefined && (isFollowed || attached !== undefined)
       ? '\nfor another length, add --save plan.json, change "forMs" there, and use --plan'
       : ''
   const shortest =

@@ -25,7 +25,12 @@ export const FAULTS_FLAG = [
 
 export const LOCKS_ARGUMENT = [
   '[algorithm...]',
-  'names of locks (see `npx locksim list`) or paths to your own; default: every lock',
+  'names of locks (see `npx locksim list`) or paths to your own; default: every built-in lock',
+] as const
+
+export const LOCKS_OR_OPERATIONS_ARGUMENT = [
+  LOCKS_ARGUMENT[0],
+  'names of locks (see `npx locksim list`) or paths to your own locks or operations; default: every built-in lock',
 ] as const
 
 export const TTL_FLAG = [
@@ -36,13 +41,13 @@ export const TTL_FLAG = [
 
 export const DUE_FLAG = [
   '--due <time>',
-  'clients ask only when work is due, e.g. 5m, or 5m,until-done to ask again',
+  'clients ask for the lock on a schedule, e.g. every 5m; with 5m,until-done they retry until the work is done',
   readDue,
 ] as const
 
 export const FENCING_FLAG = [
   '--fencing <what>',
-  'what the store checks: off, writes, all or compare',
+  'how the store protects its data: off, writes (checks their tokens), all (also of reads) or compare (compare-and-set)',
 ] as const
 
 export const SET_FLAG = [

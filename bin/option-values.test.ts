@@ -38,8 +38,8 @@ describe('a duration', () => {
 
 describe('a fault that is typed as an option', () => {
   it.each([
-    ['run redlock --pause 5s', 'run redlock --scenario pause'],
-    ['run redlock --pause=5s --seed 1', 'run redlock --scenario pause --seed 1'],
+    ['run redlock --pause 5s', 'run redlock --scenario gc-pause'],
+    ['run redlock --pause=5s --seed 1', 'run redlock --scenario gc-pause --seed 1'],
     ['run --failover redis-set-px', 'run --scenario failover redis-set-px'],
     ['run redlock --partition', 'run redlock --under partition'],
     ['fuzz redlock --pause 5s', 'fuzz redlock --faults pause'],

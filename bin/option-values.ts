@@ -13,7 +13,7 @@ export const wholeNumber =
     }
     const range =
       maximum === Number.MAX_SAFE_INTEGER ? `${minimum} or more` : `${minimum} to ${maximum}`
-    throw new InvalidArgumentError(`Expected a whole number, ${range}.`)
+    throw new InvalidArgumentError(`Expected an integer, ${range}.`)
   }
 
 /** Reads a duration with its unit, or a number of ms. */

@@ -164,9 +164,9 @@ describe('locksim run', () => {
     ['run redlok', 'there is no lock "redlok" (did you mean redlock?)'],
     ['run redlock --scenario gc-puse', 'there is no scenario "gc-puse" (did you mean gc-pause?)'],
     ['run redlock --nonsense', "unknown option '--nonsense'"],
-    ['run redlock --seed -1', 'Expected a whole number, 0 or more'],
-    ['run redlock --seed 1.5', 'Expected a whole number, 0 or more'],
-    ['run redlock --clients 0', 'Expected a whole number, 1 to 10000'],
+    ['run redlock --seed -1', 'Expected an integer, 0 or more'],
+    ['run redlock --seed 1.5', 'Expected an integer, 0 or more'],
+    ['run redlock --clients 0', 'Expected an integer, 1 to 10000'],
     ['run redlock --ttl soon', 'Expected a time such as 500ms, 30s or 5m, or a number of ms'],
     ['run redlock --fencing some', '--fencing: found "some", expected one of off, writes, all'],
     ['run no-lock --ttl 5', 'no-lock has no TTL to set'],
@@ -199,7 +199,7 @@ describe('locksim run', () => {
     [
       'wrong-type',
       JSON.stringify({ ...plan, clients: 'two' }),
-      'clients: found "two", expected a whole number',
+      'clients: found "two", expected an integer',
     ],
     [
       'negative',

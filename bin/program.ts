@@ -14,27 +14,27 @@ const commands: Readonly<
     load: () => import('./commands/new.ts'),
   },
   fuzz: {
-    summary: 'Runs a lock under many random faults, shows how it fails',
+    summary: 'Tests a lock or operation under many faults, shows failures',
     load: () => import('./commands/fuzz.ts'),
   },
   run: {
-    summary: 'Runs a lock once and shows what happens',
+    summary: 'Runs a lock or operation once and shows what happens',
     load: () => import('./commands/run.ts'),
   },
   limit: {
-    summary: 'Finds the shortest pause that breaks a lock, or the TTL you need',
+    summary: 'Searches for the shortest harmful pause, or the TTL you need',
     load: () => import('./commands/limit.ts'),
   },
   play: {
-    summary: 'Opens a page on which you can change a run and see what happens',
+    summary: 'Opens a page where you change a run and see what happens',
     load: () => import('./commands/play.ts'),
   },
   check: {
-    summary: 'For CI: fails if the result of a saved counterexample changes',
+    summary: 'For CI: checks locks and operations against recorded results',
     load: () => import('./commands/check.ts'),
   },
   diff: {
-    summary: 'Compares two versions of a lock: what got worse, what got better',
+    summary: 'Shows what got worse or better in a changed lock or operation',
     load: () => import('./commands/diff.ts'),
   },
   describe: {
@@ -58,11 +58,11 @@ const commands: Readonly<
     load: () => import('./commands/show.ts'),
   },
   shrink: {
-    summary: 'Reduces a plan to the smallest one that still fails',
+    summary: 'Reduces a failing plan step by step while it still fails',
     load: () => import('./commands/shrink.ts'),
   },
   skill: {
-    summary: 'Prints a page for coding agents',
+    summary: 'Prints instructions for coding agents',
     load: () => import('./commands/skill.ts'),
   },
 }
@@ -112,7 +112,7 @@ export const program = async (given: readonly string[], io: Io): Promise<number>
     })
     .addHelpText(
       'after',
-      '\nStart with: npx locksim run redlock --scenario pause\nExit codes: 0 held, 1 violated, 2 bad input, 3 bug, 4 untested, 130 interrupted',
+      '\nSee a lock fail: npx locksim run redlock --scenario gc-pause\nTest your own:   npx locksim new --real ./my-lock.ts\n\nExit codes: 0 held, 1 violated, 2 bad input, 3 bug, 4 untested, 130 interrupted',
     )
   const asked = words.find((word) => !word.startsWith('-') && word !== 'help')
   for (const [name, { summary, load }] of Object.entries(commands)) {

@@ -12,7 +12,7 @@ import { collected } from './option-values.ts'
 /** The arguments that declare the option. */
 export const SERVICE = [
   '--service <name=value>',
-  'a fact about your servers, e.g. persistence=always or replication=none; repeatable',
+  'how your servers are set up, e.g. persistence=always or replication=none; repeatable',
   collected,
 ] as const
 

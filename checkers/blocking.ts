@@ -61,7 +61,7 @@ const checkBlocking = (header: RunHeader, { facts }: SharedHistory): Judgement =
             forEver
               ? `${node} was alive and in doubt from ${inMs(fromMs)} on, and no event was left that could end this.`
               : `${node} was alive and in doubt from ${inMs(fromMs)} to ${inMs(Math.min(toMs, end.atMs))} (allowed: ${inMs(boundMs)}).`,
-            `${node} was blocked ${forEver ? 'for ever' : `for ${inMs(blockedMs)}`} with its row locked.`,
+            `${node} was blocked ${forEver ? 'forever' : `for ${inMs(blockedMs)}`} with its row locked.`,
           ],
         },
       )

@@ -192,7 +192,7 @@ describe('blocking', () => {
         "participant-1 voted yes on client-1#1 at 2 ms and kept its row locked.",
         "client-1 crashed at 4 ms.",
         "participant-1 was alive and in doubt from 2 ms on, and no event was left that could end this.",
-        "participant-1 was blocked for ever with its row locked.",
+        "participant-1 was blocked forever with its row locked.",
       ]
     `)
     const late = [...doubt, decides(90, 1, 'abort'), decides(91, 2, 'abort')]

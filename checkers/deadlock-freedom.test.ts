@@ -149,7 +149,7 @@ describe('deadlock-freedom', () => {
   it('says if a client waits for ever, and when the last fault ended', () => {
     const stuck = judge(holderCrashes, { ...horizon(50), idle: true, faultsOverAtMs: 20 })
     expect(stuck.evidence).toBe(
-      '1 grant, longest wait for a free lock 30 ms (allowed: 100 ms), and a client waits for ever',
+      '1 grant, longest wait for a free lock 30 ms (allowed: 100 ms), and a client waits forever',
     )
     expect(stuck.witness?.proof).toMatchInlineSnapshot(`
       [

@@ -32,7 +32,7 @@ const explain = (
   wait: Wait,
   sinceMs: number,
   boundMs: number,
-  lasts: 'no' | 'to the end' | 'for ever',
+  lasts: 'no' | 'to the end' | 'forever',
 ): Witness => {
   const asking = new Map<string, FactEvent>()
   const granted = new Map<string, FactEvent>()
@@ -57,7 +57,7 @@ const explain = (
   const events = inTraceOrder(seen, [orphan, gone, waiter, denied])
   const proof = events.map(sentenceOf)
   if (sinceMs > wait.fromMs) proof.push(`The last fault ended at ${inMs(sinceMs)}.`)
-  if (lasts === 'for ever') {
+  if (lasts === 'forever') {
     proof.push(
       `Clients waited from ${inMs(sinceMs)} on, and no event was left that could end this.`,
       'No client could ever get the lock, although no client was using it.',
@@ -130,7 +130,7 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
       if (takeOverMs !== undefined) measures['takeOverMs'] = takeOverMs
       const takeOver =
         takeOverMs === undefined ? '' : `, next grant ${inMs(takeOverMs)} after a holder crashed`
-      const evidence = `${countOf(grants, 'grant')}, longest wait for a free lock ${inMs(longestMs)} (allowed: ${inMs(boundMs)})${takeOver}${stuck ? ', and a client waits for ever' : ''}`
+      const evidence = `${countOf(grants, 'grant')}, longest wait for a free lock ${inMs(longestMs)} (allowed: ${inMs(boundMs)})${takeOver}${stuck ? ', and a client waits forever' : ''}`
 
       const blocked = isBlocked ? blockedWorkIn(seen, end, boundMs) : undefined
       if (blocked !== undefined) {
@@ -139,7 +139,7 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
       }
       if (violations > 0 && worst !== undefined) {
         const sinceMs = stuck ? worst.fromMs : Math.max(worst.fromMs, end.faultsOverAtMs)
-        const lasts = stuck ? 'for ever' : worst === lasting ? 'to the end' : 'no'
+        const lasts = stuck ? 'forever' : worst === lasting ? 'to the end' : 'no'
         return violated(evidence, measures, explain(seen, worst, sinceMs, boundMs, lasts))
       }
       if (lasting !== undefined && end.why !== 'finished') {

@@ -203,10 +203,7 @@ describe('toHold', () => {
       [() => expect(myLock).toHold(any('agreement')), 'expected one of exclusion/service'],
       [() => expect(myLock).toHold('fencing', { under: any(['pauze']) }), '(did you mean pause?)'],
       [() => expect(myLock).toHold('fencing', any({ run: 5 })), '(did you mean runs?)'],
-      [
-        () => expect(myLock).toHold('fencing', { runs: 0 }),
-        'runs: found 0, expected a whole number',
-      ],
+      [() => expect(myLock).toHold('fencing', { runs: 0 }), 'runs: found 0, expected an integer'],
       [
         () => expect(myLock).toHold('fencing', { parameters: { ttl: 5 } }),
         'has no parameter "ttl"',

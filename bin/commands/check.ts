@@ -67,8 +67,11 @@ export const command = defineCommand<CheckOptions>({
   example: 'npx locksim check counterexamples\nnpx locksim check counterexamples --update',
   declare(command) {
     command
-      .argument('[folder]', `folder with the counterexamples (default: ${FOLDER_BY_DEFAULT})`)
-      .option('--only <lock>', 'only this lock; repeatable', collected)
+      .argument(
+        '[folder]',
+        `the folder that \`new --ci\` or \`fuzz --out\` wrote (default: ${FOLDER_BY_DEFAULT})`,
+      )
+      .option('--only <lock>', 'only this lock or operation; repeatable', collected)
       .option('--shard <index/count>', 'check one part of the locks, e.g. 2/4')
       .option(
         '--seed <n>',
@@ -91,7 +94,7 @@ export const command = defineCommand<CheckOptions>({
       .option('--json', 'print the result as JSON')
       .addHelpText(
         'after',
-        '\nExit codes: 0 as recorded or no worse, 1 a difference, 2 bad input, 130 interrupted',
+        '\nExit codes: 0 as recorded or no worse, 1 a difference, 2 bad input,\n            130 interrupted',
       )
   },
   async run([given], options, io) {

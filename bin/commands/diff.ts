@@ -125,7 +125,7 @@ export const command = defineCommand<DiffOptions>({
         '<old>',
         'the old version: a Git revision such as main, main:./old-name.ts, a file, or one of its exports',
       )
-      .argument('<new>', 'the new version')
+      .argument('<new>', 'the new version, e.g. ./my-lock.ts')
       .option('--time <time>', 'time limit (default: 30s, none with --runs)', duration)
       .option(
         '--runs <n>',
@@ -140,7 +140,7 @@ export const command = defineCommand<DiffOptions>({
       .option('--set <name=value>', 'a parameter of both versions; repeatable', collected)
       .option(...SERVICE)
       .option(...DUE_FLAG)
-      .option('--full', 'each difference with its events and its command')
+      .option('--full', 'print each difference with its events and its command')
       .option('--html <folder>', 'write a page for each difference')
       .option('--markdown <file>', 'also write a comment for a pull request')
       .option('--github', 'also print annotations for GitHub Actions')

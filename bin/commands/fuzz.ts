@@ -28,7 +28,7 @@ import {
   DUE_FLAG,
   FAULTS_FLAG,
   FENCING_FLAG,
-  LOCKS_ARGUMENT,
+  LOCKS_OR_OPERATIONS_ARGUMENT,
   SET_FLAG,
   WORKERS_FLAG,
 } from '../lock-flags.ts'
@@ -44,7 +44,7 @@ export const command = defineCommand<FuzzOptions>({
     'npx locksim fuzz redlock --runs 2000 --seed 1\nnpx locksim fuzz redlock --faults pause,clock --until found\nnpx locksim fuzz redisson-lock --time 30s --out found',
   declare(command) {
     command
-      .argument(...LOCKS_ARGUMENT)
+      .argument(...LOCKS_OR_OPERATIONS_ARGUMENT)
       .option(
         '--runs <n>',
         `random runs for each operation (usually ${RUNS_OF_OPERATION}) or lock (default: ${RUNS_OF_ONE}, of real code ${RUNS_OF_REAL_CODE}, of several locks ${RUNS_OF_EACH} each)`,
@@ -60,25 +60,28 @@ export const command = defineCommand<FuzzOptions>({
       )
       .option(
         '--accept <limits>',
-        'limits that do not fail it, e.g. late,failover',
+        'do not fail for these limits, which correct locks have too, e.g. late,failover',
         (text: string, before: readonly string[] | undefined) => [
           ...(before ?? []),
           ...text.split(',').map((name) => name.trim()),
         ],
       )
       .option('--guarantee <name>', 'look for this guarantee only')
-      .option('--out <folder>', 'save the counterexamples there; an interrupted campaign resumes')
+      .option(
+        '--out <folder>',
+        'save the counterexamples there; an interrupted search resumes from there',
+      )
       .option(
         '--html <folder>',
         'write index.html with the answer, and a page for each counterexample',
       )
-      .option('--fresh', 'ignore the results of an earlier campaign in the folder')
+      .option('--fresh', 'ignore the results of an earlier search in the folder of --out')
       .option(...TRUST)
       .option(...FENCING_FLAG)
       .option(...SET_FLAG)
       .option(...SERVICE)
       .option(...DUE_FLAG)
-      .option('--full', 'each counterexample with its command, and the coverage')
+      .option('--full', 'print each counterexample with its command, and the coverage')
       .option('--json', 'print the result as JSON')
   },
   async run(names, options, io) {

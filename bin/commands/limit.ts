@@ -52,19 +52,25 @@ export const command = defineCommand<LimitOptions>({
         'the time from read to write (default: 100ms; two leases if the lock renews)',
         wholeTime,
       )
-      .option('--careful', 'check the lease before writing; --work is the longest work')
+      .option(
+        '--careful',
+        'clients check their lease right before they write; --work is then the longest time that they work',
+      )
       .option(
         '--longest <time>',
         'the longest pause that counts (default: 60s, and at least two leases)',
         wholeTime,
       )
-      .option('--of <fault>', 'pause, or suspend for a machine that sleeps')
+      .option('--of <fault>', 'the kind of fault: pause, or suspend for a machine that sleeps')
       .option(...TTL_FLAG)
       .option(...FENCING_FLAG)
       .option(...SET_FLAG)
       .option(...SERVICE)
-      .option('--trust', 'as in run; a path that you type does not need it')
-      .option('--html <file>', 'write the run with the shortest pause as a page for the browser')
+      .option('--trust', 'accepted as in run, but a path that you type is always trusted')
+      .option(
+        '--html <file>',
+        'write the run with the shortest pause found as a page for the browser',
+      )
       .option('--json', 'print the result as JSON')
   },
   async run([reference = ''], options, io) {

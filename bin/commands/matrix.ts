@@ -49,7 +49,7 @@ const FORMATS = ['text', 'markdown', 'json'] as const
 
 export const command = defineCommand<MatrixOptions>({
   example:
-    'npx locksim matrix redlock --seeds 300\nnpx locksim matrix zk-sequential --fencing all --under client-pause --under failover',
+    'npx locksim matrix redlock --seeds 300\nnpx locksim matrix zk-sequential --fencing all --under pause --under failover',
   declare(command) {
     command
       .argument(...LOCKS_ARGUMENT)

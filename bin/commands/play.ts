@@ -33,7 +33,7 @@ const ownLock = async (locks: OwnLocks): Promise<LockChoice | undefined> => {
 
 const checkOptions = (lock: string | undefined, { scenario, under, seed }: PlayOptions): void => {
   if (lock === undefined && [scenario, under, seed].some((value) => value !== undefined)) {
-    throw new InputError('name the lock, e.g. `npx locksim play redlock --scenario pause`')
+    throw new InputError('name the lock, e.g. `npx locksim play redlock --scenario gc-pause`')
   }
   if (scenario !== undefined && under !== undefined) {
     throw new InputError('use only one of --scenario and --under')
@@ -62,7 +62,7 @@ export const command = defineCommand<PlayOptions>({
   declare(command) {
     command
       .argument('[lock]', 'name of a lock (see `npx locksim list`) or path to your own')
-      .option('--scenario <name>', 'start with these prepared faults, e.g. pause')
+      .option('--scenario <name>', 'start with these prepared faults, e.g. gc-pause')
       .option('--under <class>', 'start with random faults of this class')
       .option('--seed <n>', 'random seed of the first run (default: 0)', wholeNumber(0))
       .option(

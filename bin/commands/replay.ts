@@ -28,13 +28,13 @@ export const command = defineCommand<ReplayOptions>({
       .option('--html <file>', 'write the run as a page for the browser')
       .option('--open', 'open that page in the browser')
       .option('--compare', 'on that page, also show the closest run that did not fail')
-      .option('--full', 'every event, and the evidence for each verdict')
+      .option('--full', 'show every event, and the evidence for each verdict')
       .option('--format <format>', `one of ${FORMATS.join(', ')}`, 'story')
       .option(...TRUST)
       .option('--json', 'print the result as JSON')
       .addHelpText(
         'after',
-        '\nIf the run differs from a trace of the same version, the trace is bad input: exit code 2.',
+        '\nIf the run differs from a trace of the same version, the trace is bad input:\nexit code 2.',
       )
   },
   async run([path = ''], { format, full, json, trust, ...page }, io) {

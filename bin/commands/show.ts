@@ -29,7 +29,7 @@ export const command = defineCommand<{
       .argument('<trace>', 'a file that `run --trace` wrote')
       .option('--html <file>', 'write the run as a page for the browser')
       .option('--open', 'open that page in the browser')
-      .option('--full', 'every event, and the evidence for each verdict')
+      .option('--full', 'show every event, and the evidence for each verdict')
       .option('--format <format>', `one of ${SHOWN_FORMATS.join(', ')}`, 'story')
       .option('--json', 'the same as --format json')
       // Only traces of release 7df8c2d need the code of their lock.

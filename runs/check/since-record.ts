@@ -65,7 +65,7 @@ export const coverageNote = (
 ): string | undefined => {
   const isCoverage = now !== recorded && [recorded, now].every((one) => NOT_VIOLATED.includes(one))
   return isCoverage && (now === 'held' || !decides || (edits?.length === 0 && isSameRequest))
-    ? `${guarantee} is recorded as ${recorded}, and is ${now} now; locksim ${version} may have drawn other runs`
+    ? `${guarantee} is recorded as ${recorded}, and is ${now} now; locksim ${version} may have made other random runs`
     : undefined
 }
 

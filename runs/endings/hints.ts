@@ -38,7 +38,7 @@ export const HINTS = {
   freshSnapshot:
     'use READ COMMITTED, or take the lock before the transaction begins; with SERIALIZABLE, repeat the transaction after 40001',
   ownPool: 'work on the connection that has the lock, or give the lock a pool of its own',
-  putJobBack: 'put back a job whose worker is gone',
+  putJobBack: 'put back a queue job whose worker is gone',
   keepAfterWork:
     'keep the lock after the work until all clients have asked, or lock a key that names the due time and leave it there',
   compareDueTime: 'compare and write the last due time in one step',

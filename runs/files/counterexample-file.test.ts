@@ -101,7 +101,7 @@ describe('the file of a counterexample', () => {
     [
       'a plan with a mistake',
       { plan: { ...counterexample.plan, clients: 0 } },
-      /clients: found 0, expected a whole number from 1 to 10000/,
+      /clients: found 0, expected an integer from 1 to 10000/,
     ],
     [
       'a misspelt field in its plan',
@@ -220,7 +220,7 @@ describe('the file of a lock', () => {
     [
       'no runs',
       { verdicts: { ...verdicts, runs: 0 } },
-      /verdicts\.runs: found 0, expected a whole number, 1 or more/,
+      /verdicts\.runs: found 0, expected an integer, 1 or more/,
     ],
     [
       'a counterexample that is none',

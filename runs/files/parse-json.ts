@@ -45,7 +45,7 @@ const jsonc = (): typeof Jsonc => require('jsonc-parser') as typeof Jsonc
 /** The meaning of the errors of the parser; `found` is the text at that place. */
 const MEANINGS: Readonly<Record<string, (found: string) => string>> = {
   InvalidSymbol: (found) =>
-    `found ${found}, expected a number, true, false, null, or a text in double quotes`,
+    `found ${found}, expected a number, true, false, null, or a string in double quotes`,
   PropertyNameExpected: (found) => `found ${found}, expected a name in double quotes`,
   ValueExpected: (found) => `found ${found}, expected a value`,
   ColonExpected: (found) => `found ${found}, expected a colon`,
@@ -53,11 +53,11 @@ const MEANINGS: Readonly<Record<string, (found: string) => string>> = {
   EndOfFileExpected: (found) => `found ${found} after the end of the document`,
   InvalidCommentToken: () => 'comments are not allowed here',
   UnexpectedEndOfComment: () => 'this comment has no end',
-  UnexpectedEndOfString: () => 'this text has no closing quote',
+  UnexpectedEndOfString: () => 'this string has no closing quote',
   UnexpectedEndOfNumber: (found) => `${found} is not a complete number`,
-  InvalidUnicode: () => String.raw`in this text, write \\ for a backslash`,
-  InvalidEscapeCharacter: () => String.raw`in this text, write \\ for a backslash`,
-  InvalidCharacter: () => String.raw`in this text, write \t for a tab, and \n for a line break`,
+  InvalidUnicode: () => String.raw`in this string, write \\ for a backslash`,
+  InvalidEscapeCharacter: () => String.raw`in this string, write \\ for a backslash`,
+  InvalidCharacter: () => String.raw`in this string, write \t for a tab, and \n for a line break`,
 }
 
 const WORD_MAX = 30

@@ -33,9 +33,9 @@ export const VERDICTS_FILE = 'verdicts.json'
 
 const whole = (least: number) =>
   v.pipe(
-    v.number('a whole number'),
-    v.safeInteger('a whole number'),
-    v.minValue(least, `a whole number, ${least} or more`),
+    v.number('an integer'),
+    v.safeInteger('an integer'),
+    v.minValue(least, `an integer, ${least} or more`),
   )
 
 const times = v.pipe(v.array(v.number('a time in ms'), 'a list of times'), v.readonly())
@@ -62,7 +62,7 @@ const verdicts = v.object({
   /** The names of its defects, and of the limits `forgets` and `failover`. Earlier versions of locksim did not record them. */
   endings: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
   /** The rule, stage and trouble of each defect in its fixed runs. Missing in records of 0.2.0 and earlier. */
-  brokenRules: v.exactOptional(v.array(v.string('a text'), 'a list of texts')),
+  brokenRules: v.exactOptional(v.array(v.string('a string'), 'a list of strings')),
   /** For an operation: the guarantee and the name of each failure, accepted or not. */
   failures: v.exactOptional(
     v.array(

@@ -56,7 +56,7 @@ describe('checkAlgorithm', () => {
     [{ name: '../x' }, 'name: found "../x", expected'],
     [{ name: undefined }, 'name: is missing; expected letters'],
     [{ summary: 7 }, 'summary: found 7, expected a description in one line'],
-    [{ sources: 'me' }, 'sources: found "me", expected a list of texts'],
+    [{ sources: 'me' }, 'sources: found "me", expected a list of strings'],
     [{ claims: ['ownership'] }, 'claims.0: found "ownership", expected'],
     [
       { claims: [{ guarantee: 'exclusion', from: 'me' }] },

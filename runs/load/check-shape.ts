@@ -33,7 +33,7 @@ const parameter = v.variant(
     }),
     v.looseObject({
       type: v.literal('count'),
-      default: v.pipe(v.number('a whole number'), v.integer('a whole number')),
+      default: v.pipe(v.number('an integer'), v.integer('an integer')),
       about,
     }),
     v.looseObject({ type: v.literal('flag'), default: v.boolean('true or false'), about }),
@@ -50,7 +50,7 @@ const parameter = v.variant(
 const base = {
   name: v.pipe(v.string(NAME_EXPECTED), v.check(isAlgorithmName, NAME_EXPECTED)),
   summary: text('a description in one line'),
-  sources: v.array(v.string('a text'), 'a list of texts: where the steps come from'),
+  sources: v.array(v.string('a string'), 'a list of strings: where the steps come from'),
   steps: v.optional(v.array(v.string('a sentence'), 'a list of sentences')),
   useWhen: v.optional(v.string('a sentence')),
   claims: v.array(

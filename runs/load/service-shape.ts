@@ -17,7 +17,7 @@ const isTaken = (node: string): boolean => node === STORE || isClient(`${node}-`
 
 const option = v.union(
   [v.number(), v.string(), v.boolean()],
-  'a number, a text, true or false: the default of the option',
+  'a number, a string, true or false: the default of the option',
 )
 
 const servers = v.pipe(
@@ -29,7 +29,7 @@ const servers = v.pipe(
 const fields = v.looseObject({
   name: v.pipe(v.string(NAME_EXPECTED), v.regex(NAME, NAME_EXPECTED)),
   summary: text('a description in one line'),
-  sources: v.array(v.string('a text'), 'a list of texts: where its behaviour is documented'),
+  sources: v.array(v.string('a string'), 'a list of strings: where its behaviour is documented'),
   nodeName: v.pipe(
     v.string(NODE_EXPECTED),
     v.regex(NAME, NODE_EXPECTED),

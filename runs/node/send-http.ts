@@ -176,7 +176,7 @@ export const connectToServices = (
     request,
     write: () =>
       nodeProcess.giveUp(
-        'wrote to a socket of a service, which takes only whole requests; use node:http or fetch()',
+        'wrote to a socket of an HTTP stub, which takes only whole requests; use node:http or fetch()',
       ),
     end: hangUp,
     close() {

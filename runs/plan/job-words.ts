@@ -54,7 +54,7 @@ export const inJobTerms = (text: string, events: readonly TraceEvent[], index: n
     const found =
       events.findLast((one, at) => at <= index && isNaming(one)) ?? events.find(isNaming)
     if (found?.kind === 'job-began') return `job ${found.n}`
-    return found?.kind === 'job-asks' ? receiverOf(found) : name.replace('store', 'the services')
+    return found?.kind === 'job-asks' ? receiverOf(found) : name.replace('store', 'the HTTP stubs')
   })
 
 /** The request before which a fault begins. */

@@ -29,10 +29,10 @@ const msList = v.pipe(
 const signedMs = v.pipe(v.number('a number of ms'), v.finite('a finite number of ms'))
 const whole = (minimum: number, maximum: number) =>
   v.pipe(
-    v.number('a whole number'),
-    v.integer('a whole number'),
-    v.minValue(minimum, `a whole number from ${minimum} to ${maximum}`),
-    v.maxValue(maximum, `a whole number from ${minimum} to ${maximum}`),
+    v.number('an integer'),
+    v.integer('an integer'),
+    v.minValue(minimum, `an integer from ${minimum} to ${maximum}`),
+    v.maxValue(maximum, `an integer from ${minimum} to ${maximum}`),
   )
 
 /** The value of a parameter or an option. */
@@ -59,15 +59,15 @@ export const dueSchema = v.strictObject(
   {
     /** Work is due whenever the wall clock of a client reaches a multiple of this. */
     everyMs: v.pipe(
-      v.number('a whole number of ms'),
-      v.safeInteger('a whole number of ms'),
-      v.minValue(1, 'a whole number of ms, 1 or more'),
+      v.number('an integer number of ms'),
+      v.safeInteger('an integer number of ms'),
+      v.minValue(1, 'an integer number of ms, 1 or more'),
     ),
     /** How a client asks: "once" for each due time (the default), again "until-done" by any client, or "always". */
     asks: v.optional(v.picklist(ASKS, '"once", "until-done" or "always"')),
   },
   ({ expected }) =>
-    expected === 'Object' ? 'an object such as { everyMs: 60000 }' : 'a whole number of ms',
+    expected === 'Object' ? 'an object such as { everyMs: 60000 }' : 'an integer number of ms',
 )
 
 export const WORK_FAILURES = ['before-write', 'after-write'] as const
@@ -112,9 +112,9 @@ export const planSchema = v.strictObject({
   /** The random seed: the same plan with the same seed gives the same run. */
   seed: v.optional(
     v.pipe(
-      v.number('a whole number'),
-      v.safeInteger('a whole number'),
-      v.minValue(0, 'a whole number, 0 or more'),
+      v.number('an integer'),
+      v.safeInteger('an integer'),
+      v.minValue(0, 'an integer, 0 or more'),
     ),
     0,
   ),

@@ -178,7 +178,7 @@ describe('what is expected of a parameter', () => {
     const definitions = [duration(1, ''), count(1, ''), flag(true, ''), oneOf(['a', 'b'], 'a', '')]
     expect(definitions.map(expectedOf)).toEqual([
       'a number of ms, 0 or more',
-      'a whole number, 0 or more',
+      'an integer, 0 or more',
       'true or false',
       'one of a, b',
     ])

@@ -51,7 +51,7 @@ export const expectedOf = (definition: ParameterDefinition): string => {
     case 'duration':
       return 'a number of ms, 0 or more'
     case 'count':
-      return 'a whole number, 0 or more'
+      return 'an integer, 0 or more'
     case 'flag':
       return 'true or false'
     case 'choice':

@@ -25,8 +25,8 @@ const claim = v.union([
 
 /** Runs need several clients for each permit. */
 export const PERMITS_MAX = 10
-const PERMITS = `a whole number from 1 to ${PERMITS_MAX}; test a larger semaphore with a small limit`
-const CLIENTS = 'a whole number from 2 to 100'
+const PERMITS = `an integer from 1 to ${PERMITS_MAX}; test a larger semaphore with fewer permits`
+const CLIENTS = 'an integer from 2 to 100'
 
 /** The settings in the export `locksim`. Everything else is observed. */
 export const settingsSchema = v.strictObject({
@@ -82,7 +82,7 @@ export const settingsSchema = v.strictObject({
   /** What its servers are like, as with `--service`. */
   service: v.optional(statedSchema),
   /** How many replicas its server has in every run. For a lock that needs WAIT, one more than it waits for by default. */
-  replicas: v.optional(v.picklist([1, 2, 3, 4, 5], 'a whole number from 1 to 5')),
+  replicas: v.optional(v.picklist([1, 2, 3, 4, 5], 'an integer from 1 to 5')),
   /** The guarantees in its documentation. */
   claims: v.optional(v.array(claim, 'a list of guarantees'), []),
 })

@@ -12,7 +12,10 @@ import type { PlanInput } from '../plan/plan.ts'
 export const COUNTEREXAMPLE_FORMAT = 'locksim-counterexample/2'
 
 const LINES_MAX = 1_000
-const words = v.pipe(v.string('a text'), v.maxLength(10_000, 'a text of at most 10000 characters'))
+const words = v.pipe(
+  v.string('a string'),
+  v.maxLength(10_000, 'a string of at most 10000 characters'),
+)
 const name = v.pipe(words, v.nonEmpty('the name of a lock, or the path of its module'))
 
 /** The name of a guarantee that has a checker. */

@@ -22,7 +22,7 @@ export const SLEEP = '`yield* sleep(ms)`'
 export const STREAMS = '`me.token()` or `me.jitterMs(max)`'
 export const SERVICES = 'the clients in `me.services`'
 export const PARAMETERS = 'a parameter of the lock'
-const WHOLE = 'whole numbers, `*`, `/` and `Math.floor()`'
+const WHOLE = 'integers, `*`, `/` and `Math.floor()`'
 
 const DIFFERS = 'would make the run differ from machine to machine'
 const BITS = 'may round differently on another engine'

@@ -96,8 +96,8 @@ describe('a lock that calls', () => {
     ['process.uptime()', () => process.uptime(), useClock],
     ['process.memoryUsage()', () => process.memoryUsage(), 'a parameter of the lock'],
     ['process.exit()', () => process.exit(0), '`return`, or `throw` an error'],
-    ['Math.log()', () => Math.log(2), 'whole numbers'],
-    ['Math.hypot()', () => Math.hypot(3, 4), 'whole numbers'],
+    ['Math.log()', () => Math.log(2), 'integers'],
+    ['Math.hypot()', () => Math.hypot(3, 4), 'integers'],
     ['new WeakRef()', () => new WeakRef({}), 'a `Map`'],
     ['AbortSignal.timeout()', () => AbortSignal.timeout(5), useSleep],
     [

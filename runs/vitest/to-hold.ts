@@ -60,9 +60,7 @@ const RUNS = 500
 
 const whole = (name: string, value: number, minimum: number): number => {
   if (Number.isSafeInteger(value) && value >= minimum) return value
-  throw new InputError(
-    `${name}: found ${String(value)}, expected a whole number, ${minimum} or more`,
-  )
+  throw new InputError(`${name}: found ${String(value)}, expected an integer, ${minimum} or more`)
 }
 
 const KNOWN = ['under', 'runs', 'seed', 'parameters', 'fencing', 'service', 'due'] as const

@@ -11,9 +11,9 @@ export { milliseconds, nodeName } from './fields.ts'
 
 /** A whole number from 1. */
 export const ordinal = v.pipe(
-  v.number('a whole number'),
-  v.integer('a whole number'),
-  v.minValue(1, 'a whole number, 1 or more'),
+  v.number('an integer'),
+  v.integer('an integer'),
+  v.minValue(1, 'an integer, 1 or more'),
 )
 
 const moment = v.union(

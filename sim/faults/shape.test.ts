@@ -50,7 +50,7 @@ describe('a fault in a plan', () => {
     [
       { kind: 'crash', node: 'client-1', at: { node: 'client-1', step: 0 } },
       'at',
-      'a whole number, 1 or more',
+      'an integer, 1 or more',
     ],
     [{ kind: 'crash', node: 'client-1', at: { step: 1 } }, 'at', '{ "node", "step" }'],
     [{ kind: 'partition', groups: [['a']], at: 0 }, 'groups', 'a list of two groups or more'],
@@ -67,7 +67,7 @@ describe('a fault in a plan', () => {
     [
       { kind: 'message', from: 'a', to: 'b', at: 0, action: 'lose', nth: 0 },
       'nth',
-      'a whole number, 1 or more',
+      'an integer, 1 or more',
     ],
     [{ kind: 'clock', node: 'a', at: 0 }, '', 'exactly one of "jumpMs", "driftPpm" and "slewPpm"'],
     [{ kind: 'clock', node: 'a', at: 0, jumpMs: 1, slewPpm: 1 }, '', 'exactly one of'],

@@ -12,14 +12,14 @@ import type { Finding } from './survey.ts'
 
 const USAGE = `npm run conformance -- [service …] [options]
 
-Plays drawn sequences on real servers and compares every answer with the models.
+Plays random sequences on real servers and compares every answer with the models.
 Services: ${comparisons.map(({ name }) => name).join(', ')}; all if none is named.
 
   --runs <n>    sequences per service (default 1000)
   --seed <n>    the first sequence; a difference names its own (default 1)
-  --subject <s> only the subjects whose names contain this text
+  --subject <s> only the subjects whose names contain this string
   --record      save about 300 of them, with the answers, for the tests
-  --mistakes    plant mistakes in the models and say when each is found
+  --mistakes    put deliberate errors into the models and say when each is found
   --missing     only print the Debian packages that are not installed
   --conda-forge with --missing: those of conda-forge, for servers that Debian lacks`
 
@@ -119,7 +119,7 @@ const withSubjects = (comparison: AnyComparison, part: string): AnyComparison =>
 const wholeNumber = (name: string, text: string): number => {
   const value = Number(text)
   if (Number.isSafeInteger(value) && value > 0) return value
-  throw new Error(`--${name} must be a whole number above 0, not "${text}"`)
+  throw new Error(`--${name} must be an integer above 0, not "${text}"`)
 }
 
 const main = async (words: readonly string[]): Promise<number> => {

@@ -80,16 +80,16 @@ const packagesCell = ({ needs }: AnyComparison): string => {
 export const conformancePage = (): string =>
   page(
     'Comparison with real servers',
-    `The simulated servers are compared with the real ones. Sequences of requests are drawn, with clocks, restarts, lost
-connections and failovers in between; a real server plays them, and everything that it answers is recorded. \`npm run test:long\` replays
-the recordings on the models and needs no server. This plays new sequences:
+    `The simulated servers are compared with the real ones. A real server receives random sequences of requests, with clock changes, restarts, lost
+connections and failovers in between, and all its replies are recorded. \`npm run test:long\` replays
+the recordings on the models and needs no server. This command compares new sequences:
 
 \`\`\`sh
 npm run conformance -- memcached --runs 500
 \`\`\`
 
-Servers that are not installed are skipped; a line says which packages of Debian or conda-forge they need. \`--record\` saves new recordings,
-\`--mistakes\` plants mistakes in the models and says when each is found.
+Servers that are not installed are skipped; a line says which packages of Debian or conda-forge they need. \`--record\` saves new recordings.
+\`--mistakes\` puts deliberate errors into the models and says after how many sequences each is found.
 
 ${table(
   ['name', 'real server', 'recorded', 'known differences', 'packages'],

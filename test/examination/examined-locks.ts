@@ -62,7 +62,7 @@ export const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   ['transactions#oldSnapshot', 'reads-latest', /→ 40001 .* use READ COMMITTED/],
   ['transactions#starvesPool', 'work-ends', /pool \(20 of 20 in use\).* a pool of its own/],
   ['transactions#starvesUntilTimeout', 'work-ends', /until its timeout for a connection/],
-  ['transactions#locksAgain', 'work-ends', /for ever for the reply to SELECT pg_advisory_xact/],
+  ['transactions#locksAgain', 'work-ends', /forever for the reply to SELECT pg_advisory_xact/],
   ['leader#byEvents', 'dead-holder', /never-expires.* SETNX leader/],
   ['leader#byFlag', 'dead-holder', /never-expires.* SETNX leader/],
   ['elections#neverDeposed', 'is-told', /a call of deposed\(\)/],

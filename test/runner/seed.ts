@@ -14,5 +14,5 @@ export const seedOr = (otherwise: number): number => {
   const text = process.env['LOCKSIM_SEED'] ?? ''
   if (text === '') return otherwise
   if (/^\d{1,9}$/.test(text)) return Number(text)
-  throw new Error(`LOCKSIM_SEED is "${text}"; expected a whole number of at most nine digits`)
+  throw new Error(`LOCKSIM_SEED is "${text}"; expected an integer of at most nine digits`)
 }

@@ -16,7 +16,7 @@ export const workEnds: Rule = {
     hold,
     stage: 'work',
     atMs,
-    text: `the work of ${node} waits ${timedOut ? 'until its timeout' : 'for ever'} for ${on}`,
+    text: `the work of ${node} waits ${timedOut ? 'until its timeout' : 'forever'} for ${on}`,
     hint: on.startsWith(POOL_CONNECTION) ? HINTS.ownPool : undefined,
   }),
 }

@@ -32,7 +32,7 @@ const addEveryMsOf = ({ leaseMs }: RealLock): number =>
   Number.isFinite(leaseMs) ? Math.ceil(leaseMs / ADDS_PER_LEASE) : ADD_EVERY_MS
 
 const workersText = (lock: RealLock, { takeoverMs }: JobQueue): readonly string[] => [
-  `Each client is a worker. A producer adds the job every ${inMs(addEveryMsOf(lock))}.`,
+  `Each client is a worker. A producer adds the queue job every ${inMs(addEveryMsOf(lock))}.`,
   Number.isFinite(takeoverMs)
     ? `When a worker crashed, another one got the job after ${inMs(takeoverMs)}.`
     : 'When a worker crashed, no other one got the job.',

@@ -186,7 +186,7 @@ const judgeableWaits = (operation: Operation, waitsMs: readonly number[]) => {
 }
 
 const stepsOf = ({ endpoints }: RealLock, { jobs, jobMs, leasesMs }: ObservedOperation) => [
-  `It connects to ${Object.values(endpoints).flat().join(', ') || 'its services only'}.`,
+  `It connects to ${Object.values(endpoints).flat().join(', ') || 'its HTTP stubs only'}.`,
   `Its first job sends ${countOf(jobs[0]?.requests.length ?? 0, 'request')}. A job takes up to ${spokenDuration(jobMs)}.`,
   leasesMs.length === 0
     ? 'No key of Redis shows a lease.'

@@ -28,7 +28,7 @@ const failureIn = ({ events }: CalmResult): string | undefined => {
   if (checked === undefined) return `the invariant ${unfinished}`
   return checked.why === undefined || checked.why === UNWRITTEN
     ? undefined
-    : `the invariant failed: ${checked.why}\nIt runs in a new process, so it sees only the data of servers and services, and its argument \`jobs\``
+    : `the invariant failed: ${checked.why}\nIt runs in a new process, so it sees only the data of servers and HTTP stubs, and its argument \`jobs\``
 }
 
 /** Undefined if it works, or if only the invariant is left to write. */

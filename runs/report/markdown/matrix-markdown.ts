@@ -54,7 +54,7 @@ const evidenceOf = (campaign: Campaign, cell: Cell | undefined): string => {
 const EVERYTHING = ['locks', 'commits'] as const
 
 /** How to read the table of one lock. */
-export const EVIDENCE_LEGEND = `${signLegend(['good', 'unsafe', 'stuck', 'unsure', 'none', 'skipped'], plainStyle, { about: EVERYTHING }).join(', ')}, each with its number of runs; the command below the table repeats the smallest run that violates a guarantee. **Bold**: documented by the lock.`
+export const EVIDENCE_LEGEND = `${signLegend(['good', 'unsafe', 'stuck', 'unsure', 'none', 'skipped'], plainStyle, { about: EVERYTHING }).join(', ')}, each with its number of runs; the command below the table repeats the smallest run found that violates a guarantee. **Bold**: documented by the lock.`
 
 /** The table of one lock: each guarantee under each class, and the commands that repeat the smallest violations. */
 export const matrixEvidence = (row: MatrixRow, asked: readonly string[] = []): string => {

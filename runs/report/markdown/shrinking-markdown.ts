@@ -60,10 +60,10 @@ export const shrinkingMarkdown = (cases: readonly ShrunkCase[]): string => {
   return [
     '# Plans before and after shrinking',
     '',
-    'Made by `npm run shrinking`. Plans that violate a guarantee, with faults of one class or of all classes, were',
+    '`npm run shrinking` writes this page. Plans that violate a guarantee, with faults of one class or of all classes, were',
     'shrunk while they still violated it. Sizes are medians, before → after; so are tries (plans that were run) and times. A plan counts as',
     '1-minimal if every plan that is one step weaker was run again with all checkers, and none violated the guarantee. Times are ms',
-    'of processor time, of all threads together, on the machine that wrote the page. The steps are described in',
+    'of CPU time, summed over all threads, on the machine that wrote the page. The steps are described in',
     '[shrinking](../fuzzing.md#shrink-a-plan).',
     '',
     `| ${HEAD.join(' | ')} |`,

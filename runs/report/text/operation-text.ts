@@ -50,7 +50,7 @@ const keptText = ({ needs, observed }: Operation): string => {
 /** Writes to Redis may be those of a lock. */
 const unreadText = ({ observed }: Operation): string => {
   const names = observed.unreadServers.flatMap((node) =>
-    node === STORE ? 'your HTTP services' : node.startsWith('redis') ? [] : 'PostgreSQL',
+    node === STORE ? 'your HTTP stubs' : node.startsWith('redis') ? [] : 'PostgreSQL',
   )
   return names.length === 0
     ? ''

@@ -62,7 +62,7 @@ export const a01 = defineSequences('A1', 'primary-key insert', [
     plan: crashed,
     shows: { 'deadlock-freedom': 'violated' },
     repaired: {
-      how: 'a job deletes old rows',
+      how: 'a background process deletes old rows',
       lock: 'db-insert-sweeper',
       plan: crashed,
       shows: { 'deadlock-freedom': 'held' },

@@ -148,7 +148,7 @@ export const a10 = defineSequences('A10', 'Redis SETNX, GET and GETSET', [
     plan: lateRelease,
     shows: { ownership: 'violated', 'exclusion/belief': 'violated' },
     repaired: {
-      how: 'delete only if less than the lease has passed since the client took the lock (step 5 of the text)',
+      how: 'delete only if less than the lease has passed since the client took the lock (step 5 of the article)',
       plan: { ...lateRelease, parameters: { ...lateRelease.parameters, release: 'own-elapsed' } },
       shows: { ownership: 'held' },
     },

@@ -281,12 +281,12 @@ export const a11 = defineSequences('A11', 'every defect of RedisLockUtil and of 
   {
     row: 'A11.R15',
     tells:
-      'unLock2 goes by the timestamp in the key, not by the client’s own clock as the text says',
+      'unLock2 goes by the timestamp in the key, not by the client’s own clock as the article says',
     lock: 'redis-setnx-getset-published',
     plan: lateRelease,
     shows: { ownership: 'violated' },
     repaired: {
-      how: 'step 5 of the text',
+      how: 'step 5 of the article',
       plan: { ...lateRelease, parameters: { ...lateRelease.parameters, release: 'own-elapsed' } },
       shows: { ownership: 'held' },
     },
@@ -294,7 +294,7 @@ export const a11 = defineSequences('A11', 'every defect of RedisLockUtil and of 
   },
   {
     row: 'A11.R15b',
-    tells: 'step 5 of the text also checks the clock and deletes in two steps',
+    tells: 'step 5 of the article also checks the clock and deletes in two steps',
     lock: 'redis-setnx-getset-published',
     plan: {
       ...betweenGetAndDel,

@@ -161,6 +161,6 @@ export const a14 = defineSequences('A14', 'ZooKeeper, one ephemeral node', [
       },
       shows: { ownership: 'held', 'exclusion/belief': 'held' },
     },
-    note: 'Not in the collection: found by randomly drawn plans. All clients use one node name, so a retry cannot tell whose node it deletes.',
+    note: 'Not in the collection: found by random plans. All clients use one node name, so a retry cannot tell whose node it deletes.',
   },
 ])

@@ -236,6 +236,6 @@ export const b05 = defineSequences('B5', 'Curator InterProcessMutex', [
       plan: withParameters(staleList, { syncsFirst: true }),
       shows: { 'deadlock-freedom': 'held' },
     },
-    note: 'Not in the collection: found by randomly drawn plans. It is CURATOR-264 (apache/curator#784), seen in leader election.',
+    note: 'Not in the collection: found by random plans. It is CURATOR-264 (apache/curator#784), seen in leader election.',
   },
 ])

@@ -107,6 +107,6 @@ export const b06 = defineSequences('B6', 'ZooKeeper’s recipe page and its Writ
       plan: lostDelete,
       shows: { 'deadlock-freedom': 'held', 'exclusion/belief': 'held' },
     },
-    note: 'Not in the collection: found by randomly drawn plans. The comment in the code assumes that the client is closing, but unlock does not close it.',
+    note: 'Not in the collection: found by random plans. The comment in the code assumes that the client is closing, but unlock does not close it.',
   },
 ])

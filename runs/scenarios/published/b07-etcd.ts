@@ -176,7 +176,7 @@ export const b07 = defineSequences('B7', 'etcd concurrency.Mutex', [
       plan: { ...lateUnlock, parameters: {} },
       shows: { ownership: 'held', 'exclusion/belief': 'held' },
     },
-    note: 'Not in the collection: found by randomly drawn plans. A session always uses the same key, so a delete cannot tell which hold it is for.',
+    note: 'Not in the collection: found by random plans. A session always uses the same key, so a delete cannot tell which hold it is for.',
   },
   {
     row: 'B7.7',
@@ -190,6 +190,6 @@ export const b07 = defineSequences('B7', 'etcd concurrency.Mutex', [
       plan: { ...lateLock, parameters: {} },
       shows: { 'deadlock-freedom': 'held' },
     },
-    note: 'Not in the collection: found by randomly drawn plans. The key is created once more, and its lease is kept alive for nothing.',
+    note: 'Not in the collection: found by random plans. The key is created once more, and its lease is kept alive for nothing.',
   },
 ])

@@ -93,7 +93,7 @@ const unpackedPlan = async (packed: string): Promise<unknown> => {
 
 const wholeNumber = (name: string, text: string): number => {
   if (/^\d{1,15}$/.test(text)) return Number(text)
-  throw new Error(`${name} in this address: found "${text.slice(0, 40)}", expected a whole number`)
+  throw new Error(`${name} in this address: found "${text.slice(0, 40)}", expected an integer`)
 }
 
 const requestIn = (parameters: URLSearchParams): Played => {

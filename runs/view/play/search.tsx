@@ -68,8 +68,8 @@ const ResultText = ({ found }: { readonly found: Found }) => {
   if (counterexample !== undefined) {
     return (
       <>
-        Found after {count(runs)} {runs === 1 ? 'run' : 'runs'}, and reduced to the smallest plan
-        that violates {counterexample.guarantee}.
+        Found after {count(runs)} {runs === 1 ? 'run' : 'runs'}, and reduced to a small plan that
+        violates {counterexample.guarantee}.
       </>
     )
   }
@@ -102,7 +102,7 @@ export const SearchStatus = ({
           />{' '}
           {progress.tries === undefined
             ? `${count(progress.runs)} runs without a violation`
-            : `Found in run ${count(progress.runs)}. Reducing it to the smallest plan: ${count(progress.tries)} tried`}{' '}
+            : `Found in run ${count(progress.runs)}. Reducing the plan: ${count(progress.tries)} tried`}{' '}
           <button type="button" onClick={search.stop}>
             Cancel
           </button>

@@ -17,7 +17,7 @@ const Violations = ({ lock, classes }: LockDetailsProps) => {
   if (failing.length === 0) return null
   return (
     <section>
-      <h2>Violated guarantees, each with its smallest run</h2>
+      <h2>Violated guarantees, each with the smallest run found</h2>
       <dl>
         {failing.map(({ name, violated }) => (
           <div key={name}>

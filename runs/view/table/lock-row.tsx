@@ -27,7 +27,7 @@ const Sign = ({ cell: { sign, meaning, violated }, lock, under }: SignProps) => 
     )
   }
   const names = violated.map(({ guarantee }) => guarantee).join(', ')
-  const text = `${names} violated: open the smallest run`
+  const text = `${names} violated: open the smallest run found`
   return (
     <a
       class={first.decides ? 'harm' : undefined}

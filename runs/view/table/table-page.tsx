@@ -67,8 +67,8 @@ export const TablePage = ({ table }: { readonly table: LockTable }) => {
         <div>
           <h1>Distributed locks under faults</h1>
           <p class="about">
-            Each cell is {runs} of one lock under one kind of fault. Select a violation to see its
-            smallest run, or a name for its description.
+            Each cell is {runs} of one lock under one kind of fault. Select a violation to see the
+            smallest run found, or a name for its description.
           </p>
         </div>
         <nav aria-label="Site">

@@ -36,7 +36,7 @@ export const mistakes: readonly Mistake[] = [
     replace: 'void replica',
   },
   {
-    fault: 'a silent replica stays connected for ever',
+    fault: 'a silent replica stays connected forever',
     file: `${FOLDER}/replicas.ts`,
     find: 'isConnected && nowMs - heardAtMs <= REPLICATION_TIMEOUT_MS',
     replace: 'isConnected',

@@ -203,12 +203,12 @@ export const LOOKALIKES: Readonly<Record<string, AdvisedRun>> = {
   'a version to a write that checks one': {
     before: 'advice/locks#unraisedVersion',
     scene: lateAt(3),
-    says: 'no known mistake',
+    says: 'no known defect',
   },
   'an idempotency key to a job that sends the same one': {
     before: 'advice/writes#hasKey',
     scene: lostAt(1, 'store'),
-    says: 'no known mistake',
+    says: 'no known defect',
   },
   'a read inside the lock to a job that reads there again': {
     before: 'advice/locks#checksTwice',

@@ -82,7 +82,7 @@ export const guessesFor = (
       .failedBefore(draft)
       .map(
         (outer) =>
-          `${labelOf(outer.draft.candidate)} was tried first, but did not run as a lock, so a mistake there is not found.`,
+          `${labelOf(outer.draft.candidate)} was tried first, but did not run as a lock, so a defect there is not found.`,
       ),
     ...(isTested
       ? [

@@ -74,7 +74,7 @@ import kue from 'kue'
 
 // Every host is a simulated server.
 const queue = kue.createQueue({ redis: 'redis://redis' }).on('error', console.error)
-// Without a TTL, the job of a worker that has crashed stays active for ever.
+// Without a TTL, the job of a worker that has crashed stays active forever.
 const ttlMs = 30_000
 
 // The job is in this sorted set while a worker has it. Its deadline is a score, and no TTL.

@@ -217,7 +217,7 @@ export const JOB_REPAIRS = {
 
 const general = (brief: string, rule: string): Repair => ({
   brief,
-  text: `the requests show no known mistake. In general, ${rule}`,
+  text: `the requests show no known defect. In general, ${rule}`,
 })
 
 /** For a run that shows none of these. */
