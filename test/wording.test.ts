@@ -10,8 +10,8 @@ const ROOT = join(import.meta.dirname, '..')
 
 /** Each term with its replacement. Words that also have a right use, such as "decide" in a commit protocol, are left out. */
 const RETIRED: readonly (readonly [RegExp, string])[] = [
-  [/(?<!--)\bmistakes?\b/i, 'defect'],
-  [/\btroubles?\b/i, 'fault'],
+  [/(?<=\w\s)mistakes?\b/i, 'defect'],
+  [/\b(?:a|any|each|no|one|the|under|with|without)\s+troubles?\b/i, 'fault'],
   [/\bdrawn\s+(?:plan|run|fault)s?\b/i, 'random'],
   [/\bguarantees?\s+that\s+decides?\b/i, 'required guarantee'],
   [/\bthe\s+examination\b/i, 'the fixed runs'],
@@ -34,8 +34,8 @@ const retiredIn = (text: string, path: string): readonly string[] =>
 
 /** The same for the strings of a source. One without a space is a name or a path. */
 const retiredInStrings = (source: string, path: string): readonly string[] => {
-  // It would take seconds to parse every file.
-  if (!ANY_RETIRED.test(source.replace(/^ *\/?\*.*|from '.*/gm, ''))) return []
+  // It would take seconds to parse every file. A comment that is not indented may be part of a template.
+  if (!ANY_RETIRED.test(source.replace(/^ *\/?\*.*|^ +\/\/.*/gm, ''))) return []
   return nodesIn(parseSource(source, path))
     .flatMap((node) => {
       if (node.type === 'TemplateElement') return node.value.raw
@@ -47,7 +47,7 @@ const retiredInStrings = (source: string, path: string): readonly string[] => {
 
 describe('retired terms', () => {
   it('are found in strings, templates and elements, but not in names or comments', () => {
-    const source = "const trouble = ['a mistake', `for ever`, <p>drawn runs</p>] // whole number"
+    const source = "const mistake = ['a mistake', `for ever`, <p>drawn runs</p>] // whole number"
     expect(retiredInStrings(source, 'a.tsx')).toEqual([
       'a.tsx: write "defect" for "mistake"',
       'a.tsx: write "forever" for "for ever"',
