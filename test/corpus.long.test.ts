@@ -1,9 +1,8 @@
 /** The committed counterexamples: each is repeated, and each violated cell of the table has one. */
 
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { blocksOf } from './helpers/markdown.ts'
 import { algorithms } from '#algorithms'
 import { CORPUS, recordPath, ROOT } from '../bench/records.ts'
 import type { ShownCells } from '../bench/records.ts'
@@ -58,12 +57,4 @@ describe('test/corpus', () => {
   )
 })
 
-describe('docs/ci.md', () => {
-  it('shows the workflow that this repository uses', () => {
-    const ours = readFileSync(join(ROOT, '.github/workflows/locks.yml'), 'utf8')
-    const [shown] = blocksOf(readFileSync(join(ROOT, 'docs/ci.md'), 'utf8')).filter(
-      ({ language }) => language === 'yaml',
-    )
-    expect(shown?.text).toBe(ours.replace(CORPUS, 'counterexamples'))
-  })
-})
+

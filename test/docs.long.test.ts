@@ -23,16 +23,14 @@ import { anchorsOf, blocksOf, inlineCommandsOf, linksOf, pages } from './helpers
 import type { Block } from './helpers/markdown.ts'
 import { commandsOf, edit, excerpt, withTexts } from './helpers/page-blocks.ts'
 import { referencePages } from './reference.ts'
-import { recordedRow } from '../runs/files/recorded-table.ts'
+import { tableExcerpt } from './helpers/table-excerpt.ts'
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { parsePlan } from '../runs/plan/plan.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
 import { installCommands } from '../runs/new/install.ts'
-import { matrixLegend, matrixLine, matrixTable } from '../runs/report/text/matrix-text.ts'
-import { plainStyle } from '../runs/report/text/style.ts'
 import { run } from '../runs/run/run-plan.ts'
-import { onePer } from './runner/size.ts'
+
 
 const ROOT = join(import.meta.dirname, '..')
 const UPDATE = process.env['UPDATE'] === '1'
@@ -124,20 +122,6 @@ const asShown = (source: string): string =>
     )
     .replaceAll("'#algorithms'", "'./algorithm.ts'")
 
-/** Rows of the saved table, as `matrix` shows them. */
-const rowsShown = (mark: string): string => {
-  const names = mark.split(/[\s,]+/)
-  const shown = names.map((name) => {
-    const row = recordedRow(algorithmNamed(name))
-    if (row === undefined) throw new Error(`the saved table has no row for ${name}`)
-    return row
-  })
-  const classes = shown[0]?.campaigns.map(({ fault }) => fault.name) ?? []
-  const table = matrixTable(classes, names, plainStyle)
-  const lines = shown.map((row) => matrixLine(row, table)).join('')
-  return `${table.head}\n${lines}\n${matrixLegend(shown, plainStyle)}`
-}
-
 /** Checks everything on a page. Returns the problems, and the text of the page with current outputs. */
 const follow = async (path: string): Promise<{ problems: string[]; text: string }> => {
   const page = textOf(path)
@@ -215,18 +199,14 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
         // The commands below it use the file.
         if (language === 'ts') writeFileSync(join(folder, basename(source)), text)
       }
-      if (table !== undefined) generated(block, rowsShown(table))
+      if (table !== undefined) generated(block, tableExcerpt(table))
     } catch (error) {
       problems.push(
         `${path}:${block.line}: ${error instanceof Error ? error.message : String(error)}`,
       )
     }
   }
-  const inline = inlineCommandsOf(page)
-  // `findings.long.test.ts` runs the plan of each finding in a package.
-  for (const command of onePer(inline, (line) =>
-    line.replace(/(?<=^run --plan test\/packages\/plans\/)\S+$/, ''),
-  )) {
+  for (const command of inlineCommandsOf(page)) {
     const { code, out } = await locksim(command)
     if (code === 2 || code === 3) problems.push(`${path}: "locksim ${command}":\n${out}`)
   }

@@ -1,4 +1,4 @@
-/** The example of the page on fuzzing: your own properties over its plans. */
+/** The example of the page on the library: your own properties over its plans. */
 
 import fc from 'fast-check'
 import { algorithmNamed, plansFor, run } from 'locksim'

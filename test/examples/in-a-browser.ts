@@ -3,7 +3,7 @@
 import { algorithmNamed, planScenario, run, scenarioNamed, storyOf } from 'locksim/core'
 import type { TraceEvent } from 'locksim/core'
 
-const plan = planScenario(scenarioNamed('pause'), algorithmNamed('redis-set-px'), 42)
+const plan = planScenario(scenarioNamed('gc-pause'), algorithmNamed('redis-set-px'), 42)
 if ('skip' in plan) throw new Error(plan.skip)
 const events: TraceEvent[] = []
 const result = run(plan, { record: (event) => events.push(event) })

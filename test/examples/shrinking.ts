@@ -1,4 +1,4 @@
-/** The example of the page on fuzzing: shrinks a random plan in code. */
+/** The example of the page on the library: shrinks a random plan in code. */
 
 import { algorithmNamed, breaks, causeOf, drawPlan, shrink } from 'locksim'
 

@@ -27,7 +27,7 @@ const shortHolds = defineChecker({
   },
 })
 
-const plan = planScenario(scenarioNamed('pause'), myLock, 42)
+const plan = planScenario(scenarioNamed('gc-pause'), myLock, 42)
 if ('skip' in plan) throw new Error(plan.skip)
 // Only these checkers are used. `lockCheckers` has the built-in ones.
 const { verdicts } = run(plan, { algorithm: myLock, checkers: [shortHolds] })

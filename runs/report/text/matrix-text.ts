@@ -73,7 +73,7 @@ export const examplesOf = (
 }
 
 /** The signs of a lock, one for each class. */
-const signsOf = (row: MatrixRow): readonly Sign[] => {
+export const signsOf = (row: MatrixRow): readonly Sign[] => {
   const cells = cellsOf(row)
   return row.campaigns.map((campaign) =>
     signOfLock(

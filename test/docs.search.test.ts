@@ -1,1 +1,0 @@
-await import('./docs.long.test.ts')
