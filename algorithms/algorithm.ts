@@ -13,10 +13,14 @@ export type * from './work.ts'
 
 /** What `acquire` returns when the client gets the lock. A lock may add its own fields, for `release`. */
 export interface Grant {
-  /** Fencing token, if the lock gives one. */
+  /**
+   * The fencing token: a number that grows with each grant. If `gives` returns `token: true`, the
+   * store can refuse late writes. See docs/fencing.md.
+   */
   readonly token?: number
-  /** When the hold expires, as the client computed it on its own clock `validityClock` (default `wall`). */
+  /** When the hold expires, as the client computed it on its own clock. */
   readonly validUntilMs?: number
+  /** The clock of `validUntilMs`: `wall` (the default) or `monotonic`. */
   readonly validityClock?: 'wall' | 'monotonic'
 }
 
@@ -25,9 +29,15 @@ export type AnyGrant = Grant & object
 
 /** What a lock's grants contain. */
 export interface Gives {
+  /** Whether a grant has a fencing `token`. */
   readonly token: boolean
+  /** Whether a grant has an end, `validUntilMs`. */
   readonly validity: boolean
-  /** Whether the holder may acquire the lock again; default false. */
+  /**
+   * Whether the holder may acquire the lock again; default false. With `workload.nested` in a plan,
+   * a client calls `acquire` again while it holds the lock, and releases the inner grant first.
+   * Count the entries where the real lock does: in `me.session`, or at the server.
+   */
   readonly reentry?: boolean
   /** Whether a grant is for one due time only, so that the next one is granted even while this hold lasts; default false. */
   readonly perDueTime?: boolean
@@ -64,13 +74,17 @@ export interface Client<Needed extends Needs, Session> {
   readonly session: Session
   /** If work is due at certain times: the due time for which it asks, by its wall clock, and the time between two. */
   readonly due?: { readonly atMs: number; readonly everyMs: number } | undefined
-  /** For real code: its current job. */
+  /** @internal For real code: its current job. */
   readonly job?: PlannedJob | undefined
   /** The client and hold that it acts for. Requests carry it for the checkers; it does not affect the servers. */
   origin(): Origin
-  /** A new unique value, e.g. `client-1.3`. */
+  /** A new unique value, e.g. `client-1.3`. No time passes. */
   token(): string
-  /** A whole number of ms in [0, maxMs], from the stream `jitter:<client>`. */
+  /**
+   * A random integer from 0 to `maxMs`, which the seed repeats. No time passes.
+   *
+   * It comes from the stream `jitter:<client>`.
+   */
   jitterMs(maxMs: number): number
   /** Tells the application that the lock is lost: the client no longer believes that it holds it. */
   lost(why: string): Process
@@ -80,7 +94,7 @@ export interface Client<Needed extends Needs, Session> {
   untilStopping(): Process
 }
 
-/** A client that has no session yet, or a job. */
+/** A client that has no session yet, or a background process. */
 export type Outsider<Needed extends Needs> = Omit<Client<Needed, undefined>, 'session'>
 
 /**
@@ -172,6 +186,7 @@ export interface RealCodeNotes {
 
 /** The parameter that is the TTL of a lock. */
 export interface TtlParameter {
+  /** The name of the parameter. */
   readonly name: string
   /** How many ms one unit of it is: 1,000 if it counts seconds; default 1. */
   readonly unitMs?: number
@@ -188,26 +203,29 @@ export interface Algorithm<
   Session,
   Held extends AnyGrant,
 > extends AlgorithmBase<Needed, Definitions> {
-  /** What its grants contain. */
+  /** What its grants contain, such as `{ token: false, validity: true }`. */
   gives(parameters: ParameterValues<Definitions>): Gives
   /**
-   * How long the servers keep the lock for a holder that no longer responds, in ms: its TTL or session timeout;
-   * Infinity if there is none. Scenarios scale their times by it.
+   * How long the servers keep the lock for a holder that no longer responds, in ms: its TTL or
+   * session timeout; Infinity if there is none. Scenarios and random faults scale their times by
+   * it.
    */
   leaseMs(parameters: ParameterValues<Definitions>): number
   /**
-   * The parameter that sets this time, for `--ttl` and `limit --pause`. It may be left out if it is named `ttlMs`, `leaseMs` or
-   * `sessionTimeoutMs`.
+   * The parameter that sets the lease, for `--ttl` and `limit --pause`: `() => ({ name:
+   * 'expireSeconds', unitMs: 1_000 })`. A parameter named `ttlMs`, `leaseMs` or `sessionTimeoutMs`
+   * needs no declaration, and is the one that `--ttl` sets.
    */
   ttlParameter?(parameters: ParameterValues<Definitions>): TtlParameter
   /**
    * How long a holder can work if no fault occurs, in ms, if that is not `leaseMs`: Infinity for a lock that renews
-   * its lease. Work in randomly drawn plans takes no longer.
+   * its lease. Work in random plans takes no longer.
    */
   holdMaxMs?(parameters: ParameterValues<Definitions>): number
   /**
-   * How long a client waits for one answer before it retries, in ms, if that is more than a few seconds: a free
-   * lock may stay unused for that long. Randomly drawn plans allow for it.
+   * How long a client waits for one answer before it retries, in ms, if that is more than a few
+   * seconds. Random plans allow a free lock to stay unused for that long. Without it, a wait of
+   * half a minute may count as a deadlock.
    */
   answerTimeoutMs?(parameters: ParameterValues<Definitions>): number
   /** What the protected store checks unless the plan says otherwise; default `off`. */
@@ -219,9 +237,12 @@ export interface Algorithm<
   readonly reactsToStop?: boolean
   /** Whether the lock is meant to stay after the release until it expires, as a throttle does. */
   readonly staysAfterRelease?: boolean
-  /** The limits that its owner lives with, such as `late`. They do not fail `fuzz`. */
+  /** The limits that do not fail `fuzz`, such as `['late']`. See docs/reference/rules.md#limits. */
   readonly accepts?: readonly string[]
-  /** For a scheduler: when its work is due, in every plan that does not say otherwise. */
+  /**
+   * For a scheduler: when its work is due, such as `{ everyMs: 60_000 }`, in every plan that does
+   * not say otherwise.
+   */
   readonly due?: Due | undefined
   /** Whether a scheduler is also an ordinary lock. Then only half of its random plans have due times, and no other plan gets them. */
   readonly worksWithoutDue?: boolean
@@ -229,29 +250,37 @@ export interface Algorithm<
   readonly keepParameter?: string
   /** The date that its code reads when a wall clock shows 0, in ms; default 0. Due times are multiples of their period by this date. */
   readonly epochMs?: number
-  /** Whether this is real code, not a model. Its runs take longer. */
+  /** @internal Whether this is real code, not a model. Its runs take longer. */
   readonly isRealCode?: boolean
+  /** @internal What the answer on real code needs to know about its servers and client libraries. */
   readonly realCode?: RealCodeNotes
-  /** Set for real code that declares several permits. */
+  /** @internal Set for real code that declares several permits. */
   readonly semaphore?: Semaphore | undefined
   /**
-   * Whether clients in one process share its code and memory. Randomly drawn plans then put several clients into
+   * Whether clients in one process share its code and memory. Random plans then put several clients into
    * one process.
    */
   readonly sharesProcess?: boolean
   /**
-   * For real code that is a job queue, whose lock is one job. Its clients are workers that share their rounds, and
-   * `acquire` returns when the queue calls their handler.
+   * @internal For real code that is a job queue, whose lock is one job. Its clients are workers
+   * that share their rounds, and `acquire` returns when the queue calls their handler.
    */
   readonly jobQueue?: JobQueue | undefined
-  /** The queue, for a lock that serves clients in order. */
+  /** The queue, for a lock that serves clients in order. Without it, `fairness` is not offered. */
   readonly doorway?: Doorway<Needed, Definitions>
+  /**
+   * Background processes, such as a sweeper. Each has a node of its own, which faults can pause or
+   * crash by name.
+   */
   readonly jobs?: readonly Job<Needed, Definitions>[]
-  /** Runs each time a client's process starts, e.g. to connect or to create a session. */
+  /**
+   * Runs each time a client's process starts, to connect, create a session or start a heartbeat.
+   * `me.session` is what it returns.
+   */
   open?(me: Outsider<Needed>, parameters: ParameterValues<Definitions>): Process<Session>
   /**
-   * Tries to get the lock; returns undefined if it does not. It may wait for the lock. After undefined, the client
-   * tries again later.
+   * Tries to get the lock in each round of a client, and may wait for it. It returns a grant, or
+   * undefined if it did not get the lock. The client then tries again later.
    */
   acquire(
     me: Client<Needed, Session>,
@@ -262,21 +291,27 @@ export interface Algorithm<
    * way.
    */
   work?(me: Client<Needed, Session>, held: Held, parameters: ParameterValues<Definitions>): Process
-  /** For real code with its own `work`. Scenarios aim their faults by it. */
+  /** @internal For real code with its own `work`. Scenarios aim their faults by it. */
   readonly observedWork?: ObservedWork | undefined
-  /** For real code with `withLock`, and for a leader. */
+  /** @internal For real code with `withLock`, and for a leader. */
   readonly workControl?: WorkControl<Client<Needed, Session>, Held>
-  /** For real code that declares `worksInTransaction`. */
+  /** @internal For real code that declares `worksInTransaction`. */
   readonly transaction?: TransactionStore<Client<Needed, Session>, Held>
+  /**
+   * Releases the lock. `held` is what `acquire` returned. It returns `'ok'`, `'not-held'` if the
+   * client no longer held the lock, or `'unknown'` if no answer came.
+   */
   release(
     me: Client<Needed, Session>,
     held: Held,
     parameters: ParameterValues<Definitions>,
   ): Process<ReleaseOutcome>
   /**
-   * Who holds the lock according to the servers' data, by this lock's own rule: the owner of the key, the lowest
-   * node, the majority. For checkers only: it sees all servers at the same instant, which no client can. Two
-   * entries mean that the servers have granted the lock twice.
+   * Who holds the lock according to the servers' data, by this lock's own rule: the owner of the
+   * key, the lowest node, the majority. For checkers only: it sees all servers at the same instant,
+   * which no client can. Two entries mean that the servers have granted the lock twice. It must not
+   * change anything. The usual rules are exported as functions. See
+   * docs/reference/exports.md#who-holds-the-lock.
    */
   holders(
     views: Views<Needed>,
@@ -284,14 +319,14 @@ export interface Algorithm<
     parameters: ParameterValues<Definitions>,
   ): readonly Origin[]
   /**
-   * For a job queue, whose workers write other keys, too: what the servers store of the grant, as text. A request of the
-   * holder renews the lease only if it changes this.
+   * @internal For a job queue, whose workers write other keys, too: what the servers store of the
+   * grant, as text. A request of the holder renews the lease only if it changes this.
    */
   grantRecord?(views: Views<Needed>): string
   /**
-   * For real code, whose requests cannot always be attributed when they are sent. Called when `acquire` has returned
-   * a grant; `isHolder` says whether `holders` names this hold. If the servers have the grant under another origin,
-   * it returns a function that corrects them.
+   * @internal For real code, whose requests cannot always be attributed when they are sent. Called
+   * when `acquire` has returned a grant; `isHolder` says whether `holders` names this hold. If the
+   * servers have the grant under another origin, it returns a function that corrects them.
    */
   reassign?(
     me: Client<Needed, Session>,

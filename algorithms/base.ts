@@ -70,23 +70,44 @@ export type Views<Needed extends Needs> = {
 
 /** Name, sources, claims, services and parameters of a lock or commit protocol. */
 export interface AlgorithmBase<Needed extends Needs, Definitions extends ParameterDefinitions> {
+  /**
+   * The name in reports. It also selects the random streams, so moving the file does not change any
+   * run. It consists of letters, digits, dots, hyphens and underscores, and cannot be the name of a
+   * built-in lock.
+   */
   readonly name: string
-  /** Its earlier name, from which its random plans are still drawn, so that seeds and recorded verdicts stay valid. */
+  /**
+   * Its earlier name, which still selects its random plans, so that seeds and recorded verdicts
+   * stay valid.
+   */
   readonly drawnAs?: string
   /** One line for lists. */
   readonly summary: string
   /** The documentation, source code or articles that the steps follow, each with its version or date, e.g. `ShedLock 7.9 README`. */
   readonly sources: readonly string[]
-  /** How it is acquired, held and released, one sentence per step, for `locksim describe`. */
+  /** How it is acquired, held and released, one sentence per step, for the command `describe`. */
   readonly steps?: readonly string[]
-  /** When to use it, and when not, in a sentence or two. */
+  /** When to use it, and when not, in a sentence or two, for the command `describe`. */
   readonly useWhen?: string
+  /**
+   * The guarantees that it documents, each as `{ guarantee, from }` with its source. They are
+   * required for the exit code 0, and `--guarantee` adds one for a run. If the list is empty,
+   * `ownership` and `deadlock-freedom` are required. See docs/json.md#exit-codes.
+   */
   readonly claims: readonly Claim[]
-  /** Broken on purpose: tests fail unless its violations are found within a few runs. */
+  /**
+   * Marks a built-in lock that is broken on purpose. The tests of locksim must find its violations
+   * within a few runs.
+   */
   readonly canary?: boolean
+  /**
+   * The number of servers of each service, such as `{ redis: 5 }`, or a service of your own: `{
+   * lockd: { service: lockd, servers: 1 } }`.
+   */
   readonly needs: Needed
   /** The service whose number of servers `--servers` sets, if that can vary. */
   readonly scales?: string
+  /** What `--set` can change, with defaults: `{ ttlMs: duration(3_000, 'TTL of the key') }`. */
   readonly parameters: Definitions
   /**
    * Service options that follow from the parameters, e.g. a restart delay of one TTL. `services` in a plan
@@ -95,6 +116,9 @@ export interface AlgorithmBase<Needed extends Needs, Definitions extends Paramet
   services?(
     parameters: ParameterValues<Definitions>,
   ): Readonly<Record<string, Readonly<Record<string, unknown>>>>
-  /** What its servers are like in production, as with `--service`: `{ persistence: 'always' }`. Scenarios and drawn plans keep to it. */
+  /**
+   * Facts about your servers, as with `--service`: `{ persistence: 'always' }`. Scenarios and
+   * random plans respect them.
+   */
   readonly statedOptions?: Readonly<Record<string, number | boolean | string>>
 }

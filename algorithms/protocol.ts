@@ -22,7 +22,11 @@ export interface Coordinator<Needed extends Needs> {
   readonly services: ClientsOf<Needed>
   /** The coordinator's log, by transaction. It survives a crash; nothing else does. */
   readonly log: Map<string, LogRecord>
-  /** A whole number of ms in [0, maxMs], from the stream `jitter:<coordinator>`. */
+  /**
+   * A random integer from 0 to `maxMs`, which the seed repeats. No time passes.
+   *
+   * It comes from the stream `jitter:<coordinator>`.
+   */
   jitterMs(maxMs: number): number
   /**
    * States that the coordinator has decided. Call it after writing the record to the log and before sending the

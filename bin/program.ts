@@ -6,7 +6,7 @@ import type { Io } from './io.ts'
 import { printableLines } from '../runs/plan/printable.ts'
 
 /** All commands. Only the one that is used is loaded, to start fast. */
-const commands: Readonly<
+export const commands: Readonly<
   Record<string, { readonly summary: string; readonly load: () => Promise<CommandModule> }>
 > = {
   new: {

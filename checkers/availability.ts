@@ -54,6 +54,7 @@ const checkAvailability = (header: RunHeader, { facts }: SharedHistory): Judgeme
         longest = wait
         longestMs = waitedMs
       }
+      /** `unavailableMs` is the longest wait for a free lock after the first fault of a server. */
       const measures = { unavailableMs: longestMs, serverFaults: single }
       if (firstFault === undefined) return untested('no server was faulty', measures)
       if (other !== undefined) {

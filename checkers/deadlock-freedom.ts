@@ -126,6 +126,10 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
         longestMs = waitedMs
       }
       const worst = stuck ? lasting : longest
+      /**
+       * `boundMs` is the longest wait for a free lock, and `takeOverMs` the time from the crash of
+       * a holder until another client has the lock.
+       */
       const measures: Record<string, number> = { violations, boundMs: longestMs, grants }
       if (takeOverMs !== undefined) measures['takeOverMs'] = takeOverMs
       const takeOver =

@@ -131,6 +131,7 @@ const checkFairness = (doorway: string, { facts }: SharedHistory): Judgement => 
       }
     },
     end() {
+      /** `mostOvertaken` is the most grants that went past the same client in the queue. */
       const measures = { violations: overtakings, mostOvertaken: most, ordered }
       if (first !== undefined) {
         const { waiter, overtaker, entered } = first

@@ -103,6 +103,10 @@ const checkStarvation = (header: RunHeader, { facts }: SharedHistory): Judgement
           worst = { wait, first, past: bypassed, sinceMs }
         }
       }
+      /**
+       * `longestWaitMs` is the longest wait of a client, and `mostBypassed` the most grants to
+       * others during one wait.
+       */
       const measures = { violations, longestWaitMs: longestMs, mostBypassed: most }
       const evidence = `longest wait ${inMs(longestMs)}, up to ${countOf(most, 'grant')} to others during one wait`
       if (worst !== undefined) {

@@ -263,8 +263,8 @@ describe('a new lock', () => {
   })
 })
 
-describe('docs/plans.md', () => {
-  const page = textOf('docs/plans.md')
+describe('docs/reference/plan.md', () => {
+  const page = textOf('docs/reference/plan.md')
 
   it('describes every field of a plan', () => {
     const plan = parsePlan({ format: 'locksim-plan/1', algorithm: 'no-lock' })
@@ -275,7 +275,7 @@ describe('docs/plans.md', () => {
           : [name],
       )
     for (const name of [...named(plan), 'scenario', 'servers', 'offsetMs', 'driftPpm']) {
-      expect(page).toMatch(new RegExp(`[\`.]${name}\``))
+      expect(page).toMatch(new RegExp(`[\`.]${name}[\`.]`))
     }
   })
 })

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { myLock } from './examples/my-lock.ts'
-import { exportedNames, OLD_NAMES } from './exports-page.ts'
+import { exportedNames, OLD_NAMES } from './reference/exports-page.ts'
 
 describe('the library', () => {
   it('exports only names that the page of the exports explains', () => {

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkers } from '#checkers'
-import { faults, services } from '#sim'
+import { services } from '#sim'
 import { lockPages } from '../bench/lock-pages.ts'
 import { cell, code, page, sentence, table } from '../bench/markdown.ts'
 import { unicodeGlyphs } from '../runs/report/text/style.ts'
@@ -11,19 +11,19 @@ import { scenarios } from '../runs/scenarios/index.ts'
 import { sections } from '../runs/scenarios/published/index.ts'
 import type { Sequence, Shows } from '../runs/scenarios/published/sequence.ts'
 import { conformancePage } from './conformance/page.ts'
-import { exportsPage } from './exports-page.ts'
 import { commentsIn } from './helpers/comments.ts'
-import { outputPage } from './output-page.ts'
-import { neededServices, servicePages } from './service-pages.ts'
-
-const ROOT = join(import.meta.dirname, '..')
+import { commandsPage } from './reference/commands-page.ts'
+import { exportsPage } from './reference/exports-page.ts'
+import { faultsPage } from './reference/faults-page.ts'
+import { modelPage } from './reference/model-page.ts'
+import { modulePage } from './reference/module-page.ts'
+import { outputPage } from './reference/output-page.ts'
+import { planPage } from './reference/plan-page.ts'
+import { rulesPage } from './reference/rules-page.ts'
+import { contents, ROOT, sourceLink } from './reference/fields.ts'
+import { neededServices, servicePages } from './reference/service-pages.ts'
 
 const sourceOf = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
-
-const link = (path: string): string => `[\`${path}\`](../../${path})`
-
-const namesOf = (entries: readonly { readonly name: string }[]): string =>
-  entries.map(({ name }) => `[${name}](#${name.replace('/', '')})`).join(' · ')
 
 const scenarioFile = (name: string): string => {
   const files = readdirSync(join(ROOT, 'runs/scenarios')).filter((file) => /^[^.]+\.ts$/.test(file))
@@ -35,7 +35,7 @@ const scenarioFile = (name: string): string => {
 const scenariosPage = (): string =>
   page(
     'Scenarios',
-    `${namesOf(scenarios)}
+    `${contents(scenarios)}
 
 A scenario makes a [plan](../plans.md) for a lock: its times are fractions of the lock’s own lease, so that one timeline fits all.
 \`locksim run redlock --scenario gc-pause --save plan.json\` writes that plan to a file. The page of a [lock](locks.md) names the
@@ -47,79 +47,11 @@ scenarios that do not apply to it.`,
         [
           `- For: ${about === 'commits' ? 'commit protocols' : (about ?? 'locks')}`,
           `- Source: ${source}`,
-          `- Plan: ${link(scenarioFile(name))}`,
+          `- Plan: ${sourceLink(scenarioFile(name))}`,
         ].join('\n'),
       ].join('\n\n'),
     ),
   )
-
-/** The part of a valibot schema that a page needs. */
-interface Shape {
-  readonly type: string
-  readonly message?: unknown
-  readonly entries?: Readonly<Record<string, Shape>>
-  readonly wrapped?: Shape
-  readonly literal?: unknown
-  readonly pipe?: readonly Shape[]
-}
-
-/** The expected value, from the message of the schema. */
-const expectedText = (shape: Shape): string => {
-  if (shape.type === 'optional' && shape.wrapped !== undefined) return expectedText(shape.wrapped)
-  if (shape.type === 'literal') return JSON.stringify(shape.literal)
-  const messages = [shape, ...(shape.pipe ?? [])]
-    .map(({ message }) => message)
-    .filter((message) => typeof message === 'string')
-  const bounds = messages.filter((message) => /^at (least|most) /.test(message))
-  return bounds.length > 0 ? bounds.join(', ') : (messages.at(-1) ?? shape.type)
-}
-
-const COMMON: Readonly<Record<string, string>> = {
-  kind: 'the kind of the fault',
-  at: '[when it begins](../plans.md#moments)',
-  node: 'the affected node',
-}
-
-/** The description of a field of a fault. */
-export const aboutFaultField = (kind: string, name: string, isOptional: boolean): string => {
-  const file = `sim/faults/${kind}.ts`
-  const lasts = isOptional ? 'how long it lasts; forever if left out' : 'how long it lasts'
-  const said = commentsIn(sourceOf(file)).get(name) ?? (name === 'forMs' ? lasts : COMMON[name])
-  if (said === undefined) throw new Error(`${file} says nothing about ${name}`)
-  return sentence(said)
-}
-
-const faultSection = (kind: string, summary: string, shape: Shape): string => {
-  const file = `sim/faults/${kind}.ts`
-  const isOptional = (field: Shape): boolean => field.type === 'optional'
-  const rows = Object.entries(shape.entries ?? {}).map(([name, field]) => {
-    const expected = name === 'at' ? 'a moment' : expectedText(field)
-    const said = aboutFaultField(kind, name, isOptional(field))
-    return [code(name), cell(expected), isOptional(field) ? 'no' : 'yes', cell(said)]
-  })
-  const rules = (shape.pipe ?? []).flatMap(({ message }) =>
-    typeof message === 'string' ? [message] : [],
-  )
-  return [
-    `## ${kind}`,
-    sentence(summary),
-    table(['field', 'expected', 'required', 'meaning'], rows),
-    ...rules.map((rule) => `It takes ${rule}.`),
-    `Source: ${link(file)}. [An example](../plans.md#faults).`,
-  ].join('\n\n')
-}
-
-const faultsPage = (): string => {
-  const all = Object.values(faults)
-  return page(
-    'Faults',
-    `${namesOf(all.map(({ kind }) => ({ name: kind })))}
-
-Faults are part of a [plan](../plans.md), under \`faults\`. Nodes are \`client-1\`, \`client-2\` …, the servers of the lock
-(\`redis-1\` …; a lone server has no number) and \`store\`.`,
-    all.map(({ kind, summary, schema }) => faultSection(kind, summary, schema as unknown as Shape)),
-  )
-}
 
 const KINDS = {
   safety: 'a violation means that two clients were in at once, or similar harm',
@@ -142,7 +74,7 @@ const VERDICTS = [
   [
     '',
     unicodeGlyphs.aside,
-    'In a summary: either of these, for a guarantee that does not decide the exit code.',
+    'In a summary: either of these, for a guarantee that is not required for the exit code 0.',
   ],
   [
     '`untested`',
@@ -160,7 +92,7 @@ const VERDICTS = [
 const checkersPage = (): string =>
   page(
     'Guarantees and verdicts',
-    `${namesOf(checkers.map(({ guarantee }) => ({ name: guarantee })))}
+    `${contents(checkers.map(({ guarantee }) => ({ name: guarantee })))}
 
 Each guarantee has a checker, which reads only the facts of a run, never the lock, and gives one of these verdicts. The page of a
 [lock](locks.md) lists the guarantees that it documents, and [the exit code](../json.md#exit-codes) follows from their verdicts.
@@ -175,7 +107,7 @@ ${table(['verdict', 'sign', 'meaning'], VERDICTS)}`,
           `- Kind: ${kind} (${KINDS[kind]})`,
           `- Defined by: ${source}`,
           ...(sees.length === 0 ? [] : [`- Reads: ${[...sees].map(code).join(', ')}`]),
-          `- Source: ${link(`checkers/${guarantee.replace('/', '-')}.ts`)}`,
+          `- Source: ${sourceLink(`checkers/${guarantee.replace('/', '-')}.ts`)}`,
         ].join('\n'),
       ].join('\n\n'),
     ),
@@ -241,7 +173,7 @@ export const aboutOption = (service: string, option: string): string => {
 const servicesPage = (): string =>
   page(
     'Services',
-    `${namesOf(Object.values(services))}
+    `${contents(Object.values(services))}
 
 An option is set with [\`--service persistence=always\`](../fuzzing.md#your-servers), or in a [plan](../plans.md), under \`services\`:
 \`{ "redis": { "persistence": "always" } }\`. Most services are
@@ -314,6 +246,11 @@ a semaphore, several locks or protected rows in one run, or a client that releas
 export const referencePages = (): ReadonlyMap<string, string> =>
   new Map([
     ...lockPages(),
+    ['commands.md', commandsPage()],
+    ['module.md', modulePage()],
+    ['plan.md', planPage()],
+    ['model.md', modelPage()],
+    ['rules.md', rulesPage()],
     ['scenarios.md', scenariosPage()],
     ['faults.md', faultsPage()],
     ['checkers.md', checkersPage()],

@@ -5,6 +5,7 @@ import { createLock } from '../../runs/new/create-model.ts'
 import type { NewRealLock, RealLockRequest } from '../../runs/new/real/create-real.ts'
 import { SHARDS_MAX } from '../../runs/new/workflow-template.ts'
 import { InputError } from '../../runs/plan/errors.ts'
+import { newJson } from '../../runs/report/json/new-json.ts'
 import { recordedLines } from '../../runs/report/text/recorded-text.ts'
 import { hanging, indented } from '../../runs/report/text/style.ts'
 import { EXIT } from '../../runs/run/outcome.ts'
@@ -99,11 +100,7 @@ const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promi
     .finally(clear)
   if (created === undefined) return exitCode(EXIT.inconclusive)
   const { file, problem = null, steps, guesses, toChange, next } = created
-  if (json)
-    writeJson(
-      { format: 'locksim-new/1', files: [file], problem, steps, guesses, toChange, next },
-      io,
-    )
+  if (json) writeJson(newJson({ files: [file], problem, steps, guesses, toChange, next }), io)
   else writeLines((isJob ? jobLines : realLines)(created, io), io)
   return problem === null || isJob ? EXIT.held : EXIT.input
 }
@@ -122,7 +119,7 @@ const setUpShards = async (options: NewOptions, io: Io): Promise<number> => {
   const { shardCi } = await import('../../runs/new/create-ci.ts')
   const { workflow, next } = await shardCi(dir, shards)
   const files = workflow.isNew ? [workflow.path] : []
-  if (json) writeJson({ format: 'locksim-new/1', files, next }, io)
+  if (json) writeJson(newJson({ files, next }), io)
   else writeLines([workflowLine(workflow, shards), ...nextLines(next)], io)
   return EXIT.held
 }
@@ -145,7 +142,7 @@ const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<numbe
   const files = [...new Set(records), ...(workflow.isNew ? [workflow.path] : [])]
   if (json) {
     warningsOfCheck(checked).forEach(warn)
-    writeJson({ format: 'locksim-new/1', files, next }, io)
+    writeJson(newJson({ files, next }), io)
     return EXIT.held
   }
   const style = styleOf(io)
@@ -234,7 +231,7 @@ export const command = defineCommand<NewOptions>({
     }
     const created = createLock({ name, folder: dir ?? '.', javascript: js })
     if (json) {
-      writeJson({ format: 'locksim-new/1', ...created }, io)
+      writeJson(newJson(created), io)
       return 0
     }
     const [lock = '', test = ''] = created.files

@@ -24,23 +24,40 @@ const DEFECTS = [
   'early-release',
   'work-hangs',
   'stale-snapshot',
+  /** The operation fails without a fault, or with a delay of at most 1 s that is well within the lease. */
   'race',
+  /** The operation fails after a broken connection or a crash. */
   'interrupted',
 ] as const
 
 /** What a correct lock of the same kind suffers too, in the order of reports. */
 export const LIMITS = [
+  /** A fault let the due work of a scheduler run twice. */
   'repeated',
+  /** A fault kept the due work of a scheduler from running at all. */
   'missed',
+  /**
+   * A job took longer than a lease that is not renewed. This is only a note if you pass `--faults`
+   * or `--guarantee`, or if no other run harmed the data.
+   */
   'long-work',
+  /** The holder was paused until its lease had expired, or its write arrived late. */
   'late',
+  /** The lock belongs to a connection that broke, or to a transaction that an error aborted. */
   'connection',
+  /** The holder could not reach the servers to renew its lease. */
   'cut-off',
+  /** A server restarted without the lock. */
   'forgets',
+  /** Redis was full, and evicted a key of the lock. */
   'evicted',
+  /** A replica was promoted without the lock, or a client still waits for the old leader. */
   'failover',
+  /** The clock of a server was wrong, or a clock ran at the wrong rate. */
   'clock',
+  /** A dead connection seems to be alive: the lock belongs to it, or a client waits on it. */
   'stuck',
+  /** The servers ran with a special setting, such as an idle timeout or a pooler. */
   'setting',
 ] as const
 

@@ -12,19 +12,25 @@ import { dueEndMs, OTHERS_LATE_MS } from '../workloads/scheduler/due-plans.ts'
 
 /** Measured costs of a lock, with one-way latencies of 1 ms. */
 export interface LockCosts {
-  /** With one client: requests per grant, and round trips that the client waited for. */
+  /** Requests per grant, with one client. */
   readonly acquireRequests: number
+  /** Round trips that this client waited for, per grant. */
   readonly acquireRoundTrips: number
+  /** Requests per release. */
   readonly releaseRequests: number
+  /** Round trips per release. */
   readonly releaseRoundTrips: number
   /** Messages between the servers, per grant. */
   readonly peerMessages: number
-  /** With ten clients: clients woken per release, and requests of all clients per grant. */
+  /** Clients woken per release, with ten clients. */
   readonly crowdWakeUps: number
+  /** Requests of all ten clients, per grant. */
   readonly crowdRequests: number
-  /** Attempts of the ten clients, how many of them returned without the lock, and after how long at most. */
+  /** Attempts of the ten clients. */
   readonly crowdAttempts: number
+  /** How many of these attempts returned without the lock. */
   readonly crowdDenials: number
+  /** The longest attempt that returned without the lock. */
   readonly crowdWaitMs: number
   /** From a crash of the holder until another client has the lock; undefined if none gets it within ten leases. */
   readonly takeOverMs: number | undefined

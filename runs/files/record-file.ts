@@ -41,11 +41,13 @@ const whole = (least: number) =>
 const times = v.pipe(v.array(v.number('a time in ms'), 'a list of times'), v.readonly())
 
 const verdicts = v.object({
-  /** The version of locksim that wrote it: another version may draw other runs. */
+  /** The version of locksim that wrote it. Another version may make other random runs. */
   locksim: v.string('a version'),
-  /** First seed and number of the fresh runs. */
+  /** The first seed of the random runs. */
   seed: whole(0),
+  /** The number of random runs. */
   runs: whole(1),
+  /** The parameters that were set for the lock. */
   parameters: v.optional(
     v.record(
       v.string(),
@@ -55,13 +57,17 @@ const verdicts = v.object({
   ),
   /** What was stated about its servers with `--service`. */
   service: v.exactOptional(statedSchema),
+  /** The verdict on each guarantee. */
   guarantees: v.record(
     guaranteeName,
     v.picklist(VERDICTS, `one of ${VERDICTS.map((verdict) => `"${verdict}"`).join(', ')}`),
   ),
   /** The names of its defects, and of the limits `forgets` and `failover`. Earlier versions of locksim did not record them. */
   endings: v.exactOptional(v.array(v.string('a name'), 'a list of names')),
-  /** The rule, stage and trouble of each defect in its fixed runs. Missing in records of 0.2.0 and earlier. */
+  /**
+   * The rule, stage and fault of each defect in its fixed runs. Missing in records of 0.2.0 and
+   * earlier.
+   */
   brokenRules: v.exactOptional(v.array(v.string('a string'), 'a list of strings')),
   /** For an operation: the guarantee and the name of each failure, accepted or not. */
   failures: v.exactOptional(
@@ -92,9 +98,13 @@ const name = v.pipe(v.string(), v.regex(/^[^#/\\]+$/, 'a name without "#", "/" a
 
 const schema = openObject({
   format: v.literal(RECORD_FORMAT, `"${RECORD_FORMAT}"`),
+  /** The name of the lock, or the path of its module. */
   algorithm: v.pipe(v.string('the name of a lock'), v.nonEmpty('the name of a lock')),
+  /** The results of its fresh runs. */
   verdicts: v.optional(verdicts),
+  /** Its counterexamples by name. Other commands take one of them as `redlock.json#lost-update.pause`. */
   counterexamples: v.optional(v.record(name, v.unknown(), 'counterexamples by name'), {}),
+  /** @internal See `RecordFile`. */
   table: v.optional(v.record(v.string(), v.unknown())),
 })
 

@@ -95,11 +95,17 @@ const fault = v.variant(
 /** The schema of the document. Editors show the comments as descriptions: texts in the schema would make the program larger. */
 export const planSchema = v.strictObject({
   ...SCHEMA_FIELD,
-  /** The version of this document. */
+  /** The version of the file format. */
   format: v.literal(PLAN_FORMAT, `"${PLAN_FORMAT}"`),
-  /** The version of locksim whose defaults apply to the parameters of a built-in lock. Default: the one that runs the plan. */
+  /**
+   * The version of locksim whose defaults apply to the parameters of a built-in lock. Default: the
+   * one that runs the plan. `--save` writes it.
+   */
   locksim: v.optional(versionSchema),
-  /** The lock: its name, or the path of its module. */
+  /**
+   * The name of a built-in lock or commit protocol, or the path of your module, relative to the
+   * file of the plan.
+   */
   algorithm: v.pipe(v.string('the name of a lock'), v.nonEmpty('the name of a lock')),
   /** Parameters of the lock that differ from its defaults. */
   parameters: v.optional(v.record(v.string(), setting), {}),
@@ -107,9 +113,9 @@ export const planSchema = v.strictObject({
   scenario: v.optional(v.string('the name of a scenario')),
   /** The published fault sequence that the plan came from. Does not affect the run. */
   sequence: v.optional(v.string('the row of a sequence')),
-  /** Whether the faults were drawn at random. Then a fault that never takes effect is not reported. */
+  /** Whether the faults are random. If so, some of them may never take effect, which is not reported. */
   drawn: v.optional(v.boolean('true or false'), false),
-  /** The random seed: the same plan with the same seed gives the same run. */
+  /** The random seed for latencies and jitter. The same plan with the same seed gives the same run. */
   seed: v.optional(
     v.pipe(
       v.number('an integer'),
@@ -118,16 +124,24 @@ export const planSchema = v.strictObject({
     ),
     0,
   ),
-  /** How many clients want the lock. */
+  /** The number of clients. Their nodes are `client-1`, `client-2` and so on. */
   clients: v.optional(whole(1, 10_000), 2),
-  /** Number of servers, if the lock allows different ones. */
+  /** The number of servers, if the lock allows a choice. Default: set by the lock. */
   servers: v.optional(whole(1, 101)),
-  /** How often each client takes the lock; with due times, how many of them it has. */
+  /** How many times each client takes the lock. For a scheduler, the number of due times. */
   rounds: v.optional(whole(1, 1_000_000), 1),
-  /** What the clients do. */
+  /**
+   * What the clients do. In each round, a client acquires the lock, reads the counter in the store,
+   * works, writes the counter plus one (with the fencing token, if there is one), and releases the
+   * lock. For a commit protocol, each client is a coordinator and each round a transaction on the
+   * same row, and only `startMs` and `thinkMs` have an effect.
+   */
   workload: v.optional(
     v.strictObject({
-      /** When each client begins, in ms; the last value applies to all further clients. With due times: how long after each it asks. */
+      /**
+       * When each client begins; the last value applies to all further clients. For a scheduler,
+       * how long after each due time the client asks.
+       */
       startMs: v.optional(msList, [0]),
       /** Time between reading the store and writing it. */
       workMs: v.optional(ms, 100),
@@ -135,15 +149,24 @@ export const planSchema = v.strictObject({
       thinkMs: v.optional(ms, 50),
       /** Time between a refusal and the next attempt; up to the same time is added at random. */
       retryMs: v.optional(ms, 100),
-      /** Whether clients check, before they write, that their lease is valid and that they were not told of its loss. */
+      /**
+       * Whether a client checks, right before it writes, that its lease has not expired and that no
+       * loss of the lock was reported.
+       */
       careful: v.optional(v.boolean('true or false'), false),
       /** Whether each client takes the lock a second time while it holds it, and releases that first. */
       nested: v.optional(v.boolean('true or false'), false),
-      /** How many clients share one process, like concurrent jobs. */
+      /**
+       * How many clients share one process, like concurrent jobs. They are paused, crash and
+       * restart together, and real code shares its memory.
+       */
       clientsPerProcess: v.optional(whole(1, 10_000), 1),
       /** How long a client waits for the store. */
       storeTimeoutMs: v.optional(ms, 30_000),
-      /** The work of the first rounds, one entry per round, in ms. Further rounds take `workMs`. */
+      /**
+       * How long the work takes in each of the first rounds: with `[100, 45000]`, a short hold
+       * comes before a long one. Further rounds take `workMs`.
+       */
       roundsWorkMs: v.optional(msList),
       /** Clients ask for the lock only when work is due. Default: as a scheduler declares it; for other locks, all the time. */
       due: v.optional(dueSchema),
@@ -173,22 +196,35 @@ export const planSchema = v.strictObject({
        * messages stay lost, and messages can overtake each other.
        */
       transport: v.optional(v.picklist(['tcp', 'datagram'], '"tcp" or "datagram"')),
-      /** How long a server takes to notice a silent client. Linux: 7,200 s + 9 × 75 s (tcp(7)). */
+      /**
+       * How long a server takes to notice that a client has disappeared. The default is that of
+       * Linux: 7,200 s + 9 × 75 s (tcp(7)).
+       */
       keepaliveMs: v.optional(ms, 7_875_000),
     }),
     {},
   ),
-  /** The store that the lock protects. */
+  /** The data that the lock protects: one counter. A commit protocol has no store. */
   store: v.optional(
     v.strictObject({
-      /** Which fencing tokens it checks, or with "compare" that no other write came in between. Default: set by the lock. */
+      /**
+       * What the store checks: nothing (`off`), the fencing tokens of `writes` or of `all`
+       * operations, or that nobody else wrote since the client read (`compare`). `writes` and `all`
+       * need a lock that gives tokens. Default: set by the lock, mostly `off`.
+       */
       fencing: v.optional(v.picklist(FENCING, '"off", "writes", "all" or "compare"')),
     }),
     {},
   ),
-  /** Options of services, by service, e.g. { "redis": { "persistence": "always" } }. */
+  /**
+   * Options by service, such as `{ "redis": { "persistence": "always" } }`. See
+   * docs/reference/services.md.
+   */
   services: v.optional(v.record(v.string(), v.record(v.string(), setting)), {}),
-  /** Facts about the user's servers, from `--service`: options of the lock's services that shrinking never removes. */
+  /**
+   * Facts about your servers, from `--service`. They are options like those in `services`, but
+   * shrinking never removes them.
+   */
   statedOptions: v.optional(statedSchema),
   /** Clocks that are wrong from the start, by node. */
   clocks: v.optional(
@@ -206,13 +242,19 @@ export const planSchema = v.strictObject({
     ),
     {},
   ),
-  /** The faults, each with its moment. */
+  /** What goes wrong, and when. See docs/reference/faults.md. */
   faults: v.optional(v.array(fault, 'a list of faults'), []),
-  /** True time at which the run ends at the latest, in ms. */
+  /**
+   * The true time at which the run ends at the latest. `--clients` and `--rounds` raise it, so that
+   * there is time for each hold, and so does a scenario for a lease of more than 60 s.
+   */
   horizonMs: v.optional(ms, 180_000),
-  /** How long a client may wait for the lock while nothing prevents it from getting it, in ms. */
+  /**
+   * The time within which some client must get a free lock, once no fault prevents it. For a commit
+   * protocol, how long a participant may be in doubt.
+   */
   progressWithinMs: v.optional(ms, 60_000),
-  /** The run ends at this number of events at the latest. */
+  /** The maximum number of events. A run that reaches it is cut off. */
   eventsMax: v.optional(whole(1, 1_000_000_000), 5_000_000),
 })
 

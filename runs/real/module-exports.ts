@@ -31,17 +31,27 @@ const CLIENTS = 'an integer from 2 to 100'
 /** The settings in the export `locksim`. Everything else is observed. */
 export const settingsSchema = v.strictObject({
   ...earlySchema.entries,
-  /** Name of the lock in reports. */
+  /** The name of the lock in reports, such as `'nightly-lock'`. */
   name: v.optional(v.pipe(v.string(NAME_EXPECTED), v.check(isAlgorithmName, NAME_EXPECTED))),
-  /** How long the lock stays granted without a sign of life from its holder, in ms; Infinity if forever. */
+  /**
+   * How long the lock stays granted without a sign of life from its holder, in ms; `Infinity` if
+   * forever. For a job queue whose key has no TTL, the default is the time until another worker
+   * takes over from a crashed one.
+   */
   leaseMs: v.optional(v.pipe(v.number('a number of ms'), v.gtValue(0, 'more than 0 ms'))),
-  /** Whether the lease is renewed while the lock is held. */
+  /**
+   * Whether the lease is renewed while the lock is held. Set it to `false` if the lock sends
+   * requests during the work that are not meant to renew.
+   */
   renews: v.optional(v.boolean('true or false')),
-  /** Whether the lock is meant to stay after the release, until it expires. */
+  /** Set it to `true` for a throttle, whose key is meant to stay after the release until it expires. */
   staysAfterRelease: v.optional(v.boolean('true or false')),
-  /** Whether the work reads and writes through the connection or transaction that it gets. */
+  /**
+   * Set it to `true` if the work reads and writes through the PostgreSQL connection or transaction
+   * that it gets. The module then cannot export `work` or `token`. See docs/wrappers.md.
+   */
   worksInTransaction: v.optional(v.boolean('true or false')),
-  /** How many holders it admits at once, if it is a semaphore. */
+  /** How many holders a semaphore admits at once, from 1 (the default) to 10. See docs/semaphores.md. */
   permits: v.optional(
     v.pipe(
       v.number(PERMITS),
@@ -50,20 +60,32 @@ export const settingsSchema = v.strictObject({
       v.maxValue(PERMITS_MAX, PERMITS),
     ),
   ),
-  /** For an operation: how many jobs its runs need at once, such as one more than a semaphore admits. */
+  /**
+   * For an operation: how many jobs its runs need at once, from 2 to 100, such as one more than a
+   * semaphore admits.
+   */
   clients: v.optional(
     v.pipe(v.number(CLIENTS), v.integer(CLIENTS), v.minValue(2, CLIENTS), v.maxValue(100, CLIENTS)),
   ),
-  /** The limits that its owner lives with. */
+  /**
+   * The limits that do not fail `fuzz`, such as `['late', 'failover']`. A defect cannot be
+   * accepted, except `interrupted` in an operation. See docs/reference/rules.md#limits.
+   */
   accepts: v.optional(acceptsSchema),
-  /** The folders or files with the migrations that PostgreSQL executes before `tables`. */
+  /**
+   * A folder or file with migrations, such as `'./prisma/migrations'`, or a list of them.
+   * PostgreSQL executes them before `tables`. See docs/migrations.md.
+   */
   migrations: v.optional(
     v.union(
       [v.string(), v.array(v.string())],
       "a path such as './prisma/migrations', or a list of paths",
     ),
   ),
-  /** SQL that PostgreSQL executes before the clients start. */
+  /**
+   * SQL that PostgreSQL executes before the clients start, such as `'CREATE TABLE locks (name text
+   * PRIMARY KEY)'`.
+   */
   tables: v.optional(
     v.pipe(
       v.string("SQL such as 'CREATE TABLE …'"),
@@ -71,19 +93,42 @@ export const settingsSchema = v.strictObject({
       v.transform((sql) => sql.replaceAll('\uFEFF', '')),
     ),
   ),
-  /** The key that is the lock, or the name of its place in PostgreSQL. */
+  /**
+   * The key that is the lock, such as `'lock:nightly'`, or the name of its place in PostgreSQL. You
+   * need it if `acquire` leaves several keys, unless one ends in `:lock`. A job queue needs it
+   * unless one key ends in `:lock`: name the key that exists only while a worker has the queue job.
+   */
   key: v.optional(v.pipe(v.string('the name of a key'), v.nonEmpty('the name of a key'))),
-  /** The field that is the lock, if its key is a hash with other fields; or the column of its row. */
+  /**
+   * The field that is the lock, such as `'owner'`, if its key is a hash with other fields. In
+   * PostgreSQL it is the column of the lock's row.
+   */
   field: v.optional(v.pipe(v.string('the name of a field'), v.nonEmpty('the name of a field'))),
-  /** Whether several clients may run in one process. */
+  /**
+   * Whether several clients may run in one process. Set it to `false` if your application never
+   * runs several jobs in one process.
+   */
   sharesProcess: v.optional(v.boolean('true or false')),
-  /** Whether its random plans have the fault `stop`; by default, if it has a handler for SIGTERM while it holds the lock. */
+  /**
+   * Whether random plans have the fault `stop`. By default they do if the code has a handler for
+   * SIGTERM while it holds the lock. Set it to `true` if it adds the handler only in rare cases.
+   */
   reactsToStop: v.optional(v.boolean('true or false')),
-  /** What its servers are like, as with `--service`. */
+  /** Facts about your servers, as with `--service`: `{ persistence: 'always' }`. */
   service: v.optional(statedSchema),
-  /** How many replicas its server has in every run. For a lock that needs WAIT, one more than it waits for by default. */
+  /**
+   * How many replicas the server has in every run, from 1 to 5. Set it if the lock sends `WAIT`.
+   * For such a lock, the default is one more than it waits for.
+   */
   replicas: v.optional(v.picklist([1, 2, 3, 4, 5], 'an integer from 1 to 5')),
-  /** The guarantees in its documentation. */
+  /**
+   * The guarantees that the lock documents, such as `['ownership', 'deadlock-freedom', 'fencing']`,
+   * each as a name or as `{ guarantee, from }` with its source. They become required: a violation
+   * gives the exit code 1. The list replaces `ownership` and `deadlock-freedom`, which are required
+   * if there are no claims, so include both. Whatever you claim, `exclusion/effect` is required, as
+   * is `once` for a scheduler, and a defect gives the exit code 1. An operation ignores this
+   * setting.
+   */
   claims: v.optional(v.array(claim, 'a list of guarantees'), []),
 })
 
@@ -93,26 +138,57 @@ export type Declared = v.InferOutput<typeof settingsSchema>
 /** The line that makes a setting, for error messages. */
 export const lineFor = (setting: string): string => `\`export const locksim = { ${setting} }\``
 
-/** Functions that a module may export. */
+/** Functions that a module may export. The required ones are described in their forms. */
 export const FUNCTIONS = [
   'acquire',
   'release',
   'withLock',
   'campaign',
   'resign',
+  /**
+   * `isLeader(handle)` says whether a candidate leads, for an election that has a flag instead of
+   * events. It cannot be async.
+   */
   'isLeader',
   'register',
   'add',
+  /**
+   * `work(held)` is your own critical section, in place of the usual read, work and write. It may
+   * use `fetch` and `http`.
+   */
   'work',
+  /**
+   * `token(held)` returns the fencing token, a number. With it, you can use `--fencing writes`. It
+   * is ignored for a semaphore.
+   */
   'token',
+  /**
+   * `validUntil(held)` returns the end of the validity that the library computed, as `Date.now()`
+   * counts. With it, `exclusion/validity` is checked.
+   */
   'validUntil',
+  /** `setup()` creates the first data of an operation. */
   'setup',
 ] as const
 
 export type ModuleExports = Readonly<Record<string, unknown>>
 
 /** Exports that all locks of a module share. */
-const SHARED = ['locksim', 'services', 'due'] as const
+const SHARED = [
+  /** `locksim` is an object with the settings of the module. */
+  'locksim',
+  /**
+   * `services` has the HTTP stubs that answer the requests of your code, by host: `{ payments:
+   * (request, data) => ({ status: 200, body: {} }) }`. `data` is the memory of the host, which
+   * outlives the clients.
+   */
+  'services',
+  /**
+   * `due` says when the work of a scheduler is due, such as `{ everyMs: 60_000 }`. It has the
+   * fields of `workload.due` in a plan. See docs/reference/plan.md#workload.
+   */
+  'due',
+] as const
 
 /** The properties of one export, with what all locks of the module share. Undefined if it is no object. */
 export const partOf = (exports: ModuleExports, name: string): ModuleExports | undefined => {

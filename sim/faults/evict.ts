@@ -7,7 +7,11 @@ import { whenWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('evict'),
-  /** A Redis server. It evicts all keys that its option `eviction` allows: by default none. */
+  /**
+   * A Redis server. It evicts all keys that its option `eviction` allows, which you set in
+   * `services` or with `--service`. Under the default, `noeviction`, the fault has no effect: a
+   * full server then answers `OOM`, which is the fault `refuse`.
+   */
   node: nodeName,
   ...common,
 })
@@ -27,6 +31,7 @@ export const evict = defineFault<v.InferOutput<typeof schema>>({
   past: ({ node, at }) => `${node} evicted keys ${whenWords(at, node)}`,
   noun: () => 'eviction',
   needs: 'a key that the policy evicts (--service eviction=<policy>)',
+  /** They also have it if you state an eviction policy for your servers. */
   byNameOnly: true,
   begin(world, { node }, tookEffect) {
     world.serverOn(world.node(node))?.fillMemory(tookEffect)

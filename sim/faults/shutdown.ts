@@ -7,7 +7,10 @@ import { durationWords, whenWords } from './words.ts'
 
 const schema = v.strictObject({
   kind: v.literal('shutdown'),
-  /** A Redis server or a SQL database. */
+  /**
+   * A Redis server or a SQL database. PostgreSQL sends the error `57P01` to holders and waiters,
+   * and keeps all committed data.
+   */
   node: nodeName,
   ...common,
   ...lasting,

@@ -19,7 +19,7 @@ const GRACE_MS = 30_000
 
 const schema = v.strictObject({
   kind: v.literal('stop'),
-  /** A client, or a job of the lock. */
+  /** A client, or a background process of the lock. */
   node: nodeName,
   ...common,
   /** The process is killed if it still runs after this time; 30,000 ms if left out. */
@@ -46,6 +46,7 @@ export const stop = defineFault<v.InferOutput<typeof schema>>({
   noun: () => 'SIGTERM',
   endIsStated: true,
   isSignal: true,
+  /** They also have it if the lock reacts to SIGTERM. See docs/deploys.md. */
   byNameOnly: true,
   calmer: ({ node, at, restartMs }) => ({
     kind: 'crash',

@@ -110,9 +110,11 @@ export type Refuses = (error: string, connection: Connection, isState?: boolean)
 
 /** The settings of a server when it is created. */
 export interface ServerConfig<Options> {
-  /** This server's index in its group, and the size of the group. */
+  /** This server's index in its group. */
   readonly index: number
+  /** The number of servers in the group. */
   readonly size: number
+  /** The options of the service, with those that the plan sets. */
   readonly options: Options
   /** The random streams of this server, e.g. for the jitter of an election. Most services need none. */
   readonly choice: Choice
@@ -175,32 +177,41 @@ export interface Disk<State> {
 
 /** A service: the behaviour of its servers, its typed client, and the state that checkers can read. */
 export interface Service<State, Body, PeerBody, Options, Client, View> {
+  /** The name under which a lock needs it. The names of built-in services are taken. */
   readonly name: string
+  /** One line for lists. */
   readonly summary: string
   /** Where the modelled behaviour is documented, each source with its version or date, e.g. `PostgreSQL 15 manual`. */
   readonly sources: readonly string[]
-  /** The node's name without its number: servers are `redis-1`, `redis-2` …; a lone server has no number. */
+  /**
+   * The name of its servers in plans: `lockd` or, if there are several, `lockd-1`, `lockd-2` and so
+   * on.
+   */
   readonly nodeName: string
   /**
    * For a service whose servers elect their leader, the index of the leader at the start. Such a server cannot be promoted from outside.
    */
   firstLeader?(size: number): number
-  /** The server's clock that its timers and expiries use. */
+  /** The clock that the real server uses for leases and timers: `monotonic` or `wall`. */
   readonly clock: 'wall' | 'monotonic'
-  /** The same if it depends on an option; takes precedence over `clock`. */
+  /** The clock, if it depends on an option. It takes precedence over `clock`. */
   clockWith?(options: Options): 'wall' | 'monotonic'
   /** The options under which its servers are a leader and replicas, one of which can be promoted; missing if there are none. */
   readonly replicas?: Readonly<Record<string, unknown>>
   /**
-   * What the external authority does before it promotes this replica in place of `leader`, which may be down. Returns false if it refuses.
-   * Without it, any replica is promoted with the data that it has.
+   * Gets the states of a replica and of its leader, which may be down, before a `failover`. It
+   * returns whether the replica may be promoted. Without it, any replica is promoted with the data
+   * that it has.
    */
   takeOver?(state: State, leader: State): boolean
-  /** The reason if its disk cannot be lost. Drawn faults then never remove it. */
+  /** The reason, if its disk cannot be lost. Random faults then never remove it. */
   readonly keepsDisk?: string
-  /** What waits for the disk of a server with these options; missing or undefined if nothing does. */
+  /** What waits during the fault `disk` on a server with these options; undefined if nothing does. */
   disk?(options: Options): Disk<State> | undefined
-  /** The errors with which a healthy server with these options can refuse a request. The fault `refuse` names one. */
+  /**
+   * The errors that the fault `refuse` may name. Ask `config.refuses(error, connection)` wherever
+   * the real server can give one.
+   */
   refusals?(options: Options): readonly string[]
   /** The fault `evict`: other data fill its memory. Returns whether it has anything to evict, which it does at the `tick` that follows. */
   fillMemory?(state: State): boolean
@@ -210,30 +221,48 @@ export interface Service<State, Body, PeerBody, Options, Client, View> {
   readonly options: Options
   /** The allowed values of each option that is a word. */
   readonly optionWords?: Readonly<Record<string, readonly string[]>>
+  /**
+   * Returns the state of a new server. `config` has the `options`, the `index` of the server and
+   * the `size` of its group.
+   */
   create(config: ServerConfig<Options>): State
-  /** Handles one input. May change `state` in place, and must keep all data in it. */
+  /**
+   * Handles one input. It may change `state` in place, and must keep all data in it. It answers a
+   * request with `out.reply(input, ok(value))` or `out.reply(input, refused(code))`, now or at a
+   * later input.
+   */
   step(state: State, input: Input<Body, PeerBody>, nowMs: number, out: Outbox): void
   /** When it needs the next `tick`, on the server's own clock; Infinity for never. Called after each step. */
   wakeAtMs(state: State): number
-  /** The same on its wall clock, for a service whose `clock` is the monotonic one and whose data contain times. */
+  /**
+   * Like `wakeAtMs` on the wall clock, for a service whose `clock` is the monotonic one and whose
+   * data contain times.
+   */
   wakeAtWallMs?(state: State): number
   /**
-   * When the grant of this hold ends on the server's own clock unless it is renewed; Infinity if it never does, undefined if the server
-   * does not know. Missing for a service without leases.
+   * When the lease of this hold ends on the server's own clock unless it is renewed; Infinity if it
+   * never does, undefined if the server does not know. Pictures show it, and `ownership` needs it
+   * to see that a client renews the lock of another.
    */
   leaseEndMs?(state: State, hold: string): number | undefined
-  /** The same on its wall clock, for a service whose `clock` is the monotonic one. */
+  /** Like `leaseEndMs` on the wall clock, for a service whose `clock` is the monotonic one. */
   leaseEndWallMs?(state: State, hold: string): number | undefined
   /**
    * Whether the end of a lease is compared before and after each request of another client, to see who renews a lock that is not its own.
    * By default only for a service that is not built-in. Not needed if leases belong to sessions, or if the service states `prolonged`.
    */
   readonly comparesLeaseEnds?: boolean
-  /** The typed client of the whole group, which has a port for each server. */
+  /**
+   * Returns the object that a lock calls. It gets a port for each server, and `port.call(body)`
+   * sends a request.
+   */
   client(ports: readonly [Port, ...Port[]], environment: StubEnvironment): Client
   /** The protocol that real client libraries speak on a port, if any is modelled. */
   readonly wire?: (port: number) => Wire
-  /** A read-only view of one server's data. It is created once and must show later changes. */
+  /**
+   * A read-only view of one server's data, for `holders`. It is created once and must show later
+   * changes.
+   */
   view(state: State): View
 }
 

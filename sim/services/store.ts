@@ -164,6 +164,10 @@ export const store = defineService({
   clock: 'monotonic',
   options: { fencing: 'off' } as StoreOptions,
   optionWords: { fencing: ['off', 'writes', 'all', 'compare'] },
+  /**
+   * The node `store` answers an HTTP request of real code with the error `500`. The HTTP stub is
+   * not called.
+   */
   refusals: () => [INTERNAL_ERROR],
 
   create({ options, refuses }): StoreState {

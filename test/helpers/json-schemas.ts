@@ -16,7 +16,8 @@ import { matrixJsonSchema } from '../../runs/report/json/matrix-json.ts'
 import { runJsonSchema, runOutputSchema } from '../../runs/report/json/run-json.ts'
 import { factEvent, traceEnd, traceEvent, traceHeader } from '../../runs/run/trace.ts'
 import { counterexampleSchema } from '../../runs/shrink/counterexample.ts'
-import { aboutFaultField, aboutOption } from '../reference.ts'
+import { aboutOption } from '../reference.ts'
+import { aboutFaultField } from '../reference/faults-page.ts'
 import { commentsIn } from './comments.ts'
 
 const ROOT = join(import.meta.dirname, '../..')

@@ -1,4 +1,4 @@
-/** dead-holder: a lock that its client can no longer release ends by itself. */
+/** dead-holder: the lock of a client that is dead, or can no longer release it, ends by itself. */
 
 import { isStoppingAt } from '../failed-run.ts'
 import { HINTS } from '../hints.ts'

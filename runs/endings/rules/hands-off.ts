@@ -1,4 +1,4 @@
-/** hands-off: no request ends or renews a valid hold that is not its own. */
+/** hands-off: no request ends or renews another hold that is still valid. */
 
 import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'

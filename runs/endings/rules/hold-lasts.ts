@@ -1,4 +1,4 @@
-/** hold-lasts: a hold lasts for its lease; if it is renewed or on a connection, for its work. */
+/** hold-lasts: a hold lasts for its lease or, if it is renewed or on a connection, for its work, also after a short fault or SIGTERM. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'

@@ -1,4 +1,4 @@
-/** honest-validity: a client does not count on its lock for longer than the servers keep it. */
+/** honest-validity: `validUntil` is not later than the expiry on the servers. */
 
 import { ALMOST_OVER, hasWrongClock } from '../failed-run.ts'
 import { HINTS } from '../hints.ts'

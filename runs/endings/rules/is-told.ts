@@ -1,4 +1,4 @@
-/** is-told: a lock that takes `lost` calls it once the servers can say that the hold is gone. */
+/** is-told: a leader, or a lock with `lost` or a signal, reports a loss within one lease after the servers answer again. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
 import { isClient } from '../../plan/lock-setup.ts'

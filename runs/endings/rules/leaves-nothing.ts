@@ -1,4 +1,4 @@
-/** leaves-nothing: after a failed acquire or release, nothing takes, keeps or renews the lock. */
+/** leaves-nothing: nothing takes, keeps or renews the lock for a caller that has left, though after a fault a key may stay for one lease. */
 
 import { HINTS } from '../hints.ts'
 import { ownRequests } from './rule.ts'

@@ -1,4 +1,4 @@
-/** one-holder: acquire succeeds only if nobody else has a valid hold. */
+/** one-holder: `acquire` succeeds only if it has taken a free lock, or a free permit of a semaphore. */
 
 import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'

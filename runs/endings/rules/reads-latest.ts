@@ -1,4 +1,4 @@
-/** reads-latest: the transaction of a holder sees what earlier holders have committed. */
+/** reads-latest: the transaction of a holder sees what earlier holders have committed, or is repeated. */
 
 import { HINTS } from '../hints.ts'
 import type { Rule } from './rule.ts'

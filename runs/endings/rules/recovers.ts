@@ -1,4 +1,4 @@
-/** recovers: when the faults are over and nobody works, a client that asks gets in. */
+/** recovers: when the faults are over, a client that asks for a free lock gets it. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
 import { RACE_MS } from '../hindrances.ts'

@@ -1,4 +1,4 @@
-/** release-frees: a release that nothing disturbs frees the lock. */
+/** release-frees: a release that nothing disturbs frees the lock or shortens its lease, also after failed work. */
 
 import { demandsHandOver, wasHindered } from '../kept-grant.ts'
 import { ownRequests } from './rule.ts'

@@ -1,4 +1,4 @@
-/** tokens-grow: a later grant has a higher fencing token. */
+/** tokens-grow: a later grant has a higher fencing token, unless the servers have lost data. */
 
 import type { Ending } from '../endings.ts'
 import { holdRecordsAt } from '../hold-records.ts'

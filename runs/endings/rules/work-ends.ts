@@ -1,4 +1,4 @@
-/** work-ends: without a fault, the work of a holder never waits for ever. */
+/** work-ends: without a fault, the work of a holder never waits forever. */
 
 import { HINTS } from '../hints.ts'
 import type { Rule } from './rule.ts'

@@ -17,12 +17,18 @@ const recordOf = <Value>(value: v.GenericSchema<Value>, example: string) => {
 }
 
 export const earlySchema = v.object({
-  /** The environment variables of each process. With it, `.env` files are empty. */
+  /**
+   * The environment variables of each process, such as `{ REDIS_URL: 'redis://redis' }`. With it,
+   * `.env` files are empty.
+   */
   env: recordOf(
     v.union([v.string(), v.number(), v.boolean()], 'a string, a number, true or false'),
     "REDIS_URL: 'redis://redis'",
   ),
-  /** The files and packages that are replaced, as the module would import them. */
+  /**
+   * The files and packages to replace, named as the module would import them. Each value is
+   * `'stub'`, or a function that returns the exports. See docs/surroundings.md.
+   */
   mocks: recordOf(
     v.custom<Mock>(
       (input) => input === 'stub' || typeof input === 'function',

@@ -3,10 +3,16 @@
 import type { ModuleForm } from '../real-lock.ts'
 import { leaderClient } from './leader-client.ts'
 
+/** A leader election, in which each process is a candidate. See docs/wrappers.md. */
 export const leaderForm: ModuleForm = {
   synopsis: ['a leader', 'campaign(name, elected, deposed), resign(handle)'],
   needed: [
+    /**
+     * `campaign(name, elected, deposed)` starts a candidate and returns a handle. Call `elected()`
+     * when it becomes the leader and `deposed()` when it no longer leads, or export `isLeader`.
+     */
     ['campaign', '(name, elected, deposed) => startElection(name, elected, deposed)'],
+    /** `resign(handle)` stops the candidate, whether or not it leads. */
     ['resign', '(election) => election.stop()'],
   ],
   client: leaderClient,

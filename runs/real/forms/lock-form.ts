@@ -105,10 +105,16 @@ const withMeasuredLease = (lock: RealLock, declared: Declared): RealLock => {
   return { ...lock, leaseMs: Math.min(lock.leaseMs, ageMs ?? Infinity) }
 }
 
+/** A lock that the application acquires and releases. See docs/real-code.md. */
 export const lockForm: ModuleForm = {
   synopsis: ['a lock', 'acquire(name), release(held)'],
   needed: [
+    /**
+     * `acquire(name, lost)` takes the lock. A falsy result or an error means that it was not
+     * acquired. Call `lost(why)` if the library reports that the lock is lost.
+     */
     ['acquire', '(name) => lock.acquire(name)'],
+    /** `release(held)` releases the lock. `held` is what `acquire` returned. */
     ['release', '(held) => lock.release(held)'],
   ],
   client: acquiringClient,

@@ -124,11 +124,22 @@ const withWorkers = (lock: RealLock): RealLock => {
   return { ...lock, ofForm, leaseMs, sharesProcess: false, place: widened ?? lock.place }
 }
 
-/** One that exports `acquire` is a lock, whatever else it exports. */
+/**
+ * A job queue. The exports `work`, `token` and `validUntil` get the queue job. A module that also
+ * exports `acquire` is tested as a lock. See docs/job-queues.md.
+ */
 export const queueForm: ModuleForm = {
   synopsis: ['a job queue', 'register(handler), add(name)'],
   needed: [
+    /**
+     * `register(handler, lost)` starts a worker that calls `handler(job)` and waits for its
+     * promise. Call `lost(why)` if the queue reports that the queue job is lost.
+     */
     ['register', '(handler) => queue.process(handler)'],
+    /**
+     * `add(name)` adds the queue job. The node `producer` calls it ten times per lease, and starts
+     * a new process if a call takes longer than a lease.
+     */
     ['add', '(name) => queue.add({}, { jobId: name })'],
   ],
   client(source, lock) {

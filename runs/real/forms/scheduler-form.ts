@@ -10,11 +10,13 @@ const LATER_MS = 32 * 86_400_000 + 3_661_000
 
 const PER_DUE_TIME = 'It is taken for one due time, and stays after the work.'
 
-/** The form of a scheduler whose lock has this form. */
+/**
+ * A lock or a wrapper that also exports `due`. It needs no `release`, because it may leave its key
+ * until that expires. See docs/schedulers.md.
+ */
 export const schedulerForm = (ofLock: ModuleForm): ModuleForm => ({
   ...ofLock,
   loadsBroken: false,
-  // It may leave its key until that expires.
   needed: ofLock.needed.filter(([name]) => name !== 'release'),
   settingsIn: (path, { due }) => ({ due: checkedExport(path, 'due', dueSchema, due) }),
   // A release that does not wait gets its second look first.

@@ -24,10 +24,20 @@ const passesSignal = (lock: RealLock): boolean => {
   return hasSignal
 }
 
+/**
+ * A function that calls the work under the lock. The exports `token` and `validUntil` get the first
+ * argument of that call, and the export `work` gets all of them. See docs/wrappers.md.
+ */
 export const wrapperForm: ModuleForm = {
   ...lockForm,
   synopsis: ['a wrapper', 'withLock(name, work)'],
-  needed: [['withLock', '(name, work) => lock.withLock(name, work)']],
+  needed: [
+    /**
+     * `withLock(name, work)` takes the lock, awaits `work()` and releases the lock. If it returns
+     * or throws without calling `work`, the lock was not acquired.
+     */
+    ['withLock', '(name, work) => lock.withLock(name, work)'],
+  ],
   client: wrappingClient,
   whyNoGrant: (isDenied) =>
     isDenied

@@ -11,6 +11,10 @@ import { workloadOf } from '../../workloads/index.ts'
 
 /** All names that locksim knows. */
 export const catalogue = () => ({
+  /**
+   * The locks and commit protocols. They also have their `claims`, `needs` (numbers of servers) and
+   * `parameters`, each with a `type`: `duration` (ms), `count`, `flag` or `choice`.
+   */
   algorithms: algorithms.map((algorithm) => {
     const { name, summary, sources, steps, useWhen, claims, canary, needs, parameters } = algorithm
     return {
@@ -26,8 +30,11 @@ export const catalogue = () => ({
       parameters,
     }
   }),
+  /** The scenarios, each with its `source`. */
   scenarios: scenarios.map(({ name, summary, source }) => ({ name, summary, source })),
+  /** The kinds of faults. */
   faults: Object.values(faults).map(({ kind, summary }) => ({ name: kind, summary })),
+  /** The guarantees, each with its `source` and `kind`. */
   checkers: checkers.map(({ guarantee, about, summary, source, kind }) => ({
     name: guarantee,
     about: about ?? 'locks',
@@ -37,7 +44,9 @@ export const catalogue = () => ({
     // The same in the words of release 7df8c2d.
     mood: MOODS[kind],
   })),
+  /** The fault classes, for `--under`. */
   classes: allFaultClasses.map(({ name, summary }) => ({ name, summary })),
+  /** The published fault sequences, each with its `algorithm`. */
   sequences: sequences.map(({ row, tells, lock }) => ({
     name: row,
     summary: tells,

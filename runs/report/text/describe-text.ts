@@ -65,6 +65,10 @@ const commitCostLines = (costs: CommitCosts, style: Style): string[] => [
   ),
 ]
 
+/**
+ * `costs` has the measured costs. A lock also has `requirements`, each with an `answer` (`yes`,
+ * `no`, `not offered` or `not tested`) and its reason, `because`.
+ */
 const numbersOf = (measured: Description['measured']) => {
   if ('commitCosts' in measured) {
     const { commitCosts } = measured
@@ -81,13 +85,23 @@ export const describeJson = ({ row, measured }: Description) => {
   const cells = cellsOf(row)
   return {
     format: 'locksim-describe/2',
+    /** The name of the lock. */
     algorithm: algorithm.name,
+    /** The lock in one line. */
     summary: algorithm.summary,
+    /** The documentation or code that it follows. */
     sources: algorithm.sources,
+    /** How it is acquired, held and released. */
     steps: algorithm.steps ?? [],
+    /** When to use it, or null. */
     useWhen: algorithm.useWhen ?? null,
+    /** The guarantees that it documents. */
     claims: algorithm.claims,
     ...numbersOf(measured),
+    /**
+     * Each violated `guarantee` with its `fault` class, the `seed` for `run --under`, and the
+     * command of an `example`. The last two may be null.
+     */
     breaks: cells
       .filter(({ verdict }) => verdict === 'violated')
       .map(({ guarantee, fault, violated, runs, failing, example }) => ({

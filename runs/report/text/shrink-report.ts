@@ -27,18 +27,31 @@ export interface ShrinkReportInput {
 /** The JSON value of `shrink`. */
 export interface ShrinkJson {
   readonly format: 'locksim-shrink/1'
+  /** The name of the lock, or the path of its module. */
   readonly algorithm: string
+  /** The guarantee that had to stay violated; null with `--predicate`. */
   readonly guarantee: string | null
+  /** The module of `--predicate`, or null. */
   readonly predicate: string | null
+  /** Whether no plan that is one step smaller fails. It is false if `--tries` was too low. */
   readonly minimal: boolean
+  /** How many plans were run. */
   readonly tries: number
+  /** How many plans are one step smaller than the result. */
   readonly weaker: number
+  /** The size of the given plan: its numbers of `faults`, `clients`, `rounds`, `servers` and `events`. */
   readonly before: Size
+  /** The size of the smallest plan. */
   readonly after: Size
+  /** Each fault, and the verdict without it. */
   readonly necessary: readonly NecessaryFault[]
+  /** The cause of the violation in words, or null. */
   readonly cause: string | null
+  /** The smallest plan. */
   readonly plan: PlanInput
+  /** The hash of its run. */
   readonly hash: string
+  /** Its run, as `run --json` prints it. */
   readonly run: RunJson
 }
 

@@ -1,4 +1,4 @@
-/** due-once, the rule of schedulers: due work runs once, unless a fault ends a grant or keeps the clients from it. */
+/** due-once: the due work of a scheduler runs once, unless a fault ends a grant or keeps the clients from it. */
 
 import type { Ending } from '../../endings/endings.ts'
 import { HINTS } from '../../endings/hints.ts'

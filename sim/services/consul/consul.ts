@@ -249,7 +249,12 @@ export const consul = defineService({
   firstLeader: () => 0,
   // Go's timers and time differences use the monotonic clock.
   clock: 'monotonic',
-  // Heartbeats have a goroutine of their own, so a leader that cannot write remains the leader (hashicorp/raft#503).
+  /**
+   * The leader still sends heartbeats, so it stays the leader and nobody can write
+   * ([hashicorp/raft#503](https://github.com/hashicorp/raft/issues/503)).
+   *
+   * Heartbeats have a goroutine of their own.
+   */
   disk: (): Disk<ConsulReplica> => ({ written: writtenBy }),
   options: {
     raftMultiplier: 5,

@@ -44,7 +44,12 @@ export const etcd = defineService({
   nodeName: 'etcd',
   firstLeader: () => 0,
   clock: 'monotonic',
-  // One goroutine writes the log, sends heartbeats and answers the other members (raft.go, etcd-io/etcd#15247).
+  /**
+   * The first write stops the whole member. If it was the leader, the others elect another.
+   *
+   * One goroutine writes the log, sends heartbeats and answers the other members (raft.go,
+   * etcd-io/etcd#15247).
+   */
   disk: (): Disk<EtcdState> => ({ written: writtenBy, blocks: true }),
   options: { heartbeatMs: 100, electionTimeoutMs: 1_000 } as EtcdOptions,
   optionWords: {},

@@ -34,7 +34,12 @@ export const participant = defineService({
   ],
   nodeName: 'participant',
   clock: 'monotonic',
-  // A stage is on disk before the participant reports it. Stages only advance, so each new one changes the sum.
+  /**
+   * Votes and decisions wait.
+   *
+   * A stage is on disk before the participant reports it. Stages only advance, so each new one
+   * changes the sum.
+   */
   disk: () => ({
     written({ transactions }: ParticipantState) {
       let sum = 0

@@ -5,10 +5,21 @@ import { CANNOT_SAVE, LOADING, NO_SCRIPT, OUT_OF_MEMORY, READ_ONLY } from './ref
 import type { RedisState } from './state.ts'
 
 export const INJECTED_ERRORS = {
+  /**
+   * Commands that may need memory (`SET`, but not `DEL` or `PEXPIRE`), a script whose first write
+   * is one of them, and all commands after `MULTI`.
+   */
   OOM: OUT_OF_MEMORY,
+  /** Writes, also in scripts, and `PING`. */
   MISCONF: CANNOT_SAVE,
+  /** Writes, also in scripts. */
   READONLY: READ_ONLY,
+  /** Commands on keys, scripts and `PING`. With `forMs`, `INFO` says `loading:1`. */
   LOADING,
+  /**
+   * `EVALSHA`, because the server forgets all scripts. Built-in models send `EVAL`, so it does not
+   * affect them.
+   */
   NOSCRIPT: NO_SCRIPT,
 } as const
 

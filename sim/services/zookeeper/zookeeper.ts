@@ -48,8 +48,12 @@ export const zookeeper = defineService({
   nodeName: 'zookeeper',
   firstLeader: (size: number) => size - 1,
   clock: 'monotonic',
-  // A thread of its own writes the log; pings and reads continue (SyncRequestProcessor.java). The followers of a leader are a majority
-  // without it.
+  /**
+   * The other servers continue. If there is only one, writes wait, and sessions stay alive.
+   *
+   * A thread of its own writes the log; pings and reads continue (SyncRequestProcessor.java). The
+   * followers of a leader are a majority without it.
+   */
   disk: () => ({
     written: ({ mode, size, log }: ZooKeeperState) =>
       mode.role === 'leading' && size > 1 ? 0 : log.length,

@@ -93,7 +93,7 @@ const waitsForDisks: Direct['read'] = ([word = '', replicas = '', ms = '']) => {
 }
 
 /** Commands that scripts cannot send, or not with all options, by their full names. */
-const DIRECT: ReadonlyMap<string, Direct> = new Map<string, Direct>([
+export const DIRECT: ReadonlyMap<string, Direct> = new Map<string, Direct>([
   ['eval', { read: evaluates() }],
   ['eval_ro', { read: evaluates({ isReadOnly: true }) }],
   ['evalsha', { read: evaluatesKnown() }],

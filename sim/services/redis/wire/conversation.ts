@@ -25,7 +25,7 @@ const FOR_LISTENERS: ReadonlySet<string> = new Set([
 ])
 
 /** Commands that change the protocol of the connection; CLIENT REPLY is another. */
-const OWN: ReadonlySet<string> = new Set([
+export const OWN: ReadonlySet<string> = new Set([
   ...[...FOR_LISTENERS, 'hello', 'multi', 'exec', 'discard'],
 ])
 

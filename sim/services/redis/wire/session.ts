@@ -103,7 +103,7 @@ export const hello = ({ name, version }: Greeting, agreed: (version: Version) =>
 const NOTIFICATIONS = 'notify-keyspace-events'
 
 /** The parameters of redis.conf that client libraries read. */
-const CONFIGURATION: Readonly<
+export const CONFIGURATION: Readonly<
   Record<string, (options: RedisOptions, view: SessionView) => string | number>
 > = {
   appendfsync: ({ persistence }) => (persistence === 'always' ? persistence : 'everysec'),

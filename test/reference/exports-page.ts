@@ -1,11 +1,8 @@
 /** Generates the page about the exports of the package, from the doc comments in the sources. */
 
-import { join } from 'node:path'
-import { cell, code, page, sentence, table } from '../bench/markdown.ts'
-import { childrenOf, SourceFile } from './helpers/declarations.ts'
-import type { Declaration, Syntax } from './helpers/declarations.ts'
-
-const sourceAt = (path: string): SourceFile => SourceFile.at(join(import.meta.dirname, '..', path))
+import { cell, code, page, sentence, table } from '../../bench/markdown.ts'
+import type { Declaration, SourceFile } from '../helpers/declarations.ts'
+import { declared, fieldsOf, sourceAt } from './fields.ts'
 
 /** The exports of `locksim`, functions before types. A name that is not here cannot be exported. */
 const GROUPS: Readonly<Record<string, string>> = {
@@ -87,15 +84,10 @@ const rows = (entries: readonly (readonly [name: string, about: string])[]): str
   )
 
 /** The methods or fields of an interface. */
-const membersOf = (file: SourceFile, type: string): string => {
-  const found = file.find(type)
-  if (found === undefined) throw new Error(`${file.path} has no type ${type}`)
-  const members = childrenOf(found.syntax['body'] as Syntax).map((syntax) => {
-    const { name } = syntax['key'] as { readonly name: string }
-    return [name, descriptionOf(name, { name, file: found.file, syntax })] as const
-  })
-  return rows(members)
-}
+const membersOf = (file: SourceFile, type: string): string =>
+  rows(
+    fieldsOf(declared(file, type)).map((field) => [field.name, descriptionOf(field.name, field)]),
+  )
 
 const vitestSection = (): string => {
   const file = sourceAt('runs/vitest/index.ts')

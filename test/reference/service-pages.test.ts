@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { services, sleep } from '#sim'
-import type { Port, StubEnvironment } from '../sim/services/service.ts'
+import type { Port, StubEnvironment } from '../../sim/services/service.ts'
 import { neededServices, servicePages } from './service-pages.ts'
 
 const port: Port = {

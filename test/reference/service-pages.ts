@@ -3,12 +3,12 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { services } from '#sim'
-import { syntaxOf } from '../sim/services/redis/syntax.ts'
-import { cell, code, page, sentence, table } from '../bench/markdown.ts'
-import { childrenOf, SourceFile } from './helpers/declarations.ts'
-import type { Declaration, Doc, Syntax } from './helpers/declarations.ts'
-
-const ROOT = join(import.meta.dirname, '..')
+import { syntaxOf } from '../../sim/services/redis/syntax.ts'
+import { cell, code, page, sentence, table } from '../../bench/markdown.ts'
+import { childrenOf, SourceFile } from '../helpers/declarations.ts'
+import type { Declaration, Doc, Syntax } from '../helpers/declarations.ts'
+import { ROOT, sourceAt } from './fields.ts'
+import { redisCommandsSection } from './redis-commands.ts'
 
 /** A method or field of a client, as a page shows it. */
 interface Member {
@@ -258,8 +258,6 @@ const clientSection = (service: string, client: Declaration, root: Declaration):
   ].join('\n\n')
 }
 
-const sourceAt = (path: string): SourceFile => SourceFile.at(join(ROOT, path))
-
 /** The name under which `locksim` exports a type of a service, if it does. */
 const exportedName = ({ syntax }: Declaration): string | undefined => {
   const { exported } = sourceAt('runs/library.ts')
@@ -351,11 +349,12 @@ const servicePage = (service: string, summary: string): string => {
     `What a lock can ask of ${service}`,
     `${sentence(summary)} Its servers have [options](../services.md#${service}).
 
-[Write a model](../../own-lock.md#replies) explains replies, timeouts and connections, and the functions \`sleep\`, \`spawn\`,
-\`receive\` and others. Below, a parameter without a type is a string. To annotate your own functions, import the types of the clients
+[Write a model](../../own-lock.md#replies) explains replies, timeouts and connections. \`sleep\`, \`spawn\` and
+\`receive\` are [effects](../model.md#effects). Below, a parameter without a type is a string. To annotate your own functions, import the types of the clients
 from \`locksim\`; \`ServiceClients['${service}']\` is the type of \`me.services.${service}\`.`,
     [
       ...clients.map((each) => clientSection(service, each, root)),
+      ...(service === 'redis' ? [redisCommandsSection()] : []),
       viewSection(service, view),
       ...dataSection([...data, ...seen]),
     ],

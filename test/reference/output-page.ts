@@ -1,85 +1,10 @@
 /** Generates the page about the output of `--json` and the saved files, from the JSON schemas in docs/schemas. */
 
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { VERDICTS } from '#checkers'
 import { FACT_KINDS } from '#sim'
-import { cell, code, page, sentence, table } from '../bench/markdown.ts'
-import { EXIT } from '../runs/run/outcome.ts'
-
-const FOLDER = join(import.meta.dirname, '../docs/schemas')
-
-/** The parts of a JSON schema that locksim uses. */
-interface Schema {
-  readonly description?: string
-  readonly type?: string
-  readonly const?: unknown
-  readonly enum?: readonly unknown[]
-  readonly properties?: Readonly<Record<string, Schema>>
-  readonly additionalProperties?: Schema | boolean
-  readonly items?: Schema
-  readonly anyOf?: readonly Schema[]
-  readonly oneOf?: readonly Schema[]
-  readonly $ref?: string
-  readonly $defs?: Readonly<Record<string, Schema>>
-}
-
-const schemaOf = (name: string): Schema =>
-  JSON.parse(readFileSync(join(FOLDER, `${name}.schema.json`), 'utf8')) as Schema
-
-/** Where the definitions that several documents share are explained. */
-const DEFINITIONS: Readonly<Record<string, string>> = {
-  plan: '[plan](../plans.md#fields)',
-  run: '[run](#run)',
-  counterexample: '[counterexample](#counterexample-files)',
-  fact: '[fact](#facts)',
-}
-
-const TYPES: Readonly<Record<string, string>> = { string: 'text', boolean: 'true or false' }
-
-const SEVERAL: Readonly<Record<string, string>> = {
-  text: 'texts',
-  number: 'numbers',
-  object: 'objects',
-}
-
-const isSame = (values: readonly unknown[], others: readonly unknown[]): boolean =>
-  values.join() === others.join()
-
-const enumOf = (values: readonly unknown[]): string => {
-  if (isSame(values, VERDICTS)) return '[verdict](checkers.md)'
-  if (isSame(values, Object.values(EXIT))) return '[exit code](../json.md#exit-codes)'
-  return values.map(code).join(', ')
-}
-
-/** The schema of an object inside a list, a null or an object with any names; undefined if there is none. */
-const objectIn = (schema: Schema, path: string): readonly [Schema, string] | undefined => {
-  const { properties, items, anyOf = [], additionalProperties } = schema
-  if (properties !== undefined) return [schema, path]
-  if (items !== undefined) return objectIn(items, `${path}[]`)
-  if (typeof additionalProperties === 'object') return objectIn(additionalProperties, `${path}.*`)
-  return anyOf.map((each) => objectIn(each, path)).find((found) => found !== undefined)
-}
-
-/** Whether the names of the fields say everything. */
-const isPlain = ({ properties = {} }: Schema): boolean =>
-  Object.values(properties).every(
-    (field) => field.description === undefined && objectIn(field, '') === undefined,
-  )
-
-const typeOf = (schema: Schema): string => {
-  const { $ref, anyOf, items, additionalProperties, properties, type = '' } = schema
-  if ($ref !== undefined) return DEFINITIONS[$ref.replace('#/$defs/', '')] ?? $ref
-  if (anyOf !== undefined) return [...new Set(anyOf.map(typeOf))].join(' or ')
-  if (schema.const !== undefined) return code(schema.const)
-  if (schema.enum !== undefined) return enumOf(schema.enum)
-  if (items !== undefined) return `list of ${SEVERAL[typeOf(items)] ?? typeOf(items)}`
-  if (typeof additionalProperties === 'object' && additionalProperties.properties !== undefined) {
-    return `${typeOf(additionalProperties)} by name`
-  }
-  if (properties === undefined) return TYPES[type] ?? type
-  return isPlain(schema) ? code(`{ ${Object.keys(properties).join(', ')} }`) : 'object'
-}
+import { cell, code, page, sentence, table } from '../../bench/markdown.ts'
+import { otherOutputSections } from './other-output.ts'
+import { isPlain, objectIn, schemaOf, typeOf } from './schema-types.ts'
+import type { Schema } from './schema-types.ts'
 
 /**
  * A table row for each field, and for the fields in it: `verdicts[].guarantee`.
@@ -191,11 +116,13 @@ ${eventsOf(false)}`,
 export const outputPage = (): string =>
   page(
     'Fields of the JSON output',
-    `[JSON output](../json.md) explains which command writes what. \`[]\` stands for each item of a list, and \`*\` for each name in an
+    `[JSON output](../json.md) explains which command writes what. Each value begins with its \`format\`.
+\`[]\` stands for each item of a list, and \`*\` for each name in an
 object.`,
     [
       runSection(),
       ...['fuzz', 'limit', 'matrix', 'check', 'diff'].map(commandSection),
+      ...otherOutputSections(),
       [
         '## Counterexample files',
         linkTo('counterexample'),
