@@ -223,9 +223,9 @@ export interface Algorithm<
    */
   holdMaxMs?(parameters: ParameterValues<Definitions>): number
   /**
-   * How long a client waits for one answer before it retries, in ms, if that is more than a few
-   * seconds. Random plans allow a free lock to stay unused for that long. Without it, a wait of
-   * half a minute may count as a deadlock.
+   * How long a client waits for one answer before it retries, in ms. Random plans count a wait for
+   * a free lock as a deadlock after about three leases, and at least a minute. With this field,
+   * they also allow for two such timeouts.
    */
   answerTimeoutMs?(parameters: ParameterValues<Definitions>): number
   /** What the protected store checks unless the plan says otherwise; default `off`. */

@@ -6,7 +6,7 @@ export interface DurationParameter {
   readonly default: number
   readonly about: string
 }
-/** A whole number. */
+/** An integer. */
 export interface CountParameter {
   readonly type: 'count'
   readonly default: number
@@ -47,7 +47,7 @@ export const duration = (byDefault: number, about: string): DurationParameter =>
   about,
 })
 
-/** Defines a whole number. */
+/** Defines an integer. */
 export const count = (byDefault: number, about: string): CountParameter => ({
   type: 'count',
   default: byDefault,

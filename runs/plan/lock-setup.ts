@@ -21,7 +21,7 @@ interface NeededServers {
   readonly servers: number
 }
 
-/** A lock with its parameters and servers, as scenarios and drawn plans need it. */
+/** A lock with its parameters and servers, as scenarios and random plans need it. */
 export interface LockSetup {
   readonly algorithm: AnyAlgorithm
   readonly parameters: Parameters

@@ -42,7 +42,7 @@ export const SETUP = {
         nodes: names,
       }),
     ),
-    /** Nodes of the lock's own background jobs. */
+    /** Nodes of the lock's own background processes. */
     jobs: names,
     stores: names,
   }),

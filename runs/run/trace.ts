@@ -48,7 +48,7 @@ export const traceEnd = v.object({
   }),
   /** A hash of the time, node and kind of all events, in their order. Traces of 0.1.0 and 0.2.0 have none. */
   checksum: v.exactOptional(v.string()),
-  /** Guarantees that decide only because a defect violated them. Only further runs show that. */
+  /** Guarantees that are required only because a defect violated them. Only further runs show that. */
   defective: v.exactOptional(v.array(v.string())),
 })
 

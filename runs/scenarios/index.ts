@@ -83,7 +83,7 @@ export const scenarioNamed = (name: string): Scenario => entryNamed('scenario', 
 export interface ClassOverrides extends WorkloadSettings {
   readonly parameters?: Readonly<Record<string, number | boolean | string>>
   readonly fencing?: Fencing
-  /** What the user's servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
+  /** What the user's servers are like, e.g. `{ persistence: 'always' }`. Random plans have no faults that this rules out. */
   readonly service?: StatedOptions
 }
 

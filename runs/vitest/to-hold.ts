@@ -44,7 +44,7 @@ export interface HoldOptions {
    * the lock decides.
    */
   readonly fencing?: Fencing
-  /** What your servers are like, e.g. `{ persistence: 'always' }`. Faults that this rules out are not drawn. */
+  /** What your servers are like, e.g. `{ persistence: 'always' }`. Random plans have no faults that this rules out. */
   readonly service?: StatedOptions
   /** When work is due, e.g. `{ everyMs: 60_000 }`. By default only schedulers have due times. */
   readonly due?: Due

@@ -28,7 +28,10 @@ const schema = v.strictObject({
   operation: v.optional(v.string('an operation such as "set" or "write"')),
   /** The first matching message after `at` that is affected; 1 if left out. */
   nth: v.optional(ordinal),
-  /** How many are affected; all until the end of `forMs` if left out together with `nth`. */
+  /**
+   * How many messages are affected. The default is one; with `forMs` and without `nth`, it is all
+   * in that time.
+   */
   count: v.optional(ordinal),
   /**
    * `lose`: the connection breaks before the message arrives, so the client does not know whether the request was applied. From a

@@ -168,7 +168,7 @@ export const all = <const Parts extends readonly Part<unknown>[]>(
   return new Effect(Op.all, 0, parts, undefined)
 }
 
-/** Asks for all parts at once and waits for the first answer; the others are abandoned, not undone. */
+/** Asks for all parts at once and returns the first answer with its index; the others are abandoned, not undone. */
 export const race = <const Parts extends readonly Part<unknown>[]>(
   parts: Parts,
 ): Effect<{ readonly index: number; readonly answer: Answers<Parts>[number] }> => {
@@ -176,14 +176,14 @@ export const race = <const Parts extends readonly Part<unknown>[]>(
   return new Effect(Op.race, 0, parts, undefined)
 }
 
-/** Starts a child process on the same node: a watchdog, a session's heartbeat. It dies with the node. */
+/** Starts a background process on the same node: a watchdog, a session's heartbeat. It dies with the node. */
 export const spawn = (name: string, body: Process<unknown>): Effect<Task> =>
   new Effect(Op.spawn, 0, name, body)
 
-/** Ends a child process where it stands, as a cancelled timer or a killed thread would. */
+/** Ends a process from `spawn` at once, as a cancelled timer or a killed thread would. */
 export const stop = (task: Task): Effect<void> => new Effect(Op.stop, 0, task, undefined)
 
-/** Waits for the next message in a mailbox of this node; `undefined` when `timeoutMs` passed first. */
+/** Waits for the next message in a mailbox of this node, such as a watch event; `undefined` when `timeoutMs` passed first. */
 export const receive = <Message>(
   mailbox: Mailbox<Message>,
   timeoutMs = Infinity,

@@ -330,7 +330,7 @@ export const TRAFFIC = {
   'peer-arrived': { from: text, body },
   /** A node read one of its clocks. */
   'clock-read': { clock: v.picklist(['wall', 'monotonic']), valueMs: number },
-  /** A process slept; null is for ever. */
+  /** A process slept; null is forever. */
   slept: { ms: endless },
   /** The data of this one server now grant the lock to this hold, or the end of its grant has changed. */
   'server-granted': {

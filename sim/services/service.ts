@@ -165,7 +165,7 @@ export interface StubEnvironment {
 /** What a server writes to its disk before it answers. The fault `disk` delays such writes. */
 export interface Disk<State> {
   /**
-   * A number that changes with each such write. What the server sends in the same step waits until the write is on disk. `slowForMs`: how
+   * A number that changes with each write to the disk. What the server sends in the same step waits until the write is on disk. `slowForMs`: how
    * long the disk has been slow, for a server that first tolerates it.
    */
   written(state: State, slowForMs: number): number

@@ -15,10 +15,7 @@ const loaded = await Promise.all(
 
 /** Plain text as Markdown. */
 const escaped = (text: string): string =>
-  text.replaceAll(/`[^`]*`|--[a-z][\w-]*|[<*]/g, (found) => {
-    if (found.startsWith('`')) return found
-    return found.startsWith('--') ? code(found) : `\\${found}`
-  })
+  text.replaceAll(/`[^`]*`|[<*]/g, (found) => (found.startsWith('`') ? found : `\\${found}`))
 
 /** What a command adds to its help with `addHelpText`. */
 const notesOf = (command: Command): readonly string[] => {

@@ -50,7 +50,7 @@ export const FAULT_EXAMPLES: Readonly<Record<FaultKindName, Example>> = {
   },
   message: {
     story:
-      'the replies to `SET` of client-2 are lost, so it does not know the result. The write of client-1 is 30 s late.',
+      'the reply to the first `SET` of client-2 is lost, so it does not know the result. The write of client-1 is 30 s late.',
     plan: { algorithm: 'redis-set-px' },
     faults: [
       { kind: 'message', from: 'redis', to: 'client-2', operation: 'set', at: 0, action: 'lose' },

@@ -58,7 +58,10 @@ export const aboutFaultField = (kind: string, name: string, isOptional: boolean)
   return sentence(said)
 }
 
-const oneLine = (value: unknown): string => JSON.stringify(value, null, 1).replaceAll(/\n */g, ' ')
+const oneLine = (value: unknown): string =>
+  JSON.stringify(value, null, 1)
+    .replaceAll(/\n */g, ' ')
+    .replaceAll(/(?<=\[) | (?=\])/g, '')
 
 /** The mark makes the test of the pages check that each fault takes effect. */
 const exampleOf = (kind: FaultKindName): readonly string[] => {

@@ -24,7 +24,7 @@ const ruleItem = (file: SourceFile): string => {
   const defects = endingsIn('DEFECTS').flatMap(({ name }) =>
     reports(file, name) ? code(name) : [],
   )
-  return `${code(rule)}: ${sentence(demand)} Reported as ${defects.join(' or ')}.`
+  return `${code(rule)}: ${sentence(demand)} Reported as ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(defects)}.`
 }
 
 export const rulesPage = (): string => {

@@ -28,7 +28,7 @@ const found = v.object({
   algorithm: text,
   /** The guarantee that was violated. */
   guarantee: text,
-  /** Whether a violation decides the exit code. */
+  /** Whether the guarantee is required, so that a violation counts for the exit code. */
   decides: v.boolean(),
   ...ANSWER_FIELDS,
   /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */

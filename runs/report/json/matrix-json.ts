@@ -33,7 +33,7 @@ export const matrixJsonSchema = v.object({
       byRecordedSeed: v.boolean(),
       /** Faults that took effect in these runs. */
       tookEffect: v.number(),
-      /** Whether a violation decides the exit code. */
+      /** Whether the guarantee is required, so that a violation counts for the exit code. */
       decides: v.boolean(),
       /** Hash of the smallest run that violated it, or null. */
       hash: v.nullable(v.string()),

@@ -70,7 +70,7 @@ export const runJsonSchema = v.object({
       measures: v.record(text, v.number()),
     }),
   ),
-  /** How the hold ended in the violation that decides; left out unless a repair was found. */
+  /** How the hold ended in the violation that sets the exit code; left out unless a repair was found. */
   ending: v.exactOptional(ANSWER_FIELDS.ending),
   /** That repair. Only `run` and `replay` of one lock look for it. */
   fix: v.exactOptional(ANSWER_FIELDS.fix),

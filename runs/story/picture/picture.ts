@@ -53,7 +53,7 @@ export interface PictureVerdict {
   readonly kind: Checker['kind']
   /** Whether the lock documents the guarantee. */
   readonly isDocumented: boolean
-  /** Whether a violation decides the exit code. */
+  /** Whether the guarantee is required, so that a violation counts for the exit code. */
   readonly decides: boolean
   /** The explanation of a violation, sentence by sentence. */
   readonly proof: readonly string[]

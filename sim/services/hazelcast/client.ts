@@ -24,7 +24,7 @@ export interface HazelcastClient {
    */
   session(): number | undefined
   /**
-   * `FencedLock.tryLockAndGetFence`: acquires a lock, and waits for it up to `waitMs`, for ever if that is -1. `uid` names the attempt: a
+   * `FencedLock.tryLockAndGetFence`: acquires a lock, and waits for it up to `waitMs`, forever if that is -1. `uid` names the attempt: a
    * call that is repeated with the same one acquires the lock once.
    * @returns the fencing token, or 0 if the lock was not free in time or was acquired too often
    */

@@ -18,7 +18,7 @@ export type HazelcastCommand =
       readonly op: 'expire-sessions'
       readonly sessions: readonly { readonly id: number; readonly version: number }[]
     }
-  /** `waitMs`: 0 for no wait, -1 for ever. */
+  /** `waitMs`: 0 for no wait, -1 forever. */
   | ({ readonly op: 'lock'; readonly waitMs: number } & Invocation)
   | ({ readonly op: 'unlock' } & Invocation)
   | { readonly op: 'expire-waits'; readonly lock: string; readonly uids: readonly string[] }

@@ -19,7 +19,7 @@ export interface ParticipantOptions {
   readonly whenLocked: 'no' | 'wait'
   /** how many participants, counted from the last one, cannot execute and vote no */
   readonly votesNo: number
-  /** each participant refuses one in this many transactions, drawn at random; 0 for none */
+  /** each participant refuses one in this many transactions, chosen at random; 0 for none */
   readonly votesNoOneIn: number
 }
 

@@ -25,7 +25,7 @@ type CommandMethods = {
 /** A connection to one server, or to the current primary at each call. */
 export interface RedisClient extends CommandMethods {
   /**
-   * `SET key value NX PX pxMs`: stores the value if the key does not exist; for ever without `pxMs`.
+   * `SET key value NX PX pxMs`: stores the value if the key does not exist; forever without `pxMs`.
    * @returns whether it was stored
    */
   setIfAbsent(key: string, value: string, pxMs?: number): Effect<Reply<boolean>>
@@ -92,7 +92,7 @@ export interface RedisClient extends CommandMethods {
    */
   discard(): Effect<Reply<'OK'>>
   /**
-   * `BLPOP key … timeoutMs`: removes the first element of the first list that has one. Waits for it, for ever if `timeoutMs` is 0.
+   * `BLPOP key … timeoutMs`: removes the first element of the first list that has one. Waits for it, forever if `timeoutMs` is 0.
    * @returns the key and the element, or null after `timeoutMs`
    */
   blpop(keys: readonly string[], timeoutMs: number): Effect<Reply<Popped | null>>

@@ -83,7 +83,7 @@ const acknowledge = (
   })
 }
 
-/** Closes the connection to a master. A cut link delays this, but not for ever. */
+/** Closes the connection to a master. A cut link delays this, but not forever. */
 const leave = (
   state: RedisState,
   replication: Replication,

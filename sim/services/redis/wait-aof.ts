@@ -8,7 +8,7 @@ import { isAppendOnly } from './persistence.ts'
 import { replicasOf } from './replicas.ts'
 import type { RedisState } from './state.ts'
 
-/** `local` is 1 to wait for the server itself. `timeoutMs` 0 waits for ever. */
+/** `local` is 1 to wait for the server itself. `timeoutMs` 0 waits forever. */
 export interface WaitAofRequest {
   readonly op: 'waitaof'
   readonly local: number

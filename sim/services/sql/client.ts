@@ -227,7 +227,7 @@ export class SqlConnection {
   }
 
   /**
-   * MySQL `GET_LOCK(key, waitMs)`: waits for a lock, for ever if `waitMs` is negative.
+   * MySQL `GET_LOCK(key, waitMs)`: waits for a lock, forever if `waitMs` is negative.
    * @returns 1, or 0 if it was not free in time
    */
   getLock(key: string, waitMs: number, timeoutMs?: number): Effect<Reply<number>> {

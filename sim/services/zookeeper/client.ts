@@ -17,7 +17,7 @@ import type { Created } from './tree.ts'
 import { newWatchers } from './watchers.ts'
 import type { Watchers } from './watchers.ts'
 
-/** The state of the session as the client library knows it. If it is partitioned, it stays `connecting` for ever. */
+/** The state of the session as the client library knows it. If it is partitioned, it stays `connecting` forever. */
 type SessionState = 'connecting' | 'connected' | 'expired' | 'closed'
 
 /** The kind of the node to create, and its data. */

@@ -52,7 +52,7 @@ export interface XreadRequest extends StreamRead {
   readonly op: 'xread'
 }
 
-/** XREAD with BLOCK. `timeoutMs` 0 waits for ever. */
+/** XREAD with BLOCK. `timeoutMs` 0 waits forever. */
 export interface BlockingXreadRequest extends StreamRead {
   readonly op: 'xread-block'
   readonly timeoutMs: number
