@@ -19,7 +19,8 @@ import { durationWords, lastingWords, msWords, ordinalWord, sinceWords } from '.
 const schema = v.strictObject({
   kind: v.literal('message'),
   ...common,
-  ...lasting,
+  /** Only messages within this time are affected; there is no time limit if left out. */
+  forMs: lasting.forMs,
   /** The sender. */
   from: nodeName,
   /** The receiver. */
