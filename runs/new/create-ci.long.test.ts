@@ -35,6 +35,10 @@ describe('new --ci', () => {
     expect(nextIn(project('file:vendor/l.tgz'))).toMatch(/^git add .* vendor\/l\.tgz\n/)
   })
 
+  it('adds the module, without which the check cannot run', () => {
+    expect(project('file:l.tgz').locksim('new --ci ./m.mjs').out).toMatch(/git add .*m\.mjs/)
+  })
+
   it('refuses a folder that GitHub would evaluate, before it writes anything', () => {
     const { folder, locksim } = project()
     const { code, err } = locksim('new --ci ./m.mjs --dir ${{github.head_ref}}')

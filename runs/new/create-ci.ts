@@ -13,6 +13,7 @@ import { makeWritable, writeWhole } from '../files/text-file.ts'
 import { commandLine, withoutDownload } from '../plan/repeat.ts'
 import { InputError } from '../plan/errors.ts'
 import { referenceOf } from '../plan/loaded.ts'
+import { isPathReference, splitReference } from '../plan/reference.ts'
 import { serviceFlags } from '../plan/service-options.ts'
 import { shellWord } from '../plan/shell.ts'
 import { warn } from '../plan/warn.ts'
@@ -115,11 +116,12 @@ const commandsAfter = (
   root: string,
   { folder, lockFile }: CheckedProject,
   workflow: string,
+  modules: readonly string[] = [],
 ): readonly string[] => {
   const project = projectOf(cwd())
   const { name = 'package-lock.json', directory = relative(root, project) } = lockFile ?? {}
   const { commands, tarball } = installForCi(foldersUpTo(root), PACKAGE_MANAGERS[name].add)
-  const files = [folder, workflow, ...(tarball === undefined ? [] : [shown(tarball)])]
+  const files = [...modules, folder, workflow, ...(tarball === undefined ? [] : [shown(tarball)])]
   const adding = (paths: readonly string[]): string => `git add ${paths.map(shellWord).join(' ')}`
   const checking = commandLine(['check', folder])
   if (commands.length === 0) return [adding(files), checking]
@@ -158,7 +160,8 @@ export const createCi = async ({ lock, shards, ...request }: NewCiRequest): Prom
     return { recorded, workflow: undefined, next: [] }
   }
   const workflow = writeWorkflow(planned)
-  return { recorded, workflow, next: commandsAfter(root, project, workflow.path) }
+  const modules = isPathReference(lock) ? [shown(splitReference(lock).path)] : []
+  return { recorded, workflow, next: commandsAfter(root, project, workflow.path, modules) }
 }
 
 /**
