@@ -1,9 +1,8 @@
-/** The quick start, then the questions of somebody with a class of their own. Each is answered by one command of the README, on one screen. */
+/** The questions of somebody with a class of their own. Each is answered by one command of docs/real-code.md, on one screen. */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { installCommands } from '../runs/new/install.ts'
 import { blocksOf } from './helpers/markdown.ts'
 import { outsideProject } from './helpers/outside-project.ts'
 import type { OutsideProject } from './helpers/outside-project.ts'
@@ -11,16 +10,10 @@ import { itInSearch } from './runner/size.ts'
 
 const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8')
 
-const README = blocksOf(read(import.meta.dirname, '../README.md'))
-
-// The quick start: its commands, and the lines of output that it shows.
-const blocks = README.filter(({ marks }) => marks.has('outside'))
-const [written = [], shown = []] = blocks.map(({ text }) => text.trimEnd().split('\n'))
-const commands = written.map((line) => line.replace(/\s+#.*/, ''))
-
-/** The commands of the README by their questions. */
+/** The commands of the page by their questions. */
 const COMMANDS = new Map(
-  README.filter(({ marks }) => marks.has('questions'))
+  blocksOf(read(import.meta.dirname, '../docs/real-code.md'))
+    .filter(({ marks }) => marks.has('questions'))
     .flatMap(({ text }) => text.trimEnd().split('\n'))
     .map((line) => line.split(/\s+# /).toReversed() as [string, string]),
 )
@@ -33,7 +26,7 @@ const BLIND = CLASS.replace(
 )
 const FACTS = "export const locksim = { service: { persistence: 'always', replication: 'none' } }\n"
 
-/** Only the quick start runs at full size. */
+/** Only the first campaign runs at full size. */
 const FEW_RUNS = '--runs 20'
 
 /** The lines that a text takes in a terminal of 80 columns. */
@@ -68,15 +61,25 @@ describe('locksim in a project with a lock class', () => {
   })
   afterAll(() => project.remove())
 
-  it('is installed and tested with the commands of the README', () => {
-    const [create = '', find = '', ...more] = commands.slice(installCommands().length)
-    expect(commands.slice(0, -2)).toEqual(installCommands())
-    expect(more).toEqual([])
-    expect(project.shell(create)).toMatchObject({ status: 0, err: '' })
-    const { status, out } = project.shell(find)
+  it('measures a correct class, and finds only limits', () => {
+    expect(project.shell('npx locksim new --real ./my-lock.ts')).toMatchObject({
+      status: 0,
+      err: '',
+    })
+    const { status, out } = project.shell('npx locksim fuzz ./my-lock.sim.ts')
     expect(status).toBe(1)
-    const lines = out.split('\n')
-    expect(shown.filter((line) => line !== '…' && !lines.includes(line))).toEqual([])
+    expect(out.split('\n')).toEqual(
+      expect.arrayContaining([
+        '! my-lock: no defect found in its code, but such locks have limits.',
+        '  lease                30 s, renewed after 10 s; a job of 105 s kept the lock',
+        '  next client gets in  at once after a release, 30 s after a crash',
+        "! Two jobs can still run at once, and overwrite each other's data, if",
+        '  late      a client is paused until its lease ends → fencing tokens',
+        '  cut-off   the holder cannot reach redis           → fencing tokens',
+        '  forgets   redis restarts without its data         → appendfsync always',
+        "  accepts: ['late', 'cut-off', 'forgets', 'failover', 'clock']",
+      ]),
+    )
   })
 
   it('is it safe?', () => {

@@ -1,32 +1,18 @@
-/** Follows the tutorial in a separate project: five commands from an empty folder to a check that fails. */
+/** A model in a separate project: five commands from an empty folder to a check that fails. */
 
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { blocksOf } from './helpers/markdown.ts'
 import { outsideProject } from './helpers/outside-project.ts'
 import type { Ended, OutsideProject } from './helpers/outside-project.ts'
 
-const ROOT = join(import.meta.dirname, '..')
-const COMMANDS_MAX = 5
-
-const block = blocksOf(readFileSync(join(ROOT, 'docs/tutorial.md'), 'utf8')).find(({ marks }) =>
-  marks.has('outside'),
-)
-const steps = (block?.text ?? '')
-  .trim()
-  .split('\n')
-  .map((line) => {
-    const [command = '', comment = ''] = line.split(/\s+#\s/)
-    return { command, code: Number(/exit (\d)/.exec(comment)?.[1] ?? 0) }
-  })
-
-describe('the tutorial', () => {
-  it('needs five commands', () => {
-    expect(steps.length).toBe(COMMANDS_MAX)
-    expect(steps.at(-1)).toEqual({ command: 'npx locksim check counterexamples', code: 1 })
-  })
-})
+const STEPS = [
+  { command: 'npx locksim new my-lock', code: 0 },
+  { command: 'npx locksim fuzz ./my-lock.ts --out counterexamples', code: 1 },
+  { command: 'git add .', code: 0 },
+  { command: 'git commit --message "My lock, and its counterexamples"', code: 0 },
+  { command: 'npx locksim check counterexamples', code: 1 },
+]
 
 describe('a project of one’s own', () => {
   let project: OutsideProject
@@ -41,7 +27,7 @@ describe('a project of one’s own', () => {
 
   const ended: Ended[] = []
   it('goes from nothing to a committed counterexample and a failing check', () => {
-    for (const { command, code } of steps) {
+    for (const { command, code } of STEPS) {
       const result = project.shell(command)
       ended.push(result)
       expect({ command, ...result }).toMatchObject({ status: code })

@@ -1,0 +1,1 @@
+await import('./tutorial.long.test.ts')
