@@ -19,10 +19,9 @@ const NAMES_MAX = 12
 
 const slotText = ({ name, role, value, unitMs = 1, isByName }: Slot): string => {
   if (isByName === true) return `\`${name}\` is taken for the ${role}; no run has shown that.`
-  if (role === 'key') return `\`${name}\` arrives in the key, so all clients pass the same.`
-  if (role === 'owner') return `\`${name}\` arrives as the owner, so it is a new random id.`
-  if (role === 'lease')
-    return `\`${name}\` arrives as the lease, in ${UNITS[unitMs]}; ${value} is made up.`
+  if (role === 'key') return `\`${name}\` is part of the key, so all clients use one value.`
+  if (role === 'owner') return `\`${name}\` is the owner, so each call gets a new random id.`
+  if (role === 'lease') return `\`${name}\` is the lease, in ${UNITS[unitMs]}; ${value} is made up.`
   return `\`${name}\` is ${JSON.stringify(value)}, which is made up.`
 }
 
