@@ -24,7 +24,7 @@ export const FAULTS_FLAG = [
 ] as const
 
 export const LOCKS_ARGUMENT = [
-  '[algorithm...]',
+  '[lock...]',
   'names of locks (see `npx locksim list`) or paths to your own; default: every built-in lock',
 ] as const
 

@@ -31,7 +31,7 @@ export const command = defineCommand<{
   declare(command) {
     command
       .argument(
-        '<algorithm>',
+        '<lock>',
         'the name of a lock (see `npx locksim list algorithms`), or the path of a module',
       )
       .option(

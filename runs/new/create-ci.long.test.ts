@@ -31,8 +31,10 @@ describe('new --ci', () => {
     expect(nextIn(project(undefined, { 'pnpm-lock.yaml': '' }))).toContain('pnpm add -D ./')
   })
 
-  it('only adds a tarball that is in the repository', () => {
-    expect(nextIn(project('file:vendor/l.tgz'))).toMatch(/^git add .* vendor\/l\.tgz\n/)
+  it('adds a tarball that is in the repository, and the files that install it', () => {
+    expect(nextIn(project('file:vendor/l.tgz', { 'package-lock.json': '{}' }))).toMatch(
+      /^git add .* vendor\/l\.tgz package\.json package-lock\.json\n/,
+    )
   })
 
   it('adds the module, without which the check cannot run', () => {

@@ -124,11 +124,11 @@ const commandsAfter = (
   const files = [...modules, folder, workflow, ...(tarball === undefined ? [] : [shown(tarball)])]
   const adding = (paths: readonly string[]): string => `git add ${paths.map(shellWord).join(' ')}`
   const checking = commandLine(['check', folder])
-  if (commands.length === 0) return [adding(files), checking]
+  const manifests = [join(project, 'package.json'), join(root, directory, name)].map(shown)
+  if (commands.length === 0) return [adding([...files, ...manifests.filter(existsSync)]), checking]
   warn(
     'the workflow needs locksim as a dependency whose files are in this repository; the first of the next commands install it',
   )
-  const manifests = [join(project, 'package.json'), join(root, directory, name)].map(shown)
   return [...commands, adding([...files, ...manifests]), withoutDownload(checking)]
 }
 
