@@ -13,3 +13,6 @@ const folder = existsSync(INSTALLED)
 
 /** The folder with a slash at the end: `docs/`, or `node_modules/locksim/docs/`. */
 export const DOCS = `${folder}/`
+
+/** The line after the reason why real code does not start. */
+export const START_HELP = `see ${DOCS}troubleshooting.md`

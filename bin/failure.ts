@@ -1,5 +1,6 @@
 /** What users see of an error: one message and an exit code, and a stack trace only for a bug in locksim. */
 
+import { START_HELP } from './docs.ts'
 import { writeJson } from './io.ts'
 import type { Io } from './io.ts'
 import { algorithms } from '#algorithms'
@@ -12,6 +13,7 @@ import { printableJson, printableLines } from '../runs/plan/printable.ts'
 import { EXIT } from '../runs/run/outcome.ts'
 import type { ExitCode } from '../runs/run/outcome.ts'
 import { UntrustedError } from '../runs/load/refuse-untrusted.ts'
+import { StartError } from '../runs/load/start-error.ts'
 
 /** With `--json`, standard output gets one JSON value also for an error; with `--github`, an annotation. */
 export const writeErrorForPrograms = (
@@ -40,6 +42,7 @@ export const failureOf = async (
 
   if (isDefectFound) {
     io.err(`locksim: ${printableLines(message)}\n`)
+    if (error instanceof StartError) io.err(`${printableLines(START_HELP)}\n`)
     if (error instanceof UntrustedError) {
       const end = words.includes('--') ? words.indexOf('--') : words.length
       const trusting = commandLine(words.toSpliced(end, 0, '--trust'))

@@ -10,6 +10,7 @@ import { recordedLines } from '../../runs/report/text/recorded-text.ts'
 import { hanging, indented } from '../../runs/report/text/style.ts'
 import { EXIT } from '../../runs/run/outcome.ts'
 import { defineCommand } from '../command.ts'
+import { START_HELP } from '../docs.ts'
 import { writeJson } from '../io.ts'
 import type { Io } from '../io.ts'
 import { wholeNumber } from '../option-values.ts'
@@ -100,8 +101,9 @@ const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promi
     .finally(clear)
   if (created === undefined) return exitCode(EXIT.inconclusive)
   const { file, problem = null, steps, guesses, toChange, next } = created
+  const help = problem === null ? [] : ['', START_HELP]
   if (json) writeJson(newJson({ files: [file], problem, steps, guesses, toChange, next }), io)
-  else writeLines((isJob ? jobLines : realLines)(created, io), io)
+  else writeLines([...(isJob ? jobLines : realLines)(created, io), ...help], io)
   return problem === null || isJob ? EXIT.held : EXIT.input
 }
 

@@ -9,6 +9,7 @@ import { backendAdvice, backendOfCall, backendOfPackage } from '../node/other-ba
 import { packageWith } from '../node/loader/package-file.ts'
 import { backends, theRealm } from '../real/backends/index.ts'
 import { importsOf } from './imports.ts'
+import { StartError } from './start-error.ts'
 
 const isSimulated = (name: string): boolean =>
   Object.values(backends).some(({ packages }) => packages.test(name))
@@ -83,7 +84,8 @@ export const explainingBackends = <Result>(
     return body()
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    if (theRealm().usedOtherBackend) throw new InputError(error.message, { code: 'other-backend' })
-    throw withBackendAdvice(path, file, error)
+    if (theRealm().usedOtherBackend) throw new StartError(error.message, { code: 'other-backend' })
+    const { message, code } = withBackendAdvice(path, file, error)
+    throw new StartError(message, { code })
   }
 }

@@ -2,6 +2,7 @@
 
 import type { Worker } from 'node:worker_threads'
 import { LocksimBug, SimulationError } from '#sim'
+import { StartError } from '../load/start-error.ts'
 import { InputError } from '../plan/errors.ts'
 import { createTaskLock } from './task-lock.ts'
 import { readHeartbeat } from '../run/heartbeat.ts'
@@ -60,8 +61,8 @@ const HARD_LIMIT = 4
 
 const rebuilt = ({ kind, message, stack, code }: Thrown): Error => {
   const error =
-    kind === 'input'
-      ? new InputError(message, { code })
+    kind === 'start' || kind === 'input'
+      ? new (kind === 'start' ? StartError : InputError)(message, { code })
       : kind === 'simulation'
         ? new SimulationError(message)
         : new Error(message)

@@ -2,6 +2,7 @@
 
 import { SimulationError, wordsOf } from '#sim'
 import '../load/node-host.ts'
+import { StartError } from '../load/start-error.ts'
 import { InputError } from '../plan/errors.ts'
 import { heartbeat, useHeartbeat } from '../run/heartbeat.ts'
 
@@ -16,7 +17,7 @@ export interface GuardedTask {
 
 /** An error as it is sent back, because its class would be lost between threads. */
 export interface Thrown extends Pick<InputError, 'code'> {
-  readonly kind: 'input' | 'simulation' | 'other'
+  readonly kind: 'start' | 'input' | 'simulation' | 'other'
   readonly message: string
   readonly stack: string | undefined
 }
@@ -24,8 +25,11 @@ export interface Thrown extends Pick<InputError, 'code'> {
 /** The answer of a thread. Errors are answers, too, so a rejected promise always means that the thread has died. */
 export type Answered = { readonly answer: unknown } | { readonly thrown: Thrown }
 
-const kindOf = (error: unknown): Thrown['kind'] =>
-  error instanceof InputError ? 'input' : error instanceof SimulationError ? 'simulation' : 'other'
+const kindOf = (error: unknown): Thrown['kind'] => {
+  if (error instanceof StartError) return 'start'
+  if (error instanceof InputError) return 'input'
+  return error instanceof SimulationError ? 'simulation' : 'other'
+}
 
 const thrownOf = (error: unknown): Thrown => {
   const kind = kindOf(error)

@@ -110,8 +110,13 @@ export const moduleError = (
   const parsed = PARSE.exec(message)
   if (parsed !== null) {
     const [, text = '', where = '', line, column] = parsed
-    const place = `${shown({ file: where, line })}${column === undefined ? '' : `, column ${Number(column) + 1}`}`
-    return new InputError(`${place}: ${oneLine(text).replace(/\.$/, '')}${through(where)}${mock}`)
+    const inLine = column === undefined ? '' : `, column ${Number(column) + 1}`
+    // The decorator of a parameter has lost its place when the transformer refuses it.
+    const place = line === '0' ? shown({ file: where }) : shown({ file: where, line }) + inLine
+    const jsx = /\.[jt]sx$/.test(where) ? '; JSX is not supported' : ''
+    return new InputError(
+      `${place}: ${oneLine(text).replace(/\.$/, '')}${jsx}${through(where)}${mock}`,
+    )
   }
   const unfound = NOT_FOUND.exec(message)
   if (unfound !== null) {

@@ -311,6 +311,11 @@ describe('a module that cannot be loaded', () => {
       './a, line 2, column 11: a standard decorator needs `typescript` in the project, version 5, 6, or 7.1 and later; if it is a legacy one, set `experimentalDecorators` in tsconfig.json',
     ],
     [
+      'the decorator of a parameter where nothing can compile it',
+      { 'a.ts': 'const inject = () => {}\nclass A { constructor(@inject one: number) {} }' },
+      './a: a standard decorator needs `typescript`',
+    ],
+    [
       'an accessor where nothing can compile it',
       { 'a.ts': 'class A { accessor one = 1 }', 'tsconfig.json': LEGACY },
       './a, line 1, column 11: the keyword `accessor` needs `typescript` in the project, version 5, 6, or 7.1 and later',
