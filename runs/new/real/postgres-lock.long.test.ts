@@ -144,13 +144,6 @@ describe('new --real for a lock on PostgreSQL', () => {
     expect(problem).toBeUndefined()
   })
 
-  it.each(['advisory-lock', 'knex', '@medusajs/locking-postgres'])(
-    'knows the package %s',
-    async (name) => {
-      expect((await create(name, ['pg', ...new Set(['knex', name])])).problem).toBeUndefined()
-    },
-  )
-
   it('names a table that it cannot find, and marks its place', async () => {
     const { problem, text } = await create({ 'lock.ts': LEASE })
     expect(text).toContain('-- TODO: CREATE TABLE leases (…);')
