@@ -51,6 +51,7 @@ import { zkWriteLock } from './zk-writelock.ts'
 
 export * from './algorithm.ts'
 export * from './holders.ts'
+export { writerOf as redisWriterOf } from './redis-holders.ts'
 export * from './operation.ts'
 export * from './parameters.ts'
 export * from './protocol.ts'

@@ -204,20 +204,19 @@ describe('the page for a module that does not start', () => {
     async (quote, { source, isJob = false, edits }) => {
       const what = realModule({ 'app.ts': source }) + (isJob ? '#book' : '')
       const { file, text, problem } = await newModule({ what, isJob })
-      expect(problem ?? (await problemOf(file)), text).toMatch(patternOf(quote))
+      expect(problem ?? (await problemOf(file))).toMatch(patternOf(quote))
       if (edits === undefined) return
       const completed = edits.reduce((now, [part, remedy]) => now.replace(part, remedy), text)
       expect(
         await problemOf(realModule({ 'app.sim.ts': completed, 'app.ts': source })),
-        completed,
       ).toBeUndefined()
     },
   )
 
   it.each(Object.entries(LOADED))('explains "%s"', async (quote, [files, remedy]) => {
     expect(await problemOf(realModule(files))).toMatch(patternOf(quote))
-    if (remedy !== undefined)
-      expect(await problemOf(realModule({ ...files, ...remedy }))).toBeUndefined()
+    if (remedy === undefined) return
+    expect(await problemOf(realModule({ ...files, ...remedy }))).toBeUndefined()
   })
 
   it('is named at the end of the output for real code, but not for other bad input', () => {

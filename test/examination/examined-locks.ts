@@ -41,7 +41,7 @@ export const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   ['../../answers/locks/gives-up#published', 'leaves-nothing', /stop its retries/],
   ['plainly-broken#noAwait', 'one-holder', /SET lock .* is an `await` missing\?/],
   ['plainly-broken#noBegin', 'one-holder', /pg_advisory_xact_lock\(1\) .* send BEGIN first/],
-  ['plainly-broken#wrongKey', 'release-frees', /DEL locks → 0 .* does release get what it needs/],
+  ['plainly-broken#wrongKey', 'release-frees', /DEL locks → 0 .* check that the module passes it/],
   ['unusual#throttle', 'release-frees', /staysAfterRelease: true/],
   ['unusual#watchdog', 'hold-lasts', /renews: false/],
   ['failed-work#published', 'release-frees', /with 57014 .* → 25P02 .* roll back/],

@@ -137,7 +137,7 @@ export const createRealLock = async (
   const file = relativeReference(resolve(path))
   if (existsSync(path)) {
     throw new InputError(
-      `${path} already exists; nothing was written. To run it: ${commandLine(['run', file])}. For a second one: ${commandLine(['new', `${name}-2`, isJob ? '--job' : '--real', request.what])}`,
+      `${path} already exists; nothing was written. To run it: ${commandLine(['run', file])}. To write it again, delete it first. For a second one: ${commandLine(['new', `${name}-2`, isJob ? '--job' : '--real', request.what])}`,
     )
   }
   try {

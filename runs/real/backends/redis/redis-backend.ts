@@ -17,7 +17,7 @@ import { watchRedis } from './redis-watch.ts'
 const complaints: Complaints = {
   none: 'acquire left no key on the servers; is an `await` missing?',
   stays: (name) =>
-    `acquire created the key ${name}, but release did not delete it; does release get what it needs, such as the token?`,
+    `acquire created the key ${name}, but release did not delete it; check that the module passes it what it needs, such as the token`,
   several: (names) =>
     `acquire created the keys ${names.join(', ')}, and it is not clear which one is the lock; add ${ANY_KEY}`,
   unknown: (key, names) =>

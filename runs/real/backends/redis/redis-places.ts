@@ -2,12 +2,7 @@
 
 import { majorityOf, services } from '#sim'
 import type { Origin } from '#sim'
-import {
-  majorityOwners,
-  ownersOf,
-  quorumOwners,
-  writerOf,
-} from '../../../../algorithms/redis-holders.ts'
+import { redisMajorityOwners, redisOwners, redisQuorumOwners, redisWriterOf } from '#algorithms'
 import type { LockPlace, BackendViews } from '../backend.ts'
 
 type Servers = BackendViews['redis']
@@ -61,14 +56,15 @@ interface LockKey {
 export const keyPlace = (lockKey: LockKey): LockPlace => {
   const { key, field, otherFields, endpoints, voters, hasManyKeys = false } = lockKey
   const isOne = isSingle(endpoints)
-  const writerIn = field === undefined && otherFields ? writerBesides(otherFields) : writerOf(field)
+  const writerIn =
+    field === undefined && otherFields ? writerBesides(otherFields) : redisWriterOf(field)
   const voterIn = isOne || otherFields ? writerIn : ({ origin }: RedisEntry) => origin
   const holdersOf = (redis: Servers, name: string): readonly Origin[] => {
-    if (isOne) return ownersOf(redis, name, writerIn)
+    if (isOne) return redisOwners(redis, name, writerIn)
     const servers = voters < redis.length ? redis.slice(0, voters) : redis
     return isText(servers, name)
-      ? majorityOwners(servers, name)
-      : quorumOwners(servers, name, majorityOf(servers.length), voterIn)
+      ? redisMajorityOwners(servers, name)
+      : redisQuorumOwners(servers, name, majorityOf(servers.length), voterIn)
   }
   const namesOn = (redis: Servers): readonly string[] =>
     hasManyKeys ? keysOn(redis).filter((name) => isOfKind(name, key)) : [key]
