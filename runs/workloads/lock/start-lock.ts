@@ -113,6 +113,13 @@ const watchGrants = (
   const views = Object.fromEntries(groups.map(({ service }) => [service, world.views(service)]))
   const { doorway } = lock
   let before: readonly Origin[] = []
+  /**
+   * The holders after the last change, and its cause. They differ from `before` if the fact of a
+   * grant has triggered a fault that ended it. The next change states that revocation, so that the
+   * events which saved plans count stay the same.
+   */
+  let last = before
+  let lastCause: RevokeCause = 'lost'
   /** The server whose change last changed the holders. */
   let granting: Server | undefined
   let record: string | undefined
@@ -154,6 +161,10 @@ const watchGrants = (
     by: Origin | undefined,
     isStated: boolean,
   ): void => {
+    const standing = last
+    const earlierCause = lastCause
+    last = now
+    lastCause = cause
     const recordBefore = record
     record = lock.grantRecord?.(views as never)
     // Most changes are one vote of several, and do not change the holder.
@@ -163,10 +174,11 @@ const watchGrants = (
       return
     }
     for (const { client, hold } of missing(before, now)) {
+      const hadEnded = !standing.some((one) => one.hold === hold)
       world.state(
         server.node,
-        by === undefined
-          ? { kind: 'service-revoked', client, hold, cause }
+        by === undefined || hadEnded
+          ? { kind: 'service-revoked', client, hold, cause: hadEnded ? earlierCause : cause }
           : { kind: 'service-revoked', client, hold, cause, by },
       )
     }
@@ -187,6 +199,7 @@ const watchGrants = (
       if (correct === undefined) return
       const fire = (): void => {
         before = before.map((origin) => ({ ...origin }))
+        last = last.map((origin) => ({ ...origin }))
         correct()
         if (granting === undefined) return
         compare(granting, ask(granting, 'holders'), 'reassigned', undefined, false)
