@@ -157,7 +157,7 @@ export const describeKilledCampaigns = (kills: Readonly<Record<Subject['kind'], 
         const wanted = versions.map((_text, version) => {
           use(version)
           const [json, text] = FORMATS.map((format) =>
-            outcomeOf(subject, `${name}-undisturbed-${version}`, format),
+            outcomeOf(subject, `${name}-intact-${version}`, format),
           )
           return { json, text }
         })
@@ -168,9 +168,10 @@ export const describeKilledCampaigns = (kills: Readonly<Record<Subject['kind'], 
         )
         let killed = 0
         for (const [index, { version, percent, ms }] of moments.entries()) {
+          // As long as the other name, because the report leaves out hints that do not fit the screen.
           const folder = `${name}-killed-${index}`
           use(version)
-          const bytes = (journalSize(`${name}-undisturbed-${version}`) * percent) / 100
+          const bytes = (journalSize(`${name}-intact-${version}`) * percent) / 100
           if (await kill(subject, folder, bytes, ms)) killed++
           const now = index % 2 === 0 ? version : versions.length - 1 - version
           use(now)

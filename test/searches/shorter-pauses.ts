@@ -11,7 +11,7 @@ import { breaksAt, pausedStep, stepsIn } from '../helpers/pause-grid.ts'
 import { onePer } from '../runner/size.ts'
 
 const [, table = ''] = readFileSync('docs/pauses.md', 'utf8').split('<!-- limits -->')
-const ROWS = [...table.matchAll(/^\| `([^`…]+)` \| ([^|]+) \|/gm)].map(
+const ROWS = [...table.matchAll(/^\| `([^`…]+)` +\| +([^|]+) \|/gm)].map(
   ([, line = '', cell = '']) => [line, cell],
 )
 
