@@ -1,8 +1,8 @@
-/** The CPU time of `fuzz` on jobs with 8 and 30 requests, compared with the class of the README. */
+/** The CPU time of `fuzz` on jobs with 8 and 30 requests, compared with a lock class on Redis. */
 
 import { printFuzzRatio } from './fuzz-ratio.ts'
 
-const README_CLASS = '../../bench/answer/redis-lock.sim.mjs'
+const LOCK_CLASS = '../../bench/answer/redis-lock.sim.mjs'
 
-printFuzzRatio('../operations/sized.sim.mjs#eight', README_CLASS, 2)
-printFuzzRatio('../operations/sized.sim.mjs#thirty', README_CLASS, 10)
+printFuzzRatio('../operations/sized.sim.mjs#eight', LOCK_CLASS, 2)
+printFuzzRatio('../operations/sized.sim.mjs#thirty', LOCK_CLASS, 10)
