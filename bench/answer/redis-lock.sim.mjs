@@ -1,4 +1,4 @@
-/** The class of the README, as `new --real` sets it up. */
+/** A correct lock class on Redis, as `new --real` sets it up. */
 
 import { Redis } from 'ioredis'
 import { RedisLock } from '../../test/service/redis-lock.ts'
