@@ -23,9 +23,9 @@ const started = async (temporary: string) => {
   const child = spawn('node', [resolve('bin/locksim.js'), ...words], {
     cwd: repository.root,
     env: { ...process.env, TMPDIR: temporary, TEMP: temporary },
-    stdio: 'ignore',
+    stdio: ['ignore', 'ignore', 'inherit'],
   })
-  const ended = new Promise((done) => child.on('exit', done))
+  const ended = new Promise((done) => child.on('exit', (code, signal) => done(code ?? signal)))
   const copies = () => readdirSync(temporary).filter((name) => !before.includes(name))
   while (copies().length === 0) await setTimeout(50)
   return { child, ended, copy: copies()[0] ?? '' }

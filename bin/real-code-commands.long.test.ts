@@ -143,7 +143,9 @@ export const release = (client) => client.release()`,
       ['shrink', plan],
     ]) {
       const told = mistake(await locksim(words))
-      expect(told).toBe(`locksim: ${path}, line 1: error while loading: not today\n`)
+      expect(told).toBe(
+        `locksim: ${path}, line 1: error while loading: not today\nsee docs/troubleshooting.md\n`,
+      )
     }
   })
 })
