@@ -151,7 +151,10 @@ const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Advis
   if (violation.mayBeRough === true || !isUntried(target, plan, ending, advised.repair))
     return advised
   const rough = shrinkLimit(shrinking)
-  return rough === undefined ? advised : tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
+  if (rough === undefined) return advised
+  const other = tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
+  // A repair that is only named must fit the plan that is shown, which may lack a fault of the rough one.
+  return isUntried(target, rough.plan, ending, other.repair) ? advised : other
 }
 
 const explainFully = (shrinking: Shrinking): Explained => {
