@@ -31,7 +31,6 @@ import { algorithmNamed } from '../runs/plan/resolve.ts'
 import { installCommands } from '../runs/new/install.ts'
 import { run } from '../runs/run/run-plan.ts'
 
-
 const ROOT = join(import.meta.dirname, '..')
 const UPDATE = process.env['UPDATE'] === '1'
 const folder = mkdtempSync(join(tmpdir(), 'locksim-docs-'))

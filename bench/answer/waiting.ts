@@ -47,7 +47,12 @@ const rowOf = (step: string): readonly string[] => {
   const typical = (field: Exclude<keyof Usage, 'out'>): number =>
     median(usages.map((usage) => usage[field]))
   const seconds = (ms: number): string => `${(ms / 1_000).toFixed(ms < 10_000 ? 1 : 0)} s`
-  return [step, seconds(typical('wallMs')), seconds(typical('cpuMs')), `${typical('mebibytes').toFixed(0)} MiB`]
+  return [
+    step,
+    seconds(typical('wallMs')),
+    seconds(typical('cpuMs')),
+    `${typical('mebibytes').toFixed(0)} MiB`,
+  ]
 }
 
 const steps = new Set(measured.map(({ step }) => step))

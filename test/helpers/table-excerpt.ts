@@ -20,13 +20,21 @@ const rowOf = (lock: string, faults: readonly string[]) => {
 export const tableExcerpt = (mark: string): string => {
   const [locks = [], faults = []] = mark.split(';').map((part) => part.trim().split(/[\s,]+/))
   const rows = locks.map((lock) => rowOf(lock, faults))
-  const widths = [Math.max(...locks.map(({ length }) => length)), ...faults.map(({ length }) => length)]
+  const widths = [
+    Math.max(...locks.map(({ length }) => length)),
+    ...faults.map(({ length }) => length),
+  ]
   const line = (cells: readonly string[]): string =>
-    cells.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ').trimEnd()
+    cells
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join('  ')
+      .trimEnd()
   const legend = [...signLegend(rows.flatMap(signsOf), plainStyle), `${runsOf(rows)} per cell`]
   return pageOf([
     line(['', ...faults]),
-    ...rows.map((row) => line([row.algorithm.name, ...signsOf(row).map((sign) => signed(sign, plainStyle))])),
+    ...rows.map((row) =>
+      line([row.algorithm.name, ...signsOf(row).map((sign) => signed(sign, plainStyle))]),
+    ),
     '',
     ...indented(0, listed(legend), plainStyle),
   ])
