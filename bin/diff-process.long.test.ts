@@ -48,6 +48,17 @@ it.each([1, 2])('deletes the old version after %d × Ctrl-C', async (times) => {
   expect(readdirSync(temporary)).toEqual([])
 })
 
+it('deletes the old version while Ctrl-C is held down', async () => {
+  for (const attempt of [1, 2, 3, 4, 5]) {
+    const temporary = folderNamed(`tmp-held-${attempt}`)
+    const { child, ended } = await started(temporary)
+    const held = setInterval(() => child.kill('SIGINT'), 1)
+    await ended
+    clearInterval(held)
+    expect(readdirSync(temporary)).toEqual([])
+  }
+})
+
 it('deletes what a killed one has left, and nothing of one that is still running', async () => {
   const temporary = folderNamed('tmp-killed')
   const running = await started(temporary)

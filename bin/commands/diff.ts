@@ -157,10 +157,12 @@ export const command = defineCommand<DiffOptions>({
     const beganMs = performance.now()
     if (options.html !== undefined) makeWritable(options.html)
     const { signal, follow, noteShare, clear, exitCode } = liveCampaign(io)
-    // An exit deletes old versions, which a signal does not.
-    const endAtNext = (): void => void process.once('SIGINT', () => process.exit(INTERRUPTED))
-    signal.addEventListener('abort', endAtNext)
     const opened = openVersions(old, current)
+    // An exit deletes old versions, which a signal does not. So SIGINT must never be without a listener.
+    const exitAtSecond = (): void => {
+      if (signal.aborted) process.exit(INTERRUPTED)
+    }
+    process.prependListener('SIGINT', exitAtSecond)
     try {
       follow(() => ({ phase: 'loading both versions' }))
       const versions = await load(opened)
@@ -191,6 +193,7 @@ export const command = defineCommand<DiffOptions>({
       throw error
     } finally {
       opened.close()
+      process.off('SIGINT', exitAtSecond)
     }
   },
 })
