@@ -107,13 +107,14 @@ export const [lockInDatabase, lockInDatabaseFixed] = both((isFixed) => ({
   invariant: async () => (await orders()) <= 2,
 }))
 
+const sellSlowly = async () => {
+  const sold = await read()
+  await sleep(2000)
+  await write(sold + 1)
+}
+
 export const [outlastWork, outlastWorkFixed] = both((isFixed) =>
-  selling(async () => {
-    await take('PX', isFixed ? 10_000 : 1000)
-    const sold = await read()
-    await sleep(2000)
-    await releaseAfter(write(sold + 1))
-  }),
+  selling(() => withLock('stock', sellSlowly, isFixed ? 10_000 : 1000)),
 )
 
 export const [sameLock, sameLockFixed] = both((isFixed) =>

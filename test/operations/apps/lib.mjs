@@ -15,9 +15,9 @@ export const count = (jobs, outcome) => jobs.filter((job) => job.outcome === out
 
 const RELEASE = `if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0`
 
-export async function withLock(name, work) {
+export async function withLock(name, work, ttlMs = 5000) {
   const [key, owner] = [`lock:${name}`, randomUUID()]
-  for (let tries = 0; !(await redis.set(key, owner, 'PX', 5000, 'NX')); tries++) {
+  for (let tries = 0; !(await redis.set(key, owner, 'PX', ttlMs, 'NX')); tries++) {
     if (tries === 30) throw new Error(`${name} is busy`)
     await sleep(200 + Math.random() * 100)
   }
