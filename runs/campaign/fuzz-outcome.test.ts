@@ -11,6 +11,7 @@ import { matrixGuarantees } from '../explore/cells.ts'
 import { PLAN_FORMAT } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
+import { coverageText } from '../report/text/fuzz-answer.ts'
 import { COUNTEREXAMPLE_FORMAT } from '../shrink/counterexample.ts'
 import { byReportOrder, campaignAnswer, causeNameOf } from './fuzz-outcome.ts'
 import type { Coverage, FuzzResult, ViolatedGuarantee } from './fuzz-request.ts'
@@ -166,5 +167,27 @@ describe('the counterexample that is shown first', () => {
 
   it('takes a plan that leaves them out for one with two clients, one round and no faults', () => {
     expect(byReportOrder(found(), found({ clients: 2, rounds: 1, faults: [] }))).toBe(0)
+  })
+})
+
+describe('the faults that took effect in no random run', () => {
+  const textWith = (minimal: boolean): string => {
+    const one = found({ faults: [PAUSE] })
+    const result = campaign(
+      {},
+      {
+        found: [{ ...one, counterexample: { ...one.counterexample, minimal } }],
+        coverage: { ...campaign({}).coverage, neverLanded: ['pause', 'crash'] },
+      },
+    )
+    return coverageText({ ...result, answer: campaignAnswer(result) })
+  }
+
+  it('are named, except for the cause of a finding', () => {
+    expect(textWith(true)).toContain('never took effect: crash')
+  })
+
+  it('include those of a plan that was not shrunk', () => {
+    expect(textWith(false)).toMatch(/never took effect: pause,\scrash/)
   })
 })

@@ -95,13 +95,21 @@ export const reassuranceOf = (result: AnsweredCampaign): string | undefined =>
     ? `${result.algorithm.name}: no defect found, and it protected your data in these runs (evidence, not proof).`
     : undefined
 
+/** The coverage counts only random runs, but a finding can show that a fault took effect in a fixed one. */
+const untriedFaults = ({ coverage, answer }: AnsweredCampaign): readonly string[] => {
+  const causes = answer.findings
+    .filter(({ counterexample, isRough }) => counterexample.minimal || isRough === true)
+    .flatMap(({ counterexample }) => counterexample.plan.faults ?? [])
+  return coverage.neverLanded.filter((kind) => causes.every((fault) => fault.kind !== kind))
+}
+
 /** The coverage in one sentence. */
 export const coverageText = (result: AnsweredCampaign): string => {
   // Nobody can act on a guarantee that the lock does not claim.
   const untested = result.answer.untested.filter((name) =>
     decides(result.algorithm, name, result.guarantee),
   )
-  const { neverLanded } = result.coverage
+  const neverLanded = untriedFaults(result)
   const stuck = result.neverReleased.runs
   return [
     runsText(result),

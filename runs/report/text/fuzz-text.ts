@@ -223,7 +223,9 @@ export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
     runsText(result),
     ...(cutOff === 0 ? [] : [`stopped at the limit of events: ${countOf(cutOff, 'run')}`]),
     strikesText(result),
-    ...(neverLanded.length === 0 ? [] : [`never took effect: ${neverLanded.join(', ')}`]),
+    ...(neverLanded.length === 0
+      ? []
+      : [`never took effect in a random run: ${neverLanded.join(', ')}`]),
     ...heldText(result),
     ...(untested.length === 0 ? [] : [`untested: ${untested.join(', ')}`]),
     ...evictionNotes(result),
