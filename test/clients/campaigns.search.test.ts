@@ -12,7 +12,11 @@ import { moduleOf, SQL_CLIENTS, WITH_SESSIONS } from './client-modules.ts'
 const SOUND = 'no defect found'
 
 const ANSWERS: readonly (readonly [client: string, lock: string, answer: string])[] = [
-  ...SQL_CLIENTS.map((client) => [client, 'correct', SOUND] as const),
+  // Drizzle 0.45 loses a connection of `pg` for each BEGIN that fails, also with a real server.
+  ...SQL_CLIENTS.map(
+    (client) => [client, 'correct', client === 'drizzle-pg' ? '(nobody-gets-it)' : SOUND] as const,
+  ),
+  ['drizzle-pg', 'ownConnection', SOUND],
   ...SQL_CLIENTS.map((client) => [client, 'ignoresRefusal', '(without-lock)'] as const),
   // In postgres.js 3, `reserve()` can wait for ever after refused connections, also with a real server.
   ...WITH_SESSIONS.map(

@@ -48,3 +48,12 @@ exports.release = (owner) => sql\`DELETE FROM locks WHERE owner = \${owner}\``,
   expect(new Set(result.areOwn)).toEqual(new Set([true]))
   expect(result).toMatchObject(SAFE)
 })
+
+it('shows that Drizzle empties its pool if BEGIN fails, unless the caller returns the connection', () => {
+  const verdictOf = (lock: string) =>
+    runJobs(moduleOf('drizzle-pg'), lock, {
+      workload: { retryMs: 625, startMs: [100, 100, 100] },
+      faults: [{ kind: 'refuse', node: 'database', error: '57P01', at: 50, forMs: 15_000 }],
+    }).verdicts['deadlock-freedom']
+  expect(['correct', 'ownConnection'].map(verdictOf)).toEqual(['violated', 'held'])
+})
