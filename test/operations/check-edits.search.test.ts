@@ -23,8 +23,8 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
       'export const repaired = half; const old =',
     ],
     ['the refusal is swallowed', 1, `throw new Error('old token')`, 'return'],
-    ['a lock without a TTL', 1, `'PX', 5000, `, ''],
-    ['a longer lease', 0, `'PX', 5000`, `'PX', 20000`],
+    ['a lock without a TTL', 1, `'PX', ttlMs, `, ''],
+    ['a longer lease', 0, `'PX', ttlMs`, `'PX', 20000`],
     ['no release', 1, 'await redis.eval(RELEASE, 1, key, owner)', ''],
   ],
   'signup.sim.mjs#half': [
