@@ -133,6 +133,15 @@ export const REPAIR_CASES: CasesOf<keyof typeof REPAIRS> = {
   durableRedis: [
     { ...byFlag(KEY), run: twoAtOnce(promotion('redis', 10, 100)) },
     byFlag(WAITING),
+    {
+      before: KEY,
+      after: KEY,
+      run: twoAtOnce(promotion('redis', 10, 100)),
+      replan: (plan, advice) => ({
+        ...plan,
+        store: { fencing: copied(advice, /(?<=--fencing )\w+/) as 'compare' },
+      }),
+    },
     { ...byFlag(KEY), run: restartOf('redis', true) },
   ],
   leaveUpstash: [
