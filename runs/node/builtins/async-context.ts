@@ -18,6 +18,12 @@ const within = <Result>(context: AsyncContext, task: () => Result): Result => {
   }
 }
 
+/** Runs a function with these values of `AsyncLocalStorage`, for the job that is running. */
+export const underStores = <Result>(stores: AsyncContext['stores'], task: () => Result): Result => {
+  const context = host.context()
+  return context.stores === stores ? task() : within({ ...context, stores }, task)
+}
+
 /** The current context with another value for one storage. */
 const contextWith = (key: object, value: unknown): AsyncContext => {
   const context = host.context()
@@ -31,16 +37,15 @@ export const snapshot = () => {
     within(context, () => task(...given))
 }
 
-const bind = <Result>(task: Task<Result>): Task<Result> => {
+const bind = <Result>(task: Task<Result>, self?: unknown, run = snapshot()): Task<Result> => {
   checkFunction('fn', task)
-  const run = snapshot()
   return function (this: unknown, ...given) {
-    return run(() => task.apply(this, [...given]))
+    return run(() => task.apply(self === undefined ? this : self, [...given]))
   }
 }
 
 class AsyncLocalStorage<Store> {
-  static readonly bind = bind
+  static readonly bind = <Result>(task: Task<Result>): Task<Result> => bind(task)
   static readonly snapshot = snapshot
   readonly name: string
   private readonly defaultValue: Store | undefined
@@ -81,12 +86,12 @@ class AsyncResource {
     this.type = type
   }
 
-  static bind<Result>(task: Task<Result>): Task<Result> {
-    return bind(task)
+  static bind<Result>(task: Task<Result>, _type?: string, self?: unknown): Task<Result> {
+    return bind(task, self)
   }
 
-  bind<Result>(task: Task<Result>): Task<Result> {
-    return (...given) => this.run(task, ...given)
+  bind<Result>(task: Task<Result>, self?: unknown): Task<Result> {
+    return bind(task, self, this.run)
   }
 
   runInAsyncScope<Result>(

@@ -53,8 +53,13 @@ const answer = (handler: Handler, response: HttpResponse): void => {
   handler.onComplete([])
 }
 
-const closedEarly = (): Error =>
-  coded(Object.assign(new Error('other side closed'), { name: 'SocketError' }), 'UND_ERR_SOCKET')
+const undiciError = (name: string, message: string, code: string): Error =>
+  coded(Object.assign(new Error(message), { name }), code)
+
+const closedEarly = (): Error => undiciError('SocketError', 'other side closed', 'UND_ERR_SOCKET')
+
+/** The defaults of undici's `connectTimeout` and `headersTimeout`. */
+const TIMEOUTS_MS = { Connect: 10_000, Headers: 300_000 }
 
 /** Sends each request on a connection of its own. */
 const dispatch = (options: Options, handler: Handler): boolean => {
@@ -65,15 +70,30 @@ const dispatch = (options: Options, handler: Handler): boolean => {
   let isOpen = false
   let cancel = (): void => undefined
   let isOver = false
-  handler.onConnect((reason) => {
+  let stopTimer = (): void => undefined
+  const abort = (reason?: Error): void => {
     if (isOver) return
     isOver = true
     cancel()
     handler.onError(reason ?? new Error('aborted'))
-  })
+  }
+  const waitFor = (what: keyof typeof TIMEOUTS_MS): void => {
+    stopTimer()
+    stopTimer = outside.setTimeout(TIMEOUTS_MS[what], () =>
+      abort(
+        undiciError(
+          `${what}TimeoutError`,
+          `${what} Timeout Error`,
+          `UND_ERR_${what.toUpperCase()}_TIMEOUT`,
+        ),
+      ),
+    )
+  }
+  handler.onConnect(abort)
   const onEvent = (event: SocketEvent): void => {
     if (event.kind === 'connect') {
       isOpen = true
+      if (!isOver) waitFor('Headers')
       return
     }
     isOver = true
@@ -86,7 +106,11 @@ const dispatch = (options: Options, handler: Handler): boolean => {
   const send = (bytes: Buffer): void => {
     if (isOver) return
     const pipe = outside.connect('services', url.hostname, port, onEvent)
-    cancel = pipe.close
+    cancel = () => {
+      stopTimer()
+      pipe.close()
+    }
+    waitFor('Connect')
     pipe.request?.({ method, host: url.hostname, path, headers, body: bytes })
   }
   bodyOf(body).then(send, (error: Error) => handler.onError(error))

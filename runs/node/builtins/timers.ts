@@ -1,9 +1,10 @@
 /** Timers of a simulated process. */
 
-import type { Cancel } from '../outside.ts'
-import { eachOwn, outside } from './environment.ts'
+import type { AsyncContext, Cancel } from '../outside.ts'
+import { eachOwn, host, outside } from './environment.ts'
 import { checkFunction } from './node-errors.ts'
 import { warn, warningOf } from './process-warnings.ts'
+import { underStores } from './async-context.ts'
 
 type Task = (...given: readonly unknown[]) => void
 
@@ -54,6 +55,7 @@ class Timeout extends Scheduled {
   private readonly ms: number
   private readonly repeats: boolean
   private cancel: Cancel | undefined
+  #stores: AsyncContext['stores'] = host.context().stores
 
   constructor(task: Task, ms: unknown, given: readonly unknown[], repeats: boolean) {
     super()
@@ -89,7 +91,9 @@ class Timeout extends Scheduled {
   refresh(): this {
     if (this.task === undefined) return this
     this.cancel?.()
-    this.cancel = outside.setTimeout(this.ms, () => this.fire())
+    // As in Node, only a timer that has run takes the values of its caller.
+    if (this._destroyed) this.#stores = host.context().stores
+    this.cancel = underStores(this.#stores, () => outside.setTimeout(this.ms, () => this.fire()))
     this._destroyed = false
     return this
   }
