@@ -168,6 +168,8 @@ export interface RealCodeNotes {
   readonly assumedWork?: readonly string[]
   /** What to declare, if it behaves like a semaphore. */
   readonly undeclaredPermits?: string | undefined
+  /** Its lease, if that was measured by when another client can take the lock over. */
+  readonly measuredLeaseMs?: number | undefined
   /** Whether its lease is the TTL of a key. */
   readonly expiresOnServer?: boolean
   /** The name of its servers, such as `Redis`. */
@@ -180,6 +182,10 @@ export interface RealCodeNotes {
   readonly waitsForEver?: boolean
   /** Hints for errors of its clients that end a process. */
   readonly errorHints: readonly (readonly [error: RegExp, hint: string])[]
+  /** The files of variables that it has read. They differ between machines, so they are not part of its code. */
+  readonly envFiles?: ReadonlySet<string>
+  /** What was read besides its code, a sentence each. */
+  readonly inputs?: readonly string[]
   /** Why verdicts may be wrong, a sentence each. */
   readonly warnings: readonly string[]
 }
@@ -252,6 +258,13 @@ export interface Algorithm<
   readonly epochMs?: number
   /** @internal Whether this is real code, not a model. Its runs take longer. */
   readonly isRealCode?: boolean
+  /**
+   * @internal How the holder of real code is found. `writer` is a guess: the client that wrote the
+   * lock. If a run without faults refutes that, it is the client that was last `told` that it has it.
+   */
+  readonly holderBy?: 'writer' | 'told'
+  /** @internal Takes the secrets of real code out of a text. */
+  readonly mask?: (text: string) => string
   /** @internal What the answer on real code needs to know about its servers and client libraries. */
   readonly realCode?: RealCodeNotes
   /** @internal Set for real code that declares several permits. */

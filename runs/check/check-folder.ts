@@ -21,6 +21,7 @@ import type { Shard } from './shard.ts'
 import { sinceRecordOf } from './since-record.ts'
 import { applyUpdates } from './update.ts'
 import type { Change } from './update.ts'
+import { hasOnlyOtherRuns } from './other-runs.ts'
 
 /** The request for a check. */
 export interface CheckRequest {
@@ -151,7 +152,14 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
       const budget = budgetOf(request, lock)
       const code = await codeOf(algorithmNamed(lock.algorithm))
       const sinceRecord = sinceRecordOf(lock, budget, code)
-      return { ...lock, budget, edits: editsOf(lock, code), sinceRecord, update }
+      return {
+        ...lock,
+        budget,
+        edits: editsOf(lock, code),
+        sinceRecord,
+        hasOnlyOtherRuns: hasOnlyOtherRuns(lock.record, budget, code),
+        update,
+      }
     }),
   )
   const lockOf = ({ algorithm }: LockTask): AnyAlgorithm => algorithmNamed(algorithm)

@@ -35,6 +35,8 @@ import { searchedOperation } from '../diff/job-failures.ts'
 import { NOT_EXAMINED } from '../examination/examined.ts'
 import { OperationCheck } from './check-operation.ts'
 import type { CheckRuns } from './check-operation.ts'
+import { withLimitViolations } from './limit-verdicts.ts'
+import { isOnlyRarer, rarerNote } from './other-runs.ts'
 
 const casesOf = (
   algorithm: AnyAlgorithm,
@@ -160,9 +162,16 @@ const compared = (
         file !== undefined ||
         added.every((one) => one.guarantee !== guarantee),
     )
+  const all = [...added, ...ofGuarantees]
+  const rarer = all.filter(
+    (one) => task.hasOnlyOtherRuns && record && isOnlyRarer(record, cases, one),
+  )
   return {
-    differences: [...added, ...ofGuarantees].map((one) => (since ? withOrigin(one, since) : one)),
+    differences: all
+      .filter((one) => !rarer.includes(one))
+      .map((one) => (since ? withOrigin(one, since) : one)),
     notes: [
+      ...rarer.map(rarerNote),
       ...fixed.notes,
       ...names.notes,
       ...excused.flatMap(({ name, isExamined }) =>
@@ -184,9 +193,10 @@ const judgeLock = (
   { files, sum, examined, begun }: CheckRuns,
 ): Judged => {
   const { record, budget, update } = task
-  const cases = casesOf(algorithm, files, task, sum, begun).map((one) =>
+  const seen = casesOf(algorithm, files, task, sum, begun).map((one) =>
     withFixedViolation(algorithm, task, one, examined),
   )
+  const cases = update ? withLimitViolations(algorithm, budget, seen) : seen
   const endings =
     record === undefined && !update
       ? []
@@ -242,8 +252,10 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   begun(runs)
   const examined = examine(algorithm, { parameters, service, isCompared: true })
   const made = { files, sum, examined, begun }
+  const { inputs = [], warnings = [] } = algorithm.realCode ?? {}
   return {
     algorithm: task.algorithm,
+    caveats: [...inputs, ...warnings],
     budget,
     files,
     edits,

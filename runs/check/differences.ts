@@ -7,7 +7,7 @@ import { given, isSame } from '../plan/defaults.ts'
 import type { StatedOptions } from '../plan/service-options.ts'
 import type { Evidence } from '../requests/evidence.ts'
 import type { Counterexample } from '../shrink/counterexample.ts'
-import type { Repair } from '../endings/endings.ts'
+import type { EndingName, Repair } from '../endings/endings.ts'
 import type { Explained, Unrepeatable } from '../explore/smallest.ts'
 import type { Recheck } from './recheck.ts'
 import type { LockRecord } from '../files/record-file.ts'
@@ -53,6 +53,8 @@ export interface CheckDifference {
   readonly message: string
   /** The smallest counterexample, if a guarantee is violated. */
   readonly counterexample: Counterexample | undefined
+  /** The name of its defect or limit, if it has one. */
+  readonly ending?: EndingName
   /** What to change, if it is a defect or a limit. */
   readonly repair?: Repair
   /** The requests that show a defect. */
@@ -107,14 +109,20 @@ export const difference = (
   kind: DifferenceKind,
   guarantee: GuaranteeName | undefined,
   message: string,
-  { file, counterexample, repair, evidence }: Partial<CheckDifference> = {},
+  {
+    file,
+    counterexample,
+    repair,
+    evidence,
+    ending,
+  }: Partial<Omit<CheckDifference, 'ending'> & Pick<Explained, 'ending'>> = {},
 ): CheckDifference => ({
   kind,
   guarantee,
   file,
   message,
   counterexample,
-  ...given({ repair, evidence }),
+  ...given({ repair, evidence, ending: ending?.name }),
 })
 
 const wasRecorded = ({ recorded }: Case, { record }: CheckBasis): string => {

@@ -15,6 +15,8 @@ export interface LockTask extends RecordedLock {
   readonly budget: Budget
   /** What has changed, if another version of locksim wrote its record. */
   readonly sinceRecord: SinceRecord | undefined
+  /** Whether only its seed or number of runs differs from its record. */
+  readonly hasOnlyOtherRuns: boolean
   /** Whether to collect new results for recording, instead of differences. */
   readonly update: boolean
 }
@@ -29,6 +31,8 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly differences: readonly CheckDifference[]
   /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
   readonly notes: readonly string[]
+  /** What real code has read besides its sources, and what its verdicts do not cover. */
+  readonly caveats?: readonly string[]
   /** Only for an operation: its sweep, and all its failures. */
   readonly operation?: SearchedOperation
   /** Set if its record has no digests of the code. */

@@ -43,7 +43,8 @@ export const checkLine = (check: LockCheck, all: readonly string[], style: Style
   const warnings = warningsOfCheck(check).flatMap((text) =>
     indented(2, `WARNING: ${text}`, style, style.paint.strong),
   )
-  const line = pageOf([resultLine(check, all, style).trimEnd(), ...warnings])
+  const caveats = (check.caveats ?? []).flatMap((text) => indented(2, text, style, style.paint.dim))
+  const line = pageOf([resultLine(check, all, style).trimEnd(), ...warnings, ...caveats])
   // With --update, the code is recorded as well.
   if (update !== undefined) return line
   const changed =
