@@ -10,6 +10,9 @@ const packages = Object.keys({ ...dependencies, ...peerDependencies })
 const INLINED = ['valibot', 'seedrandom', 'chalk']
 const external = packages.filter((name) => !INLINED.includes(name))
 
+/** On Windows, the ids of modules have backslashes. */
+const slashed = (id) => id.replaceAll('\\', '/')
+
 /**
  * The bundle of each module that the common commands load, because each further file takes time: `start` for all commands, `run` for
  * what that command adds, and `fuzz` for what campaigns add to that.
@@ -25,11 +28,11 @@ const groupModules = {
         found.add(id)
         this.getModuleInfo(id)?.importedIds.forEach(visit)
       }
-      ids.filter((id) => id.endsWith(path)).forEach(visit)
+      ids.filter((id) => slashed(id).endsWith(path)).forEach(visit)
       return found
     }
     // Threads load the bundles, too, and must not load the command line or start it.
-    const isOfProgram = (id) => /\/dist\/bin\/(main|program)\.js$/.test(id)
+    const isOfProgram = (id) => /\/dist\/bin\/(main|program)\.js$/.test(slashed(id))
     for (const [name, path] of [
       ['start', 'bin/main.js'],
       ['version', 'runs/files/version.js'],
@@ -58,7 +61,7 @@ export const licences = {
   name: 'licences',
   buildEnd() {
     for (const id of this.getModuleIds()) {
-      const folder = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll('\\', '/'))?.[0]
+      const folder = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(slashed(id))?.[0]
       if (folder !== undefined) bundled.add(folder)
     }
   },

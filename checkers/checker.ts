@@ -43,6 +43,8 @@ export interface RunHeader {
   readonly clients: readonly string[]
   /** How many holders a semaphore admits; left out for a lock. */
   readonly permits?: number | undefined
+  /** Set if the lock does not say who holds it: grants go to the `writer` of its data, or to the client that was `told`. */
+  readonly holderBy?: 'writer' | 'told' | undefined
   /** Whether the lock issues fencing tokens. */
   readonly offersToken: boolean
   /** Whether the lock says until when a hold is valid. */

@@ -8,7 +8,7 @@ import { grantOf, lifeOf, serviceGrantOf } from './history.ts'
 import { watchIntervals } from './intervals.ts'
 import type { Overlap } from './intervals.ts'
 import { overlapVerdict } from './overlap-verdict.ts'
-import { notOffered } from './verdict.ts'
+import { NO_HOLDER, notOffered } from './verdict.ts'
 
 /** The state of one hold. */
 interface Hold {
@@ -114,7 +114,7 @@ const checkService = ({ facts, clients }: SharedHistory): Judgement => {
     },
     end(end) {
       if (!isServed && isHeardOf) {
-        return notOffered('no server shows which client holds the lock')
+        return notOffered(NO_HOLDER)
       }
       return overlapVerdict(intervals, clients, end, {
         noun: 'grant',
@@ -136,7 +136,7 @@ const checkService = ({ facts, clients }: SharedHistory): Judgement => {
   }
 }
 
-const APART: Judgement = { see() {}, end: () => notOffered('each due time has a grant of its own') }
+const unjudged = (why: string): Judgement => ({ see() {}, end: () => notOffered(why) })
 
 /**
  * A grant lasts from service-granted to service-revoked, with one exception: if a server loses its data (a crash without
@@ -163,5 +163,8 @@ export const exclusionService = defineChecker({
     'service-granted',
     'service-revoked',
   ],
-  start: ({ due }, history) => (due?.isGrantedApart === true ? APART : checkService(history)),
+  start({ due, holderBy }, history) {
+    if (due?.isGrantedApart === true) return unjudged('each due time has a grant of its own')
+    return holderBy === 'told' ? unjudged(NO_HOLDER) : checkService(history)
+  },
 })

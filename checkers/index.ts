@@ -90,3 +90,4 @@ export const operationCheckers: readonly Checker[] = [
 export const commitCheckers: readonly Checker[] = checkers.filter(
   ({ about }) => about === 'commits',
 )
+export { ALMOST_OVER } from './ownership.ts'

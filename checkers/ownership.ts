@@ -4,8 +4,11 @@ import type { FactEvent, FactOf, Origin } from '#sim'
 import { defineChecker } from './checker.ts'
 import type { Finding, Judgement, RunHeader, SharedHistory, Witness } from './checker.ts'
 import { lifeOf, serviceGrantOf } from './history.ts'
-import { held, inTraceOrder, notOffered, untested, violated } from './verdict.ts'
+import { held, inTraceOrder, NO_HOLDER, notOffered, untested, violated } from './verdict.ts'
 import { countOf, inMs } from './words.ts'
+
+/** Others measure the age of a lock from another moment than the servers, so a lease this far gone counts as over. */
+export const ALMOST_OVER = 0.95
 
 type Revoked = FactOf<'service-revoked'>
 
@@ -25,6 +28,9 @@ interface Attempt {
   leftAt: number
   /** Whether acquire returned the lock. */
   succeeded: boolean
+  /** When acquire began, and when it returned the lock. */
+  askedMs?: number
+  toldMs?: number
   /** When the servers granted it or its holder renewed it; undefined if it is no longer granted. */
   servedSinceMs: number | undefined
   /** The same for a grant that a server lost. It may come back from the disk or a replica, and is then as old as before. */
@@ -72,8 +78,30 @@ const explain = (history: readonly FactEvent[], harm: Harm): Witness => {
   }
 }
 
+/** A client that is told later than this after a grant may have been told of another one. */
+const REPLY_MS = 40
+
+/** Whether the client of a grant had been told that it has the lock and still used it, or was about to be told. */
+const isReliedOn = (history: readonly FactEvent[], harm: Harm): boolean => {
+  const at = history.indexOf(harm)
+  const [before, after] = [history.slice(0, at), history.slice(at)]
+  const is =
+    (hold: string, ...kinds: readonly string[]) =>
+    (event: FactEvent) =>
+      kinds.includes(event.kind) &&
+      ('hold' in event ? event.hold === hold : event.node === harm.client)
+  const last = before.findLast(is(harm.hold, 'granted', 'releasing', 'lost', 'crashed'))
+  if (last?.kind === 'granted') return true
+  // A client that waits may have written the lock for another one, who has got in since.
+  const since = before.slice(before.findLastIndex(is(harm.hold, 'service-granted')))
+  if (harm.kind === 'service-prolonged' || since.some(({ kind }) => kind === 'granted'))
+    return false
+  const next = after.find(is(harm.hold, 'granted', 'service-granted'))
+  return next?.kind === 'granted' && next.atMs - (since[0]?.atMs ?? 0) <= REPLY_MS
+}
+
 const checkOwnership = (
-  { leaseMs = Infinity }: RunHeader,
+  { leaseMs = Infinity, holderBy }: RunHeader,
   { facts, holds: contention }: SharedHistory,
 ): Judgement => {
   const attempts = new Map<string, Attempt>()
@@ -90,10 +118,8 @@ const checkOwnership = (
   const met = new Set<string>()
   /** Whether the servers have answered one of them. */
   let isTested = false
-  let violations = 0
-  /** Holds that another client renewed. */
-  const prolonged = new Set<string>()
-  let first: Harm | undefined
+  const suspected: Harm[] = []
+  const isGuessed = holderBy !== undefined
 
   const attemptOf = (hold: string): Attempt => {
     let attempt = attempts.get(hold)
@@ -112,10 +138,7 @@ const checkOwnership = (
     attempt.leftAt = Math.min(attempt.leftAt, facts.length)
   }
 
-  const accuse = (event: Ended): void => {
-    violations++
-    first ??= event
-  }
+  const accuse = (event: Harm): void => void suspected.push(event)
 
   /** For the same client: it may remove the entry of an earlier attempt, and it may release its lock in the background. */
   const mayEndOwn = (by: Origin, requester: Attempt, victim: Attempt): boolean => {
@@ -129,11 +152,14 @@ const checkOwnership = (
     const victim = attemptOf(hold)
     const requester = attemptOf(by.hold)
     if (by.client === client && mayEndOwn(by, requester, victim)) return
+    const ageMs = atMs - (victim.servedSinceMs ?? atMs)
+    const isExpired = ageMs >= leaseMs
+    if (isGuessed && ageMs >= (by.activity === 'releasing' ? 1 : ALMOST_OVER) * leaseMs) return
+    if (holderBy === 'told' && requester.toldMs === atMs) return
     const hasIt = requester.servedSinceMs !== undefined
     // A replica may hear late of an attempt that has got the lock: this is still part of acquiring.
     const isAcquiring = by.activity === 'acquiring' && (!requester.succeeded || hasIt)
     if (isAcquiring || by.activity === 'opening') {
-      const isExpired = atMs - (victim.servedSinceMs ?? atMs) >= leaseMs
       if (isExpired || hasIt || victim.leftAt < Infinity || isDead(client, victim)) return
     } else if (by.client !== client) {
       accuse(event)
@@ -146,13 +172,20 @@ const checkOwnership = (
     isServed = true
     standing++
     const attempt = attemptOf(event.hold)
-    attempt.servedSinceMs = attempt.lostSinceMs ?? event.atMs
+    // A grant that is known only from its reply may be as old as the attempt.
+    const earliestMs = holderBy === 'told' && attempt.succeeded ? attempt.askedMs : undefined
+    attempt.servedSinceMs = attempt.lostSinceMs ?? earliestMs ?? event.atMs
     for (const one of undecided) if (one.by.hold !== event.hold) accuse(one)
     undecided = []
   }
 
   const conclude = (): Finding => {
     undecided.forEach(accuse)
+    const all = isGuessed ? suspected.filter((one) => isReliedOn(facts, one)) : suspected
+    const [first] = all
+    const renewals = all.filter(({ kind }) => kind === 'service-prolonged')
+    const violations = all.length - renewals.length
+    const prolonged = new Set(renewals.map(({ hold }) => hold))
     const measures = { violations: violations + prolonged.size, releases }
     const seen = countOf(releases, 'release')
     if (first !== undefined) {
@@ -166,15 +199,15 @@ const checkOwnership = (
         explain(facts, first),
       )
     }
-    if (!isServed && isHeardOf) {
-      return notOffered('no server shows which client holds the lock')
-    }
+    if (holderBy === 'told' || (!isServed && isHeardOf)) return notOffered(NO_HOLDER)
     if (releases === 0) return untested('no client released the lock', measures)
     if (!isTested)
       return untested(`${seen}, but none reached the servers while the lock was granted`, measures)
     if (contention.began() === undefined) {
       return untested(`${seen}, but no two holds competed`, measures)
     }
+    if (suspected.length > 0)
+      return held(`${seen}, no harm to a client that had the lock`, measures)
     return held(`${seen}, each of its own hold only`, measures)
   }
 
@@ -182,11 +215,11 @@ const checkOwnership = (
     see(event) {
       switch (event.kind) {
         case 'acquiring':
-          attemptOf(event.hold).askedAt = facts.length
+          Object.assign(attemptOf(event.hold), { askedAt: facts.length, askedMs: event.atMs })
           break
         case 'granted':
           isHeardOf = true
-          attemptOf(event.hold).succeeded = true
+          Object.assign(attemptOf(event.hold), { succeeded: true, toldMs: event.atMs })
           break
         case 'denied':
         case 'lost':
@@ -210,8 +243,7 @@ const checkOwnership = (
           attemptOf(event.hold).servedSinceMs = event.atMs
           break
         case 'service-prolonged':
-          prolonged.add(event.hold)
-          first ??= event
+          accuse(event)
           break
         case 'service-revoked': {
           standing--
@@ -242,6 +274,8 @@ const checkOwnership = (
  *
  * A request that gives more time to the lease of another client is a violation too, such as a PEXPIRE that does not compare the owner.
  * A client may renew a lease that it shares with others, and those of the other clients of its process.
+ *
+ * Real code does not say who holds its lock, so there the grant must belong to a client that relies on it, and its lease must not be over.
  *
  * A process that was started inside acquire counts as acquiring until acquire returns the lock, and from then on as a background
  * task of the hold.

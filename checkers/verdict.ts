@@ -46,3 +46,6 @@ export const inTraceOrder = (
   trace: readonly FactEvent[],
   events: readonly (FactEvent | undefined)[],
 ): FactEvent[] => trace.filter((event) => events.includes(event))
+
+/** Why a guarantee about the grants of the servers is not offered. */
+export const NO_HOLDER = 'no server shows which client holds the lock'

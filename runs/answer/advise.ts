@@ -74,7 +74,14 @@ export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Adv
         declaration: algorithm.realCode?.undeclaredPermits ?? declarationText(algorithm, breach),
       }),
     },
-    evidence: [...setting, ...evidenceOf(facts, groups, breach, { events, isWait })],
+    evidence: [
+      ...setting,
+      ...evidenceOf(facts, groups, breach, {
+        events,
+        isWait,
+        showsHolder: algorithm.holderBy !== 'told',
+      }),
+    ],
   }
 }
 

@@ -33,6 +33,8 @@ export interface Answer<One extends Finding> extends WeighedVerdicts {
   }
   /** What the verdicts do not cover, a sentence each. */
   readonly warnings: readonly string[]
+  /** What real code has read besides its sources: migrations, and files of variables. */
+  readonly inputs?: readonly string[] | undefined
   readonly exitCode: ExitCode
 }
 

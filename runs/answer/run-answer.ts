@@ -127,7 +127,13 @@ export const answerRun = (
     ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
     ...(outcome.broken.length === 0 ? flawWarnings(algorithm) : []),
   ]
-  return { ...outcome, findings, assumed, warnings, ...given({ defective }) }
+  return {
+    ...outcome,
+    findings,
+    assumed,
+    warnings,
+    ...given({ defective, inputs: algorithm?.realCode?.inputs }),
+  }
 }
 
 /** Adds the answer to a run, unless it has one. */

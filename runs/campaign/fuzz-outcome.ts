@@ -125,6 +125,7 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
     findings: found.map((one, index) => (index === 0 ? withRemedy(one) : one)),
     assumed: { service, ...assumedWorkOf(result.algorithm) },
     warnings,
+    inputs: result.algorithm.realCode?.inputs,
     untested,
     // Any client without a timeout hangs at a server that stays down, so that hides no finding.
     hasOwnTrouble:

@@ -38,6 +38,7 @@ const natureWith = (lock: AnyAlgorithm, given: Plan['parameters']): LockNature =
     renews,
     carrier: hasLease ? 'lease' : endsWithConnection(lock, given) ? 'connection' : 'nothing',
     expiresOnServer: lock.realCode?.expiresOnServer === true,
+    holderBy: lock.holderBy,
     reactsToStop: reactsToStop(lock),
     intent: measureIntent(lock, given, { leaseMs, renews }),
   }

@@ -1,5 +1,6 @@
 /** A run that violated a guarantee, as rules and limits read it. */
 
+import type { RunHeader } from '#checkers'
 import type { FactEvent, FactOf } from '#sim'
 import { isClient } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -36,6 +37,8 @@ export interface LockNature {
   /** Whether the servers end a lease by themselves, so that no client has to take it over. */
   readonly expiresOnServer: boolean
   readonly reactsToStop: boolean
+  /** How the holder of real code is found. */
+  readonly holderBy?: RunHeader['holderBy']
   /** What it is meant to do. Left out for schedulers and job queues, which are not examined. */
   readonly intent?: LockIntent | undefined
 }
@@ -60,9 +63,6 @@ export interface FailedRun {
 }
 
 export type Revoked = FactOf<'service-revoked'>
-
-/** Others measure the age of a lock from another moment than the servers, so a lease this far gone counts as over. */
-export const ALMOST_OVER = 0.95
 
 /** Whether a replica was promoted by this time. */
 export const hasFailedOver = ({ spans }: FailedRun, untilMs: number): boolean =>

@@ -14,6 +14,7 @@ import { endingBy } from './limit-ways.ts'
 import { lostGrantOf } from './lost-grant.ts'
 import { firstBreach } from './rules/index.ts'
 import { STORE } from '../plan/lock-setup.ts'
+import { limitInstead } from './unseen-expiry.ts'
 
 type Reader = (run: FailedRun, witness: Witness, guarantee: GuaranteeName) => Ending | undefined
 
@@ -42,7 +43,7 @@ export const whoWasWithout = (
     const limit = lost.excuse && endingBy(lost.excuse, { client: hold.client })
     const ending = firstBreach((rule) => rule.lostGrant?.(run, lost, guarantee)) ?? limit
     if (ending === undefined) throw new LocksimBug(`no rule or limit explains "${lost.end}"`)
-    return ending
+    return limitInstead(run, ending, holdsIn(run, events, atMs), atMs) ?? ending
   }
 
   for (const atMs of times) {
@@ -81,7 +82,9 @@ const interference: Reader = (run, { events }, guarantee) => {
 const foreignRequest: Reader = (run, { events }) => {
   const last = events.at(-1)
   if (last?.kind !== 'service-revoked' && last?.kind !== 'service-prolonged') return undefined
-  return firstBreach((rule) => rule.foreignRequest?.(run, last))
+  const defect = firstBreach((rule) => rule.foreignRequest?.(run, last))
+  if (defect === undefined || run.nature.holderBy !== 'writer') return defect
+  return limitInstead(run, defect, holdsIn(run, [last], last.atMs), last.atMs) ?? defect
 }
 
 const longWait: Reader = (run, witness) => {

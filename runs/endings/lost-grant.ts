@@ -1,13 +1,8 @@
 /** A client that worked without the lock: what had ended its grant, and which limit excuses that. */
 
+import { ALMOST_OVER } from '#checkers'
 import { isClient } from '../plan/lock-setup.ts'
-import {
-  ALMOST_OVER,
-  hasFailedOver,
-  hasWrongClock,
-  isStoppingAt,
-  serverFailure,
-} from './failed-run.ts'
+import { hasFailedOver, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
 import type { FailedRun, Revoked } from './failed-run.ts'
 import { HINDRANCES, hindrancesOf, RACE_MS } from './hindrances.ts'
 import type { Hindered } from './hindrances.ts'
@@ -37,7 +32,7 @@ const TIME_TO_RENEW = 0.5
 const LEASES_BACK = 2
 
 /** A client that does not renew is late, whatever held it up. */
-const lateBy = (hindered: readonly Hindered[]): WayName =>
+export const lateBy = (hindered: readonly Hindered[]): WayName =>
   hindered.some(({ how }) => how === 'paused') ? 'paused' : 'delayed'
 
 /** Whether the request that ended a grant was made to take over a lock whose lease seemed to be over. */
@@ -53,7 +48,7 @@ export const isUnlockRepeated = (run: FailedRun, { client, atMs }: Revoked): boo
   )
 
 /** Whether the client had begun to release the lock by this time, while a fault held up its write. */
-const isWriteLate = (run: FailedRun, hold: HoldRecord, atMs: number): boolean =>
+export const isWriteLate = (run: FailedRun, hold: HoldRecord, atMs: number): boolean =>
   (hold.releasingMs ?? Infinity) <= atMs &&
   hindrancesOf(run, hold.client, hold.askedMs, atMs).length > 0
 
@@ -76,8 +71,9 @@ const isForeign = (run: FailedRun, hold: HoldRecord, revoked: Revoked, usedMs: n
     ? revoked.atMs - (hold.renewedMs ?? 0) < leaseMs
     : isYoung(run, hold, revoked)
   if (isValid) return !isTakeover(run, revoked) || !hasWrongClock(run, usedMs)
-  // One request may remove a lease that is over, and a later one take the lock.
-  const isSwept = by.client !== hold.client && by.activity === 'acquiring'
+  // Any attempt or timer may remove a lease that is over, whoever had it. In real code, the request
+  // of a timer can look like one of a release.
+  const isSwept = by.activity !== 'releasing' || run.nature.holderBy !== undefined
   return !(isSwept || isTakeover(run, revoked))
 }
 
@@ -131,7 +127,11 @@ export const hindrancesOfLease = (run: FailedRun, { hold, usedMs, revoked }: Los
 const CAPPED_LEASES = 1.2
 
 /** Whether the work took longer than the lock is meant to allow. */
-const isLongWork = ({ nature, facts }: FailedRun, hold: HoldRecord, endMs: number): boolean => {
+export const isLongWork = (
+  { nature, facts }: FailedRun,
+  hold: HoldRecord,
+  endMs: number,
+): boolean => {
   const { intent, leaseMs } = nature
   if (intent === undefined) return false
   const { grantedMs = 0, toldMs = Infinity } = hold

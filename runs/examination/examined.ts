@@ -49,7 +49,7 @@ export interface Examined extends ExaminationSummary {
 }
 
 /** Raised when the fixed runs or the rules can find more, so that an older record stays valid. */
-export const EXAMINATION_EDITION = 2
+export const EXAMINATION_EDITION = 3
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 

@@ -133,7 +133,7 @@ export const measureProfile = (
   const first =
     renewals.find((one) => effectOf(one) !== 'none') ?? (nature.renews ? renewals[0] : undefined)
   const profile = given({
-    firstLeaseMs: killed.leaseMs,
+    firstLeaseMs: alone.result.algorithm.realCode?.measuredLeaseMs ?? killed.leaseMs,
     renewedLeaseMs: first && killedAt(trace, times, first.atMs + RACE_MS / 2).leaseMs,
     renewsAfterMs: first && rounded(first.atMs - enteredMs),
     lostAfterMs: lossIn(long),

@@ -8,6 +8,7 @@ import { filesOf } from '../plan/loaded.ts'
 import { isPathReference } from '../plan/reference.ts'
 import { readManifest } from './manifest.ts'
 import { rebaseReference, relativeReference } from './module-path.ts'
+import { isNamedEnvFile } from './env-file.ts'
 
 /** Hashes by file path, relative to the current folder, and versions by package name. */
 export type LockCode = Readonly<Record<string, string>>
@@ -24,21 +25,27 @@ const hashOf = (file: string): string =>
 /** `/home/me/app/node_modules/ioredis/built/index.js`: its folder, and the name. */
 const IN_PACKAGE = /^(.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+))[\\/]/
 
-const versionIn = (folder: string): string =>
-  readManifest(join(folder, 'package.json')).version ?? ''
+const versionIn = (folder: string): string | undefined => {
+  const manifest = join(folder, 'package.json')
+  return existsSync(manifest) ? readManifest(manifest).version : undefined
+}
 
 /** The current code of a user's lock; undefined for a built-in lock, which changes only with locksim. */
 export const codeOf = async (algorithm: AnyAlgorithm): Promise<LockCode | undefined> => {
   const files = await filesOf(algorithm)
   if (files === undefined) return undefined
+  const isOfMachine = (file: string): boolean =>
+    isNamedEnvFile(file) || algorithm.realCode?.envFiles?.has(file) === true
+  const versions = new Map<string, string | undefined>()
   const entries = new Map<string, string>()
-  for (const file of files.filter((each) => existsSync(each))) {
+  for (const file of files.filter((each) => existsSync(each) && !isOfMachine(each))) {
     const [, folder, name] = IN_PACKAGE.exec(file) ?? []
-    if (folder === undefined || name === undefined) {
+    // A generated folder, such as `node_modules/.prisma`, has no version that would follow its code.
+    const version = folder && (versions.get(folder) ?? versionIn(folder))
+    if (folder !== undefined) versions.set(folder, version)
+    if (version === undefined || name === undefined) {
       entries.set(relativeReference(file), hashOf(file))
-    } else if (!entries.has(name.replace('\\', '/'))) {
-      entries.set(name.replace('\\', '/'), versionIn(folder))
-    }
+    } else if (!entries.has(name.replace('\\', '/'))) entries.set(name.replace('\\', '/'), version)
   }
   return Object.fromEntries([...entries].sort(([one], [other]) => (one < other ? -1 : 1)))
 }
@@ -53,7 +60,8 @@ export const rebaseCode = (code: LockCode, from: string, to: string): LockCode =
 export const changesSince = (recorded: LockCode, now: LockCode): readonly string[] =>
   Object.keys({ ...recorded, ...now }).flatMap((name) => {
     const [was, is] = [recorded[name], now[name]]
-    if (is === was) return []
+    // Records of 0.3.0 have a hash of `.env`.
+    if (is === was || isNamedEnvFile(name)) return []
     if (was === undefined) return [`${name} (new)`]
     if (is === undefined) return [`${name} (no longer used)`]
     return isPathReference(name) ? [name] : [`${name} (was ${was}, is ${is})`]

@@ -14,6 +14,7 @@ export interface Manifest {
   readonly main?: unknown
   readonly module?: unknown
   readonly exports?: unknown
+  readonly imports?: Readonly<Record<string, unknown>>
   readonly workspaces?: unknown
   readonly peerDependencies?: Readonly<Record<string, string>>
   readonly dependencies?: Readonly<Record<string, string>>

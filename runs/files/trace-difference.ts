@@ -20,8 +20,12 @@ export interface EventDifference {
 /** Not part of the run: the line of code, which edits move, and notes on the end. */
 const IGNORED = ['source', 'checksum', 'defective']
 
+/** Git may give a script or a statement other line ends. */
+const withoutLineEnds = (_name: string, value: unknown): unknown =>
+  typeof value === 'string' ? value.replaceAll('\r', '') : value
+
 const eventIn = (line: string): object =>
-  IGNORED.reduce(omitted, JSON.parse(line) as Record<string, unknown>)
+  IGNORED.reduce(omitted, JSON.parse(line, withoutLineEnds) as Record<string, unknown>)
 
 /** Whether two trace lines are the same event. The order of fields and white space do not matter. */
 export const isSameLine = (one: string, other: string): boolean =>

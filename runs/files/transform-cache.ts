@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { PACKAGE_FOLDER, VERSION } from './version.ts'
 
 /** Increased when the same source gives different code, because the transformer caches its output. */
-const FORM = 4
+const FORM = 5
 
 const PACKAGES =
   basename(dirname(PACKAGE_FOLDER)) === 'node_modules'

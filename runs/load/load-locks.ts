@@ -17,6 +17,7 @@ import { isPathReference, splitReference } from '../plan/reference.ts'
 import { loadedAlgorithm, remember } from '../plan/loaded.ts'
 import { whileReading } from '../traps/traps.ts'
 import { checkAlgorithm } from './check-shape.ts'
+import { refuseClientImport } from './client-import.ts'
 
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.cts', '.cjs']
 
@@ -95,6 +96,7 @@ const loadModule = async (reference: string): Promise<AnyAlgorithm> => {
     remember(reference, lock, findAll)
     return lock
   }
+  await refuseClientImport(path, file)
   const { exports, read } = importOnce(path, file)
   const chosen = chooseExport(await exports, path, exportName)
   const algorithm = checkAlgorithm(chosen, reference)

@@ -13,6 +13,10 @@ import { inspectModule } from '../real/module.ts'
 import { observeLock } from '../real/observe.ts'
 import { undeclaredPermits } from '../real/permits/admitted-clients.ts'
 import { realLock, usedServices } from '../real/real-lock.ts'
+import { UNSEEN_HOLDER } from '../real/observe-holder.ts'
+import { secretsOf } from '../node/secrets.ts'
+import { InputError } from '../plan/errors.ts'
+import { maskedData } from '../run/masked-events.ts'
 
 const unpatchedText = (client: string): string =>
   `locksim cannot follow the requests of ${client}, so it may blame the wrong job of a process`
@@ -27,20 +31,33 @@ const nameFrom = (file: string): string => {
   return algorithms.some((known) => known.name === name) ? `${name}.sim` : name
 }
 
-/**
- * Loads a module and observes what its lock does. `files` are those that its code uses.
- *
- * @param exportName the export that is the lock, if the module has several
- * @throws InputError for a module that cannot be loaded, or whose lock cannot be identified
- */
-export const loadRealLock = (path: string, file: string, exportName?: string) => {
+const envFileText = (file: string): string =>
+  `it read ${basename(file)} (secrets are masked); set \`locksim.env\` to prevent that`
+
+/** A migration that was left out may be why a lock does not start. */
+const withWarnings = <Result>(warnings: readonly string[], start: () => Result): Result => {
+  try {
+    return start()
+  } catch (error) {
+    if (error instanceof InputError) error.message = [error.message, ...warnings].join('\n')
+    throw error
+  }
+}
+
+const observeModule = (path: string, file: string, exportName?: string) => {
   const { modules, patches } = theRealm()
-  const [{ declared, takesLost, warnings, ...seen }, files] = modules.withFiles(() => {
-    const { declared, takesLost, warnings, ...exported } = inspectModule(path, file, exportName)
+  const [{ declared, takesLost, inputs, warnings, ...seen }, files] = modules.withFiles(() => {
+    const { declared, takesLost, inputs, warnings, ...exported } = inspectModule(
+      path,
+      file,
+      exportName,
+    )
     const name = declared.name ?? nameFrom(file)
-    const lock = observeLock(path, file, declared, { name, exportName, ...exported })
+    const lock = withWarnings(warnings, () =>
+      observeLock(path, file, declared, { name, exportName, ...exported }),
+    )
     const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
-    return { ...lock, declared, takesLost, warnings, reactsToStop: reacts }
+    return { ...lock, declared, takesLost, inputs, warnings, reactsToStop: reacts }
   })
   const { service: statedOptions, staysAfterRelease, accepts } = declared
   const holdMaxMs = declared.renews === false ? () => seen.leaseMs : undefined
@@ -53,6 +70,8 @@ export const loadRealLock = (path: string, file: string, exportName?: string) =>
   checkStated(`${path}: locksim.service`, [lock], statedOptions)
   const { assumedWork = [], ...ofForm } = seen.form.notesOn?.(seen) ?? {}
   const backend = backends[seen.place.service]
+  const { envFiles, mask } = secretsOf(file)
+  const read = [...inputs, ...[...envFiles].map(envFileText)]
   const realCode: RealCodeNotes = {
     ...backend.advice,
     backend: backend.name,
@@ -61,16 +80,38 @@ export const loadRealLock = (path: string, file: string, exportName?: string) =>
     ...ofForm,
     assumedWork: [...assumedWork, ...(seen.transaction ? [IN_TRANSACTION] : [])],
     expiresOnServer: seen.ttlMs === seen.leaseMs,
+    measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
     flaw: seen.flaw,
     awaitedReplicas: seen.replicas?.awaited,
     undeclaredPermits:
       declared.permits === undefined && !isOperation(lock) ? undeclaredPermits(seen) : undefined,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
+    envFiles,
+    ...(read.length > 0 && { inputs: read }),
     warnings: [
       ...warnings,
+      ...(seen.holderBy === 'told' ? [UNSEEN_HOLDER] : []),
       ...(seen.placeWarnings ?? []),
       ...patches.missingIn(files).map(unpatchedText),
     ],
   }
-  return { lock: checkAlgorithm({ ...lock, realCode }, path) as AnyLock, files }
+  return {
+    lock: checkAlgorithm({ ...lock, realCode: maskedData(realCode, mask) }, path) as AnyLock,
+    files,
+  }
+}
+
+/**
+ * Loads a module and observes what its lock does. `files` are those that its code uses.
+ *
+ * @param exportName the export that is the lock, if the module has several
+ * @throws InputError for a module that cannot be loaded, or whose lock cannot be identified
+ */
+export const loadRealLock = (path: string, file: string, exportName?: string) => {
+  try {
+    return observeModule(path, file, exportName)
+  } catch (error) {
+    if (error instanceof InputError) error.message = secretsOf(file).mask(error.message)
+    throw error
+  }
 }

@@ -10,6 +10,9 @@ import { commandIn } from '../../test/helpers/command-in.ts'
 import { definition, lockSource } from '../../test/helpers/lock-source.ts'
 import { keyLock, realModule } from '../../test/helpers/real-module.ts'
 import { loadAlgorithms } from './load-locks.ts'
+import { fuzzHere } from '../library-calls.ts'
+import { kindOfModule } from './module-kind.ts'
+import { loadPredicate } from './question.ts'
 
 const CLIENT = `import 'ioredis'\n`
 const CLASS = 'export class AppLock { async acquire() {} async release() {} }\n'
@@ -117,5 +120,56 @@ describe('a model', () => {
     ],
   ])('loads if it %s', async (_what, files) => {
     expect(await loadAlgorithms([realModule(files)])).toMatchObject([{ name: 'file-lock' }])
+  })
+})
+
+describe('code that runs outside of the simulation', () => {
+  const APP = `import { Redis } from 'ioredis'\n${LOGS}export const TTL = 1, connect = () => new Redis()`
+  const USES_APP = "import { TTL } from './app.mjs'\nvoid TTL\n"
+
+  it.each([
+    ['a model', lockSource(), (file: string) => loadAlgorithms([file])],
+    ['a predicate', 'export default () => true', loadPredicate],
+  ])('is refused before it runs, if %s leads to a client', async (_what, source, load) => {
+    const file = realModule({ 'a.ts': USES_APP + source, 'app.mjs': APP })
+    await expect(load(file)).rejects.toThrow(
+      /a\.ts, line 1, imports \.\/app\.mjs\n.*app\.mjs, line 1, imports ioredis/,
+    )
+    expect(existsSync(join(dirname(file), 'app.log'))).toBe(false)
+  })
+
+  it('may take a type from such a file', async () => {
+    const file = realModule({
+      'a.ts': `import { App } from './app.mjs'\nlet app: App\n${lockSource()}`,
+      'app.mjs': APP,
+    })
+    expect(await loadAlgorithms([file])).toMatchObject([{ name: 'file-lock' }])
+    expect(existsSync(join(dirname(file), 'app.log'))).toBe(false)
+  })
+
+  it('does not keep a command from ending', () => {
+    const { locksim } = commandIn({ 'a.ts': `setInterval(() => {}, 1000)\n${lockSource()}` })
+    expect(locksim('run ./a.ts --scenario calm').out).toContain('again:')
+  })
+})
+
+describe('real code', () => {
+  it('stays in the simulation after a bare import of locksim', async () => {
+    const file = realModule({ 'a.ts': `import 'locksim'\n${keyLock()}` })
+    expect(await loadAlgorithms([file])).toMatchObject([{ isRealCode: true }])
+  })
+
+  it('may import a type of locksim without the keyword', async () => {
+    const file = realModule({
+      'a.ts':
+        "import { JobResult } from 'locksim'\nexport const job = () => 1, invariant = (jobs: JobResult[]) => true",
+    })
+    expect(await kindOfModule(file, file)).toBe('real code')
+  })
+
+  it('that a test has imported itself gets an error that names loadAlgorithms', () => {
+    expect(() => fuzzHere({ acquire() {}, release() {} } as never, { seed: 0, runs: 1 })).toThrow(
+      'loadAlgorithms(',
+    )
   })
 })

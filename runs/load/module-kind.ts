@@ -1,14 +1,13 @@
 /** Decides whether a user's file is a model, real code, or a file of an application. */
 
 import { existsSync } from 'node:fs'
-import { dirname } from 'node:path'
-import { installedManifest } from '../files/manifest.ts'
 import { parseFile } from '../files/syntax-tree.ts'
 import { isOwnCode } from '../files/version.ts'
 import { InputError } from '../plan/errors.ts'
 import { commandLine } from '../plan/repeat.ts'
 import { looksLikeAlgorithm } from './check-shape.ts'
 import { definesModel, importsLocksim, isRealCode } from './real-code.ts'
+import { needsLocksim } from './client-import.ts'
 
 /** A file that locksim cannot run as it is. */
 interface ApplicationFile {
@@ -26,13 +25,9 @@ const isModelByImports = async (file: string): Promise<boolean> => {
   const { importsOf } = await import('./imports.ts')
   const { hasBackendClient } = await import('./backend-error.ts')
   const { files, packages } = importsOf(file, definesModel)
-  const needsLocksim = (name: string): boolean => {
-    const { dependencies, peerDependencies } = installedManifest(name, dirname(file)) ?? {}
-    return 'locksim' in { ...dependencies, ...peerDependencies }
-  }
   const hasModel =
     files.some((one) => isOwnCode(one) || importsLocksim(one) || definesModel(one)) ||
-    packages.some(needsLocksim)
+    packages.some((name) => name !== 'locksim' && needsLocksim(name, file))
   return hasModel && !hasBackendClient(file, packages)
 }
 
@@ -45,6 +40,7 @@ const isPlainObject = (value: unknown): boolean => (value as object).constructor
 
 const kindByExports = async (path: string, file: string): Promise<'model' | ApplicationFile> => {
   const { exportsOf, locksIn } = await import('../real/module.ts')
+  const { secretsOf } = await import('../node/secrets.ts')
   const locksim = await import('locksim')
   try {
     const exports = exportsOf(path, file, new Map([['locksim', locksim]]))
@@ -52,7 +48,7 @@ const kindByExports = async (path: string, file: string): Promise<'model' | Appl
     return { locks: locksIn(exports).filter((name) => isPlainObject(exports[name])) }
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    return { locks: [], problem: error.message }
+    return { locks: [], problem: secretsOf(file).mask(error.message) }
   }
 }
 

@@ -7,6 +7,7 @@ import { weigh } from '../run/outcome.ts'
 import { guaranteesOf } from '../workloads/index.ts'
 import { importModule } from './import.ts'
 import type { RunResult } from '../run/run-plan.ts'
+import { refuseClientImport } from './client-import.ts'
 
 /** A condition on the result of a run. */
 type Predicate = (result: RunResult) => boolean
@@ -41,6 +42,7 @@ const messageOf = (error: unknown): string =>
 export const loadPredicate = async (path: string): Promise<Predicate> => {
   const file = resolve(path)
   if (!existsSync(file)) throw new InputError(`cannot read ${path}: no such file or folder`)
+  await refuseClientImport(path, file)
   let module: { readonly default?: unknown }
   try {
     module = (await importModule(path, file)) as typeof module

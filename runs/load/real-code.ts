@@ -6,6 +6,7 @@ import { nameIn, nodesIn, parseFile } from '../files/syntax-tree.ts'
 import { exportsIn } from './source-exports.ts'
 import { importsIn } from './source-imports.ts'
 import type { SourceImport } from './source-imports.ts'
+import { importsIn as valueImportsIn } from '../node/loader/imports-in.ts'
 
 const NAMED = /\.sim\.[cm]?[jt]sx?$/i
 
@@ -75,10 +76,18 @@ const takesNameAndWork = (declared: Node | null | undefined): boolean => {
   return (first === 'name' || first === '_name') && second === 'work'
 }
 
+/** Whether a file uses a value of locksim. A name that it uses only as a type does not count, nor does a bare import without a generator. */
+const usesLocksim = (file: string): boolean =>
+  importsLocksim(file) &&
+  (mentions(file, [['defineAlgorithm']]) ||
+    valueImportsIn(file).some(
+      ({ id, isBare }) => LIBRARY.includes(id) && (isBare !== true || mentions(file, [['yield']])),
+    ))
+
 /** Whether a module runs real code: it exports the functions of a form, or is called `….sim.ts`. */
 export const isRealCode = (file: string): boolean => {
   if (NAMED.test(file)) return true
-  if (!mentions(file, [...FORM_EXPORTS, ['withLock']]) || importsLocksim(file)) return false
+  if (!mentions(file, [...FORM_EXPORTS, ['withLock']]) || usesLocksim(file)) return false
   const exports = exportsIn(parseFile(file))
   const hasAll = (names: readonly string[]): boolean =>
     names.every((name) => exports.some((one) => one.name === name))

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { cwd } from 'node:process'
+import type { AnyAlgorithm } from '#algorithms'
 import { check } from '../check/check-folder.ts'
 import type { CheckRequest, CheckResult } from '../check/check-folder.ts'
 import { readFolder } from '../check/folder.ts'
@@ -19,8 +20,9 @@ import { shellWord } from '../plan/shell.ts'
 import { warn } from '../plan/warn.ts'
 import { loadUntrusted } from '../threads/load-untrusted.ts'
 import { installForCi } from './install.ts'
-import { PACKAGE_MANAGERS, shardsIn, workflowTemplate } from './workflow-template.ts'
+import { generatorsIn, PACKAGE_MANAGERS, shardsIn, workflowTemplate } from './workflow-template.ts'
 import type { CheckedProject } from './workflow-template.ts'
+import { findIgnored } from './ignored-files.ts'
 
 /** The options of `locksim new --ci`. */
 export interface NewCiRequest extends Pick<
@@ -87,9 +89,14 @@ interface PlannedWorkflow {
  *
  * @throws InputError if that would lose what the user wrote
  */
-const planWorkflow = (root: string, project: CheckedProject, shards?: number): PlannedWorkflow => {
+const planWorkflow = (
+  root: string,
+  project: CheckedProject,
+  shards?: number,
+  generators: readonly string[] = [],
+): PlannedWorkflow => {
   const path = shown(join(root, WORKFLOW))
-  const text = workflowTemplate(project, shards)
+  const text = workflowTemplate(project, shards, generators)
   if (!existsSync(path)) return { path, text }
   const existing = readCode(path).replaceAll('\r\n', '\n')
   if (existing.includes('npx locksim ')) {
@@ -97,8 +104,11 @@ const planWorkflow = (root: string, project: CheckedProject, shards?: number): P
       `${path} downloads any package called locksim if none is installed; let it call \`npx --no locksim\``,
     )
   }
+  if (generators.length > 0 && !existing.includes('prisma generate'))
+    warn(`${path} needs a step before the check: ${generators.join(' && ')}`)
   if (shards === undefined || shards === shardsIn(existing)) return { path }
-  if (existing === workflowTemplate(project, shardsIn(existing))) return { path, text }
+  const withShards = (count: number) => workflowTemplate(project, count, generatorsIn(existing))
+  if (existing === withShards(shardsIn(existing))) return { path, text: withShards(shards) }
   throw new InputError(
     `--shards: ${path} differs from what locksim writes, so it is not replaced; nothing was written\nmove it away, repeat this command, and copy your changes into the new file`,
   )
@@ -140,8 +150,10 @@ const commandsAfter = (
 export const createCi = async ({ lock, shards, ...request }: NewCiRequest): Promise<NewCi> => {
   const { root, project } = locate(request.folder)
   const { folder } = project
-  const planned = planWorkflow(root, project, shards)
-  const only = (await loadUntrusted([lock], { typed: [lock] })).map(referenceOf)
+  const [loaded] = (await loadUntrusted([lock], { typed: [lock] })) as [AnyAlgorithm]
+  const ignored = await findIgnored(loaded)
+  const planned = planWorkflow(root, project, shards, ignored.commands)
+  const only = [referenceOf(loaded)]
   makeWritable(folder)
   const known = (await readFolder(folder)).find(({ algorithm }) => only.includes(algorithm))
   const checking = commandLine(['check', folder])
@@ -160,6 +172,10 @@ export const createCi = async ({ lock, shards, ...request }: NewCiRequest): Prom
     return { recorded, workflow: undefined, next: [] }
   }
   const workflow = writeWorkflow(planned)
+  if (ignored.files.length > 0)
+    warn(
+      `a checkout will lack these files of the lock, which git ignores: ${ignored.files.join(', ')}. Add a step that makes them to ${workflow.path}, or replace them with \`env\` or \`mocks\``,
+    )
   const modules = isPathReference(lock) ? [shown(splitReference(lock).path)] : []
   return { recorded, workflow, next: commandsAfter(root, project, workflow.path, modules) }
 }

@@ -34,6 +34,16 @@ const scalar = (text: string): string => (/^\w[\w ./&-]*$/.test(text) ? text : J
 const step = (command: string, directory: string): string =>
   `- run: ${scalar(command)}${directory === '' ? '' : `\n        working-directory: ${scalar(directory)}`}`
 
+/** The usual `prisma.config.ts` needs this variable, although the command does not connect. */
+const generatorStep = (command: string, directory: string): string => `
+      ${step(command, directory)}
+        env:
+          DATABASE_URL: postgresql://localhost/unused`
+
+/** The commands of such steps in the text of a workflow. */
+export const generatorsIn = (workflow: string): readonly string[] =>
+  workflow.match(/(?<=- run: )npx --no prisma generate.*/g) ?? []
+
 /** GitHub's limit for the jobs of a matrix. */
 export const SHARDS_MAX = 256
 
@@ -63,8 +73,9 @@ export const shardsIn = (workflow: string): number =>
 export const workflowTemplate = (
   { directory, folder, lockFile }: CheckedProject,
   shards = 1,
+  generators: readonly string[] = [],
 ): string => {
-  const unsafe = [directory, folder].find((path) => /\$\{\{|[\r\n]/.test(path))
+  const unsafe = [directory, folder, ...generators].find((path) => /\$\{\{|[\r\n]/.test(path))
   if (unsafe !== undefined) {
     throw new InputError(
       `GitHub would evaluate the name of the folder ${JSON.stringify(unsafe)} in a workflow; use a folder without "\${{" and line breaks. Nothing was written`,
@@ -94,7 +105,7 @@ jobs:
         with:
           node-version: 24
           ${canCache ? 'cache: npm' : 'package-manager-cache: false'}
-      ${step(install, lockFile?.directory ?? directory)}
+      ${step(install, lockFile?.directory ?? directory)}${generators.map((command) => generatorStep(command, directory)).join('')}
       ${step(`npx --no locksim check ${posixWord(folder)}${flag} ${REPORTS}`, directory)}
       - uses: actions/upload-artifact@v7
         if: \${{ !cancelled() }}

@@ -40,15 +40,12 @@ const plainSql = (sql: string): string => {
     .replaceAll(HIDDEN, (_hidden, index: string) => texts[Number(index)] as string)
 }
 
-/** The protocol has one character for each byte. */
-const wordText = (bytes: string): string => {
-  const word = /[\x80-\xFF]/.test(bytes) ? Buffer.from(bytes, 'latin1').toString() : bytes
-  return word.length > WORD_MAX ? `${word.slice(0, WORD_MAX - 1)}…` : word || "''"
-}
+const wordText = (word: string): string =>
+  word.length > WORD_MAX ? `${word.slice(0, WORD_MAX - 1)}…` : word || "''"
 
 /** With the beginning of its body. Headers are left out, because they hold credentials. */
 export const httpText = ({ method, host, path, body }: HttpRequest): string =>
-  spokenWords([method, host + path, body.length === 0 ? '' : wordText(body.toString('latin1'))])
+  spokenWords([method, host + path, body.length === 0 ? '' : wordText(body.toString())])
 
 /** `words` are those of a command of Redis. */
 export const askedText = (body: unknown, words?: readonly string[]): string => {

@@ -8,8 +8,10 @@ import { stubProblemIn } from './builtins/stub-mark.ts'
 import type { SocketEvent, Pipe } from './outside.ts'
 import { connectToDirectory } from './directory.ts'
 import type { NodeProcess } from './node-process.ts'
+import { withStores } from './realm.ts'
 import type { Frame } from './realm.ts'
 import { quotedText } from '../requests/quoted-text.ts'
+import { maskedData } from '../run/masked-events.ts'
 
 /** A receiver that passes a reply to the event loop of the process. */
 export const waiterFor = (
@@ -71,8 +73,11 @@ export const connect = (
       const asking = isUpkeep(body) ? own : jobs.frameOfRequest(own, body)
       waiting++
       let isAnswered = false
-      jobs.beginWait(asking, () => (isAnswered ? undefined : `the reply to ${quotedText(body)}`))
-      const waiter = waiterFor(nodeProcess, asking, (reply) => {
+      jobs.beginWait(asking, () =>
+        isAnswered ? undefined : `the reply to ${quotedText(maskedData(body, nodeProcess.mask))}`,
+      )
+      // As in Node, the events of a socket have the `AsyncLocalStorage` of the code that opened it.
+      const waiter = waiterFor(nodeProcess, withStores(asking, frame ?? {}), (reply) => {
         waiting--
         isAnswered = true
         const error = errorWhileOpen(reply)
@@ -85,7 +90,12 @@ export const connect = (
         nodeProcess.realm.lineNow?.()?.text ?? (nodeProcess.hasExactLines ? own : asking).line
       const origin = jobs.originToSend(asking.origin)
       if (!isUpkeep(body))
-        nodeProcess.announce(origin, socket.server, () => askedText(body, words), source)
+        nodeProcess.announce(
+          origin,
+          socket.server,
+          () => askedText(...maskedData([body, words] as const, nodeProcess.mask)),
+          source,
+        )
       nodeProcess.asked.push(() => socket.send(body, origin, waiter, source))
     },
     say: (bytes) => onEvent({ kind: 'data', bytes: Buffer.from(bytes, 'latin1') }),

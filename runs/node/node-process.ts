@@ -131,6 +131,11 @@ export class NodeProcess implements RealmProcess, Runtime {
     this.mayBeIdle = machine.runs(this)
   }
 
+  /** For texts that are cut before they become events, after which a secret would not be recognised. */
+  get mask(): (text: string) => string {
+    return this.realm.modules.secrets.mask
+  }
+
   get hasExactLines(): boolean {
     return this.environment.statesRequests === true
   }
@@ -184,14 +189,14 @@ export class NodeProcess implements RealmProcess, Runtime {
   print(text: string): void {
     if (this.isOver) return
     // An object that is printed over several lines becomes one note.
-    const shown = stripVTControlCharacters(text)
+    const shown = this.mask(stripVTControlCharacters(text))
       .trimEnd()
       .replace(/\s*\n\s*/g, ' ')
     this.asked.push(() => note(shown.slice(0, NOTE_MAX)))
   }
 
   died(reason: unknown): void {
-    this.exit(firstLine(wordsOf(reason)))
+    this.exit(firstLine(this.mask(wordsOf(reason))))
   }
 
   exit(why: string): void {

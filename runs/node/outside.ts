@@ -134,6 +134,8 @@ export interface HostFunctions {
   refuse(name: string, refusal: Refusal): never
   /** Whether a file belongs to the project or to a loaded package. If so, it is recorded as read. */
   isOfProject(file: string): boolean
+  /** Notes that the running program has read this file of variables, whose values must be masked. */
+  readEnvFile(file: string): void
   /** Whether a file is a module of a program. */
   isLoaded(file: string): boolean
   /** The packages on the stack, the innermost first. */

@@ -37,7 +37,7 @@ export interface Frame extends AsyncContext {
 }
 
 /** A frame with the values of `AsyncLocalStorage` of another one. */
-const withStores = (frame: Frame, { stores }: AsyncContext): Frame =>
+export const withStores = (frame: Frame, { stores }: AsyncContext): Frame =>
   frame.stores === stores ? frame : { ...frame, stores }
 
 /** A simulated process in the realm. */
@@ -218,6 +218,7 @@ export class Realm {
           : endRun(name, message)
       },
       isOfProject: (path) => this.modules.isOfProject(path),
+      readEnvFile: (file) => this.modules.secrets.addEnvFile(file),
       context: () => this.frame ?? {},
       enter: (context) => {
         this.frame = context as Frame

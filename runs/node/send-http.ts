@@ -9,6 +9,7 @@ import type { NodeProcess } from './node-process.ts'
 import { backendAdvice, backendOfRequest } from './other-backends.ts'
 import type { SocketEvent, HttpRequest, HttpResponse, Pipe } from './outside.ts'
 import { errorOf, errorWhileOpen, waiterFor } from './connect-socket.ts'
+import { maskedData } from '../run/masked-events.ts'
 
 /** A request as a service in the user's module gets it. */
 interface ServiceRequest {
@@ -153,7 +154,12 @@ export const connectToServices = (
       if (isLast(asked) || isLast(response)) hangUp()
     })
     const send = (): void => {
-      nodeProcess.announce(origin, socket.server, () => httpText(asked), source)
+      nodeProcess.announce(
+        origin,
+        socket.server,
+        () => httpText(maskedData(asked, nodeProcess.mask)),
+        source,
+      )
       nodeProcess.asked.push(() =>
         socket.send(bodyOf(nodeProcess, service, asked), origin, answered),
       )

@@ -68,6 +68,10 @@ export const parametersOf = (
   algorithm: AnyAlgorithm,
   given: Readonly<Record<string, number | boolean | string>>,
 ): Parameters => {
+  if (algorithm.parameters === undefined)
+    throw new InputError(
+      "this is not a lock that locksim has loaded; use `const [lock] = await loadAlgorithms(['./my-lock.sim.ts'])`. Do not import real code yourself: it would connect to your real servers",
+    )
   const known = Object.keys(algorithm.parameters)
   const values: Record<string, number | boolean | string> = {}
   for (const [name, definition] of Object.entries(algorithm.parameters)) {

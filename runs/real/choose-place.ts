@@ -81,7 +81,10 @@ export const choosePlace = (
   const used = watches.findLast(({ backend }) => endpoints[backend.service].length > 0)?.backend
   const backend = shown.at(-1)?.of ?? used ?? usualBackend(lock)
   const words = backend.complaints
-  const missing = backend.missingIn?.(events)
+  // Work in the transaction of the lock writes, so there a shared lock is a mistake.
+  const mayBeShared = held.length === 0 && lock.transaction === undefined
+  const missing =
+    backend.missingIn?.(events) ?? (mayBeShared ? backend.whyShared?.(events) : undefined)
   if (lock.form.loadsBroken === true && key === undefined && missing === undefined) {
     // A counter of tokens stays, too, but never expires.
     const expiring = held.filter(({ expires }) => expires)

@@ -86,7 +86,7 @@ const loadAwaiting = (file: string, tables = ''): LoadResult => {
     v.object(v.pick(settingsSchema, ['migrations', 'tables']).entries),
     value,
   )
-  const sql = stated.success ? firstSqlOf(file, file, stated.output) : ''
+  const sql = stated.success ? firstSqlOf(file, file, stated.output).sql : ''
   return sql === '' ? result : loadAwaiting(file, sql)
 }
 

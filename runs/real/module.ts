@@ -74,6 +74,16 @@ export const inspectModule = (path: string, file: string, exportName?: string) =
       `${path}: with worksInTransaction, locksim's own work changes a row, and sends no token; remove the export \`${clash}\`, or that setting`,
     )
   const takesLost = functions.has('acquire') && (exports['acquire'] as () => unknown).length > 1
-  if (declared.migrations !== undefined) declared.tables = firstSqlOf(path, file, declared)
-  return { declared, form, settings, functions, takesLost, warnings, timeZone: loaded.timeZone }
+  const first = firstSqlOf(path, file, declared)
+  if (declared.migrations !== undefined) declared.tables = first.sql
+  return {
+    declared,
+    form,
+    settings,
+    functions,
+    takesLost,
+    inputs: first.inputs,
+    warnings: [...warnings, ...first.warnings],
+    timeZone: loaded.timeZone,
+  }
 }

@@ -19,6 +19,7 @@ import { keyPlace } from './backends/redis/redis-places.ts'
 import { COUNTER_TABLE, transactionStore } from './backends/postgres/transaction-store.ts'
 import type { CalmResult } from './calm-run.ts'
 import { isUpkeep } from '../requests/message-rows.ts'
+import { observeHolder } from './observe-holder.ts'
 
 /** Renewal is not observed for longer leases. */
 const LEASE_MAX_MS = 600_000
@@ -156,6 +157,7 @@ export const observeLock = (
   if (base.form.hasNoLock === true)
     return refusing(path, () => base.form.observe(unknown, declared, false))
   const known = refusing(path, () => withPlaceOrLate(path, unknown, declared))
-  if (declared.renews !== undefined || known.leaseMs > LEASE_MAX_MS) return known
-  return { ...known, renews: refusing(path, () => isRenewed(known)) }
+  const renews =
+    declared.renews ?? (known.leaseMs <= LEASE_MAX_MS && refusing(path, () => isRenewed(known)))
+  return observeHolder({ ...known, renews })
 }

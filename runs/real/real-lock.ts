@@ -21,6 +21,7 @@ import type {
   LockPlace,
 } from './backends/backend.ts'
 import { DURABLE } from '../scenarios/scenario.ts'
+import { secretsOf } from '../node/secrets.ts'
 
 /** What is known of the code, from the settings of its module or by observation. */
 export interface RealLock {
@@ -55,6 +56,9 @@ export interface RealLock {
   readonly leaseMs: number
   /** The TTL of its key, if it is one. */
   readonly ttlMs?: number
+  /** Whether the lease is the age at which another client took the lock over. */
+  readonly isLeaseMeasured?: boolean
+  readonly holderBy?: AnyLock['holderBy']
   readonly semaphore?: AnyLock['semaphore']
   readonly flaw?: RealCodeNotes['flaw']
   /** Whether it renews its lease. */
@@ -174,6 +178,7 @@ export const claimGrant = (
  */
 export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
   const { name, file, functions, place, leaseMs, renews, claims, exportName, realm } = lock
+  const { mask } = secretsOf(file)
   const [hasToken, hasValidity] = [
     functions.has('token') && !lock.semaphore,
     functions.has('validUntil'),
@@ -181,7 +186,8 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
   return {
     name,
     summary: 'real code, run unmodified',
-    steps: stepsOf(lock),
+    mask,
+    steps: stepsOf(lock).map(mask),
     sources: [basename(file)],
     claims,
     ...serversOf(lock),
@@ -189,6 +195,7 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
     gives: () => ({ token: hasToken, validity: hasValidity, ...lock.ofForm?.gives }),
     leaseMs: () => leaseMs,
     isRealCode: true,
+    ...(lock.form.hasNoLock !== true && { holderBy: lock.holderBy ?? 'writer' }),
     semaphore: lock.semaphore,
     epochMs: EPOCH_MS,
     sharesProcess: lock.sharesProcess,

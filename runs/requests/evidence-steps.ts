@@ -43,7 +43,7 @@ const DURING = {
   idle: 'after its call has returned',
 }
 
-const requestStep = ({ volley, times }: RequestGroup): EvidenceStep => {
+const requestStep = ({ volley, times }: RequestGroup, showsHolder: boolean): EvidenceStep => {
   const [{ atMs, client, line = null, body, stage }] = volley
   const handled = volley.filter((one) => hasReply(one) || effectOf(one) !== 'none')
   // Rounding must not hide that the expiry has moved.
@@ -54,7 +54,7 @@ const requestStep = ({ volley, times }: RequestGroup): EvidenceStep => {
   )
   const held = (when: 'before' | 'after') =>
     perServer(
-      handled,
+      showsHolder ? handled : [],
       (one) => one.permits?.[when] ?? stateText(one[when], isSlight ? inMs : roundedDuration),
     ) || null
   const handledMs = handled[0]?.handledMs ?? atMs
@@ -158,7 +158,11 @@ export const evidenceOf = (
   facts: readonly FactEvent[],
   groups: readonly RequestGroup[],
   { hold, stage, atMs = Infinity }: Breach,
-  { events, isWait }: Pick<Witness, 'events'> & { readonly isWait: boolean },
+  {
+    events,
+    isWait,
+    showsHolder,
+  }: Pick<Witness, 'events'> & Record<'isWait' | 'showsHolder', boolean>,
 ): Evidence => {
   const holds = isWait ? [hold] : [hold, ...holdNames({ events })]
   const past = facts.filter((fact) => fact.atMs <= atMs)
@@ -188,7 +192,7 @@ export const evidenceOf = (
     // Work may send its first request in the instant of its grant.
     ...ofHolds.flatMap(({ isEntry, step }) => (isEntry ? step : [])),
     ...errorSteps(past, senders),
-    ...groups.map(requestStep),
+    ...groups.map((group) => requestStep(group, showsHolder)),
     ...faultSteps(past),
     ...ofHolds.flatMap(({ isEntry, step }) => (isEntry ? [] : step)),
   ].sort((one, other) => one.atMs - other.atMs)

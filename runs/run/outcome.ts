@@ -40,6 +40,7 @@ export interface Outcome extends WeighedVerdicts<Verdict<string>> {
 /** The part of a lock that the outcome depends on. Traces contain it too. */
 export interface Claims {
   readonly claims: readonly { readonly guarantee: string }[]
+  readonly holderBy?: string | undefined
 }
 
 /** Guarantees that every user of a lock or of a commit protocol needs. */
@@ -98,6 +99,9 @@ export const isDoubtful = (
     !decidesWith(lock, { guarantee, verdict }, asked)
   )
     return false
+  // No number of runs would test it, and a warning says so.
+  if (lock.holderBy === 'told' && guarantee === 'ownership')
+    return guarantee === asked || isClaimed(lock, guarantee)
   return verdict !== 'untested' || guarantee === asked || !isOccasional(guarantee)
 }
 

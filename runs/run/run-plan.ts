@@ -39,6 +39,7 @@ import type { RunContext } from '../workloads/run-context.ts'
 import { headerOf, setupOf } from './setup.ts'
 import type { RunSetup } from './setup.ts'
 import { optionsInRun } from '../plan/service-options.ts'
+import { masking } from './masked-events.ts'
 
 /** Options of a run besides its plan. Only the last three affect what happens in it. */
 export interface RunOptions<Guarantee extends string = GuaranteeName> {
@@ -126,7 +127,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
     lineNow: namesLines ? lineFinder(algorithm, options.lines === true) : undefined,
     clockOf: (node) => plan.clocks[node] ?? EXACT,
     observer: {
-      fact(event) {
+      fact: masking(algorithm.mask, (event: FactEvent) => {
         heartbeat()
         facts.push(event)
         options.fact?.(event)
@@ -134,7 +135,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
         if (event.kind === 'fault-began') revives = hasEnd(plan.faults[event.fault])
         if (event.kind === 'finished' || event.kind === 'crashed') departed(event)
         workload.saw?.(event)
-      },
+      }),
       changed: (server, cause, by, isStated) => workload.changed?.(server, cause, by, isStated),
       changing: (server, cause, by) => workload.changing?.(server, cause, by),
       requested(by) {
@@ -146,7 +147,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
       stepped: (server, input) => workload.stepped?.(server, input),
       handled: (server) => workload.handled?.(server),
       stopNoticed: () => options.stopNoticed?.(),
-      ...(options.record === undefined ? {} : { record: options.record }),
+      ...(options.record === undefined ? {} : { record: masking(algorithm.mask, options.record) }),
     },
   })
   const nodes: Node[] = []
@@ -194,7 +195,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
   if (step !== undefined) for (const node of clients) reportSteps(world, node, 1, step)
   workload.begin()
 
-  const stopped = runWorld(world, plan, algorithm.name)
+  const stopped = runWorld(world, plan, algorithm)
   const end: RunEnd = {
     atMs: world.kernel.nowMs,
     why: reasonOf(stopped, living.size),
@@ -260,7 +261,7 @@ const reasonOf = (stopped: StopReason, living: number): RunEnd['why'] => {
   }
 }
 
-const runWorld = (world: World, plan: Plan, lock: string) => {
+const runWorld = (world: World, plan: Plan, { name: lock, mask }: AnyAlgorithm) => {
   try {
     return currentHost().guarded(
       () => world.kernel.run(plan.horizonMs, plan.eventsMax),
@@ -275,7 +276,7 @@ const runWorld = (world: World, plan: Plan, lock: string) => {
         `at ${atMs ?? 0} ms`,
         ...(effect === undefined ? [] : [`(effect ${effect})`]),
       ].join(' ')
-      error.message = `${where}: ${error.message}`
+      error.message = `${where}: ${mask?.(error.message) ?? error.message}`
     }
     throw error
   }

@@ -31,6 +31,8 @@ export const SETUP = {
     doorway: v.nullable(v.string()),
     /** How many holders it admits, if it is a semaphore. */
     permits: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(2))),
+    /** For real code: whether grants go to the client that wrote the lock, or to the one that was told that it has it. */
+    holderBy: v.exactOptional(v.picklist(['writer', 'told'])),
   }),
   /** The nodes of the run, by their role. */
   nodes: v.object({
@@ -97,6 +99,7 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
       leaseMs: Number.isFinite(leaseMs) ? leaseMs : null,
       doorway: algorithm.doorway?.name ?? null,
       ...(algorithm.semaphore && { permits: algorithm.semaphore.permits }),
+      ...(algorithm.holderBy && { holderBy: algorithm.holderBy }),
     },
     nodes: {
       clients,
@@ -134,6 +137,7 @@ export const headerOf = (plan: Plan, setup: RunSetup): RunHeader => {
   return {
     clients: nodes.clients,
     permits: lock.permits,
+    holderBy: lock.holderBy,
     offersToken: lock.gives.token,
     offersValidity: lock.gives.validity,
     offersReentry: lock.gives.reentry,

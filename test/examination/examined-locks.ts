@@ -74,6 +74,8 @@ export const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   ['redis-8#fieldWithTypo', 'hold-lasts', /error in line 2: .* global variable 'KEY'/],
   ['redis-8#functionFreesAny', 'hands-off', /FCALL free 1 lock \S+ → 1/],
   ['elections#followerDeletes', 'hands-off', /DEL lock → 1/],
+  ['unseen-holders#swapsAndDeletes', 'hands-off', /DEL lock → 1 .* do not show the holder/],
+  ['unseen-holders#passesAny', 'hands-off', /sends in release/],
 ]
 
 export const CORRECT: readonly string[] = [

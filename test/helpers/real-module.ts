@@ -8,7 +8,7 @@ import { onTestFinished } from 'vitest'
 const MODULES = join(import.meta.dirname, '../../node_modules')
 
 /** Writes files into a new folder, which is deleted after the test, and returns the path of the first. */
-export const realModule = (files: Readonly<Record<string, string>>): string => {
+export const realModule = (files: Readonly<Record<string, string | Buffer>>): string => {
   const folder = mkdtempSync(join(tmpdir(), 'locksim-real-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   symlinkSync(MODULES, join(folder, 'node_modules'), 'junction')

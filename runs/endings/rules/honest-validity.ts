@@ -1,6 +1,7 @@
 /** honest-validity: `validUntil` is not later than the expiry on the servers. */
 
-import { ALMOST_OVER, hasWrongClock } from '../failed-run.ts'
+import { ALMOST_OVER } from '#checkers'
+import { hasWrongClock } from '../failed-run.ts'
 import { HINTS } from '../hints.ts'
 import { ownRequests } from './rule.ts'
 import type { Rule } from './rule.ts'

@@ -57,7 +57,7 @@ const fileTarget = async ({ what, folder, javascript }: RealLockRequest): Promis
   const typescript = !javascript && /tsx?$/i.test(file)
   return {
     what,
-    file: realpathSync(file),
+    file: realpathSync.native(file),
     from: specifierOf(file, resolve(own)),
     folder: own,
     typescript,

@@ -6,7 +6,7 @@ import { acceptLogFiles } from './log-files.ts'
 import { systemError } from './node-errors.ts'
 import { partialModule } from './partial-modules.ts'
 import { printing } from './printing.ts'
-import { isHiddenEnvFile } from './stated-env.ts'
+import { isEnvFile, isHiddenEnvFile } from './stated-env.ts'
 
 type Call = (...given: readonly unknown[]) => unknown
 
@@ -33,7 +33,9 @@ const SYSTEM =
 const ENVIRONMENT = /[\\/]\.env[^\\/]*$/
 
 const pathOf = (given: unknown): string =>
-  given instanceof host.global.URL ? host.builtin('url').fileURLToPath(given) : String(given)
+  given instanceof host.global.URL
+    ? host.builtin('url').fileURLToPath(given, { windows: false })
+    : String(given)
 
 const fileOf = (given: unknown): string => host.view().real(pathOf(given))
 
@@ -42,6 +44,9 @@ const withShownPaths = (result: unknown): unknown => {
   const view = host.view()
   if (typeof result === 'string') return view.shown(result)
   const entries = Array.isArray(result) ? (result as readonly unknown[]) : []
+  // With `recursive`, the names have the separators of the host.
+  if (typeof entries[0] === 'string')
+    return entries.map((name) => String(name).replaceAll(host.builtin('path').sep, '/'))
   for (const entry of entries.filter((each) => each instanceof found.Dirent)) {
     // Which of them it has depends on the version of Node.
     for (const key of ['path', 'parentPath']) {
@@ -89,6 +94,14 @@ const looking =
     throw missing(key, path)
   }
 
+const SCRIPT = /\.(?:lua|sql)$/i
+
+/** Git may write CRLF, which would give a script another SHA-1, and so its runs another hash. */
+const withLineFeeds = (content: string | Buffer): string | Buffer =>
+  typeof content === 'string'
+    ? content.replaceAll('\r\n', '\n')
+    : host.global.Buffer.from(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1')
+
 /** The flags of `readFile` that open a file for reading only. */
 const READ_ONLY: readonly unknown[] = ['r', 'rs', 'sr', found.constants.O_RDONLY]
 
@@ -103,7 +116,13 @@ const reading =
     const file = fileOf(path)
     // Not missing, because some programs end if `dotenv` reports an error.
     if (key === 'readFileSync' && isHiddenEnvFile(file)) return emptyFor(rest[0])
-    if (host.isOfProject(file)) return callFor(key, file, rest)
+    if (host.isOfProject(file)) {
+      const content = callFor(key, file, rest)
+      if (key === 'readFileSync' && isEnvFile(file)) host.readEnvFile(file)
+      return key === 'readFileSync' && SCRIPT.test(file)
+        ? withLineFeeds(content as string | Buffer)
+        : content
+    }
     // Environment variables of the real machine must not get into the simulation, not even from a file.
     const isThere = found.existsSync(file) && !ENVIRONMENT.test(file)
     if (!isThere) throw missing(key, path)

@@ -2,9 +2,7 @@
 
 import { currentProcess, host } from './environment.ts'
 import { loadingNow } from './loading.ts'
-
-const ENV_FILE = /(?:[\\/]\.env(?:[.-][^\\/]*)?|\.env)$/
-const NOT_SECRET = /\.(?:example|sample|template|schema|[cm]?[jt]s)$/
+import { isNamedEnvFile } from '../../files/env-file.ts'
 
 const stated = new WeakSet<object>()
 
@@ -16,12 +14,15 @@ export const setEnv = (variables: object): void => {
   process.loadEnvFile = (): void => void isHiddenEnvFile('.env')
 }
 
+/** Whether the running process reads this file for its variables. */
+export const isEnvFile = (file: string): boolean =>
+  isNamedEnvFile(file) || host.callers()[0] === 'dotenv'
+
 /** Whether the running process must not see what is in this file. */
 export const isHiddenEnvFile = (file: string): boolean => {
   const loading = loadingNow()
   if (loading === undefined && !stated.has(currentProcess())) return false
-  const isNamed = ENV_FILE.test(file) && !NOT_SECRET.test(file)
-  if (!isNamed && host.callers()[0] !== 'dotenv') return false
+  if (!isEnvFile(file)) return false
   if (loading !== undefined) loading.wantsEnvFile = true
   return stated.has(currentProcess())
 }

@@ -11,6 +11,8 @@ export interface Import {
   readonly names: readonly string[] | undefined
   /** Whether it is a call, which may run later or never. */
   readonly isCall: boolean
+  /** Whether it is an `import` without names. */
+  readonly isBare?: boolean
 }
 
 /** The tree of a file, if it is JavaScript or TypeScript. */
@@ -70,7 +72,15 @@ const findImports = (tree: Program, isTypeScript: boolean): readonly Import[] =>
     const names = specifiers.filter(isUsed).map(takenBy)
     if (specifiers.length > 0 && names.length === 0) return []
     const takesAny = names.length === 0 || names.includes('*')
-    return [{ id, line, names: takesAny ? undefined : names, isCall: false }]
+    return [
+      {
+        id,
+        line,
+        names: takesAny ? undefined : names,
+        isCall: false,
+        isBare: node.type === 'ImportDeclaration' && names.length === 0,
+      },
+    ]
   })
 }
 

@@ -10,7 +10,9 @@ import type { FailedImport } from './failed-imports.ts'
 import { importsIn } from './imports-in.ts'
 import { envAdvice, mockAdvice, ownImportIn } from './load-advice.ts'
 import { isPackageFile, packageNameOf } from './package-file.ts'
-import { findImport } from './resolve-import.ts'
+import { findImport, isPath } from './resolve-import.ts'
+import { configsFor } from './project-config.ts'
+import { relativeReference } from '../../files/module-path.ts'
 
 /** Why a module did not load in a simulated process, and what it did before. */
 export interface LoadFailure extends Loading {
@@ -63,9 +65,24 @@ export const thrownText = (error: unknown): string =>
 export const isAboutSource = (error: unknown): boolean =>
   [PARSE, NOT_FOUND].some((pattern) => pattern.test(thrownText(error)))
 
-const remedyFor = (id: string): string => {
+/** For an import that looks like an alias: where locksim has looked for it. */
+export const aliasNote = (id: string, from: string): string | undefined => {
+  if (isPath(id) || isPackageFile(from)) return undefined
+  const configs = configsFor(from)
+  const isMapped = configs.some(({ settings: { paths = {} } }) =>
+    Object.keys(paths).some((key) => key !== '*' && id.startsWith(key.replace(/\*.*/, ''))),
+  )
+  if (!isMapped && !/^(?:[~$]|@\/)/.test(id)) return undefined
+  return configs.length === 0
+    ? 'there is no tsconfig.json or jsconfig.json with its `paths`'
+    : `aliases were read from ${configs.map(({ path }) => relativeReference(path)).join(', ')}`
+}
+
+const remedyFor = (id: string, from: string): string => {
   if (/\.prisma\/|generated.*prisma|prisma.*generated|generated\/client/.test(id))
     return '; `npx prisma generate` may be missing'
+  const alias = aliasNote(id, from)
+  if (alias !== undefined) return `; ${alias}`
   return /^(?:[./~#]|@\/|[a-z]:|locksim\b)/i.test(id)
     ? ''
     : `; \`npm install ${packageNameOf(id)}\` may be missing`
@@ -123,7 +140,7 @@ export const moduleError = (
     const [, name = '', from = file] = unfound
     const place = imports[0] === undefined ? { file: from } : placeOfImport(imports[0])
     return new InputError(
-      `${shown(place)}: cannot find "${name}", which it imports${through(place.file)}${remedyFor(name)}${mock}`,
+      `${shown(place)}: cannot find "${name}", which it imports${through(place.file)}${remedyFor(name, place.file)}${mock}`,
     )
   }
   const stack = String((error as Partial<Error> | null | undefined)?.stack)

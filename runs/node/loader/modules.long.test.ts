@@ -15,7 +15,7 @@ export const release = () => undefined
 `
 
 /** The result of the function `seen` in the first file. */
-const seenBy = (files: Readonly<Record<string, string>>): unknown => {
+const seenBy = (files: Readonly<Record<string, string | Buffer>>): unknown => {
   const [first, ...others] = Object.entries(files) as [[string, string]]
   const [name, text] = first
   const { lines, deaths } = simulate(
@@ -369,5 +369,55 @@ if (!('TTL_MS' in process.env)) { console.error('Set', 'TTL_MS'); process.exit(1
     ],
   ])('is explained: %s', (_, files, message) => {
     expect(() => inspectModule('./a', realModule(files as Record<string, string>))).toThrow(message)
+  })
+})
+
+describe('an alias', () => {
+  const PATHS = '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } }, "include": ["src"] }'
+  const UTF16 = Buffer.from(`\uFEFF${PATHS}`, 'utf16le')
+
+  it.each<[string, string, Record<string, string | Buffer>]>([
+    ['jsconfig.json', '@/v', { 'jsconfig.json': PATHS }],
+    [
+      'a referenced project',
+      '@/v',
+      {
+        'tsconfig.json':
+          '{ "files": [], "references": [{ "path": "./gone" }, { "path": "./server.json" }] }',
+        'server.json': PATHS,
+      },
+    ],
+    ['UTF-16', '@/v', { 'tsconfig.json': UTF16 }],
+    [
+      'UTF-16 behind extends',
+      '@/v',
+      { 'tsconfig.json': '{ "extends": "./base.json" }', 'base.json': UTF16 },
+    ],
+    ['package.json', '#x/v', { 'package.json': '{ "imports": { "#x/*": "./src/*.js" } }' }],
+    [
+      'its conditions',
+      '#v',
+      { 'package.json': '{ "imports": { "#v": { "browser": "./no.js", "node": "./src/v.js" } } }' },
+    ],
+  ])('is found in %s', (_where, id, files) => {
+    const main = `import { v } from '${id}'\nconst seen = () => v`
+    expect(seenBy({ 'src/main.ts': main, 'src/v.ts': 'export const v = 7', ...files })).toBe(7)
+  })
+
+  it('that fails names the configuration that was read', () => {
+    const file = realModule({ 'a.ts': "import '@/none'", 'tsconfig.json': PATHS })
+    expect(() => inspectModule('./a', file)).toThrow(/aliases were read from \S*tsconfig.json/)
+  })
+})
+
+describe('class fields for a target before ES2022', () => {
+  it.each(['', '@mark'])('are assigned, or left out without a value, also after "%s"', (mark) => {
+    const main = `const mark = () => {}, one = 1
+class Base { constructor(values) { Object.assign(this, values) } set size(value) { this.twice = 2 * value } }
+class Payment extends Base { ${mark} amount!: number; note?: string; ${mark} size = 2; 'a-b' = one; static n = 3
+  constructor(one) { super(one) } }
+const seen = () => [Object.entries(new Payment({ amount: 5 })).join(' '), Payment.n]`
+    const config = '{ "compilerOptions": { "target": "ES2021", "experimentalDecorators": true } }'
+    expect(seenBy({ 'a.ts': main, 'tsconfig.json': config })).toEqual(['amount,5 twice,4 a-b,1', 3])
   })
 })

@@ -3,7 +3,6 @@
 import { statSync } from 'node:fs'
 import { builtinModules, isBuiltin } from 'node:module'
 import { dirname, isAbsolute, join, sep } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
 import { Script } from 'node:vm'
 import type { Context } from 'node:vm'
 import { readCode } from '../../files/read-text.ts'
@@ -22,13 +21,16 @@ import type { FailedImport } from './failed-imports.ts'
 import { forwardCalls } from './forward-calls.ts'
 import { Mocks } from './mocks.ts'
 import { isPackageFile } from './package-file.ts'
-import { ProjectView } from './project-view.ts'
+import { ProjectView, shownPathOf, shownUrl } from './project-view.ts'
 import { LazyFrameworks } from './lazy-frameworks.ts'
 import { withOwnRegistry } from './metadata-registry.ts'
 import { isPath, packageOf, resolveImport } from './resolve-import.ts'
 import { NO_SHARING, sharingOf } from './shared-libraries.ts'
 import type { Sharing } from './shared-libraries.ts'
 import { awaitErrors } from './top-level-await.ts'
+import { secretsOf } from '../secrets.ts'
+import type { Secrets } from '../secrets.ts'
+import { importsIn } from './imports-in.ts'
 
 type Require = (id: string) => unknown
 
@@ -55,6 +57,7 @@ interface Loaded {
   /** The results of importing CommonJS modules. */
   readonly namespaces: Map<Module, object>
   main?: Module
+  secrets?: Secrets
   frameworks?: LazyFrameworks
   /** Which files all processes share; undefined for the shared libraries themselves. */
   readonly sharing: Sharing | undefined
@@ -113,9 +116,6 @@ const addon = (file: string): Error =>
     { code: 'ERR_DLOPEN_FAILED' },
   )
 
-const pathOf = (from: string | URL): string =>
-  typeof from === 'string' && !from.startsWith('file:') ? from : fileURLToPath(from)
-
 /** `import()` of a module with top-level `await` works in Node. So it ends the run, even if the program catches the error. */
 const refusingAwait =
   (load: Require): Require =>
@@ -151,6 +151,8 @@ export class Modules {
   private readonly views = new Map<string, ProjectView>()
   /** The paths of the program that was loaded last: all processes of a run have the same program. */
   view = this.viewOf(join(process.cwd(), 'index.js'))
+  /** The secrets of that program. */
+  secrets = secretsOf('')
   private readonly parseJson: (text: string) => unknown
   /** Makes a function return a promise of the realm. */
   private readonly promised: (load: (id: string) => unknown) => (id: string) => Promise<unknown>
@@ -172,6 +174,7 @@ export class Modules {
         this.failed.clear()
         if (this.awaiting.has(file)) loaded.evaluations = new Evaluations(this.failed)
         this.view = loaded.view ??= this.viewOf(file)
+        this.secrets = loaded.secrets ??= secretsOf(file)
         const { exports } = this.loadProgram(file, loaded)
         this.environment.loaded(file)
         return exports as object
@@ -227,7 +230,7 @@ export class Modules {
   }
 
   private viewOf(file: string): ProjectView {
-    const known = this.views.get(file) ?? new ProjectView(file)
+    const known = this.views.get(file) ?? ProjectView.of(file)
     this.views.set(file, known)
     return known
   }
@@ -311,6 +314,8 @@ export class Modules {
 
   private evaluate(file: string, module: Module, loaded: Loaded): void {
     if (file.endsWith('.node')) throw addon(file)
+    if (this.environment.effects !== undefined && !isPackageFile(file))
+      loaded.secrets?.addSource(file, this.textOf(file))
     if (file.endsWith('.json')) {
       module.exports = this.parseJson(this.textOf(file))
       return
@@ -342,7 +347,7 @@ export class Modules {
         filename,
         path,
         (id: string) => this.promised(importLater)(id),
-        (id: string) => pathToFileURL(imports.resolve(id)).href,
+        (id: string) => shownUrl(imports.resolve(id)),
         (evaluate: () => EarlySettings) => this.setUp(file, loaded, evaluate),
         evaluation,
       ])
@@ -379,7 +384,7 @@ export class Modules {
       if (view === undefined) return this.pathOf(id, from, isImport)
       try {
         const isFull = id.startsWith('file:') || isAbsolute(id)
-        return this.pathOf(isFull ? view.real(pathOf(id)) : id, from, isImport)
+        return this.pathOf(isFull ? view.real(shownPathOf(id)) : id, from, isImport)
       } catch (error) {
         throw view.shownError(error)
       }
@@ -388,6 +393,8 @@ export class Modules {
       const key = loaded.mocks?.keyFor(id, from)
       if (key !== undefined) return loaded.mocks?.exportsOf(key)
       if (loaded.provided?.has(id) === true) return loaded.provided.get(id)
+      // A bare import of the library only marks a file.
+      if (id === 'locksim' && importsIn(from).every((one) => one.id !== id || one.isBare)) return {}
       if (/^(?:node:)?module$/.test(id)) return this.nodeModule(module, loaded)
       if (isBuiltin(id) || id.startsWith('node:')) return this.environment.builtin(id)
       const exporter = isPath(id) ? undefined : this.environment.inside().exporter(id)
@@ -423,7 +430,7 @@ export class Modules {
       globalPaths: [],
       isBuiltin,
       createRequire: (from: string | URL) =>
-        this.requireFor({ ...parent, filename: pathOf(from) }, loaded, false),
+        this.requireFor({ ...parent, filename: shownPathOf(from) }, loaded, false),
     }
   }
 

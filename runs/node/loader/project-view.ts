@@ -1,12 +1,23 @@
 /** The paths that a simulated process sees: its project is in the same folder on every machine, so that runs do not depend on it. */
 
 import { existsSync, realpathSync } from 'node:fs'
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import hostPaths, { dirname, join, posix } from 'node:path'
+import type { PlatformPath } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isNativeError } from 'node:util/types'
 import { packageOf } from './resolve-import.ts'
+import { escaped } from '../../plan/regexp.ts'
 
 /** The folder of each project, as simulated processes see it. */
-const SHOWN = sep === '/' ? '/project' : 'C:\\project'
+const SHOWN = '/project'
+
+/** A simulated process has the paths and file URLs of POSIX on every host. */
+export const shownUrl = (path: string): string => pathToFileURL(path, { windows: false }).href
+
+export const shownPathOf = (from: string | URL): string =>
+  typeof from === 'string' && !from.startsWith('file:')
+    ? from
+    : fileURLToPath(from, { windows: false })
 
 /** A folder and all those that contain it, nearest first. */
 export const upwards = (folder: string): readonly string[] =>
@@ -29,17 +40,27 @@ export const projectFolder = (folder: string): string => {
 }
 
 /** The path from a folder to a path in it; undefined if the path is elsewhere. */
-const below = (folder: string, path: string): string | undefined => {
+const below = (
+  { relative, sep, isAbsolute }: PlatformPath,
+  folder: string,
+  path: string,
+): string | undefined => {
   const way = relative(folder, path)
   return way === '..' || way.startsWith(`..${sep}`) || isAbsolute(way) ? undefined : way
 }
 
-const escaped = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)
-
-/** Replaces a folder in a text, but not the beginning of a longer name. */
-const replaceFolder = (text: string, folder: string, by: string): string =>
+/** Replaces a folder in a text, but not the beginning of a longer name. The rest of each path gets the new separator. */
+const replaceFolder = (
+  text: string,
+  folder: string,
+  by: string,
+  [from, to]: readonly [string, string],
+): string =>
   text.includes(folder)
-    ? text.replaceAll(new RegExp(String.raw`${escaped(folder)}(?![\w.-])`, 'g'), () => by)
+    ? text.replaceAll(
+        new RegExp(String.raw`${escaped(folder)}(?![\w.-])([^\s'":,]*)`, 'g'),
+        (_path, rest: string) => by + rest.replaceAll(from, to),
+      )
     : text
 
 const remembered = (known: Map<string, string>, key: string, find: () => string): string => {
@@ -69,37 +90,59 @@ export class ProjectView {
   private readonly names = new Map<string, string>()
   private readonly files = new Map<string, string>()
 
-  /** @param file the module of the program */
-  constructor(file: string) {
-    const folder = projectFolder(dirname(file))
-    this.folders = [folder, realpathSync(folder)]
-    const current = this.shown(process.cwd())
-    // A program does not depend on the folder of the command if that is outside of its project.
-    this.folder = current === process.cwd() ? this.shown(packageFolder(dirname(file))) : current
+  private readonly host: PlatformPath
+
+  /** @param current the folders of which the first one in the project is the current one */
+  constructor(folders: ProjectView['folders'], current: readonly string[], host: PlatformPath) {
+    this.folders = folders
+    this.host = host
+    this.folder = this.shown(current.find((each) => this.wayTo(each) !== undefined) ?? folders[0])
   }
 
-  /** The path under which the process sees a file. Only files of the project have another one. */
+  /** The view of a module. It does not depend on the folder of the command if that is outside of its project. */
+  static of(file: string): ProjectView {
+    const folder = projectFolder(dirname(file))
+    const current = [process.cwd(), packageFolder(dirname(file))]
+    return new ProjectView([folder, realpathSync.native(folder)], current, hostPaths)
+  }
+
+  private wayTo(path: string): string | undefined {
+    return this.folders
+      .map((folder) => below(this.host, folder, path))
+      .find((way) => way !== undefined)
+  }
+
+  /** The path under which the process sees a file. Outside of the project, `D:\a` is `/D:/a`, and `\\host\a` is `/UNC/host/a`. */
   shown(path: string): string {
     return remembered(this.names, path, () => {
-      const ways = this.folders.map((folder) => below(folder, path))
-      const way = ways.find((each) => each !== undefined)
-      return way === undefined ? path : join(SHOWN, way)
+      const { sep } = this.host
+      const way = this.wayTo(path)
+      if (way !== undefined) return posix.join(SHOWN, way.replaceAll(sep, '/'))
+      return sep === '/'
+        ? path
+        : path.replace(/^\\\\/, '/UNC/').replace(/^\w:/, '/$&').replaceAll(sep, '/')
     })
   }
 
   /** The real path for one that the process uses. */
   real(path: string): string {
     return remembered(this.files, path, () => {
-      const full = resolve(this.folder, path)
-      const way = below(SHOWN, full)
-      return way === undefined ? full : join(this.folders[0], way)
+      const { host } = this
+      const full = posix.resolve(this.folder, path)
+      const way = below(posix, SHOWN, full)
+      if (way !== undefined) return host.join(this.folders[0], way)
+      return host.sep === '/'
+        ? full
+        : host.normalize(full.replace(/^\/UNC\//, '//').replace(/^\/(?=\w:)/, ''))
     })
   }
 
   /** Replaces the real paths in a text. */
   shownIn(text: string): string {
-    const [folder, real] = this.folders
-    return replaceFolder(replaceFolder(text, real, SHOWN), folder, SHOWN)
+    return this.folders.reduceRight(
+      (left, folder) => replaceFolder(left, folder, SHOWN, [this.host.sep, '/']),
+      text,
+    )
   }
 
   /** Replaces the real paths in an error. */
@@ -109,6 +152,8 @@ export class ProjectView {
 
   /** Replaces the paths that the process sees by the real ones, for the user. */
   realError(error: unknown): unknown {
-    return translate(error, (text) => replaceFolder(text, SHOWN, this.folders[0]))
+    return translate(error, (text) =>
+      replaceFolder(text, SHOWN, this.folders[0], ['/', this.host.sep]),
+    )
   }
 }

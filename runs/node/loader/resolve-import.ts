@@ -4,10 +4,11 @@ import { realpathSync, statSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
 import { basename, dirname, extname, join, resolve as resolvePath } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { createPathsMatcher, getTsconfig } from 'get-tsconfig'
 import { createJiti } from '../../files/jiti.ts'
-import { hasMark, readManifest } from '../../files/manifest.ts'
+import { hasMark, manifestOfProject, readManifest } from '../../files/manifest.ts'
 import { isPackageFile } from './package-file.ts'
+import { configsFor } from './project-config.ts'
+import { escaped } from '../../plan/regexp.ts'
 
 const EXTENSIONS = ['.ts', '.tsx', '.mts', '.cts', '.js', '.jsx', '.mjs', '.cjs', '.json']
 /** Source files that an extension can mean if nothing is compiled yet. */
@@ -31,22 +32,40 @@ export const fileAt = (path: string): string | undefined => {
     ...EXTENSIONS.map((each) => path + each),
     ...EXTENSIONS.map((each) => join(path, `index${each}`)),
   ].find(isFile)
-  return found === undefined ? undefined : realpathSync(found)
+  // Where the case of letters does not count, only the native function gives a file one name.
+  return found === undefined ? undefined : realpathSync.native(found)
 }
 
-type Match = (id: string) => readonly string[]
+const aliasedBy = (id: string, from: string): readonly string[] =>
+  configsFor(from).flatMap((config) => config.pathsOf(id))
 
-const matchers = new Map<string, Match>()
+/** The conditions in `imports` under which a compiler or Node finds a file. */
+const CONDITIONS = /^(?:node|import|require|default|\d+)$/
 
-/** Maps an import by `paths` and `baseUrl` of the nearest `tsconfig.json`. */
-const matcherFor = (folder: string): Match => {
-  const known = matchers.get(folder)
-  if (known !== undefined) return known
-  const config = getTsconfig(folder)
-  const matcher = (config && createPathsMatcher(config)) ?? (() => [])
-  matchers.set(folder, matcher)
-  return matcher
+const targetsIn = (value: unknown): readonly string[] =>
+  typeof value === 'string'
+    ? [value]
+    : Object.entries(value ?? {}).flatMap(([name, inner]) =>
+        CONDITIONS.test(name) ? targetsIn(inner) : [],
+      )
+
+/** The paths for `#name` by `imports` in `package.json`, the most specific pattern first. */
+const subpathsOf = (id: string, from: string): readonly string[] => {
+  const { folder } = packageOf(dirname(from))
+  const { imports = {} } = manifestOfProject(folder)
+  const fixedLength = (key: string): number => `${key}*`.indexOf('*')
+  for (const key of Object.keys(imports).sort(
+    (one, other) => fixedLength(other) - fixedLength(one),
+  )) {
+    const found = new RegExp(`^${key.split('*').map(escaped).join('(.+)')}$`).exec(id)
+    if (found !== null)
+      return targetsIn(imports[key]).map((target) => join(folder, target.split('*').join(found[1])))
+  }
+  return []
 }
+
+const firstFileAt = (paths: readonly string[]): string | undefined =>
+  paths.map(fileAt).find((each) => each !== undefined)
 
 /** Whether an import names a file, and not a package or an alias. */
 export const isPath = (id: string): boolean => /^(?:\.{0,2}\/|\.{1,2}$|[a-z]:[\\/])/i.test(id)
@@ -83,11 +102,13 @@ export const resolveImport = (id: string, from: string, isImport: boolean): stri
     const found = fileAt(namesFolder(path) ? join(target, 'index') : target)
     if (found !== undefined) return found
   } else if (!isPackageFile(from)) {
-    const found = matcherFor(dirname(from))(path)
-      .map(fileAt)
-      .find((each) => each !== undefined)
+    const found = firstFileAt(aliasedBy(path, from))
     if (found !== undefined) return found
   }
+  const targets = path.startsWith('#') ? subpathsOf(path, from) : []
+  // Node finds a target that exists. TypeScript also finds its source.
+  const source = targets.some(isFile) ? undefined : firstFileAt(targets)
+  if (source !== undefined) return source
   if (isImport) return byImport(path, from)
   try {
     return createRequire(from).resolve(path)
@@ -115,7 +136,7 @@ export const findImport = (id: string, from: string, isImport: boolean): string 
 /** Where the file of a path or an alias would be. */
 export const pathsMeant = (id: string, from: string): readonly string[] => {
   if (isPath(id)) return [resolvePath(dirname(from), id)]
-  return isPackageFile(from) ? [] : matcherFor(dirname(from))(id)
+  return isPackageFile(from) ? [] : aliasedBy(id, from)
 }
 
 /** The package that a file belongs to. */

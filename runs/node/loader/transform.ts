@@ -1,8 +1,7 @@
 /** Compiles ES modules, TypeScript and decorators to CommonJS. */
 
 import type { SourceMap } from 'node:module'
-import { dirname } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { dirname } from 'node:path/posix'
 import { createJiti } from '../../files/jiti.ts'
 import { transformCacheOf } from '../../files/transform-cache.ts'
 import { setFields } from './class-fields.ts'
@@ -17,6 +16,7 @@ import {
 } from './top-level-await.ts'
 import { definesFields, isLegacy, runTypeScript, settingsFor } from './typescript.ts'
 import type { MappedCode } from './typescript.ts'
+import { shownUrl } from './project-view.ts'
 
 const jiti = createJiti(import.meta.url, { fsCache: transformCacheOf('real-code') })
 
@@ -54,6 +54,8 @@ export const within = (source: string, failure: CompileFailure): CompileFailure 
 interface Node {
   readonly type: string
   readonly meta?: { readonly name: string }
+  readonly object?: Node
+  readonly property?: { readonly name?: string }
   readonly left?: { readonly name?: string }
   /** Number of characters before it. */
   readonly start: number
@@ -83,11 +85,16 @@ type Plugin = (babel: Babel) => object
 /** Replaces `import.meta` where it is used as an object. The transformer itself replaces its usual members. */
 const importMeta =
   (file: string): Plugin =>
-  () => ({
+  ({ types }) => ({
+    // The transformer would make the URL by the rules of the host.
+    pre: ({ ast }: { readonly ast: Node }) =>
+      types.traverseFast(ast, (node) => {
+        if (node.object?.meta?.name === 'import' && node.property?.name === 'url')
+          Object.assign(node, { type: 'StringLiteral', value: shownUrl(file), extra: undefined })
+      }),
     visitor: {
       MetaProperty(place: Place) {
-        const { href: url } = pathToFileURL(file)
-        const meta = JSON.stringify({ url, filename: file, dirname: dirname(file) })
+        const meta = JSON.stringify({ url: shownUrl(file), filename: file, dirname: dirname(file) })
         if (place.node.meta?.name === 'import') place.replaceWithSourceString(`(${meta})`)
       },
     },
@@ -246,6 +253,7 @@ const runLegacy = (job: Job): string => {
     refuse('ClassAccessorProperty'),
     inlineClassNames,
     foldDecorators,
+    ...job.plugins.filter((one) => one === setFields),
   ])
   let made = tryBabel(legacy)
   if (typeof made !== 'string' && made.message.includes('Definitely assigned fields')) {

@@ -2,10 +2,9 @@
 
 import { createRequire, SourceMap } from 'node:module'
 import type { SourceMapPayload } from 'node:module'
-import { dirname } from 'node:path'
-import { getTsconfig } from 'get-tsconfig'
-import type { TsConfigJsonResolved } from 'get-tsconfig'
 import { withoutTraps } from '../../traps/traps.ts'
+import { configsFor } from './project-config.ts'
+import type { Settings } from './project-config.ts'
 
 /** The functions of the compiler that are used here. */
 interface TypeScript {
@@ -31,16 +30,10 @@ const typeScriptFor = (file: string): TypeScript | undefined => {
   return undefined
 }
 
-/** Compiler options of a project. */
-export type Settings = NonNullable<TsConfigJsonResolved['compilerOptions']>
-
-/** Files that can have the options for decorators: Nx has one for the editor and another for the build. */
-const CONFIGS = ['tsconfig.json', 'tsconfig.app.json', 'tsconfig.lib.json']
-
 /** The compiler options of the project to which a file belongs. */
 export const settingsFor = (file: string): Settings => {
-  const all = CONFIGS.map((name) => getTsconfig(dirname(file), name)?.config.compilerOptions ?? {})
-  return all.find(isLegacy) ?? (all[0] as Settings)
+  const all = configsFor(file).map(({ settings }) => settings)
+  return all.find(isLegacy) ?? all[0] ?? {}
 }
 
 /** Whether the project uses legacy decorators. */

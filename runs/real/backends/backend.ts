@@ -74,6 +74,8 @@ export interface Backend {
   readonly complaints: Complaints
   /** What the module lacks, if the replies of a run show that. */
   missingIn?(events: readonly TraceEvent[]): string | undefined
+  /** Why a run that has taken no exclusive lock cannot be judged, if it has taken a shared one. */
+  whyShared?(events: readonly TraceEvent[]): string | undefined
   /** For how many replicas the requests of a run have waited. */
   replicasAwaitedIn?(events: readonly TraceEvent[]): number
   readonly libraries: ClientLibraries
@@ -130,6 +132,7 @@ export interface FoundPlace {
   readonly leaseMs: number
   /** The TTL of its key, if it is one. */
   readonly ttlMs?: number
+  readonly isLeaseMeasured?: boolean
   /** What would break it in other surroundings, and what breaks it already. */
   readonly placeWarnings?: readonly string[]
   readonly flaw?: RealCodeNotes['flaw']

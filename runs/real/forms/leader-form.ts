@@ -2,6 +2,7 @@
 
 import type { ModuleForm } from '../real-lock.ts'
 import { leaderClient } from './leader-client.ts'
+import { withMeasuredLease } from './lock-form.ts'
 
 /** A leader election, in which each process is a candidate. See docs/wrappers.md. */
 export const leaderForm: ModuleForm = {
@@ -20,7 +21,10 @@ export const leaderForm: ModuleForm = {
     'the only candidate was not elected (call elected(), or export `isLeader = (handle) => …`)',
   loadsBroken: true,
   // A process is one candidate.
-  observe: (lock, { sharesProcess = false }) => ({ ...lock, sharesProcess }),
+  observe: (lock, declared) => ({
+    ...withMeasuredLease(lock, declared),
+    sharesProcess: declared.sharesProcess ?? false,
+  }),
   notesOn: ({ functions }) => ({
     takesLost: true,
     lossReport: { by: functions.has('isLeader') ? 'its flag isLeader' : 'a call of deposed()' },

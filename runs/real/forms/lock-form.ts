@@ -1,13 +1,12 @@
 /** The form of a lock with `acquire` and `release`, observed with clients in one process. */
 
 import type { FactEvent } from '#sim'
-import { ALMOST_OVER } from '../../endings/failed-run.ts'
 import type { PlanInput } from '../../plan/plan.ts'
 import { tryTrial } from '../../run/trial.ts'
 import type { Declared } from '../module-exports.ts'
 import { realLock } from '../real-lock.ts'
 import type { ModuleForm, RealLock } from '../real-lock.ts'
-import { searchAge } from '../takeover.ts'
+import { measureLease } from '../takeover.ts'
 import { acquiringClient } from './acquiring-client.ts'
 
 const CLIENTS = 3
@@ -98,11 +97,15 @@ const withSharing = (lock: RealLock, declared: Declared): RealLock => {
 const PROMPT_MS = 40
 
 /** A key may keep its deadline in its value. Its lease is then shorter than its TTL. */
-const withMeasuredLease = (lock: RealLock, declared: Declared): RealLock => {
+export const withMeasuredLease = (lock: RealLock, declared: Declared): RealLock => {
   if (lock.ttlMs === undefined || lock.skipsFirstLock === true || declared.leaseMs !== undefined)
     return lock
-  const ageMs = searchAge(lock, PROMPT_MS / 4, PROMPT_MS, ALMOST_OVER * lock.ttlMs - PROMPT_MS)
-  return { ...lock, leaseMs: Math.min(lock.leaseMs, ageMs ?? Infinity) }
+  const leaseMs = measureLease(lock, {
+    grantMs: PROMPT_MS / 4,
+    promptMs: PROMPT_MS,
+    ttlMs: lock.ttlMs,
+  })
+  return leaseMs === undefined ? lock : { ...lock, leaseMs, isLeaseMeasured: true }
 }
 
 /** A lock that the application acquires and releases. See docs/real-code.md. */

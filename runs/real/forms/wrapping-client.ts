@@ -137,9 +137,12 @@ export const wrappingClient = (source: ProgramSource) => ({
     // Some wrappers take a result of undefined for a refusal.
     const { wrapper, failure, outcome = { ok: true, value: true } } = held
     actAs(wrapper.job, 'releasing')
+    // Work that has failed by itself never reaches the error of the plan.
     yield* callProgram(me, me.session.program, () =>
       held.settle(
-        failure === undefined ? outcome : { ok: false, value: source.realm.inside.error(failure) },
+        failure === undefined || !outcome.ok
+          ? outcome
+          : { ok: false, value: source.realm.inside.error(failure) },
       ),
     )
     const step = yield* nextStep(wrapper)

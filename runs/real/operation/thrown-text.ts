@@ -6,12 +6,15 @@ import { inspect, stripVTControlCharacters } from 'node:util'
 import { readCode } from '../../files/read-text.ts'
 import { nodesIn, parseFile } from '../../files/syntax-tree.ts'
 import type { CodePlace } from '../../node/source-line.ts'
+import { theRealm } from '../backends/index.ts'
 
 const MESSAGE_MAX = 300
 const VALUE_MAX = 120
 
-const cut = (text: string, max: number): string =>
-  text.length > max ? `${text.slice(0, max - 1)}…` : text
+const cut = (whole: string, max: number): string => {
+  const text = theRealm().modules.secrets.mask(whole)
+  return text.length > max ? `${text.slice(0, max - 1)}…` : text
+}
 
 const valueText = (value: unknown): string =>
   cut(inspect(value, { breakLength: Infinity, compact: true, depth: 4 }), VALUE_MAX)

@@ -1,13 +1,12 @@
 /** Observes a semaphore: which data on its servers follow its holders, and how long a permit lasts. */
 
 import type { Semaphore } from '#algorithms'
-import { ALMOST_OVER } from '../../endings/failed-run.ts'
 import { InputError } from '../../plan/errors.ts'
 import type { CandidateWatch } from '../backends/backend.ts'
 import type { CalmResult } from '../calm-run.ts'
 import type { Declared } from '../module-exports.ts'
 import type { RealLock } from '../real-lock.ts'
-import { searchAge } from '../takeover.ts'
+import { measureLease } from '../takeover.ts'
 import { askInTurn, IN_TURN_MS, measureAdmitted } from './admitted-clients.ts'
 import { placeOfSource } from './permit-source.ts'
 import type { PermitSource } from './permit-source.ts'
@@ -61,11 +60,13 @@ const gapOf = (lock: RealLock, clients: number): number => {
 /** A date in whole seconds makes a lease shortest if it begins just before a full second. */
 const BEFORE_SECOND_MS = 1_000 - IN_TURN_MS / 2
 
-const measureLease = (lock: RealSemaphore, { ttlMs = Infinity }: PermitSource): number => {
-  const maxMs = ALMOST_OVER * ttlMs - IN_TURN_MS
-  const ageMs = searchAge(lock, IN_TURN_MS, IN_TURN_MS, maxMs, BEFORE_SECOND_MS)
-  return Math.min(ttlMs, ageMs ?? Infinity)
-}
+const leaseOfPermit = (lock: RealSemaphore, { ttlMs = Infinity }: PermitSource): number =>
+  measureLease(lock, {
+    grantMs: IN_TURN_MS,
+    promptMs: IN_TURN_MS,
+    ttlMs,
+    fromMs: BEFORE_SECOND_MS,
+  }) ?? ttlMs
 
 /**
  * What `choosePlace` finds for a lock, for a module that declares more than one permit; otherwise undefined.
@@ -107,7 +108,7 @@ export const observePermits = (
   return {
     ...found,
     semaphore: { ...found.semaphore, permits },
-    leaseMs: leaseMs ?? source.leaseMs ?? measureLease(found, source),
+    leaseMs: leaseMs ?? source.leaseMs ?? leaseOfPermit(found, source),
     stays: false,
   }
 }

@@ -163,10 +163,7 @@ const ofOperation = (
   const rows = top ? [] : coveredRows(result)
   return {
     headline: first ? withSign(...first) : findings.length > 0 ? conclusionOf(input) : headline,
-    caveats: [
-      ...(top ? [] : warnings.map((text) => withSign('unsure', text))),
-      ...caveatsOf(input),
-    ],
+    caveats: [...warnings.map((text) => withSign('unsure', text)), ...caveatsOf(input)],
     worst: top && told(top),
     picture: top === findings[0] ? picture : undefined,
     profile: rows.length === 0 ? undefined : { title: 'What this result covers', rows },

@@ -98,6 +98,8 @@ const coverage = v.object({
   service: statedSchema,
   /** What the verdicts do not cover, a sentence each; left out if there is nothing. */
   warnings: v.exactOptional(v.array(text)),
+  /** What real code has read besides its sources, a sentence each. */
+  inputs: v.exactOptional(v.array(text)),
   /** What the verdicts assume about the work of real code. */
   assumedWork: v.exactOptional(text),
   /** Why the campaign ended. */
@@ -162,6 +164,7 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     unfinished: result.unfinished,
     service: result.answer.assumed.service,
     ...(result.answer.assumed.work !== undefined && { assumedWork: result.answer.assumed.work }),
+    ...(result.answer.inputs && { inputs: result.answer.inputs }),
     ...(warnings.length === 0 ? {} : { warnings }),
     stopped: stopped === 'mishaps' ? 'failures' : stopped,
     exitCode: result.answer.exitCode,

@@ -76,6 +76,8 @@ export const runJsonSchema = v.object({
   fix: v.exactOptional(ANSWER_FIELDS.fix),
   /** What the verdicts do not cover, and that a counterexample no longer violates its guarantee, a sentence each; left out if there is nothing. */
   warnings: v.exactOptional(v.array(text)),
+  /** What real code has read besides its sources, a sentence each. */
+  inputs: v.exactOptional(v.array(text)),
   /** What the verdicts assume about the work of real code. */
   assumedWork: v.exactOptional(text),
   /** How long the servers and the clients disagreed about who had the lock. */
@@ -185,6 +187,7 @@ export const runJson = (run: WithAnswer<RunJsonInput>, notes: readonly string[] 
     })),
     ...(algorithm && main?.ending && answerJson(algorithm, main)),
     ...(answer.assumed.work !== undefined && { assumedWork: answer.assumed.work }),
+    ...(answer.inputs && { inputs: answer.inputs }),
     ...(warnings.length > 0 && { warnings }),
     measures: run.measures,
     tally: run.tally,

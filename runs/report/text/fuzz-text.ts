@@ -201,6 +201,7 @@ export const incompleteTexts = (result: AnsweredCampaign): readonly string[] => 
   ).length
   return [
     ...[answer.assumed.work ?? []].flat(),
+    ...(answer.inputs ?? []),
     ...answer.warnings,
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(cutOff === 0 ? [] : [`${countOf(cutOff, 'fixed run')} reached the limit of events`]),

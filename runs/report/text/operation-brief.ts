@@ -58,7 +58,7 @@ export const operationBrief = (input: FuzzReportInput, style: Style): string => 
   const open = result.answer.findings.filter((one) => !isAccepted(result, one))
   const [top] = open
   const footer = [
-    ...indented(0, runsText(result), style, dim),
+    ...indented(0, [runsText(result), ...(result.answer.inputs ?? [])].join('; '), style, dim),
     ...(top?.file === undefined ? [] : [`${dim('show:')}  ${showLine(top, reference)}`]),
     ...indexLines(index, style),
     `${dim('again:')} ${againLine(input)}`,
@@ -71,6 +71,7 @@ export const operationBrief = (input: FuzzReportInput, style: Style): string => 
       storyText(highlightsOf(input.stories.get(top) as Story, top.guarantee, rows), style),
       ...fixLines(top.repair, docs, style),
       ...furtherTexts(result, open).flatMap((text) => indented(0, text, style)),
+      ...result.answer.warnings.flatMap((text) => statement('unsure', text, style)),
       ...footer,
     ])
   const pages = STORY_ROWS.map(page)

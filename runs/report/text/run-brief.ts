@@ -79,6 +79,7 @@ export const briefPage = (
       show(highlightsOf(story, main?.guarantee, rowsMax), leftOut),
       ...verdictLines(input, style),
       ...(work === undefined ? [] : indented(0, work, style, dim)),
+      ...(answer.inputs ?? []).flatMap((text) => indented(0, text, style, dim)),
       ...answer.warnings.flatMap((text) => statement('unsure', text, style)),
       ...remarks.flatMap(({ kind, message }) =>
         kind === 'process-ended' ? statement('failed', message, style) : [],

@@ -135,6 +135,7 @@ export const runReport = (input: RunReportInput, style: Style): string => {
     runTitle(input, style),
     storyText(story, style, marked),
     verdictTable({ algorithm, verdicts, asked, defective, ofOperation }, style),
+    ...(answer.inputs ?? []).map((text) => pageOf(statement('aside', text, style))),
     ...answer.warnings.map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),
     ...(findings[0]?.evidence === undefined

@@ -1,6 +1,7 @@
 /** What a server answered to a job, with its values: `1000`, `1 row`, `200 {"id":7}`. */
 
 import { countOf } from '#checkers'
+import { fromBytes } from '#sim'
 import { spokenWords } from '../../requests/quoted-text.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -52,7 +53,7 @@ const valueText = (value: unknown, asked: string): string => {
   const bytes = ArrayBuffer.isView(body)
     ? [...(body as Uint8Array)]
     : listIn<number>((body as Fields | undefined)?.['data'])
-  return `${String(status)} ${bytes.map((byte) => (byte < 128 ? String.fromCharCode(byte) : '?')).join('')}`
+  return `${String(status)} ${fromBytes(bytes.map((byte) => String.fromCharCode(byte)).join(''))}`
 }
 
 /** `asked` is the text of the request. */

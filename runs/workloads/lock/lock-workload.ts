@@ -13,6 +13,7 @@ import { runClient } from './lock-client.ts'
 import { PROBES } from './lock-probes.ts'
 import { drawLockShape } from './lock-shape.ts'
 import { startLock } from './start-lock.ts'
+import { watchToldGrants } from './told-grants.ts'
 
 /** Events that only some clients have, and rarely. */
 const RARE = ['denied', 'released', 'queued', 'reentered', 'leaving-inner', 'lost'] as const
@@ -41,7 +42,8 @@ export const workloadOfLock = (lock: AnyLock): Workload => ({
   kind: 'lock',
   checkers: lockCheckers,
   stores: [STORE],
-  start: (context) => startLock(lock, context, runClient),
+  start: (context) =>
+    startLock(lock, context, runClient, lock.holderBy === 'told' ? watchToldGrants : undefined),
   timeScaleMs: (parameters) => leaseMsOf(lock, parameters),
   clientAims: CLIENT_AIMS,
   requestAims: ['acquiring', 'releasing'],

@@ -1,6 +1,7 @@
 /** The workload of a job queue: its lock is one job, and its clients are workers. */
 
-import { ALMOST_OVER, hasWrongClock } from '../../endings/failed-run.ts'
+import { ALMOST_OVER } from '#checkers'
+import { hasWrongClock } from '../../endings/failed-run.ts'
 import type { FailedRun, Revoked } from '../../endings/failed-run.ts'
 import { READERS } from '../../endings/hold-readers.ts'
 import type { HoldRecord } from '../../endings/hold-records.ts'

@@ -1,12 +1,11 @@
 /** Why a semaphore had more holders than permits, or refused a client while a permit was unused. */
 
 import type { Semaphore } from '#algorithms'
-import { countOf } from '#checkers'
+import { ALMOST_OVER, countOf } from '#checkers'
 import type { GuaranteeName, Witness } from '#checkers'
 import type { FactEvent } from '#sim'
 import { isDefect } from '../../endings/endings.ts'
 import type { Ending } from '../../endings/endings.ts'
-import { ALMOST_OVER } from '../../endings/failed-run.ts'
 import type { FailedRun } from '../../endings/failed-run.ts'
 import { HINTS } from '../../endings/hints.ts'
 import type { Hint } from '../../endings/hints.ts'

@@ -1,9 +1,9 @@
 /** Turns the permits on the servers into facts: which holds have one, when they renew it, and why it ends. */
 
+import { ALMOST_OVER } from '#checkers'
 import { leaseMsOf } from '#algorithms'
 import type { Permit, PermitsInUse, Semaphore } from '#algorithms'
 import type { Origin, RevokeCause, Server } from '#sim'
-import { ALMOST_OVER } from '../../endings/failed-run.ts'
 import { given } from '../../plan/defaults.ts'
 import { STORE } from '../../plan/lock-setup.ts'
 import type { GrantWatch } from '../lock/start-lock.ts'

@@ -1,4 +1,4 @@
-/** What `prisma generate` writes for a schema. That command is too large to install for a test. */
+/** What `prisma generate` writes for a schema. It saves these tests the time of that command. */
 
 import { PrismaPg } from '@prisma/adapter-pg'
 import { getPrismaClient } from '@prisma/client/runtime/client'

@@ -1,6 +1,5 @@
 /** Finds the statements that create the tables of a lock: in its source, or in the migrations of its project. */
 
-import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Node } from '@babel/types'
 import { readCode } from '../../../files/read-text.ts'
@@ -10,7 +9,7 @@ import { isPackageFile } from '../../../node/loader/package-file.ts'
 import { projectFolder } from '../../../node/loader/project-view.ts'
 import { packageOf } from '../../../node/loader/resolve-import.ts'
 import { isScript } from '../../../plan/reference.ts'
-import { sqlIn } from '../../../real/migrations/migration-files.ts'
+import { entriesIn, isSqlFile, sqlIn } from '../../../real/migrations/migration-files.ts'
 import { dottedName } from './declarations.ts'
 import { namedCodeIn } from './member-reader.ts'
 import { wholeMigrations } from './whole-migrations.ts'
@@ -35,8 +34,7 @@ const CHANGES = new RegExp(
   'i',
 )
 
-const NOT_MIGRATIONS =
-  /^(?:\..*|node_modules|dist|build|coverage)$|(?:^|[._-])(?:down|undo)(?:\.|$)/i
+const BUILT = /^(?:dist|build|coverage)$/i
 const FOLDERS_DEEP = 6
 
 const lastName = (node: Node): string | undefined => dottedName(node)?.split(/[.#]/).at(-1)
@@ -80,15 +78,12 @@ const statementsIn = (sql: string): readonly string[] =>
   ].map(([statement]) => statement.trim())
 
 const migrationsIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =>
-  readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => !NOT_MIGRATIONS.test(name))
-    .toSorted((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }))
+  entriesIn(folder)
+    .filter(({ name }) => !BUILT.test(name))
     .flatMap((entry) => {
       const path = join(folder, entry.name)
       if (entry.isDirectory()) return depth === 0 ? [] : migrationsIn(path, depth - 1)
-      return entry.name.endsWith('.sql') || (isScript(path) && /migrations?$/i.test(folder))
-        ? path
-        : []
+      return isSqlFile(path) || (isScript(path) && /migrations?$/i.test(folder)) ? path : []
     })
 
 const isAbout = (table: string, statement: string, pattern: RegExp): boolean =>
@@ -116,7 +111,7 @@ const statementsAbout = (table: string, files: readonly string[]): readonly stri
       ? stringsIn(parseFile(file))
           .flatMap(statementsIn)
           .filter((statement) => !statement.includes('${'))
-      : statementsIn(sqlIn(file))
+      : statementsIn(sqlIn(file).sql)
   })
 
 /** The tables of a lock: those that its statements name, and those that the database has missed in a trial run. */

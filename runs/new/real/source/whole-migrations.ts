@@ -5,12 +5,12 @@ import { basename, dirname, relative, sep } from 'node:path'
 import { SimulationError } from '#sim'
 import { readCode } from '../../../files/read-text.ts'
 import { InputError } from '../../../plan/errors.ts'
-import { journalOf } from '../../../real/migrations/migration-files.ts'
+import { isSqlFile, journalOf } from '../../../real/migrations/migration-files.ts'
 import { Migrations } from '../../../real/migrations/read-migrations.ts'
 
 const folderOf = (file: string): readonly string[] => {
   const folder = dirname(file)
-  if (basename(file) === 'migration.sql') return [dirname(folder)]
+  if (['migration.sql', 'up.sql'].includes(basename(file))) return [dirname(folder)]
   return /migrations?$/i.test(folder) || existsSync(journalOf(folder)) ? [folder] : []
 }
 
@@ -39,7 +39,7 @@ export const wholeMigrations = (
 ): string | undefined => {
   const naming = files.filter((file) => readCode(file).toLowerCase().includes(table))
   const single = naming.filter(
-    (file) => mayBeFile && file.endsWith('.sql') && folderOf(file).length === 0,
+    (file) => mayBeFile && isSqlFile(file) && folderOf(file).length === 0,
   )
   const found = [...new Set(naming.flatMap(folderOf)), ...single].find((folder) =>
     creates(folder, table),

@@ -119,7 +119,7 @@ export class EnvChoices {
     if (addressIn(name, this.examples.get(name)) !== undefined) return true
     if (OF_PROCESS.test(name)) return isNear
     if (isRequired === true) return isNear || OF_STORE.test(name)
-    return OF_LOCK.test(name) && this.examples.has(name)
+    return isNear && this.examples.has(name)
   }
 
   private choicesFor(name: string, message: string): readonly EnvChoice[] {

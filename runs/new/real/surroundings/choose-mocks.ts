@@ -12,13 +12,20 @@ import { jobPartTest } from './job-parts.ts'
 import { lockPartTest } from './lock-parts.ts'
 import { SourceGraph } from './source-graph.ts'
 import type { Edge } from './source-graph.ts'
+import { aliasNote } from '../../../node/loader/module-error.ts'
 
 /** Why an import is a stub. */
 type StubReason = 'monitoring' | 'migrations' | 'missing' | 'failing'
 
+interface Stub {
+  readonly kind: StubReason
+  /** For a missing alias: where it was looked for. */
+  readonly note?: string | undefined
+}
+
 /** What replaces an import. Files are named as the module imports them. */
 export type ChosenMock =
-  | { readonly kind: StubReason }
+  | Stub
   | { readonly kind: 'source'; readonly file: string }
   | {
       readonly kind: 'index'
@@ -39,7 +46,7 @@ export class MockChoices {
   private readonly files: readonly string[]
   private readonly module: string
   private readonly job: string | undefined
-  private readonly stubs = new Map<string, StubReason>()
+  private readonly stubs = new Map<string, Stub>()
   private readonly failed = new Set<string>()
   private isLockPart: ReturnType<typeof lockPartTest> | undefined
   /** The user's files that are still imported. */
@@ -80,7 +87,10 @@ export class MockChoices {
     const isGiven = this.files.some((file) => this.specifierOf(file) === key)
     if (isGiven || this.stubs.has(key) || this.isLockPart(id, from)) return false
     const exists = (this.graph.fileOf(id, from) ?? findImport(id, from, true)) !== undefined
-    this.stubs.set(key, exists ? 'failing' : 'missing')
+    this.stubs.set(
+      key,
+      exists ? { kind: 'failing' } : { kind: 'missing', note: aliasNote(id, from) },
+    )
     this.update()
     return this.chosen.has(key)
   }
@@ -96,9 +106,9 @@ export class MockChoices {
     return this.graph.fileOf(id, from) !== undefined && findImport(id, from, false) === undefined
   }
 
-  private reasonFor(edge: Edge): StubReason | undefined {
-    if (MIGRATIONS.test(edge.id)) return 'migrations'
-    return MONITORING.test(edge.id) ? 'monitoring' : this.stubs.get(this.keyOf(edge))
+  private reasonFor(edge: Edge): Stub | undefined {
+    if (MIGRATIONS.test(edge.id)) return { kind: 'migrations' }
+    return MONITORING.test(edge.id) ? { kind: 'monitoring' } : this.stubs.get(this.keyOf(edge))
   }
 
   private indexMock(index: string, exports: NarrowIndex): ChosenMock {
@@ -121,8 +131,8 @@ export class MockChoices {
     const { indexes, files } = narrowIndexes(graph, this.files, this.failed, isStub)
     const mockFor = (edge: Edge): ChosenMock | undefined => {
       const { file } = edge
-      const kind = this.reasonFor(edge)
-      if (kind !== undefined || file === undefined) return kind && { kind }
+      const stub = this.reasonFor(edge)
+      if (stub !== undefined || file === undefined) return stub
       const index = indexes.get(file)
       if (index !== undefined) return this.indexMock(file, index)
       return this.isUnbuilt(edge) ? { kind: 'source', file: this.specifierOf(file) } : undefined
@@ -136,8 +146,8 @@ export class MockChoices {
     }
     // The files behind an index file are imported only by the module.
     for (const key of files.map((file) => this.specifierOf(file))) {
-      const kind = this.stubs.get(key)
-      if (kind !== undefined) chosen.set(key, { kind })
+      const stub = this.stubs.get(key)
+      if (stub !== undefined) chosen.set(key, stub)
     }
     this.chosen = chosen
     this.sources = files.filter((file) => !isPackageFile(file))

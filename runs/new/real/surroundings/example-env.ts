@@ -2,6 +2,7 @@
 
 import { lstatSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { parse } from 'dotenv'
 import { readCode } from '../../../files/read-text.ts'
 import { projectFolder, upwards } from '../../../node/loader/project-view.ts'
 import { addressFor, asVariable, isBetterUnset } from '../../../node/loader/variable-values.ts'
@@ -12,7 +13,6 @@ const NAMES = ['example', 'sample', 'template'].flatMap((kind) => [
   `env.${kind}`,
 ])
 
-const ASSIGNMENT = /^[ \t]*(?:export )?(\w+)[ \t]*=[ \t]*(?:"([^"]*)"|'([^']*)'|([^#\r\n]*))/gm
 /** Empty, `<your key>`, or made of other variables. */
 const NO_VALUE = /^$|^<.*>$|\$\{/
 
@@ -30,8 +30,7 @@ export const examplesFor = (file: string): ReadonlyMap<string, string> =>
   new Map(
     exampleFiles(file)
       .toReversed()
-      .flatMap((path) => [...readCode(path).matchAll(ASSIGNMENT)])
-      .map(([, name = '', ...forms]) => [name, forms.join('').trim()] as const)
+      .flatMap((path) => Object.entries(parse(readCode(path))))
       .filter(([, value]) => !NO_VALUE.test(value)),
   )
 

@@ -141,3 +141,15 @@ describe('the mocks', () => {
     expect(settings).toEqual([])
   })
 })
+
+it('takes the example of each variable without a default, as dotenv reads it', () => {
+  const lock =
+    'export const f = (x) => x && [Number(process.env.GUARD_MS), process.env.AA, process.env.BB, process.env.CC ?? 1]'
+  const { env } = foundFor(lock, { '.env.example': 'GUARD_MS: 2000\nAA=`a#b`\nBB="a\\nb"\nCC=2' })
+  expect(env).toEqual({ GUARD_MS: '2000', AA: 'a#b', BB: 'a\nb' })
+})
+
+it('names the configuration in which it did not find an alias', () => {
+  const { guesses } = foundFor("import '@/log'", { 'jsconfig.json': '{}' })
+  expect(guesses.join()).toMatch(/@\/log \(aliases were read from \S*jsconfig.json\)/)
+})

@@ -128,7 +128,7 @@ export const findSurroundings = (request: Request): Surroundings => {
   const { module } = request
   const before = existsSync(module) ? readFileSync(module, 'utf8') : undefined
   try {
-    return search({ ...request, files: request.files.map((file) => realpathSync(file)) })
+    return search({ ...request, files: request.files.map((file) => realpathSync.native(file)) })
   } finally {
     if (before === undefined) rmSync(module, { force: true })
     else writeWhole(module, before)

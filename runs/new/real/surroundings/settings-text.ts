@@ -66,7 +66,10 @@ export const guessesText = (env: Env, mocks: Mocks): readonly string[] => {
       kind: source,
       name: source !== 'address' && /^\d{1,10}$/.test(value) ? `${name}=${value}` : name,
     })),
-    ...[...mocks].map(([name, { kind }]) => ({ kind, name })),
+    ...[...mocks].map(([name, mock]) => ({
+      kind: mock.kind,
+      name: 'note' in mock && mock.note ? `${name} (${mock.note})` : name,
+    })),
   ]
   return Object.entries(SENTENCES).flatMap(([kind, start]) => {
     const names = all.filter((each) => each.kind === kind).map(({ name }) => name)

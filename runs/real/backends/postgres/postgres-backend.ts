@@ -24,7 +24,7 @@ const listed = (names: readonly string[]): string =>
   (names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '')
 
 const complaints: Complaints = {
-  none: 'when acquire returned, the database had no advisory lock, no locked row or table, and no row that it had written. Shared locks do not count. Is an `await` missing? FOR UPDATE and pg_advisory_xact_lock need an open transaction: send BEGIN first, on the same client of the pool',
+  none: 'when acquire returned, the database had no advisory lock, no locked row or table, and no row that it had written. Is an `await` missing? FOR UPDATE and pg_advisory_xact_lock need an open transaction: send BEGIN first, on the same client of the pool',
   stays: (name) =>
     `acquire took ${name}, but release did not free it; does release use the same connection, or the same owner value?`,
   several: (names) =>
@@ -42,6 +42,20 @@ const missingTableIn = (events: readonly TraceEvent[]): string | undefined => {
   return (
     table &&
     `the table ${table} does not exist; create it with ${lineFor(`tables: 'CREATE TABLE ${table} (…)'`)}, or name the folder of your \`migrations\` there`
+  )
+}
+
+const SHARED_LOCK =
+  /\bpg_\w*_lock_shared\b|\bFOR\s+(?:KEY\s+)?SHARE\b|\bIN\s+(?:\w+\s+)?SHARE\s+MODE\b/i
+
+const sharedLockIn = (events: readonly TraceEvent[]): string | undefined => {
+  const statements = events.flatMap((event) =>
+    event.kind === 'request-sent' ? ((event.body as { statement?: string }).statement ?? []) : [],
+  )
+  const [taken] = SHARED_LOCK.exec(statements.join(';')) ?? []
+  return (
+    taken &&
+    `it takes only a shared lock (${taken}), which admits any number of holders, so locksim cannot judge it alone. If it must keep others out, take an exclusive lock. If it is the side of the readers, export that of the writers, or check both on your data with \`locksim new --job\``
   )
 }
 
@@ -67,6 +81,7 @@ export const postgresBackend: Backend = {
   handsOut: false,
   complaints,
   missingIn: missingTableIn,
+  whyShared: sharedLockIn,
   libraries: {
     clients: [['pg'], ['pg-pool'], ['postgres']],
     patches: { ...POSTGRES_ATTRIBUTION, ...POSTGRES_JS_ATTRIBUTION, ...PRISMA_ATTRIBUTION },

@@ -1,18 +1,14 @@
 /** Observes the lease of a row: how long after the crash of its holder another client can take it over. */
 
-import { SimulationError } from '#sim'
 import { roundMsOf } from '../../../plan/work.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
-import { lineFor } from '../../module-exports.ts'
 import type { RealLock } from '../../real-lock.ts'
-import { isTakenOver, LEASE_MAX_MS, PRECISION, searchAge } from '../../takeover.ts'
+import { isTakenOver, measureLease, PRECISION } from '../../takeover.ts'
 import { localTimeHint, localTimeWarning } from './local-dates.ts'
 import { rowPlace } from './postgres-rows.ts'
 import type { FoundPlace } from '../backend.ts'
 import type { RowReading } from './row-reading.ts'
 
-/** How long a client keeps trying, in case a timer of its process removes old rows. */
-const PATIENCE_MS = 120_000
 /** Time for a further attempt, besides that which the first hold has needed. */
 const SPARE_MS = 20
 
@@ -28,7 +24,6 @@ const isNextDueTime = ({ settings = {} }: RealLock, ageMs: number, promptMs: num
  * The row with its lease.
  *
  * @param grantMs when the first client of a run gets the lock
- * @throws SimulationError if the row is taken over, but not at a certain age
  */
 export const withLease = (
   lock: RealLock,
@@ -58,14 +53,8 @@ export const withLease = (
   if (declaredMs !== undefined) return leased(declaredMs)
   if (aheadMs > 0 && isTakenOver(plain, grantMs + aheadMs + unitMs, promptMs))
     return leased(aheadMs)
-  if (!isTakenOver(plain, LEASE_MAX_MS, PATIENCE_MS)) return leased(Infinity)
-  const ageMs = searchAge(plain, grantMs, promptMs)
-  if (ageMs !== undefined && isNextDueTime(lock, ageMs, promptMs))
-    return { place: plain.place, leaseMs: Infinity }
-  if (ageMs !== undefined) return leased(ageMs)
-  // A timer removes the rows whose date has passed.
-  if (aheadMs > 0) return leased(aheadMs)
-  throw new SimulationError(
-    `another client takes ${plain.place.text} over some time after its holder has crashed, but it is not clear at which age; add ${lineFor('leaseMs: …')}`,
-  )
+  const ageMs = measureLease(plain, { grantMs, promptMs })
+  if (ageMs === undefined) return leased(Infinity)
+  if (isNextDueTime(lock, ageMs, promptMs)) return { place: plain.place, leaseMs: Infinity }
+  return { ...leased(ageMs), isLeaseMeasured: true }
 }

@@ -24,10 +24,14 @@ export const partsIn = (script: string): readonly ScriptPart[] =>
     return { file: part.slice(0, end) || undefined, sql: part.slice(end + 1) }
   })
 
+/** Commands of psql that change nothing in the database. */
+const OF_PSQL_ONLY =
+  /^\\(?:(?:un)?restrict|q?echo|timing|pset|(?:un)?set (?:ON_ERROR_STOP|ECHO\w*|QUIET|VERBOSITY))\b.*/gm
+
 /** Removes what pg_dump writes for psql. The rows of a COPY are not read, so the statement stays if it has any. */
 const withoutPsql = (sql: string): string =>
   sql
-    .replace(/^\\(?:un)?restrict \w+/gm, '')
+    .replace(OF_PSQL_ONLY, '')
     .replace(/^(COPY .* FROM stdin;)\r?\n([^]*?)^\\\./gm, (_, copy: string, rows: string) =>
       rows === '' ? '' : copy,
     )
@@ -40,6 +44,11 @@ export const statementsIn = (text: string): readonly string[] => {
   // Rules have semicolons in parentheses, and functions between BEGIN ATOMIC and END.
   let [depth, blocks, last] = [0, 0, '']
   for (const { kind, text: word, start } of tokensOf(sql, true)) {
+    if (sql[start] === '\\')
+      raise(
+        '42601',
+        `\`${sql.slice(start).split('\n', 1)[0]?.trim()}\` is a command of psql, not SQL; use the output of \`pg_dump --schema-only\` instead`,
+      )
     const key = kind === 'word' || kind === 'punctuation' ? word : ''
     depth += Number(key === '(') - Number(key === ')')
     blocks +=
