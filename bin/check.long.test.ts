@@ -288,7 +288,7 @@ describe('check, for machines', () => {
     await locksim(['check', own, '--workers', '1', '--runs', '5', '--update'])
     const path = join(own, 'redis-set-px.json')
     const text = readFileSync(path, 'utf8')
-    const at = text.indexOf('"exclusion/service": "held"')
+    const at = text.indexOf('"ownership": "held"')
     writeFileSync(path, `${text.slice(0, at)}${text.slice(at).replace('"held"', '"violated"')}`)
     const { out } = await locksim(['check', own, '--workers', '1', '--github'])
     const [, line] = /^::error file=[^,]+redis-set-px\.json,line=(\d+),/m.exec(out) ?? []

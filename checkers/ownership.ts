@@ -6,6 +6,7 @@ import type { Finding, Judgement, RunHeader, SharedHistory, Witness } from './ch
 import { lifeOf, serviceGrantOf } from './history.ts'
 import { held, inTraceOrder, NO_HOLDER, notOffered, untested, violated } from './verdict.ts'
 import { countOf, inMs } from './words.ts'
+import { isReliedOn } from './reliance.ts'
 
 /** Others measure the age of a lock from another moment than the servers, so a lease this far gone counts as over. */
 export const ALMOST_OVER = 0.95
@@ -76,28 +77,6 @@ const explain = (history: readonly FactEvent[], harm: Harm): Witness => {
       harmText(harm),
     ],
   }
-}
-
-/** A client that is told later than this after a grant may have been told of another one. */
-const REPLY_MS = 40
-
-/** Whether the client of a grant had been told that it has the lock and still used it, or was about to be told. */
-const isReliedOn = (history: readonly FactEvent[], harm: Harm): boolean => {
-  const at = history.indexOf(harm)
-  const [before, after] = [history.slice(0, at), history.slice(at)]
-  const is =
-    (hold: string, ...kinds: readonly string[]) =>
-    (event: FactEvent) =>
-      kinds.includes(event.kind) &&
-      ('hold' in event ? event.hold === hold : event.node === harm.client)
-  const last = before.findLast(is(harm.hold, 'granted', 'releasing', 'lost', 'crashed'))
-  if (last?.kind === 'granted') return true
-  // A client that waits may have written the lock for another one, who has got in since.
-  const since = before.slice(before.findLastIndex(is(harm.hold, 'service-granted')))
-  if (harm.kind === 'service-prolonged' || since.some(({ kind }) => kind === 'granted'))
-    return false
-  const next = after.find(is(harm.hold, 'granted', 'service-granted'))
-  return next?.kind === 'granted' && next.atMs - (since[0]?.atMs ?? 0) <= REPLY_MS
 }
 
 const checkOwnership = (

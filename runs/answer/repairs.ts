@@ -38,7 +38,7 @@ export const REPAIRS = {
     page: MANAGED,
   },
   durableRedis: {
-    text: `use ${DURABLE_REDIS} (WAIT is not enough), or let each write compare a version column, which --fencing compare checks`,
+    text: 'use a version column (--fencing compare), or a durable Redis such as MemoryDB (not WAIT)',
     brief: 'synchronous durability',
     options: SYNCHRONOUS,
     page: MANAGED,

@@ -41,6 +41,8 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 const counterexample = pausedInHold(1)
 const RUNS = 20
+/** Tokens protect the data only if no failover loses their counter. */
+const UPDATE_DURABLE = { update: true, service: { replication: 'synchronous' } }
 
 let folders = 0
 /** A folder with one counterexample, and nothing recorded. */
@@ -149,7 +151,9 @@ describe('checking a folder against what is recorded', () => {
   it('fails when a guarantee is recorded as violated and holds now, even without a counterexample', async () => {
     const folder = await recordedFolder()
     rmSync(join(folder, FILE))
-    const result = await whileEdited(repaired, () => checked(folder))
+    const result = await whileEdited(repaired, () =>
+      checked(folder, { service: UPDATE_DURABLE.service }),
+    )
     expect(differencesOf(result)).toContainEqual({
       kind: 'no longer broken',
       guarantee: 'exclusion/effect',
@@ -175,7 +179,7 @@ describe('checking a folder against what is recorded', () => {
     const result = await whileEdited(refusing, () => checked(folder))
     expect(differencesOf(result)).toContainEqual({
       kind: 'untested',
-      guarantee: 'exclusion/service',
+      guarantee: 'ownership',
       file: undefined,
     })
   })
@@ -260,7 +264,7 @@ describe('--update', () => {
 
   it('removes what holds now, records it, and says so line by line', async () => {
     const folder = await recordedFolder()
-    const { changes } = await whileEdited(repaired, () => checked(folder, { update: true }))
+    const { changes } = await whileEdited(repaired, () => checked(folder, UPDATE_DURABLE))
     expect(changes).toContainEqual({
       what: 'removed',
       path: join(folder, FILE),
@@ -460,7 +464,7 @@ describe('--update while another process writes to the folder', () => {
     const found = pausedInHold(1, { seed: 5 })
     expect(found.hash).not.toBe(counterexample.hash)
     const lock = (): void => void writeCounterexample(folder, found, FILE)
-    await whileEdited(repaired, () => checked(folder, { update: true, lock }))
+    await whileEdited(repaired, () => checked(folder, { ...UPDATE_DURABLE, lock }))
     expect(readCounterexample(join(folder, FILE)).hash).toBe(found.hash)
     const { guarantees } = readRecord(join(folder, RECORD)).verdicts ?? {}
     expect(guarantees).toMatchObject({ 'exclusion/effect': 'held' })

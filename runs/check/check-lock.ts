@@ -20,6 +20,7 @@ import { findEndingCases } from './ending-cases.ts'
 import {
   asNote,
   compareExamination,
+  guessNote,
   newlyJudged,
   isOnlyLocksimNew,
   lacksDigests,
@@ -144,6 +145,7 @@ const compared = (
     (one, index) =>
       harmless[index] ??
       excuseOf(one) ??
+      guessNote(algorithm, task, one) ??
       (since && coverageNote(one, since)) ??
       luckNote(algorithm, one),
   )
@@ -196,7 +198,7 @@ const judgeLock = (
   const seen = casesOf(algorithm, files, task, sum, begun).map((one) =>
     withFixedViolation(algorithm, task, one, examined),
   )
-  const cases = update ? withLimitViolations(algorithm, budget, seen) : seen
+  const cases = withLimitViolations(algorithm, task, seen)
   const endings =
     record === undefined && !update
       ? []

@@ -51,6 +51,26 @@ export const newlyJudged = (task: LockTask, endings: readonly EndingCase[]) =>
       )
     : []
 
+/** The first edition in which an accusation of real code needs harm to a client. */
+const NEEDS_HARM_SINCE = 3
+
+/** The note for unchanged real code whose older record rests on a guess about the holder. */
+export const guessNote = (
+  { holderBy }: AnyAlgorithm,
+  { record, sinceRecord }: LockTask,
+  { guarantee, recorded, now, files }: Case,
+): string | undefined => {
+  const isOlder = (record?.examination ?? 1) < NEEDS_HARM_SINCE && sinceRecord?.edits?.length === 0
+  const isGuessed =
+    holderBy !== undefined && (guarantee === 'ownership' || guarantee === 'exclusion/service')
+  const showsLess =
+    (now !== recorded && now !== 'violated') ||
+    files.some(({ recheck }) => recheck.outcome !== 'still broken')
+  return isOlder && isGuessed && showsLess
+    ? `${guarantee} is ${now}, and its record is outdated: a violation now needs harm to a client that has the lock`
+    : undefined
+}
+
 const NEEDS_UPDATE =
   'the record has no digests of the code, so a broken rule is only a note until --update'
 

@@ -6,16 +6,21 @@ import { isDefect, LIMITS } from '../endings/endings.ts'
 import { explainedBy, READERS } from '../endings/hold-readers.ts'
 import { explainViolation } from '../explore/smallest.ts'
 import { run } from '../run/run-plan.ts'
-import type { Budget, Case } from './differences.ts'
+import type { Case } from './differences.ts'
+import type { LockTask } from './lock-task.ts'
 
 /** Judges the run of each limit by all checkers. A guarantee about holds that one violates gets its counterexample from that run. */
 export const withLimitViolations = (
   algorithm: AnyAlgorithm,
-  { parameters, service, runs }: Budget,
+  { budget: { parameters, service, runs }, update }: LockTask,
   cases: readonly Case[],
 ): readonly Case[] => {
-  const isOpen = ({ guarantee, now }: Case): boolean =>
-    explainedBy(guarantee) in READERS && now !== 'violated' && now !== 'not offered'
+  const isOpen = ({ guarantee, now, recorded, files }: Case): boolean =>
+    (update || (recorded === 'violated' && files.length === 0)) &&
+    explainedBy(guarantee) in READERS &&
+    now !== 'violated' &&
+    now !== 'not offered'
+  if (!cases.some(isOpen)) return cases
   // Random runs have neither long work nor special settings.
   const only = LIMITS.filter((name) => name !== 'long-work' && name !== 'setting')
   const results = probe(algorithm, { parameters, service, runs, only, known: only })

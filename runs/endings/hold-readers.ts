@@ -37,13 +37,14 @@ export const whoWasWithout = (
   events: readonly FactEvent[],
   times: readonly number[],
   guarantee: GuaranteeName,
+  ofBoth = events,
 ) => {
   const whyWithoutGrant = (hold: HoldRecord, atMs: number): Ending => {
     const lost = lostGrantOf(run, hold, atMs)
     const limit = lost.excuse && endingBy(lost.excuse, { client: hold.client })
     const ending = firstBreach((rule) => rule.lostGrant?.(run, lost, guarantee)) ?? limit
     if (ending === undefined) throw new LocksimBug(`no rule or limit explains "${lost.end}"`)
-    return limitInstead(run, ending, holdsIn(run, events, atMs), atMs) ?? ending
+    return limitInstead(run, ending, holdsIn(run, ofBoth, atMs), atMs) ?? ending
   }
 
   for (const atMs of times) {
@@ -75,7 +76,7 @@ const interference: Reader = (run, { events }, guarantee) => {
   if (events.some(({ node }) => node !== first.node)) return endingBy('two-primaries')
   const isAlone = holdsIn(run, events, usedMsOf(between)).every(isGranted)
   return isAlone
-    ? whoWasWithout(run, [first], [usedMsOf(last)], guarantee)
+    ? whoWasWithout(run, [first], [usedMsOf(last)], guarantee, events)
     : whoWasWithout(run, events, [usedMsOf(between)], guarantee)
 }
 

@@ -17,7 +17,7 @@ const MAY_BE_OVER = 0.5
 /** Whether this run contradicts the guess that the writer of the lock has it. */
 const contradictsWriter = (run: FailedRun, hold: HoldRecord): boolean => {
   const { revoked, grantedMs, enteredMs = 0 } = hold
-  if (grantedMs === undefined) {
+  if (grantedMs === undefined || (revoked?.atMs ?? Infinity) < enteredMs) {
     // A release may have named it as the next holder.
     const others = [...holdRecordsAt(run.facts, enteredMs).values()]
     return !others.some((one) => one.name !== hold.name && isWorking(one)) && others.some(isGranted)
@@ -70,9 +70,12 @@ export const limitInstead = (
   if (holderBy === undefined || intent === undefined || run.hasPermits === true) return undefined
   if (!BY_HOLDER.includes(rule)) return undefined
   // Data that name two holders may show only that both were there.
-  const isUnclear = holderBy === 'told' || name === 'granted-twice'
+  const isUnclear =
+    holderBy === 'told' ||
+    name === 'granted-twice' ||
+    holds.some((hold) => contradictsWriter(run, hold))
   for (const hold of holds) {
-    if (!isUnclear && !contradictsWriter(run, hold) && !mayHaveOldDate(run, hold)) continue
+    if (!isUnclear && !mayHaveOldDate(run, hold)) continue
     const way = serverFailure(run, usedMs) ?? possibleEnd(run, hold, usedMs)
     if (way !== undefined) return endingBy(way, { client: hold.client })
   }

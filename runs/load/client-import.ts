@@ -9,9 +9,12 @@ import { importsIn } from '../node/loader/imports-in.ts'
 import { isPackageFile, packageNameOf } from '../node/loader/package-file.ts'
 import { InputError } from '../plan/errors.ts'
 import { definesModel } from './real-code.ts'
+import { findImport, isPath } from '../node/loader/resolve-import.ts'
 
 /** Clients that do not depend on the driver that they use. */
 const ORM = /^(?:@prisma\/client|knex|kysely|sequelize|typeorm|drizzle-orm)$/
+/** Parts of clients that cannot connect. */
+const NO_CLIENT = /[-/](?:errors|parser|commands|mock)$/
 const SOCKETS = /^(?:node:)?(?:net|tls)$/
 
 /** Whether a package is built on locksim, as one of models is. */
@@ -24,7 +27,7 @@ const isClient = async (id: string, from: string): Promise<boolean> => {
   // A model that opens a socket during a run meets a trap, which names the call.
   if (isBuiltin(id)) return SOCKETS.test(id) && !definesModel(from)
   const name = packageNameOf(id)
-  if (id.startsWith('.') || needsLocksim(name, from)) return false
+  if (id.startsWith('.') || NO_CLIENT.test(name) || needsLocksim(name, from)) return false
   const { hasBackendClient } = await import('./backend-error.ts')
   return ORM.test(name) || hasBackendClient(from, [name])
 }
@@ -36,8 +39,6 @@ export const refuseClientImport = async (path: string, module: string): Promise<
     for (const { id, line, isBare } of importsIn(file)) {
       if (packageNameOf(id) === 'locksim') continue
       const steps = [...way, `  ${relativeReference(file)}, line ${line}, imports ${id}`]
-      // Loaded on demand, because most models import only locksim.
-      const { findImport, isPath } = await import('../node/loader/resolve-import.ts')
       const found = findImport(id, file, false)
       const isOwn = found !== undefined && (isPath(id) || !isPackageFile(found))
       if (isOwn && !isOwnCode(found) && !ways.has(found)) ways.set(found, steps)

@@ -3,7 +3,7 @@
 import type { FactEvent } from '#sim'
 import { STEADY_NETWORK } from '../diagnosis/lock-intent.ts'
 import { tryTrial } from '../run/trial.ts'
-import { realLock } from './real-lock.ts'
+import { realLock, withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 
 const WORK_MS = 200
@@ -15,28 +15,29 @@ const EVENTS_MAX = 4_000
 export const UNSEEN_HOLDER =
   'its data do not show the holder, so a request that ends or renews another hold may be missed unless two work at once'
 
-/** Two clients compete twice. Then the first one works until it has renewed. */
+/** Two clients ask at once, again after each release, and then one after the other. At last the first one works until it has renewed. */
 const compete = (lock: RealLock, see: (fact: FactEvent) => void): void => {
   const { leaseMs, renews } = lock
   const workMs = Math.ceil(Math.min(WORK_MS, leaseMs / 4))
   const lastMs = renews && leaseMs < Infinity ? Math.ceil(leaseMs) : workMs
   const scripts = [
-    [{ workMs }, { atMs: TURN_MS, workMs }, { atMs: 2 * TURN_MS, workMs: lastMs }],
-    [{ workMs }, { atMs: TURN_MS + Math.ceil(workMs / 4), workMs }],
+    [{ workMs }, { workMs }, { atMs: TURN_MS, workMs }, { atMs: 2 * TURN_MS, workMs: lastMs }],
+    [{ workMs }, { workMs }, { atMs: TURN_MS + Math.ceil(workMs / 4), workMs }],
   ]
-  const functions = new Set([...lock.functions].filter((name) => name !== 'work'))
   const plan = {
     workload: { scripts, retryMs: workMs },
     network: STEADY_NETWORK,
     horizonMs: 3 * TURN_MS + lastMs,
     eventsMax: EVENTS_MAX,
   }
-  tryTrial(realLock({ ...lock, functions }), plan, { fact: see })
+  tryTrial(realLock(withoutOwnWork(lock)), plan, { fact: see })
 }
 
 /** The guess is refuted if the clients exclude each other, although it does not name the one that works. */
 const testGuess = (lock: RealLock) => {
-  const [written, working] = [new Set<string>(), new Set<string>()]
+  /** The client of each hold that has written the lock. */
+  const written = new Map<string, string>()
+  const working = new Set<string>()
   let isContradicted = false
   let isElsewhere = false
   let overlaps = false
@@ -45,8 +46,10 @@ const testGuess = (lock: RealLock) => {
     if (fact.kind === 'crashed') working.clear()
     if (!('hold' in fact)) return
     const { kind, hold } = fact
-    if (kind === 'service-granted') written.add(hold)
-    else if (kind === 'service-revoked') written.delete(hold)
+    if (fact.kind === 'service-granted') {
+      written.set(hold, fact.client)
+      isContradicted ||= working.size > 0 && !working.has(hold)
+    } else if (kind === 'service-revoked') written.delete(hold)
     else if (kind === 'releasing' || kind === 'lost') working.delete(hold)
     // A TTL that is not the lease only collects garbage, so every client may set it.
     else if (kind === 'service-prolonged') isContradicted ||= lock.isLeaseMeasured === true
@@ -54,9 +57,8 @@ const testGuess = (lock: RealLock) => {
       entries++
       isElsewhere ||= written.size === 0
       overlaps ||= working.add(hold).size > 1
-      isContradicted ||= !written.has(hold)
+      isContradicted ||= written.size !== 1 || ![...written.values()].includes(fact.node)
     }
-    isContradicted ||= working.size > 0 && [...written].some((one) => !working.has(one))
   })
   return { isRefuted: isContradicted && !overlaps && entries > 1, isElsewhere }
 }

@@ -13,6 +13,7 @@ import type { Declared } from './module-exports.ts'
 import { withNeededServers } from './needed-servers.ts'
 import { workIn } from './observe-work.ts'
 import { observePermits } from './permits/observe-permits.ts'
+import { withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 import type { BackendViews, BackendWatch } from './backends/backend.ts'
 import { keyPlace } from './backends/redis/redis-places.ts'
@@ -36,9 +37,8 @@ const isRenewed = (lock: RealLock): boolean => {
       if (kind === 'releasing') exists = lock.place.exists(views)
     },
   }
-  const functions = new Set([...lock.functions].filter((name) => name !== 'work'))
   const workMs = Math.ceil(lock.leaseMs * 1.5)
-  const { events } = runCalm({ ...lock, functions }, () => [watch], { workMs })
+  const { events } = runCalm(withoutOwnWork(lock), () => [watch], { workMs })
   const [fromMs = 0, toMs = 0] = events.flatMap(({ kind, atMs }) =>
     kind === 'granted' || kind === 'releasing' ? atMs : [],
   )

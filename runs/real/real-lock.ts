@@ -120,6 +120,13 @@ export const usedServices = ({ place, endpoints }: RealLock): readonly BackendSe
   ),
 ]
 
+/** The lock with locksim's work, whose length a plan decides. */
+export const withoutOwnWork = (lock: RealLock): RealLock => ({
+  ...lock,
+  functions: new Set([...lock.functions].filter((name) => name !== 'work')),
+  observedWork: undefined,
+})
+
 /** The servers that its runs need. */
 const serversOf = (lock: RealLock) => {
   const { endpoints, place, tables, replicas, observedWith = {} } = lock

@@ -5,7 +5,7 @@ import type { FactEvent } from '#sim'
 import { withClientCopies } from '../plan/client-copies.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { runTrial, trialPlan } from '../run/trial.ts'
-import { realLock } from './real-lock.ts'
+import { realLock, withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 import { STEADY_NETWORK } from '../diagnosis/lock-intent.ts'
 
@@ -32,7 +32,7 @@ const takeOver = (lock: RealLock, fields: Partial<PlanInput>) => {
     else if (kind === 'granted' && node === 'client-2') seen.enteredMs ??= atMs
     return seen.enteredMs !== undefined
   }
-  const algorithm = realLock(lock)
+  const algorithm = realLock(withoutOwnWork(lock))
   const plan = trialPlan(algorithm, {
     ...fields,
     faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],

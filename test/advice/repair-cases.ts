@@ -169,7 +169,8 @@ export const REPAIR_CASES: CasesOf<keyof typeof REPAIRS> = {
       run: nobodyIn({
         ...promotion('redis', 1_500),
         faults: [
-          { kind: 'pause', node: 'redis-1', at: 900, forMs: 5_000 },
+          // Without a connection, `fetch` gives up after 10 s. So the server must die after it has accepted one.
+          { kind: 'partition', groups: [['client-2'], ['redis-1']], at: 1_002, forMs: 5_000 },
           ...promotion('redis', 1_500).faults,
         ],
       }),

@@ -104,7 +104,7 @@ ${withMethod(`setup() { return this.db.query('CREATE TABLE leases ${COLUMNS}') }
     'a class whose table is in the migrations',
     {
       'lock.ts': LEASE,
-      'migrations/1.sql': `-- Don't copy this one.\nCREATE TABLE users (id int);
+      'migrations/1.sql': `-- Up Migration\n-- Don't copy this one.\nCREATE TABLE users (id int);
 CREATE TABLE leases ${COLUMNS};\n-- Down Migration\nDROP TABLE leases;`,
     },
     `migrations: './migrations'`,

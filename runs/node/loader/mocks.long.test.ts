@@ -65,7 +65,7 @@ export const all = [one, two, three]`,
   })
 
   it.each([
-    ['{}', 'KEY=secret'],
+    ['{}', 'KEY=<KEY>'],
     ['{ env: {} }', ''],
   ])('with %s, .env contains "%s"', (settings, text) => {
     const read = "require('fs').readFileSync(__dirname + '/.env', 'utf8')"

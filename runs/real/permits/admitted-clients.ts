@@ -3,7 +3,7 @@
 import type { FactEvent } from '#sim'
 import { tryTrial } from '../../run/trial.ts'
 import { PERMITS_MAX } from '../module-exports.ts'
-import { realLock } from '../real-lock.ts'
+import { realLock, withoutOwnWork } from '../real-lock.ts'
 import type { RealLock } from '../real-lock.ts'
 
 /** Enough for an acquire with a new connection and a dozen requests. */
@@ -19,13 +19,12 @@ export const askInTurn = (
   gapMs = IN_TURN_MS,
 ): readonly FactEvent[] => {
   const facts: FactEvent[] = []
-  const functions = new Set([...lock.functions].filter((name) => name !== 'work'))
   const startMs = Array.from({ length: clients }, (_, index) => index * gapMs)
   const workMs = clients * gapMs + PROMPT_MS
   // The last client only keeps the run going, for a release that does not wait for its request.
   const horizonMs = 3 * workMs
   tryTrial(
-    realLock({ ...lock, functions }),
+    realLock(withoutOwnWork(lock)),
     {
       clients: clients + 1,
       workload: { startMs: [...startMs, 2 * horizonMs], workMs, retryMs: RETRY_MS },

@@ -2,27 +2,12 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from 'ioredis'
+import { keep } from './keep.mjs'
 
 const redis = new Redis('redis://redis', { commandTimeout: 2_000, socketTimeout: 5_000 }).on(
   'error',
   () => {},
 )
-// Renews until the returned function is called. An error only waits for the next turn.
-const keep = (renew, lost) => {
-  let stopped = false
-  const timer = setInterval(
-    () =>
-      renew().then(
-        (ok) => ok || stopped || lost('expired'),
-        () => {},
-      ),
-    2_500,
-  )
-  return () => {
-    stopped = true
-    clearInterval(timer)
-  }
-}
 
 const PASS = `while redis.call('exists', KEYS[1]) == 0 do
     local card = redis.call('lpop', KEYS[2])

@@ -1,27 +1,12 @@
 // Correct: an encoded lease record is changed only by compare-and-swap and judged by the server's time, and release sets its duration to zero but keeps the name.
 import { randomUUID } from 'node:crypto'
 import { Redis } from 'ioredis'
+import { keep } from './keep.mjs'
 
 const redis = new Redis('redis://redis', { commandTimeout: 2_000, socketTimeout: 5_000 }).on(
   'error',
   () => {},
 )
-// Renews until the returned function is called. An error only waits for the next turn.
-const keep = (renew, lost) => {
-  let stopped = false
-  const timer = setInterval(
-    () =>
-      renew().then(
-        (ok) => ok || stopped || lost('expired'),
-        () => {},
-      ),
-    2_500,
-  )
-  return () => {
-    stopped = true
-    clearInterval(timer)
-  }
-}
 const NOW = `local time = redis.call('time')
   local now = time[1] * 1000 + math.floor(time[2] / 1000)`
 

@@ -1,6 +1,7 @@
 // Correct: rows are only inserted: taking, renewing and releasing each compete for the next sequence number, and the last row decides.
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
+import { keep } from './keep.mjs'
 
 const pool = new pg.Pool({
   connectionString: 'postgres://app@postgres/app',
@@ -8,22 +9,6 @@ const pool = new pg.Pool({
   connectionTimeoutMillis: 2_000,
 })
 pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}))
-// Renews until the returned function is called. An error only waits for the next turn.
-const keep = (renew, lost) => {
-  let stopped = false
-  const timer = setInterval(
-    () =>
-      renew().then(
-        (ok) => ok || stopped || lost('expired'),
-        () => {},
-      ),
-    2_500,
-  )
-  return () => {
-    stopped = true
-    clearInterval(timer)
-  }
-}
 
 export const locksim = {
   tables:
