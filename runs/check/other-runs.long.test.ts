@@ -1,8 +1,9 @@
 /** A fresh record under other runs than its own. */
 
+import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { realModule } from '../../test/helpers/real-module.ts'
+import { keyLock, realModule } from '../../test/helpers/real-module.ts'
 import { check } from './check-folder.ts'
 import { hasOnlyOtherRuns } from './other-runs.ts'
 
@@ -40,5 +41,21 @@ describe('a fresh record', () => {
     expect(
       hasOnlyOtherRuns(record, { ...budget, service: { persistence: 'none' } }, record.code),
     ).toBe(false)
+  })
+})
+
+it('only notes that an older record of unchanged real code rests on a guess', async () => {
+  const file = realModule({ 'a.sim.ts': keyLock(), 'records/.keep': '' })
+  const request = { folder: `${dirname(file)}/records`, trust: true, runs: 5, workers: 1 }
+  await check({ ...request, only: [file], update: true })
+  const path = `${request.folder}/a.sim.json`
+  const record = JSON.parse(readFileSync(path, 'utf8'))
+  Object.assign(record.verdicts, { locksim: '0.3.0', examination: 2 }).guarantees.ownership =
+    'violated'
+  writeFileSync(path, JSON.stringify(record))
+  const [checked] = (await check(request)).locks
+  expect(checked).toMatchObject({
+    differences: [],
+    notes: [expect.stringContaining('now needs harm')],
   })
 })

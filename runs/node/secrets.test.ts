@@ -19,6 +19,7 @@ describe('a value of .env', () => {
     ['as a part of one', encodeURIComponent],
     ['encoded twice', (text) => encodeURIComponent(encodeURIComponent(text))],
     ['in a form', (text) => new URLSearchParams({ a: text }).toString().slice(2)],
+    ['as bytea', (text) => Buffer.from(text).toString('hex')],
     ['in JSON', (text) => JSON.stringify(text).slice(1, -1)],
   ])('is masked %s', (_how, spell) => {
     expect(maskFor(`ANY='${VALUE}'`)(`a${spell(VALUE)}z`)).toBe('a<ANY>z')

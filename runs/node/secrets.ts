@@ -46,7 +46,7 @@ const patternOf = (secret: string): string => {
   const spelled = Array.from(secret, spellingsOf).join('')
   return secret.length < DISTINCT_LENGTH
     ? String.raw`(?<=^|[^a-zA-Z\d]|%[\da-fA-F]{2})${spelled}(?![a-zA-Z\d])`
-    : [spelled, ...inBase64(secret).map(escaped)].join('|')
+    : [spelled, Buffer.from(secret).toString('hex'), ...inBase64(secret).map(escaped)].join('|')
 }
 
 /** Replaces secrets by their names, such as `<API_KEY>`. The program itself gets the real values. */
