@@ -43,6 +43,8 @@ describe('a value of .env', () => {
 it.each([
   ['redis://:a@b@host:1/0', 'redis://:<password>@host:1/0'],
   ['pg%3A%2F%2Fu%3Aab%40host', 'pg%3A%2F%2Fu%3A<password>%40host'],
+  ["pg://u:it's,1@host", 'pg://u:<password>@host'],
+  ["'http://host:80','a@b'", "'http://host:80','a@b'"],
   ['/db?password=x&a=1', '/db?password=<password>&a=1'],
   ['http://host:80/a@b', 'http://host:80/a@b'],
 ])('the URL %s is shown as %s', (url, masked) => {

@@ -8,7 +8,7 @@ import { escaped } from '../plan/regexp.ts'
 
 /** `://user:password@`, also if the whole URL is URL-encoded. Parsers take the last `@`. */
 const URL_PASSWORD =
-  /(?<=:\/\/[^\s:/'"`]*:)[^\s/'"`,]+(?=@)|(?<=%3A%2F%2F[\w.~-]*%3A)(?:(?!%2F)[\w.~!*()%-])+(?=%40)|(?<=[?&]password=)[^\s&'"`]+/gi
+  /(?<=:\/\/[^\s:/'"`]*:)(?!\d+[',])[^\s/"`]+(?=@)|(?<=%3A%2F%2F[\w.~-]*%3A)(?:(?!%2F)[\w.~!*'()%-])+(?=%40)|(?<=[?&]password=)[^\s&'"`]+/gi
 const MAY_HAVE_URL = /:\/\/|%3A%2F|password=/i
 const ORIGIN = /^([a-z][\w+.-]*:\/\/(?:[^/]*@)?)[^/?]*/i
 
@@ -85,7 +85,9 @@ export class Secrets {
 
   private addPasswords(text: string): void {
     for (const [password] of MAY_HAVE_URL.test(text) ? text.matchAll(URL_PASSWORD) : [])
-      if (!password.includes('${')) this.add(password, 'password')
+      // In `shop:shop@`, it is also the name of a user, and often that of tables and keys.
+      if (!password.includes('${') && !text.includes(`//${password}:`))
+        this.add(password, 'password')
   }
 
   private add(value: string, name: string): void {

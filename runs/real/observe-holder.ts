@@ -39,6 +39,8 @@ const testGuess = (lock: RealLock) => {
   const written = new Map<string, string>()
   const working = new Set<string>()
   let isContradicted = false
+  /** Whether the grant of the last holder has ended without a rival, as when its work aborts its transaction. */
+  let hasEnded = false
   let isElsewhere = false
   let overlaps = false
   let entries = 0
@@ -48,13 +50,16 @@ const testGuess = (lock: RealLock) => {
     const { kind, hold } = fact
     if (fact.kind === 'service-granted') {
       written.set(hold, fact.client)
-      isContradicted ||= working.size > 0 && !working.has(hold)
-    } else if (kind === 'service-revoked') written.delete(hold)
-    else if (kind === 'releasing' || kind === 'lost') working.delete(hold)
+      isContradicted ||= working.size > 0 && !working.has(hold) && !hasEnded
+    } else if (fact.kind === 'service-revoked') {
+      written.delete(hold)
+      hasEnded ||= fact.cause !== 'request' || fact.by?.hold === hold
+    } else if (kind === 'releasing' || kind === 'lost') working.delete(hold)
     // A TTL that is not the lease only collects garbage, so every client may set it.
     else if (kind === 'service-prolonged') isContradicted ||= lock.isLeaseMeasured === true
     else if (kind === 'granted') {
       entries++
+      hasEnded = false
       isElsewhere ||= written.size === 0
       overlaps ||= working.add(hold).size > 1
       isContradicted ||= written.size !== 1 || ![...written.values()].includes(fact.node)

@@ -151,6 +151,10 @@ describe('a folder of migrations', () => {
       'marks of dbmate',
       second(`-- migrate:up transaction:false\n${ALTER};\n-- migrate:down\n${DROP}`),
     ],
+    [
+      'several pairs of marks',
+      second(`-- Up\n-- Down\n${DROP}\n-- Up\n${ALTER};\n-- Down\n${DROP}`),
+    ],
     ['capital letters', { ...FIRST, 'm/2.SQL': ALTER }],
     ['a rollback', { ...FIRST, 'm/02_b.sql': ALTER, 'm/rollback_2.sql': DROP }],
     ['the files of Flyway', { 'm/V1__a.sql': CREATE, 'm/U1__b.sql': DROP, 'm/R__c.sql': ALTER }],

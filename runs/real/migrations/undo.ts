@@ -52,16 +52,19 @@ export const upPartOf = (text: string): { readonly sql: string; readonly doubt?:
     isUp: /\b(up|down)\b/i.exec(line)?.[1]?.toLowerCase() === 'up',
     isExact: !groups?.['more'],
   }))
-  const [up, down] = [true, false].map((isUp) => {
-    const marks = all.filter((one) => one.isUp === isUp)
-    return marks.find(({ isExact }) => isExact) ?? marks[0]
-  })
-  if (down === undefined || (up === undefined && !down.isExact)) return { sql: text }
-  if (up === undefined)
-    return {
-      sql: text,
-      doubt: `ran with the part after "${down.line}", because no line marks an "up" part`,
-    }
-  const sql = text.slice(0, down.index) + (up.index > down.index ? text.slice(up.index) : '')
+  // Beside an exact mark of its kind, a line with more words is only a comment.
+  const marks = all.filter(
+    (one) => one.isExact || !all.some(({ isUp, isExact }) => isUp === one.isUp && isExact),
+  )
+  const down = marks.find(({ isUp }) => !isUp)
+  if (down === undefined) return { sql: text }
+  if (!marks.some(({ isUp }) => isUp)) {
+    const doubt = `ran with the part after "${down.line}", because no line marks an "up" part`
+    return down.isExact ? { sql: text, doubt } : { sql: text }
+  }
+  const parts = marks.map(({ isUp, index }, at) =>
+    isUp ? text.slice(index, marks[at + 1]?.index) : '',
+  )
+  const sql = text.slice(0, marks[0]?.index) + parts.join('')
   return down.isExact ? { sql } : { sql, doubt: `ran without the part after "${down.line}"` }
 }
