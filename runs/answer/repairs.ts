@@ -11,7 +11,6 @@ export const IDEMPOTENCY = '(mails and payments need an idempotency key)'
 
 const GIVE_TOKENS = `give fencing tokens, and let the store refuse old ones ${IDEMPOTENCY}`
 const STANDBY = "a synchronous standby (synchronous_standby_names='*', synchronous_commit=on)"
-const DURABLE_REDIS = 'a Redis with synchronous durability, such as MemoryDB'
 const SYNCHRONOUS = '--service replication=synchronous'
 
 /** `query_timeout` cancels nothing: a connection that returns to its pool may still get the lock. */
@@ -38,13 +37,13 @@ export const REPAIRS = {
     page: MANAGED,
   },
   durableRedis: {
-    text: 'use a version column (--fencing compare), or a durable Redis such as MemoryDB (not WAIT)',
+    text: 'use a version column (--fencing compare), or synchronous durability (MemoryDB, not WAIT)',
     brief: 'synchronous durability',
     options: SYNCHRONOUS,
     page: MANAGED,
   },
   leaveUpstash: {
-    text: `Upstash replicates after it answers, and has no setting for that; keep the lock in ${DURABLE_REDIS}`,
+    text: 'Upstash replicates after it answers, and has no setting for that; keep the lock in a Redis with synchronous durability, such as MemoryDB',
     brief: 'another Redis provider',
     page: MANAGED,
   },
