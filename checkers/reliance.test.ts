@@ -24,11 +24,11 @@ it.each([
   ['releases only an earlier hold', '+a2 >a2 <a1 !a2', true],
   ['knows that it has lost the lock', '+a1 >a1 ?a1 !a1', false],
   ['has crashed', '+a1 >a1 xa1 !a1', false],
-  ['is never told', '+a1 !a1 +b1 >b1', false],
-  ['is told afterwards', '+a1 !a1 >a1', true],
-  ['is told while another works', '+a1 !a1 +b1 >b1 >a1', true],
-  ['is told of a later grant', '+a1 !a1 +a1 -a1 >a1', false],
-  ['is told of a grant that another wrote', '+a1 !a1 +b1 >a1', false],
+  ['never gets the lock', '+a1 !a1 +b1 >b1', false],
+  ['enters afterwards', '+a1 !a1 >a1', true],
+  ['enters while another works', '+a1 !a1 +b1 >b1 >a1', true],
+  ['enters on a later grant', '+a1 !a1 +a1 -a1 >a1', false],
+  ['enters on a grant that another wrote', '+a1 !a1 +b1 >a1', false],
   ['still waits when it is renewed', '+a1 ~a1 -a1 >a1', false],
 ])('a client that %s (%s) has relied on its grant: %s', (_what, text, expected) => {
   const words = text.split(' ')
