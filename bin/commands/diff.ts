@@ -2,55 +2,28 @@
 
 import { availableParallelism } from 'node:os'
 import { countOf } from '#checkers'
-import { withRemedy } from '../../runs/answer/answer.ts'
-import { campaignWords } from '../../runs/campaign/campaign-options.ts'
 import { diff, diffResultOf } from '../../runs/diff/diff-versions.ts'
-import type { DiffRequest, DiffResult } from '../../runs/diff/diff-versions.ts'
-import type { FoundDifference } from '../../runs/diff/diff-jobs.ts'
-import { SIDES } from '../../runs/diff/compare.ts'
+import type { DiffRequest } from '../../runs/diff/diff-versions.ts'
 import type { Versions } from '../../runs/diff/compare.ts'
 import { emptySum } from '../../runs/explore/sum.ts'
-import { makeWritable, writeWhole } from '../../runs/files/text-file.ts'
-import { absoluteReference, relativeReference } from '../../runs/files/module-path.ts'
+import { makeWritable } from '../../runs/files/text-file.ts'
 import { InputError } from '../../runs/plan/errors.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { isPathReference } from '../../runs/plan/reference.ts'
-import { commandLine, withoutDownload } from '../../runs/plan/repeat.ts'
-import { diffGithub } from '../../runs/report/ci/diff-github.ts'
-import { diffSummary } from '../../runs/report/diff-report.ts'
-import type { DiffReportInput } from '../../runs/report/diff-report.ts'
-import { diffJson } from '../../runs/report/json/diff-json.ts'
-import { diffMarkdown } from '../../runs/report/markdown/diff-markdown.ts'
-import { diffReport } from '../../runs/report/text/diff-text.ts'
-import { splitRevision } from '../../runs/load/revision.ts'
 import { openVersions } from '../../runs/load/versions.ts'
 import type { OpenVersions } from '../../runs/load/versions.ts'
 import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
-import { runForStory } from '../../runs/story/rerun.ts'
 import { askDiff } from '../ask-diff.ts'
 import type { DiffOptions } from '../ask-diff.ts'
 import { defineCommand } from '../command.ts'
-import { DOCS } from '../docs.ts'
 import { RUNS_MAX } from '../fuzz-budget.ts'
 import { DUE_FLAG, FAULTS_FLAG, FENCING_FLAG, WORKERS_FLAG } from '../lock-flags.ts'
 import { collected, duration, wholeNumber } from '../option-values.ts'
-import { styleOf, writePage } from '../paint.ts'
-import { INTERRUPTED, writeJson } from '../io.ts'
-import type { Io } from '../io.ts'
+import { INTERRUPTED } from '../io.ts'
+import { printDiff } from '../print-diff.ts'
 import { liveCampaign } from '../progress.ts'
 import { SERVICE } from '../service-flag.ts'
-import { given } from '../../runs/plan/defaults.ts'
-
-type Names = DiffReportInput['names']
 
 /** Two versions with the same code are not run. */
 const NO_RUNS = { runs: 0, prepared: 0, sums: { before: emptySum(), after: emptySum() } }
-
-/** The same data, in which files of old versions have the names that the user knows. */
-const withNames = <Data>(data: Data, { named }: OpenVersions): Data =>
-  JSON.parse(JSON.stringify(data), (_field, value: unknown) =>
-    typeof value === 'string' ? named(value) : value,
-  ) as Data
 
 /** Loads both versions. Errors name the files as the user knows them. */
 const load = async (opened: OpenVersions): Promise<Versions> => {
@@ -61,60 +34,11 @@ const load = async (opened: OpenVersions): Promise<Versions> => {
   return { before, after }
 }
 
-/** A file as all reports write it, with a relative path. Revisions and built-in locks are named as the user did. */
-const nameOf = (reference: string): string =>
-  splitRevision(reference) === undefined && isPathReference(reference)
-    ? relativeReference(absoluteReference(reference))
-    : reference
-
-/** The command that repeats a comparison with the same runs, even if a time limit ended it. */
-const repeatLine = (names: Names, { runs, seed }: DiffResult, request: DiffRequest): string => {
-  const budget = ['--runs', String(Math.max(1, runs)), '--seed', String(seed)]
-  return commandLine(['diff', names.before, names.after, ...budget, ...campaignWords(request)])
-}
-
 /** The time limit includes loading the versions. */
 const withoutLoading = (request: DiffRequest, beganMs: number): DiffRequest =>
   request.timeMs === undefined
     ? request
     : { ...request, timeMs: Math.max(1, request.timeMs - (performance.now() - beganMs)) }
-
-/** The parts of the reports that depend on the result. */
-const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => {
-  const { sums, found, changes, versions, operations } = result
-  const named = withNames(
-    { sums, found: found.map(withRemedy), changes, ...given({ operations }) },
-    opened,
-  )
-  const stories = new Map(
-    [...named.found, ...named.changes].map((one) => [
-      one,
-      runForStory(parsePlan(one.counterexample.plan), versions[one.failing]),
-    ]),
-  )
-  // An old version from Git has another path here.
-  const references = Object.fromEntries(
-    SIDES.flatMap((side) => (opened.isTemporary(side) ? [] : [[side, names[side]]])),
-  )
-  return { result: { ...result, ...named }, names, references, stories }
-}
-
-/** Writes the reports that the options ask for. */
-const print = async (input: DiffReportInput, options: DiffOptions, io: Io): Promise<void> => {
-  const { html, markdown, json, github, full = false } = options
-  const pages =
-    html === undefined
-      ? undefined
-      : (await import('../counterexample-pages.ts')).diffPages(html, input)
-  const withPages = { ...input, htmlOf: (difference: FoundDifference) => pages?.get(difference) }
-  if (markdown !== undefined) writeWhole(markdown, withoutDownload(diffMarkdown(input)))
-  if (json === true) {
-    writeJson(diffJson(withPages), io)
-    return
-  }
-  writePage(diffReport({ ...withPages, full, docs: DOCS }, styleOf(io)), io)
-  if (github === true) io.out(diffGithub(input), 'commands')
-}
 
 export const command = defineCommand<DiffOptions>({
   example:
@@ -183,10 +107,8 @@ export const command = defineCommand<DiffOptions>({
             },
           })
       clear()
-      const names = { before: nameOf(old), after: nameOf(current) }
-      const input = { ...reportInput(result, names, opened), isUnchanged }
-      await print({ ...input, repeat: repeatLine(names, result, request) }, options, io)
-      return exitCode(diffSummary(input).exitCode)
+      const typed = { before: old, after: current }
+      return exitCode(await printDiff({ typed, opened, request, result, isUnchanged }, options, io))
     } catch (error) {
       clear()
       if (error instanceof Error) error.message = opened.named(error.message)
