@@ -87,6 +87,7 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
   'half-open': againstDeadClient,
   'waits-for-dead-server': againstDeadServer,
   'waits-for-dead-database': REPAIRS.clientKeepalive,
+  'tcp-backoff': againstDeadServer,
   pooler: REPAIRS.avoidPooler,
   setting: UNTESTED.defaults,
 }

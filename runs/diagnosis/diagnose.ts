@@ -2,7 +2,7 @@
 
 import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { faults as faultKinds } from '#sim'
+import { faults as faultKinds, RESEND_MAX_MS } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { isForGood } from '../draw/kinds.ts'
 import { demandsHandOver } from '../endings/kept-grant.ts'
@@ -133,6 +133,23 @@ const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | 
   return waitsForEver && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
 }
 
+const withNoticedCrashes = (plan: Plan): Plan => ({
+  ...plan,
+  faults: plan.faults.map((one) => (one.kind === 'crash' ? omitted(one, 'silent') : one)),
+})
+
+/** Whether real code waits for a free lock only until TCP repeats a request to a server that had lost power. */
+const needsTcpBackoff = (target: CheckTarget, plan: Plan, { way }: Ending, fails: Fails): boolean =>
+  target.algorithm.isRealCode === true &&
+  way === 'nobody-gets-it' &&
+  plan.faults.some((one) => one.kind === 'crash' && one.silent === true && isServerCrash(one)) &&
+  !fails(withNoticedCrashes(plan)) &&
+  observe(target, {
+    ...plan,
+    progressWithinMs: plan.progressWithinMs + RESEND_MAX_MS,
+    horizonMs: plan.horizonMs + RESEND_MAX_MS,
+  }).verdict === 'held'
+
 /** Whether a plan fails only because a fault makes commits wait for a standby. */
 const needsSlowStandby = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boolean => {
   const setup = lockSetupWith(algorithm, plan.parameters, plan.servers)
@@ -191,15 +208,15 @@ const confirmed = (
     const kept = withDurableServers(algorithm, { ...plan, faults })
     if (!fails(kept)) return limit(forgettingOf(algorithm, plan))
     plan = kept
-    const noticed = faults.map((one) => (one.kind === 'crash' ? omitted(one, 'silent') : one))
     const waiting = waitForDeadServer(algorithm, looksLike)
-    if (waiting !== undefined && !fails({ ...plan, faults: noticed })) return limit(waiting)
+    if (waiting !== undefined && !fails(withNoticedCrashes(plan))) return limit(waiting)
   }
   if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {
     return limit(plan.faults.every(hitsClient) ? 'paused' : 'cut-off')
   }
   const ofWait = limitOfWait(target, plan, looksLike, fails)
   if (ofWait !== undefined) return limit(ofWait)
+  if (needsTcpBackoff(target, plan, looksLike, fails)) return limit('tcp-backoff')
   return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
 }
 

@@ -45,6 +45,7 @@ const WAYS = {
     name: 'stuck',
     what: () => 'clients wait for a server that lost power',
   },
+  'tcp-backoff': { name: 'stuck', what: () => 'TCP retries late after a power loss' },
   pooler: { name: 'setting', what: () => 'a pooler shares sessions (PgBouncer)' },
   setting: { name: 'setting', what: (servers) => `${servers} runs with a special setting` },
 } as const satisfies Readonly<Record<string, Way>>

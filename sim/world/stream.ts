@@ -16,7 +16,7 @@ const FIRST_RESEND_MS = 200
 /** … the same while the connection is being opened (TCP_TIMEOUT_INIT) … */
 const FIRST_SYN_MS = 1_000
 /** … up to this (TCP_RTO_MAX). */
-const RESEND_MAX_MS = 120_000
+export const RESEND_MAX_MS = 120_000
 /** After this time without an acknowledgement the connection is given up (tcp_retries2 = 15) … */
 const GIVE_UP_MS = 924_600
 /** … while it is being opened (tcp_syn_retries = 6) … */

@@ -161,6 +161,15 @@ export const REPAIR_CASES: CasesOf<keyof typeof REPAIRS> = {
       after: (advice) => edited(BULLMQ, ["host: 'redis'", `$&, ${copied(advice, SOCKET_TIMEOUT)}`]),
       run: nobodyIn(promotion('redis', 1_500)),
     },
+    {
+      before: edited(KEY, [SOCKET_TIMEOUT, '']),
+      after: (advice) => edited(KEY, [SOCKET_TIMEOUT, copied(advice, SOCKET_TIMEOUT)]),
+      // TCP sends the request again just before the restart, and then after 102 s.
+      run: nobodyIn({
+        workload: { startMs: [0, 100], workMs: 500, retryMs: 2_000 },
+        faults: [{ kind: 'crash', node: 'redis', at: 800, forMs: 107_000, silent: true }],
+      }),
+    },
   ],
   upstashTimeout: [
     {
