@@ -28,7 +28,7 @@ summary() {
       code=1
     fi
   elif [ "$code" = 0 ]; then
-    echo 'Everything was tested.'
+    if [ "${job:-all}" = all ]; then echo 'Everything was tested.'; else echo "The job $job has passed."; fi
   fi
   [ "$code" = 0 ] || echo 'Steps that are not listed did not run.'
   rm -rf "$scratch"

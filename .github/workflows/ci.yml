@@ -10,7 +10,7 @@ concurrency:
   cancel-in-progress: true
 jobs:
   ci:
-    name: .ci/run, Node ${{ matrix.node }}
+    name: ${{ matrix.job }}, Node ${{ matrix.node }}
     runs-on: ubuntu-latest
     # Debian 12, whose servers were recorded. As root, the script can install them.
     container:
@@ -22,10 +22,11 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 22, 24, 26]
+        job: [quick, long, releases, mutants, servers]
     steps:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.job }}
   other-systems:
     name: ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
