@@ -1,6 +1,8 @@
-// Three suites, chosen by the name of a file. All run the compiled files. CONTRIBUTING.md says what belongs where.
+// The suites, chosen by the name of a file. All run the compiled files. CONTRIBUTING.md says what belongs where.
 import { defineConfig } from 'vitest/config'
 import type { TestUserConfig, ViteUserConfig } from 'vitest/config'
+import { budgetReporter } from './test/runner/budget/budget.ts'
+import { COUNTER } from './test/runner/budget/costs.ts'
 import { compiledFiles } from './test/runner/compiled-files.ts'
 import { seedOr } from './test/runner/seed.ts'
 import { SlowFirst } from './test/runner/slow-first.ts'
@@ -10,7 +12,7 @@ import { TEST_MAX_MS } from './test/runner/watchdog.ts'
 
 const named = (ending: string): string =>
   `{sim,algorithms,checkers,runs,bin,test,bench}/**/*${ending}`
-const runner = (...names: readonly string[]): string[] =>
+export const runner = (...names: readonly string[]): string[] =>
   names.map((name) => `test/runner/${name}.ts`)
 
 /** With this, `locksim` in the module of a lock is the copy that the test has loaded, and not the bundle. */
@@ -30,10 +32,11 @@ export const suite = (settings: TestUserConfig): ViteUserConfig => ({
     // Otherwise, the speed of the machine would decide what a command writes to standard error.
     env: { LOCKSIM_PROGRESS: 'off' },
     provide: { seed: seedOr(20_160_208), isSearch: settings.name === 'search' },
-    setupFiles: runner('setup', 'watch-tests'),
+    setupFiles: runner('setup', 'watch-tests', 'budget/count-costs'),
     testTimeout: TEST_MAX_MS,
     hookTimeout: TEST_MAX_MS,
     ...settings,
+    execArgv: ['--require', COUNTER, ...(settings.execArgv ?? [])],
   },
 })
 
@@ -44,7 +47,7 @@ export default defineConfig({
     globalSetup: runner('fresh-build', 'temporary-folder'),
     maxWorkers: 2,
     sequence: { sequencer: SlowFirst },
-    reporters: ['default', summary],
+    reporters: ['default', budgetReporter(), summary],
     // For `--watch`: vitest does not see what compiled files import.
     forceRerunTriggers: ['**/{sim,algorithms,checkers,runs,bin}/**/!(*.test).ts'],
     projects: [
@@ -52,24 +55,23 @@ export default defineConfig({
         name: 'quick',
         include: [named('.test.ts')],
         // The kit of a release runs the tests of its user in a project of their own.
-        exclude: [named('.{long,search}.test.ts'), 'test/released/**'],
+        exclude: [named('.{long,isolated,search}.test.ts'), 'test/released/**'],
         // The files share processes and what they import. That halves the time.
         isolate: false,
-        setupFiles: runner('setup', 'watch-tests', 'quick-rules'),
+        setupFiles: runner('setup', 'watch-tests', 'budget/count-costs', 'quick-rules'),
       }),
       suite({
         name: 'long',
         include: [named('.long.test.ts')],
+        isolate: false,
         execArgv: [...V8_FLAGS],
+        setupFiles: runner('setup', 'watch-tests', 'budget/count-costs', 'shared-process'),
         globalSetup: runner('further-packages'),
       }),
       suite({
-        name: 'search',
-        include: [named('.search.test.ts')],
-        globalSetup: runner('further-packages', 'search-seed'),
-        setupFiles: runner('setup'),
-        testTimeout: 0,
-        hookTimeout: 0,
+        name: 'isolated',
+        include: [named('.isolated.test.ts')],
+        globalSetup: runner('further-packages'),
       }),
     ],
     coverage: {

@@ -3,7 +3,6 @@
 import { describe, expect, it } from 'vitest'
 import { commandIn } from '../test/helpers/command-in.ts'
 import { lockSource } from '../test/helpers/lock-source.ts'
-import { firstRows } from '../test/runner/size.ts'
 
 const EDITS = {
   'never-expires': (text: string) =>
@@ -22,32 +21,32 @@ describe.each([
   ['never-expires', 'crash'],
   ['ends-other', 'pause --fencing compare'],
 ] as const)('the defect %s', (defect, faults) => {
-  it.each(firstRows(1, [[['exclusion/service']], [['exclusion/effect']], [[]]] as const))(
+  it.each([[['exclusion/service']], [['exclusion/effect']], [[]]] as const)(
     'fails fuzz, and each run that shows it, with the claims %j',
-    (claimed) => {
+    async (claimed) => {
       const locksim = lockWith(defect, claimed)
-      const { code, out } = locksim(`${FUZZ} --faults ${faults} --json`)
+      const { code, out } = await locksim(`${FUZZ} --faults ${faults} --json`)
       const { exitCode, found: all } = JSON.parse(out)
       const found = all.find(({ ending }: { ending?: { name: string } }) => ending?.name === defect)
       expect([code, exitCode, found.decides]).toEqual([1, 1, true])
       const run = (...more: string[]) =>
         locksim(['run', '--plan', JSON.stringify(found.plan), ...more])
-      expect(run()).toMatchObject({ code: 1, text: expect.stringContaining('fix:') })
-      expect(JSON.parse(run('--json').out).exitCode).toBe(1)
-      expect(run('./lock.mjs', 'redis-set-px').code).toBe(1)
+      expect(await run()).toMatchObject({ code: 1, text: expect.stringContaining('fix:') })
+      expect(JSON.parse((await run('--json')).out).exitCode).toBe(1)
+      expect((await run('./lock.mjs', 'redis-set-px')).code).toBe(1)
     },
   )
 })
 
 describe('a known defect', () => {
-  it('does not fail fuzz --guarantee of another guarantee, new --ci, check or diff', () => {
+  it('does not fail fuzz --guarantee of another guarantee, new --ci, check or diff', async () => {
     const locksim = lockWith('never-expires', ['exclusion/effect'])
-    const codes = [
+    for (const line of [
       `${FUZZ} --faults crash --guarantee exclusion/effect`,
       'new --ci ./lock.mjs',
       'check counterexamples --trust',
       'diff ./lock.mjs#fileLock ./lock.mjs --runs 100',
-    ].map((line) => locksim(line).code)
-    expect(codes).toEqual([0, 0, 0, 0])
+    ])
+      expect([line, (await locksim(line)).code]).toEqual([line, 0])
   })
 })

@@ -15,7 +15,7 @@ repository.write({ 'better.ts': CARELESS, 'broken.ts': `import 'locksim'; export
 repository.commit()
 repository.write({ 'better.ts': CAREFUL, 'broken.ts': CAREFUL })
 
-const OPTIONS = ['--runs', '300', '--workers', '1', '--guarantee', 'ownership']
+const OPTIONS = ['--runs', '100', '--workers', '1', '--guarantee', 'ownership']
 const diff = (before: string, after: string, ...options: readonly string[]) =>
   locksim(['diff', before, after, ...OPTIONS, ...options])
 

@@ -10,9 +10,9 @@ import { algorithmNamed } from '../runs/plan/resolve.ts'
 import { listenToHeartbeat } from '../runs/run/heartbeat.ts'
 import { referenceIn } from '../test/answers/answer-of.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
+import { useRealThreads } from '../test/runner/warm-thread.ts'
 import { fuzzActivity } from './fuzz-activity.ts'
 import type { Activity } from './progress-text.ts'
-import { firstRows } from '../test/runner/size.ts'
 
 describe('a terminal', () => {
   /** Each activity of a campaign in this thread, which no timer can interrupt. */
@@ -57,9 +57,10 @@ describe('a terminal', () => {
     expect(all.flatMap(({ seen }) => seen ?? [])).toEqual([])
   })
 
-  it.each(firstRows(1, [2, 1]))(
+  it.each([2, 1])(
     'gets what it has announced after Ctrl-C, with %i threads of real code',
     async (workers) => {
+      useRealThreads()
       const controller = new AbortController()
       const show = (line: string) => /run \d.*two clients got in/.test(line) && controller.abort()
       const words = [

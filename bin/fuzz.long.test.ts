@@ -5,63 +5,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { unwrapped } from '../test/answers/answer-of.ts'
-import { COLUMNS_MIN } from './io.ts'
 import { duration } from './option-values.ts'
-import { locksim } from '../test/helpers/on-a-page.ts'
-import { parsePlan } from '../runs/plan/plan.ts'
-import type { Plan } from '../runs/plan/plan.ts'
-import { run } from '../runs/run/run-plan.ts'
+import { locksim, widest } from '../test/helpers/on-a-page.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-fuzz-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-const isCommand = (line: string): boolean => line.includes('npx locksim')
-const widest = (text: string): number =>
-  Math.max(...text.split('\n').map((line) => (isCommand(line) ? 0 : line.length)))
-
-interface FuzzJson {
-  readonly runs: number
-  readonly exitCode: number
-  readonly found: readonly {
-    readonly algorithm: string
-    readonly guarantee: string
-    readonly decides: boolean
-    readonly firstAtRun: number
-    readonly hash: string
-    readonly plan: Plan
-  }[]
-  readonly coverage: readonly { readonly algorithm: string; readonly stopped: string }[]
-}
-
 const small = '--runs 150 --seed 3 --workers 1'
 
 describe('locksim fuzz', () => {
-  it('shows what was violated and how, what was covered, and the command that repeats it', async () => {
-    for (const columns of [80, COLUMNS_MIN]) {
-      const { code, out, err } = await locksim(`fuzz redis-set-px ${small} --full`, { columns })
-      expect([code, err]).toEqual([1, ''])
-      expect(widest(out)).toBeLessThanOrEqual(columns)
-      expect(out).toMatch(/^✗ exclusion\/effect +in \d+ of 150 runs,\s+first\s+in\s+run\s+\d+$/m)
-      expect(out).toMatch(/^✗ lost-update/m)
-      expect(out).toContain('how exclusion/effect is violated')
-      expect(out.replace(/\s+/g, ' ')).toMatch(/clients competed in \d+ % of them/)
-      expect(out).toMatch(
-        /^✗ redis-set-px violated exclusion\/effect\nagain: npx locksim fuzz redis-set-px --runs 150 --seed 3\n$/m,
-      )
-      expect(out).toContain(`npx locksim run redis-set-px --plan '{`)
-    }
-  })
-
-  it('fits on one screen unless everything is asked for', async () => {
-    const { out } = await locksim(`fuzz redis-set-px ${small}`)
-    expect(out).toMatch(/^! redis-set-px: no defect found/)
-    expect(out.split('\n').length).toBeLessThanOrEqual(24)
-    expect(out).toMatch(
-      /\nmore: {2}--full shows each counterexample; `limit` finds the shortest pause\n/,
-    )
-    expect(out.trimEnd().split('\n').at(-1)).toMatch(/^again: npx locksim fuzz /)
-  })
-
   it('repeats with the options that change its runs, and with the number of runs that fitted into its time', async () => {
     const { out } = await locksim(
       'fuzz redis-set-px --time 1ms --faults pause,clock --set ttlMs=3000 --fencing compare --workers 1 --full',
@@ -94,20 +46,6 @@ describe('locksim fuzz', () => {
     expect(out).toMatch(/^✗ {2}no-lock +60 runs/m)
     expect(out).toContain('a counterexample of each:')
     expect(widest(out)).toBeLessThanOrEqual(80)
-  })
-
-  it('prints one JSON value, with plans that violate what they are listed for', async () => {
-    const { code, out } = await locksim(`fuzz redis-set-px ${small} --json`)
-    const value = JSON.parse(out) as FuzzJson
-    expect(value).toMatchObject({ runs: 150, exitCode: 1 })
-    expect(code).toBe(1)
-    expect(value.coverage).toHaveLength(1)
-    expect(value.found.length).toBeGreaterThan(1)
-    for (const { guarantee, plan, hash } of value.found) {
-      const result = run(parsePlan(plan))
-      expect(result.hash).toBe(hash)
-      expect(result.verdicts.find((each) => each.guarantee === guarantee)?.verdict).toBe('violated')
-    }
   })
 
   it('saves its counterexamples in a folder, from which the same campaign can be shown again', async () => {

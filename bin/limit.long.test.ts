@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { locksim } from '../test/helpers/on-a-page.ts'
-import { firstRows, itInSearch } from '../test/runner/size.ts'
 
 /** The exit code, and the output with one line for each label. */
 const limit = async (line: string) => {
@@ -97,7 +96,7 @@ describe('limit', () => {
     expect(lines).toContainEqual(expect.stringMatching(/^\? redis-set-px does not say when/))
   })
 
-  itInSearch('says so if the search ends at its limit of events', async () => {
+  it('says so if the search ends at its limit of events', async () => {
     const { code, lines } = await limit('etcd-mutex --work 24h --fencing all')
     expect(lines[0]).toMatch(/^\? etcd-mutex is untested: the search reached its limit of events/)
     expect(code).toBe(4)
@@ -130,18 +129,16 @@ describe('limit --pause', () => {
     expect(code).toBe(0)
   })
 
-  it.each(
-    firstRows(5, [
-      ['redis-semaphore', '--set ttlMs=31000 --set refreshMs=10333'],
-      ['redisson-lock', '--set watchdogMs=31000'],
-      ['redisson-lock --ttl 5s', '--set leaseMs=21000'],
-      ['memcached-add --work 5s', '--set exptimeSeconds=27'],
-      ['redlock --work 10s --careful', '--set ttlMs=31000'],
-      ['redis-semaphore --set refreshMs=2s', '--set ttlMs=23000'],
-      ['shedlock --work 5s', '--set lockAtMostForMs=26000'],
-      ['zk-sequential', '--set sessionTimeoutMs=30000'],
-    ] as const),
-  )('answers %s with %s, which then holds', async (line, settings) => {
+  it.each([
+    ['redis-semaphore', '--set ttlMs=31000 --set refreshMs=10333'],
+    ['redisson-lock', '--set watchdogMs=31000'],
+    ['redisson-lock --ttl 5s', '--set leaseMs=21000'],
+    ['memcached-add --work 5s', '--set exptimeSeconds=27'],
+    ['redlock --work 10s --careful', '--set ttlMs=31000'],
+    ['redis-semaphore --set refreshMs=2s', '--set ttlMs=23000'],
+    ['shedlock --work 5s', '--set lockAtMostForMs=26000'],
+    ['zk-sequential', '--set sessionTimeoutMs=30000'],
+  ] as const)('answers %s with %s, which then holds', async (line, settings) => {
     expect(await firstLine(`${line} --pause 20s`)).toEqual([0, `✓ for pauses of 20 s: ${settings}`])
     expect((await limit(`${line} ${settings} --longest 20s`)).code).toBe(0)
   })
@@ -154,17 +151,15 @@ describe('limit --pause', () => {
     ])
   })
 
-  it.each(
-    firstRows(5, [
-      ['etcd-mutex --pause 20s', /after a pause of 5,001 ms, client-1 gives up renewing its lease/],
-      ['zk-sequential --pause 1m', /the servers end its lease before the TTL is over/],
-      ['node-redlock --set autoExtend=true --pause 20s', /it renews its lease too late/],
-      ['redis-setnx-published --pause 20s', /a client gets the lock while another one has it/],
-      ['no-lock --pause 20s', /it has no lease/],
-      ['zk-ephemeral --pause 20s', /a client gets the lock while another one has it/],
-      ['zk-sequential-published --pause 20s', /a client gets the lock while another one has it/],
-    ] as const),
-  )('says that no TTL helps %s, and why', async (line, why) => {
+  it.each([
+    ['etcd-mutex --pause 20s', /after a pause of 5,001 ms, client-1 gives up renewing its lease/],
+    ['zk-sequential --pause 1m', /the servers end its lease before the TTL is over/],
+    ['node-redlock --set autoExtend=true --pause 20s', /it renews its lease too late/],
+    ['redis-setnx-published --pause 20s', /a client gets the lock while another one has it/],
+    ['no-lock --pause 20s', /it has no lease/],
+    ['zk-ephemeral --pause 20s', /a client gets the lock while another one has it/],
+    ['zk-sequential-published --pause 20s', /a client gets the lock while another one has it/],
+  ] as const)('says that no TTL helps %s, and why', async (line, why) => {
     const { code, lines } = await limit(line)
     expect(lines[0]).toMatch(/^✗ for pauses of \d+ s: no TTL helps /)
     expect(lines[1]).toMatch(why)

@@ -15,7 +15,6 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { asProject } from '../test/helpers/as-project.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
 import { keyLock } from '../test/helpers/real-module.ts'
-import { firstRows, itInSearch } from '../test/runner/size.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-real-stories-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -71,7 +70,7 @@ describe('jobs of one process', () => {
     expect(readFileSync(page, 'utf8')).toContain('jobs share an object or other state')
   })
 
-  itInSearch('are named by fuzz, with the same fix', async () => {
+  it('are named by fuzz, with the same fix', async () => {
     const { text } = await said('fuzz', shared, '--runs', '100', '--workers', '1')
     expect(text).toContain(JOBS)
     expect(text).toContain('create it in acquire() in shared.sim.ts')
@@ -132,37 +131,30 @@ describe('a module whose work reads an invoice and charges it', () => {
     }
   }
 
-  it.each(
-    firstRows(4, [
-      'gc-pause',
-      'pause-after-check',
-      'late-write',
-      'slow-holder',
-      'clock-jump',
-      'crash-restart',
-      'failover',
-    ]),
-  )('charges twice under %s', async (scenario) => {
+  it.each([
+    'gc-pause',
+    'pause-after-check',
+    'late-write',
+    'slow-holder',
+    'clock-jump',
+    'crash-restart',
+    'failover',
+  ])('charges twice under %s', async (scenario) => {
     expect(await under(scenario)).toEqual({
       missed: 0,
       violated: expect.arrayContaining(['exclusion/effect']),
     })
   })
 
-  it.each(
-    firstRows(1, [
-      'pause-in-flight',
-      'vm-suspend',
-      'client-clock-back',
-      'late-reply',
-      'rate-drift',
-    ]),
-  )('has two holders at once under %s', async (scenario) => {
-    expect(await under(scenario)).toEqual({
-      missed: 0,
-      violated: expect.arrayContaining(['exclusion/belief']),
-    })
-  })
+  it.each(['pause-in-flight', 'vm-suspend', 'client-clock-back', 'late-reply', 'rate-drift'])(
+    'has two holders at once under %s',
+    async (scenario) => {
+      expect(await under(scenario)).toEqual({
+        missed: 0,
+        violated: expect.arrayContaining(['exclusion/belief']),
+      })
+    },
+  )
 
   it('does not have a write called delayed that was not', async () => {
     const { code, text } = await said('run', invoice, '--scenario', 'gc-pause')
@@ -170,7 +162,7 @@ describe('a module whose work reads an invoice and charges it', () => {
     expect(text).not.toContain('delayed')
   })
 
-  itInSearch('has the pause named by fuzz', async () => {
+  it('has the pause named by fuzz', async () => {
     const { text } = await said('fuzz', invoice, '--runs', '10', '--workers', '1')
     expect(text).toMatch(/no defect found.*a client is paused/)
   })
@@ -180,15 +172,13 @@ describe('work that exclusion/effect cannot judge', () => {
   const inRedis = withWork('in-redis', `await redis.incr('n')`)
   const REASON = 'work changes only data in Redis; locksim judges only requests with fetch or http'
 
-  it.each(
-    firstRows(4, [
-      ['run', '--scenario', 'calm'],
-      ['run', '--scenario', 'calm', '--full'],
-      ['run', '--scenario', 'calm', '--json'],
-      ['fuzz', '--runs', '10', '--workers', '1'],
-      ['fuzz', '--runs', '10', '--workers', '1', '--json'],
-    ] as const),
-  )('is inconclusive with its reason: %s %s %s %s', async (command, ...options) => {
+  it.each([
+    ['run', '--scenario', 'calm'],
+    ['run', '--scenario', 'calm', '--full'],
+    ['run', '--scenario', 'calm', '--json'],
+    ['fuzz', '--runs', '10', '--workers', '1'],
+    ['fuzz', '--runs', '10', '--workers', '1', '--json'],
+  ] as const)('is inconclusive with its reason: %s %s %s %s', async (command, ...options) => {
     expect(await said(command, inRedis, ...options)).toEqual({
       code: 4,
       text: expect.stringContaining(REASON),
@@ -211,15 +201,10 @@ describe('work that exclusion/effect cannot judge', () => {
     expect((await said('run', withWork(name, body), '--scenario', 'calm')).text).toContain(reason)
   })
 
-  it.each(firstRows(1, ['slow-holder', 'late-write']))(
-    'skips %s, and says what it needs',
-    async (scenario) => {
-      const { text } = await said('run', inRedis, '--scenario', scenario)
-      expect(text).toMatch(
-        /does not apply to in-redis: its work would have to .* with fetch or http/,
-      )
-    },
-  )
+  it.each(['slow-holder', 'late-write'])('skips %s, and says what it needs', async (scenario) => {
+    const { text } = await said('run', inRedis, '--scenario', scenario)
+    expect(text).toMatch(/does not apply to in-redis: its work would have to .* with fetch or http/)
+  })
 })
 
 describe('a lock in index.sim.ts', () => {
@@ -239,7 +224,7 @@ describe('a lock in index.sim.ts', () => {
     expect(await runOf(now)).toEqual({ ...(await runOf(before)), algorithm: 'jobs' })
   })
 
-  itInSearch('matches what was recorded under that name', async () => {
+  it('matches what was recorded under that name', async () => {
     const saved = join(folder, 'before/saved')
     mkdirSync(saved)
     await said('check', saved, '--update', '--only', before, '--runs', '20', '--workers', '1')

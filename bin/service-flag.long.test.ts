@@ -7,7 +7,6 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { drawPlan } from '../runs/draw/draw.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
-import { itInSearch } from '../test/runner/size.ts'
 
 const CRASH = 'run redis-set-px --scenario crash-restart'
 const ALWAYS = '--service persistence=always'
@@ -127,7 +126,7 @@ describe('campaigns with --service', () => {
     expect(out).toContain(`--seed 0 ${ALWAYS}\n`)
   })
 
-  itInSearch('diff does not blame a version for what cannot happen', async () => {
+  it('diff does not blame a version for what cannot happen', async () => {
     const line = 'diff redlock redis-set-px --faults crash,failover --runs 100 --workers 1'
     const { code, out } = await locksim(line)
     expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)

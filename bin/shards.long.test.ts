@@ -43,21 +43,21 @@ describe('check --shard', () => {
     expect(second.locks[0]?.files[0]?.path).toMatch(/\/a\.json$/)
   })
 
-  it('passes without locks, and says so', () => {
+  it('passes without locks, and says so', async () => {
     const { locksim } = project()
-    expect(locksim('check found --shard 3/3')).toMatchObject({
+    expect(await locksim('check found --shard 3/3')).toMatchObject({
       code: 0,
       out: 'shard 3/3: nothing to check, with only 2 locks for 3 shards\n',
     })
-    expect(JSON.parse(locksim('check found --shard 3/3 --json').out)).toMatchObject({
+    expect(JSON.parse((await locksim('check found --shard 3/3 --json')).out)).toMatchObject({
       shard: { index: 3, count: 3, totalLocks: 2 },
       locks: [],
     })
   })
 
-  it('names the shard in each report', () => {
+  it('names the shard in each report', async () => {
     const { locksim, read } = project({ 'found/redis-set-px.json': stray('redis-set-px') })
-    const { code, out } = locksim(
+    const { code, out } = await locksim(
       'check found --shard 2/2 --runs 1 --github --junit a.xml --sarif a.sarif',
     )
     expect(code).toBe(1)
@@ -68,24 +68,24 @@ describe('check --shard', () => {
     expect(JSON.parse(read('a.sarif')).runs[0].automationDetails.id).toBe('locksim/shard-2-of-2/')
   })
 
-  it('loads only its own modules', () => {
+  it('loads only its own modules', async () => {
     const { locksim } = project({ 'found/a.json': stray('../gone.mjs') })
-    expect(locksim('check found --trust --shard 1/3').err).toContain('cannot be loaded')
-    expect(locksim('check found --trust --shard 2/3').code).toBe(0)
+    expect((await locksim('check found --trust --shard 1/3')).err).toContain('cannot be loaded')
+    expect((await locksim('check found --trust --shard 2/3')).code).toBe(0)
   })
 
-  it('fails for an invalid file in one shard, and updates none', () => {
+  it('fails for an invalid file in one shard, and updates none', async () => {
     const { locksim } = project({ 'found/a.json': '{' })
     const refused = { code: 2, err: expect.stringContaining('a.json') }
-    expect(locksim('check found --shard 1/2')).toMatchObject(refused)
-    expect(locksim('check found --shard 2/2')).toMatchObject({
+    expect(await locksim('check found --shard 1/2')).toMatchObject(refused)
+    expect(await locksim('check found --shard 2/2')).toMatchObject({
       code: 0,
       err: expect.stringContaining('1 invalid file'),
     })
-    expect(locksim('check found --shard 2/2 --update')).toMatchObject(refused)
+    expect(await locksim('check found --shard 2/2 --update')).toMatchObject(refused)
   })
 
-  it('updates only its own files, also if new locks of two shards have the same name', () => {
+  it('updates only its own files, also if new locks of two shards have the same name', async () => {
     const { locksim, filesIn } = project({
       'a/m.mjs': CAREFUL,
       'm.mjs': CAREFUL,
@@ -93,28 +93,28 @@ describe('check --shard', () => {
       'found/b.json': stray('../m.mjs'),
     })
     const { 'b.json': _own, ...others } = filesIn('found')
-    expect(locksim('check found --trust --shard 2/4 --runs 1 --update').code).toBe(0)
+    expect((await locksim('check found --trust --shard 2/4 --runs 1 --update')).code).toBe(0)
     const { 'b.json': _updated, ...after } = filesIn('found')
     expect(after).toEqual({ ...others, 'm.2.json': expect.stringContaining('../m.mjs') })
   })
 
-  it('accepts an option for the servers of another shard, and no unknown one', () => {
+  it('accepts an option for the servers of another shard, and no unknown one', async () => {
     const { locksim } = project()
-    expect(locksim('check found --shard 1/2 --service persistence=always').code).toBe(0)
-    expect(locksim('check found --shard 1/2 --service persistance=always').code).toBe(2)
+    expect((await locksim('check found --shard 1/2 --service persistence=always')).code).toBe(0)
+    expect((await locksim('check found --shard 1/2 --service persistance=always')).code).toBe(2)
   })
 })
 
 describe('new --ci --shards', () => {
   const WORKFLOW = '.github/workflows/locks.yml'
 
-  it('writes the matrix, and changes it unless the user has edited the workflow', () => {
+  it('writes the matrix, and changes it unless the user has edited the workflow', async () => {
     const { folder, locksim, read, filesIn } = project()
-    expect(locksim('new --ci --shards 2 redis-set-px').text).toContain('in 2 shards')
+    expect((await locksim('new --ci --shards 2 redis-set-px')).text).toContain('in 2 shards')
     expect(read(WORKFLOW)).toContain('shard: [1, 2]\n')
-    expect(locksim('new --ci --shards 3').code).toBe(0)
+    expect((await locksim('new --ci --shards 3')).code).toBe(0)
     appendFileSync(join(folder, WORKFLOW), '# mine\n')
-    expect(locksim('new --ci redlock --shards 4').err).toContain('is not replaced')
+    expect((await locksim('new --ci redlock --shards 4')).err).toContain('is not replaced')
     expect(read(WORKFLOW)).toMatch(/shard: \[1, 2, 3\]\n.*# mine/s)
     expect(Object.keys(filesIn('counterexamples'))).toEqual(['redis-set-px.json'])
   })
@@ -126,6 +126,9 @@ it.each([
   ['new --ci', 'name the lock'],
   ['new --ci --shards 257', '1 to 256'],
   ['new --ci --shards 2 --dir none', 'no lock is recorded in none'],
-])('%s is refused', (line, message) => {
-  expect(project().locksim(line)).toMatchObject({ code: 2, err: expect.stringContaining(message) })
+])('%s is refused', async (line, message) => {
+  expect(await project().locksim(line)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(message),
+  })
 })

@@ -2,7 +2,7 @@
 
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import { LocksimBug, mark } from '#sim'
 import type { Node } from '#sim'
@@ -22,13 +22,17 @@ const nobody = { client: 'client-1', hold: 'client-1#7' }
 describe('an assertion', () => {
   let node: Node
   const registry = workloads as WorkloadDefinition[]
-  registry.unshift((algorithm) => ({
-    ...workloadOfLock(algorithm as AnyLock),
-    start(context) {
-      node = context.clients[0] as Node
-      return startLock(algorithm as AnyLock, context, runClient)
-    },
-  }))
+  afterAll(() => void registry.shift())
+  beforeAll(
+    () =>
+      void registry.unshift((algorithm) => ({
+        ...workloadOfLock(algorithm as AnyLock),
+        start(context) {
+          node = context.clients[0] as Node
+          return startLock(algorithm as AnyLock, context, runClient)
+        },
+      })),
+  )
 
   it.each([
     [
@@ -76,13 +80,13 @@ export const release = () => redis.del('lock')`
 
   it.each(['run --scenario calm', 'run --scenario calm --json', 'fuzz --runs 5 --faults pause'])(
     'is reported by %s',
-    (command) => {
-      expect(locksim(`${command} ./app/aliased.sim.mjs`).text).toMatch(WARNING)
+    async (command) => {
+      expect((await locksim(`${command} ./app/aliased.sim.mjs`)).text).toMatch(WARNING)
     },
   )
 
-  it('is not reported under its own name', () => {
-    const { code, text } = locksim('run --scenario calm ./app/usual.sim.mjs')
+  it('is not reported under its own name', async () => {
+    const { code, text } = await locksim('run --scenario calm ./app/usual.sim.mjs')
     expect(code).toBe(0)
     expect(text).not.toMatch(WARNING)
   })

@@ -11,7 +11,6 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { RUNS_MIN } from '../runs/explore/campaign.ts'
 import { makeFolder, moduleOf } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
-import { firstRows } from './runner/size.ts'
 
 const EXECUTABLE = 'bin/locksim.js'
 const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined }
@@ -34,7 +33,7 @@ afterAll(() => {
 
 describe('a campaign', () => {
   it('is the same for any number of threads', () => {
-    const outputs = firstRows(2, ['1', '3', '2']).map(
+    const outputs = ['1', '3', '2'].map(
       (workers) =>
         spawnSync('node', words(700, '--workers', workers), { encoding: 'utf8', env }).stdout,
     )
@@ -94,7 +93,7 @@ describe('a campaign of a user’s lock', () => {
   const fuzzed = (name: string, plant: Plant, options: string) => {
     const { stdout, stderr, status } = spawnSync(
       'node',
-      wordsFor(name, plant, `${options} --json`),
+      wordsFor(name, plant, `${options} --faults pause --guarantee exclusion/effect --json`),
       {
         encoding: 'utf8',
         env,
@@ -107,37 +106,31 @@ describe('a campaign of a user’s lock', () => {
   /** Campaigns in the thread that has loaded the lock, and one that has threads of its own. */
   const KINDS = ['--until found --workers 2', '--runs 20', '--runs 210 --workers 2']
 
-  it.each(firstRows(1, KINDS.slice(0, 2)))('loads its module only twice: %s', (options) => {
+  it.each(KINDS.slice(0, 2))('loads its module only twice: %s', (options) => {
     const { stderr, found } = fuzzed('loud', { top: "console.error('loaded')" }, options)
     expect(stderr).toBe('loaded\nloaded\n')
     expect(found).not.toEqual([])
   })
 
-  it.each(firstRows(2, KINDS.toReversed()))(
-    'notices state that only the first run changes: %s',
-    (options) => {
-      const plant = { top: 'let calls = 0', nap: 'Math.min(1, calls++)' }
-      const { status, nondeterminism } = fuzzed('stateful', plant, options)
-      expect(status).toBe(2)
-      expect(nondeterminism[0]).toContain('a different run the second time in the same thread')
-    },
-  )
+  it.each(KINDS.toReversed())('notices state that only the first run changes: %s', (options) => {
+    const plant = { top: 'let calls = 0', nap: 'Math.min(1, calls++)' }
+    const { status, nondeterminism } = fuzzed('stateful', plant, options)
+    expect(status).toBe(2)
+    expect(nondeterminism[0]).toContain('a different run the second time in the same thread')
+  })
 
-  it.each(firstRows(1, KINDS))('notices randomness while the module is loaded: %s', (options) => {
+  it.each(KINDS)('notices randomness while the module is loaded: %s', (options) => {
     const plant = { top: 'const drawn = Math.random() * 1e3', nap: 'drawn' }
     const { status, nondeterminism } = fuzzed('random', plant, options)
     expect(status).toBe(2)
     expect(nondeterminism[0]).toMatch(/in a new thread[^]*loaded: Math.random\(\) at .*random.mjs/)
   })
 
-  it.each(firstRows(1, [3, 1]))(
-    'ends within a part when its time is up, with %i threads',
-    (workers) => {
-      const timed = fuzzed('timed', {}, `--runs 5000 --time 1ms --workers ${workers}`)
-      expect(timed).toMatchObject({ stopped: 'time', runs: RUNS_MIN })
-      expect(timed.verdicts).toEqual(fuzzed('timed', {}, `--runs ${RUNS_MIN}`).verdicts)
-    },
-  )
+  it.each([3, 1])('ends within a part when its time is up, with %i threads', (workers) => {
+    const timed = fuzzed('timed', {}, `--runs 5000 --time 1ms --workers ${workers}`)
+    expect(timed).toMatchObject({ stopped: 'time', runs: RUNS_MIN })
+    expect(timed.verdicts).toEqual(fuzzed('timed', {}, `--runs ${RUNS_MIN}`).verdicts)
+  })
 
   it('goes on in a new thread if the one that loaded the lock is lost', () => {
     const plant = { top: 'const bye = process.reallyExit', acquire: 'bye.call(process, 3)' }

@@ -8,7 +8,6 @@ import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { PlansResult, PlansTask } from '../runs/threads/plans-task.ts'
 import type { TaskEnd } from '../runs/threads/pool.ts'
-import { firstRows, onePer } from './runner/size.ts'
 
 /** The code of the module, and the expected message. */
 interface Row extends Plant {
@@ -154,12 +153,7 @@ const LOADING: readonly Row[] = [
   },
 ]
 
-/** Each row starts a thread, and many wait for a time limit. So one row stands for those with the same message. */
-const sized = (rows: readonly Row[]): readonly Row[] =>
-  // Buffers are outside of the heap, and have a guard of their own.
-  onePer(rows, ({ what, says }) => (what.endsWith('as buffers') ? what : says))
-
-const ROWS = [STEPS, SERVERS, LOST, LOADING].flatMap(sized)
+const ROWS = [LOST, LOADING, STEPS, SERVERS].flat()
 
 const planOf = (algorithm: string, seed: number) =>
   parsePlan({ format: 'locksim-plan/1', algorithm, seed, rounds: 2 })
@@ -179,6 +173,8 @@ describe('a module that', () => {
       `(async () => {
         const said = []
         for (const { reference, plan, limits } of asked) {
+          // The remaining rows leave their thread alive, so they share one.
+          if (said.length === ${LOST.length + LOADING.length}) await guard.dryRunLoading([], limits)
           said.push((await guard.dryRun(reference, plan, limits))?.message ?? null)
         }
         return said
@@ -191,21 +187,21 @@ describe('a module that', () => {
   const wordsOn = (what: string): string | null | undefined =>
     said[ROWS.findIndex((row) => row.what === what)]
 
-  it.each(sized(STEPS))('$what is reported with the client and the time', ({ what, says }) => {
+  it.each(STEPS)('$what is reported with the client and the time', ({ what, says }) => {
     expect(wordsOn(what)).toContain(AT_CLIENT)
     expect(wordsOn(what)).toContain(says)
   })
 
-  it.each(sized(SERVERS))('$what is reported with the server and the time', ({ what, says }) => {
+  it.each(SERVERS)('$what is reported with the server and the time', ({ what, says }) => {
     expect(wordsOn(what)).toContain('hostile, seed 7: hostile, on redis at ')
     expect(wordsOn(what)).toContain(says)
   })
 
-  it.each(sized(LOST))('$what loses its thread and is reported', ({ what, says }) => {
+  it.each(LOST)('$what loses its thread and is reported', ({ what, says }) => {
     expect(wordsOn(what)).toContain(`${CODE}${says}`)
   })
 
-  it.each(sized(LOADING))('$what is reported with its path', ({ what, says }) => {
+  it.each(LOADING)('$what is reported with its path', ({ what, says }) => {
     expect(wordsOn(what)).toContain(`${what.replaceAll(/\W/g, '-')}.mjs`)
     expect(wordsOn(what)).toContain(says)
   })
@@ -268,9 +264,8 @@ describe('a module that', () => {
 
   it('is lost does not affect other locks, and the process ends normally', () => {
     const honest = write('honest', {})
-    const tasks: readonly PlansTask[] = firstRows(
-      1,
-      LOST.filter(({ what }) => !what.includes('loops in r')),
+    const tasks: readonly PlansTask[] = LOST.filter(
+      ({ what }) => !what.includes('loops in r'),
     ).flatMap((plant, index) => [
       {
         reference: folder.write(`lost-${index}`, moduleOf('hostile', plant)),

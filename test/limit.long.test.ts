@@ -1,42 +1,38 @@
 /** `limit` for the modules of users. */
 
-import { spawnSync } from 'node:child_process'
 import { afterAll, describe, expect, it } from 'vitest'
+import { locksim } from './helpers/on-a-page.ts'
 import { makeFolder, moduleOf } from './helpers/planted.ts'
 import { keyLock, realModule } from './helpers/real-module.ts'
-import { itInSearch } from './runner/size.ts'
+import { useRealThreads } from './runner/warm-thread.ts'
 
 describe('limit for a module', () => {
-  const limit = (...words: string[]) => {
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      ['bin/locksim.js', 'limit', ...words],
-      { encoding: 'utf8', env: { ...process.env, NO_COLOR: '1', LC_ALL: 'C.UTF-8' } },
-    )
-    return { code: status, text: `${stdout}${stderr}`.replaceAll(/\n +/g, ' ') }
+  const limit = async (...words: string[]) => {
+    const { code, out, err } = await locksim(['limit', ...words])
+    return { code, text: `${out}${err}`.replaceAll(/\n +/g, ' ') }
   }
   const folder = makeFolder()
   afterAll(folder.clear)
 
-  it('calculates the TTL of real code, which holds once the code has it', () => {
+  it('calculates the TTL of real code, which holds once the code has it', async () => {
     const asked = ['--work', '5s', '--pause', '20s', '--trust']
     const withTtl = (ms: string) => realModule({ 'my.sim.ts': keyLock().replace('10_000', ms) })
-    const before = limit(withTtl('10_000'), ...asked)
+    const before = await limit(withTtl('10_000'), ...asked)
     expect(before.text).toMatch(/^\? for pauses of 20 s: a TTL of 26 s \(calculated, not run\)\n/)
     expect(before.code).toBe(4)
-    const after = limit(withTtl('26_000'), ...asked)
+    const after = await limit(withTtl('26_000'), ...asked)
     expect(after.text).toMatch(/^✓ for pauses of 20 s: the TTL of my is long enough\n/)
     expect(after.code).toBe(0)
-    expect(limit(withTtl('25_000'), ...asked).code).toBe(4)
+    expect((await limit(withTtl('25_000'), ...asked)).code).toBe(4)
   })
 
-  it('names the renewal interval that a calculated TTL relies on', () => {
-    expect(limit('test/packages/redis-semaphore-mutex.sim.ts', '--pause', '20s').text).toContain(
-      'a TTL of 29 s, if it still renews every 8 s (calculated, not run)',
-    )
+  it('names the renewal interval that a calculated TTL relies on', async () => {
+    expect(
+      (await limit('test/packages/redis-semaphore-mutex.sim.ts', '--pause', '20s')).text,
+    ).toContain('a TTL of 29 s, if it still renews every 8 s (calculated, not run)')
   })
 
-  itInSearch('measures the lease of real code that keeps it in the value of its key', () => {
+  it('measures the lease of real code that keeps it in the value of its key', async () => {
     const source = `import { Redis } from 'ioredis'
       const redis = new Redis('redis://redis')
       export const acquire = async (name) => {
@@ -46,10 +42,10 @@ describe('limit for a module', () => {
         return Number(old) < Date.now() && (await redis.getset(name, until)) === old && name
       }
       export const release = (name) => redis.del(name)\n`
-    const answerFor = (more: string) =>
-      limit(realModule({ 'my.sim.ts': source + more }), '--pause', '20s').text
-    expect(answerFor('')).toContain('a TTL of 21 s')
-    expect(answerFor('export const locksim = { leaseMs: 10_000 }')).toContain('a TTL of 21 s')
+    const answerFor = async (more: string) =>
+      (await limit(realModule({ 'my.sim.ts': source + more }), '--pause', '20s')).text
+    expect(await answerFor('')).toContain('a TTL of 21 s')
+    expect(await answerFor('export const locksim = { leaseMs: 10_000 }')).toContain('a TTL of 21 s')
   })
 
   const withWork = (body: string) =>
@@ -58,21 +54,23 @@ describe('limit for a module', () => {
 export const services = { payments: () => ({ status: 200, body: {} }) }`),
     })
 
-  it('runs the work of real code, and refuses --work for it', () => {
+  it('runs the work of real code, and refuses --work for it', async () => {
     const path = withWork(`await fetch('http://payments/invoice')
       await new Promise((done) => setTimeout(done, 3_000))
       await fetch('http://payments/charge', { method: 'POST' })`)
-    expect(limit(path).text).toMatch(
+    expect((await limit(path)).text).toMatch(
       /^✗ a pause of (6,99\d|7,00\d) ms breaks my \(lease 10 s, 3,00\d ms of work\)/,
     )
-    expect(limit(path, '--work', '5s')).toEqual({
+    expect(await limit(path, '--work', '5s')).toEqual({
       code: 2,
       text: expect.stringContaining('--work has no effect, because my does its own work'),
     })
   })
 
-  it('exits with 4 if the work of real code makes no request', () => {
-    const { code, text } = limit(withWork('await new Promise((done) => setTimeout(done, 100))'))
+  it('exits with 4 if the work of real code makes no request', async () => {
+    const { code, text } = await limit(
+      withWork('await new Promise((done) => setTimeout(done, 100))'),
+    )
     expect(text).toMatch(/^\? my is untested: .*\n\? work makes no request/s)
     expect(code).toBe(4)
   })
@@ -89,8 +87,9 @@ export const services = { payments: () => ({ status: 200, body: {} }) }`),
       /its code did not end one of its steps within 10 s/,
     ],
     ['cannot be loaded', { top: `throw new Error('boom')` }, /boom/],
-  ])('reports a lock that %s', (_what, plant, message) => {
-    const { code, text } = limit(folder.write('planted', moduleOf('planted', plant)))
+  ])('reports a lock that %s', async (_what, plant, message) => {
+    useRealThreads()
+    const { code, text } = await limit(folder.write('planted', moduleOf('planted', plant)))
     expect(text).toMatch(message)
     expect(code).toBe(2)
   })

@@ -20,7 +20,6 @@ import { program } from '../bin/program.ts'
 import { onAPage } from './helpers/on-a-page.ts'
 import { myLock } from './examples/my-lock.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
-import { itInSearch } from './runner/size.ts'
 
 /** The message of a failed expectation. */
 const said = (expectation: () => void): string => {
@@ -258,7 +257,7 @@ describe('toBeNoWorseThan', () => {
     expect(repeatOf(message)).toMatch(/^again: run\(parsePlan\(\{.*\}\), \{ algorithm \}\)$/)
   })
 
-  itInSearch('throws with and without `not` if the runs do not tell', () => {
+  it('throws with and without `not` if the runs do not tell', () => {
     const broken = defineAlgorithm({
       ...myLock,
       name: 'broken',

@@ -25,7 +25,6 @@ import { describeReport } from '../runs/report/text/describe-text.ts'
 import { plainStyle } from '../runs/report/text/style.ts'
 import { run } from '../runs/run/run-plan.ts'
 import '../runs/load/node-host.ts'
-import { firstRows, itInSearch } from './runner/size.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const rows = recordedRows()
@@ -110,7 +109,7 @@ describe('a matrix', () => {
     )
   })
 
-  itInSearch('is the same whatever the number of threads', () => {
+  it('is the same whatever the number of threads', () => {
     const words = 'bin/locksim.js matrix redis-set-px db-insert --seeds 60 --json --workers'
     const outputs = ['1', '3'].map(
       (workers) =>
@@ -126,23 +125,20 @@ describe('a matrix', () => {
 })
 
 describe('a matrix that is interrupted', () => {
-  it.each(firstRows(1, ['2', '1']))(
-    'stops and reports what was run, with %s threads',
-    async (workers) => {
-      const words = ['matrix', '--seeds', '250', '--under', 'none', '--workers', workers]
-      const child = spawn('node', ['bin/locksim.js', ...words], { cwd: ROOT })
-      let out = ''
-      child.stdout.setEncoding('utf8').on('data', (text: string) => {
-        out += text
-        // A second one would end the process.
-        if (!child.killed && /^db-insert .*$/m.test(out)) child.kill('SIGINT')
-      })
-      const [code] = (await once(child, 'close')) as [number | null]
-      expect(code).toBe(130)
-      expect(out).toContain('250 runs for each lock and fault class')
-      expect(out).not.toContain(algorithms.at(-1)?.name)
-    },
-  )
+  it.each(['2', '1'])('stops and reports what was run, with %s threads', async (workers) => {
+    const words = ['matrix', '--seeds', '250', '--under', 'none', '--workers', workers]
+    const child = spawn('node', ['bin/locksim.js', ...words], { cwd: ROOT })
+    let out = ''
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      out += text
+      // A second one would end the process.
+      if (!child.killed && /^db-insert .*$/m.test(out)) child.kill('SIGINT')
+    })
+    const [code] = (await once(child, 'close')) as [number | null]
+    expect(code).toBe(130)
+    expect(out).toContain('250 runs for each lock and fault class')
+    expect(out).not.toContain(algorithms.at(-1)?.name)
+  })
 })
 
 describe('the table in the docs', () => {

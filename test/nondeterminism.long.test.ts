@@ -1,11 +1,12 @@
 /** Nondeterminism in users' modules is detected, and reported with the call or with the first event that differs. */
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { auditDeterminism } from '../runs/threads/audit.ts'
+import { openPlansPool } from '../runs/threads/plans-pool.ts'
 import { makeFolder, moduleOf, outside } from './helpers/planted.ts'
 import type { Plant } from './helpers/planted.ts'
 import { parsePlan } from '../runs/plan/plan.ts'
 import type { AuditRequest, Nondeterminism } from '../runs/threads/audit.ts'
-import { onePer } from './runner/size.ts'
 
 type Kind = Nondeterminism['kind']
 
@@ -35,7 +36,7 @@ const fresh = (what: string, says: string, plant: Plant): Row => ({
   ...plant,
 })
 
-const ALL_ROWS: readonly Row[] = [
+const ROWS: readonly Row[] = [
   refused('Date.now', 'called Date.now()', { nap: 'Date.now()' }),
   refused('new Date', 'called new Date()', { nap: 'new Date().getTime()' }),
   refused('a captured Date.now', 'called Date.now()', {
@@ -193,9 +194,6 @@ const ALL_ROWS: readonly Row[] = [
   }),
 ]
 
-/** Each audit starts new threads. */
-const ROWS = onePer(ALL_ROWS, ({ kind, says }) => (kind === 'refused' ? says.split('.')[0] : kind))
-
 const plansOf = (algorithm: string, count = 3) =>
   Array.from({ length: count }, (_, index) =>
     parsePlan({ format: 'locksim-plan/1', algorithm, rounds: 2, seed: 7 + index }),
@@ -214,18 +212,24 @@ const auditAll = (requests: readonly AuditRequest[]): readonly (readonly Nondete
 
 describe('the audit of determinism', () => {
   const folder = makeFolder()
-  let findings: readonly (readonly Nondeterminism[])[]
-  beforeAll(() => {
-    const requests = ROWS.map(({ what, ...plant }) => {
-      const path = folder.write(what.replaceAll(/\W/g, '-'), moduleOf('planted', plant))
-      return { reference: path, plans: plansOf('planted') }
-    })
-    findings = auditAll(requests)
+  const findings = new Map<string, readonly Nondeterminism[] | undefined>()
+  const requestOf = ({ what, ...plant }: (typeof ROWS)[number]): AuditRequest => ({
+    reference: folder.write(what.replaceAll(/\W/g, '-'), moduleOf('planted', plant)),
+    plans: plansOf('planted'),
+  })
+  beforeAll(async () => {
+    // A refused call needs no second thread, so these rows share one.
+    const loaded = openPlansPool({ stallMs: 30_000 })
+    for (const row of ROWS.filter(({ kind }) => kind === 'refused'))
+      findings.set(row.what, await auditDeterminism(requestOf(row), { loaded }))
+    await loaded.close()
+    const others = ROWS.filter(({ kind }) => kind !== 'refused')
+    const audited = auditAll(others.map(requestOf))
+    others.forEach(({ what }, index) => findings.set(what, audited[index]))
   })
   afterAll(() => folder.clear())
 
-  const found = (what: string): readonly Nondeterminism[] =>
-    findings[ROWS.findIndex((row) => row.what === what)] ?? []
+  const found = (what: string): readonly Nondeterminism[] => findings.get(what) ?? []
 
   it.each(ROWS)('catches $what', ({ what, kind, says }) => {
     const [first] = found(what)

@@ -8,7 +8,7 @@ import type { Ended, OutsideProject } from './helpers/outside-project.ts'
 
 const STEPS = [
   { command: 'npx locksim new my-lock', code: 0 },
-  { command: 'npx locksim fuzz ./my-lock.ts --out counterexamples', code: 1 },
+  { command: 'npx locksim fuzz ./my-lock.ts --runs 200 --out counterexamples', code: 1 },
   { command: 'git add .', code: 0 },
   { command: 'git commit --message "My lock, and its counterexamples"', code: 0 },
   { command: 'npx locksim check counterexamples', code: 1 },

@@ -14,7 +14,6 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { firstRows } from './runner/size.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const RELEASES = join(import.meta.dirname, 'released')
@@ -46,8 +45,8 @@ const SILENT: readonly Break[] = [
   },
   {
     what: 'a corrected default changes again',
-    find: /(?<=sdkAttempts: \S+\()4,/,
-    replace: '5,',
+    find: /(?<call>sdkAttempts: \S+\()4,/,
+    replace: '$<call>5,',
     release: 'c393ce7e',
     part: 'files',
   },
@@ -105,8 +104,8 @@ const LOUD: readonly Break[] = [
   },
   {
     what: 'the library lacks a function',
-    find: /(?<=^export \{ InputError.*)sparsePlan, /m,
-    replace: '',
+    find: /^(export \{ InputError.*)sparsePlan, /m,
+    replace: '$1',
     release: 'c393ce7e',
     part: 'library',
   },
@@ -119,8 +118,8 @@ const LOUD: readonly Break[] = [
   },
   {
     what: 'a matcher has another name',
-    find: /(?<=toHold,\s+)toHaveHeld,/,
-    replace: 'toHaveKept: toHaveHeld,',
+    find: /(toHold,\s+)toHaveHeld,/,
+    replace: '$1toHaveKept: toHaveHeld,',
     release: 'c393ce7e',
     part: 'matchers',
   },
@@ -150,7 +149,7 @@ const broken = ({ what, find, replace }: Break): string => {
 }
 
 describe('a planted break is found', () => {
-  it.each([...firstRows(1, SILENT), ...firstRows(1, LOUD)])('$what', async (one) => {
+  it.each([...SILENT, ...LOUD])('$what', async (one) => {
     const output = await check(one.release, broken(one), '--only', one.part)
     expect(output).toMatch(/^BROKEN /m)
     expect(output).toMatch(/^\d+ broke\n$/m)

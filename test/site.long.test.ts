@@ -11,7 +11,6 @@ import { faultClasses } from '../runs/draw/classes/index.ts'
 import { barriersIn } from './helpers/page-checks.ts'
 import { describePages } from './helpers/pages.ts'
 import type { Pages } from './helpers/pages.ts'
-import { firstRows } from './runner/size.ts'
 
 const site = (pages: Pages): void => {
   let server: PlayServer
@@ -36,13 +35,11 @@ const site = (pages: Pages): void => {
     expect(await rows(page).locator('td').count()).toBe(algorithms.length * faultClasses.length)
   })
 
-  it.each(
-    firstRows(1, [
-      ['redlock', 'client-pause'],
-      ['zk-sequential', 'late-message'],
-      ['two-phase-commit', 'server-loss'],
-    ]),
-  )('opens the smallest run in which %s fails under %s', async (lock, under) => {
+  it.each([
+    ['redlock', 'client-pause'],
+    ['zk-sequential', 'late-message'],
+    ['two-phase-commit', 'server-loss'],
+  ])('opens the smallest run in which %s fails under %s', async (lock, under) => {
     const page = await open('locks.html')
     const column = faultClasses.findIndex(({ name }) => name === under)
     await page.locator(`tr[id="${lock}"] td`).nth(column).getByRole('link').click()

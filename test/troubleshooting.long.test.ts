@@ -219,14 +219,14 @@ describe('the page for a module that does not start', () => {
     expect(await problemOf(realModule({ ...files, ...remedy }))).toBeUndefined()
   })
 
-  it('is named at the end of the output for real code, but not for other bad input', () => {
+  it('is named at the end of the output for real code, but not for other bad input', async () => {
     const { locksim } = commandIn({
       'a.sim.ts': 'export const acquire = () => true',
       'sum.ts': 'export const sum = () => 1',
     })
     const pointer = /\nsee \S*docs\/troubleshooting\.md\n$/
-    expect(locksim('run ./a.sim.ts').err).toMatch(pointer)
-    expect(locksim('new --real ./sum.ts').out).toMatch(pointer)
-    expect(locksim('run ./b.sim.ts').err).toMatch(/no such file\n$/)
+    expect((await locksim('run ./a.sim.ts')).err).toMatch(pointer)
+    expect((await locksim('new --real ./sum.ts')).out).toMatch(pointer)
+    expect((await locksim('run ./b.sim.ts')).err).toMatch(/no such file\n$/)
   })
 })

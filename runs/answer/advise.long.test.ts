@@ -39,8 +39,10 @@ export const release = (timer) => (clearInterval(timer), redis.del('lock'))`
   it.each([
     ['a renewal must move the expiry', 1_500, 'LT'],
     ['renew before the lease ends', 6_000, 'GT'],
-  ])('is "%s" for a renewal every %i ms with %s', (advice, everyMs, condition) => {
+  ])('is "%s" for a renewal every %i ms with %s', async (advice, everyMs, condition) => {
     const project = commandIn({ 'a.sim.mjs': lockThatRenews(everyMs, condition) })
-    expect(project.locksim(['fuzz', './a.sim.mjs', '--until', 'defect']).text).toContain(advice)
+    expect((await project.locksim(['fuzz', './a.sim.mjs', '--until', 'defect'])).text).toContain(
+      advice,
+    )
   })
 })

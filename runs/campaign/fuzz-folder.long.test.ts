@@ -15,13 +15,13 @@ import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import { defineAlgorithm } from '#algorithms'
 import type { AnyAlgorithm, AnyLock } from '#algorithms'
+import { randomRuns } from '../../test/runner/search/random-runs.ts'
 import { InputError } from '../plan/errors.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { readHead } from './fuzz-folder.ts'
 import { causeNameOf } from './fuzz-outcome.ts'
 import { fuzz, fuzzEach } from './fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
-import { IS_SEARCH } from '../../test/runner/size.ts'
 
 const lock = algorithmNamed('redis-set-px')
 const asked: FuzzRequest = { runs: 500, seed: 1, guarantee: 'exclusion/effect' }
@@ -74,7 +74,7 @@ describe('a campaign with a folder', () => {
         // Every part that is run gets a line.
         expect(partsIn(folder)).toEqual([0, 200, 400])
       }),
-      { numRuns: IS_SEARCH ? 8 : 3 },
+      { numRuns: randomRuns({ ci: 3, search: 8 }) },
     )
   })
 

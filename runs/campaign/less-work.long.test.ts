@@ -10,7 +10,6 @@ import { explainViolation } from '../explore/smallest.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
-import { firstRows } from '../../test/runner/size.ts'
 
 const correct = algorithmNamed('redis-set-px')
 const defective = algorithmNamed('redis-blind-delete')
@@ -63,7 +62,7 @@ describe('a campaign until a defect', () => {
   const faults = ['suspend'] as const
   const request = { runs: 1_000, seed: 0, faults, until: 'defect' } as const
 
-  it.each(firstRows(1, [2, 1, 0]))(
+  it.each([2, 1, 0])(
     'ends with the first run that shows one, and that many runs repeat its findings: seed %i',
     (seed) => {
       const { runs, stopped, found } = fuzzHere(racy, { ...request, seed })

@@ -15,8 +15,8 @@ import { basename, join } from 'node:path'
 import { getuid } from 'node:process'
 import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
+import { randomRuns } from '../../test/runner/search/random-runs.ts'
 import { slashed } from '../files/module-path.ts'
-import { VERSION } from '../files/version.ts'
 import { InputError } from '../plan/errors.ts'
 import { check } from './check-folder.ts'
 import type { CheckRequest, CheckResult } from './check-folder.ts'
@@ -34,7 +34,7 @@ import { readCounterexample, writeCounterexample } from '../files/counterexample
 import { OWNER } from '../files/leftovers.ts'
 import { replay } from '../files/replay-file.ts'
 import { readRecord } from '../files/record-file.ts'
-import { IS_SEARCH } from '../../test/runner/size.ts'
+import { VERSION } from '../files/version.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'locksim-check-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -351,7 +351,7 @@ describe('--update', () => {
         },
       ),
       // In the example, only a probe violates deadlock-freedom.
-      { numRuns: IS_SEARCH ? 7 : 2, examples: [[refusing, 0, 1]] },
+      { numRuns: randomRuns({ ci: 2, search: 7 }), examples: [[refusing, 0, 1]] },
     )
   })
 })

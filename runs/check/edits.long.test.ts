@@ -6,7 +6,6 @@ import { join, relative } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { locksim } from '../../test/helpers/on-a-page.ts'
 import { lockSource } from '../../test/helpers/lock-source.ts'
-import { itInSearch } from '../../test/runner/size.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-edits-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -25,35 +24,32 @@ const fuzzed = async (module: string): Promise<string> => {
 }
 
 describe('check, after an edit', () => {
-  itInSearch(
-    'names what has changed of real code, and runs the counterexamples as before',
-    async () => {
-      writeFileSync(join(folder, 'lock.ts'), LOCK)
-      writeFileSync(
-        join(folder, 'mine.sim.ts'),
-        `import { Redis } from 'ioredis'
+  it('names what has changed of real code, and runs the counterexamples as before', async () => {
+    writeFileSync(join(folder, 'lock.ts'), LOCK)
+    writeFileSync(
+      join(folder, 'mine.sim.ts'),
+      `import { Redis } from 'ioredis'
 import { free, take } from './lock'
 const redis = new Redis()
 export const acquire = (name) => take(redis, name)
 export const release = () => free(redis, 'lock')`,
-      )
-      const kept = await fuzzed('mine.sim.ts')
-      const [name = ''] = readdirSync(kept).filter((file) => file.endsWith('.json'))
-      const { code } = JSON.parse(readFileSync(join(kept, name), 'utf8')) as { code: object }
-      expect(Object.keys(code)).toEqual(['../lock.ts', '../mine.sim.ts', 'ioredis'])
+    )
+    const kept = await fuzzed('mine.sim.ts')
+    const [name = ''] = readdirSync(kept).filter((file) => file.endsWith('.json'))
+    const { code } = JSON.parse(readFileSync(join(kept, name), 'utf8')) as { code: object }
+    expect(Object.keys(code)).toEqual(['../lock.ts', '../mine.sim.ts', 'ioredis'])
 
-      const check = ['check', kept, '--runs', '20', '--trust']
-      expect((await locksim(check)).out).not.toContain('changed since')
-      writeFileSync(join(folder, 'lock.ts'), `${LOCK}// edited\n`)
-      const { out } = await locksim(check)
-      expect(out).toContain('changed since its counterexamples were recorded:')
-      expect(out).toContain(shown('lock.ts'))
+    const check = ['check', kept, '--runs', '20', '--trust']
+    expect((await locksim(check)).out).not.toContain('changed since')
+    writeFileSync(join(folder, 'lock.ts'), `${LOCK}// edited\n`)
+    const { out } = await locksim(check)
+    expect(out).toContain('changed since its counterexamples were recorded:')
+    expect(out).toContain(shown('lock.ts'))
 
-      expect((await locksim([...check, '--update'])).out).toContain('with other code')
-      expect(await locksim(check)).toMatchObject({ code: 0 })
-      expect((await locksim(check)).out).not.toContain('changed since')
-    },
-  )
+    expect((await locksim([...check, '--update'])).out).toContain('with other code')
+    expect(await locksim(check)).toMatchObject({ code: 0 })
+    expect((await locksim(check)).out).not.toContain('changed since')
+  })
 
   it('names the module of a model', async () => {
     writeFileSync(join(folder, 'model.ts'), lockSource())

@@ -6,24 +6,21 @@ import { locksim } from '../../test/helpers/on-a-page.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { keyLock, realModule } from '../../test/helpers/real-module.ts'
 import { diff } from './diff-versions.ts'
-import { firstRows, itInSearch } from '../../test/runner/size.ts'
 
 describe('each version has its own servers', () => {
   const POOLER = './test/answers/locks/pooler.sim.mjs'
 
-  it.each(
-    firstRows(1, [
-      ['repaired', 'published', '', 1],
-      ['unstated', 'published', '', 1],
-      ['published', 'unstated', '', 0],
-      ['repaired', 'published', ' --service pooler=none', 0],
-    ] as const),
-  )('so from %s to %s%s the exit code is %i', async (old, now, more, code) => {
+  it.each([
+    ['repaired', 'published', '', 1],
+    ['unstated', 'published', '', 1],
+    ['published', 'unstated', '', 0],
+    ['repaired', 'published', ' --service pooler=none', 0],
+  ] as const)('so from %s to %s%s the exit code is %i', async (old, now, more, code) => {
     const line = `diff ${POOLER}#${old} ${POOLER}#${now} --runs 30 --faults pause${more}`
     expect(await locksim(line)).toMatchObject({ code })
   })
 
-  itInSearch('so a Redis that no longer keeps its data is worse', async () => {
+  it('so a Redis that no longer keeps its data is worse', async () => {
     const versions = ['always', 'none'].map((persistence) =>
       realModule({
         'a.sim.ts': keyLock(

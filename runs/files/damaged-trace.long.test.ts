@@ -7,9 +7,9 @@ import { commandIn } from '../../test/helpers/command-in.ts'
 import { judgeTrace } from './judge-trace.ts'
 import { readTrace } from './trace-file.ts'
 
-const saved = () => {
+const saved = async () => {
   const { folder, locksim } = commandIn({})
-  locksim('run redis-set-px --scenario gc-pause --trace t.jsonl')
+  await locksim('run redis-set-px --scenario gc-pause --trace t.jsonl')
   const path = join(folder, 't.jsonl')
   const lines = readFileSync(path, 'utf8').trimEnd().split('\n')
   const write = (changed: readonly string[]) => writeFileSync(path, changed.join('\n'))
@@ -23,8 +23,8 @@ const saved = () => {
 }
 
 describe('a trace', () => {
-  it('is refused if any line is lost, doubled or moved', () => {
-    const { path, lines, write } = saved()
+  it('is refused if any line is lost, doubled or moved', async () => {
+    const { path, lines, write } = await saved()
     for (const [at, line] of [...lines.entries()].slice(1, -1)) {
       const lost = lines.toSpliced(at, 1)
       const moved = lost.toSpliced(at < lines.length / 2 ? -1 : 1, 0, line)
@@ -35,18 +35,18 @@ describe('a trace', () => {
     }
   })
 
-  it('without a checksum gets one warning that names the saved verdict', () => {
-    const { lines, write, locksim, read } = saved()
+  it('without a checksum gets one warning that names the saved verdict', async () => {
+    const { lines, write, locksim, read } = await saved()
     const old = lines.with(-1, JSON.stringify({ end: JSON.parse(lines.at(-1) ?? '').end }))
     write(old)
-    expect(locksim('show t.jsonl').err).toBe('')
+    expect((await locksim('show t.jsonl')).err).toBe('')
     write(old.toSpliced(read, 1))
-    const { err } = locksim('show t.jsonl')
+    const { err } = await locksim('show t.jsonl')
     expect(err.match(/exclusion\/effect was saved as violated, but is held/g)).toHaveLength(1)
   })
 
-  it('that a program has changed gets that warning from judgeTrace', () => {
-    const { path, read } = saved()
+  it('that a program has changed gets that warning from judgeTrace', async () => {
+    const { path, read } = await saved()
     const trace = readTrace(path)
     const warn = vi.spyOn(console, 'warn').mockReturnValue()
     judgeTrace({ ...trace, events: trace.events.toSpliced(read - 1, 1) })

@@ -6,7 +6,7 @@ import { connect, createServer } from 'node:net'
 import type { AddressInfo } from 'node:net'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { commandIn } from '../../test/helpers/command-in.ts'
+import { commandIn, executableIn } from '../../test/helpers/command-in.ts'
 import { definition, lockSource } from '../../test/helpers/lock-source.ts'
 import { keyLock, realModule } from '../../test/helpers/real-module.ts'
 import { loadAlgorithms } from './load-locks.ts'
@@ -75,9 +75,9 @@ describe('a file of an application', () => {
 
   it.each(['run', 'fuzz', 'limit', 'matrix', 'describe', 'diff redlock', 'new --ci', 'play'])(
     'is refused by %s with the command that was meant',
-    (command) => {
+    async (command) => {
       const { folder, locksim } = commandIn({ 'app.mjs': CLIENT + LOGS + CLASS })
-      const { code, err } = locksim(`${command} ./app.mjs`)
+      const { code, err } = await locksim(`${command} ./app.mjs`)
       expect(err).toContain(' new --real ./app.mjs')
       expect([code, existsSync(join(folder, 'app.log'))]).toEqual([2, false])
     },
@@ -148,8 +148,10 @@ describe('code that runs outside of the simulation', () => {
   })
 
   it('does not keep a command from ending', () => {
-    const { locksim } = commandIn({ 'a.ts': `setInterval(() => {}, 1000)\n${lockSource()}` })
-    expect(locksim('run ./a.ts --scenario calm').out).toContain('again:')
+    const { locksim: start } = executableIn({
+      'a.ts': `setInterval(() => {}, 1000)\n${lockSource()}`,
+    })
+    expect(start('run ./a.ts --scenario calm').out).toContain('again:')
   })
 })
 

@@ -14,57 +14,59 @@ const project = (locksim?: string, more = {}) =>
   })
 
 /** What follows does not depend on the lock, and a built-in one is recorded fastest. */
-const nextIn = ({ locksim }: ReturnType<typeof project>): string =>
-  JSON.parse(locksim('new --ci redis-set-px --json').out).next.join('\n')
+const nextIn = async ({ locksim }: ReturnType<typeof project>): Promise<string> =>
+  JSON.parse((await locksim('new --ci redis-set-px --json')).out).next.join('\n')
 
 describe('new --ci', () => {
   it.each([undefined, 'file:../locksim-0.2.0.tgz', 'file:../locksim', 'link:../locksim'])(
     'says how to get locksim into the repository if the dependency is %s',
-    (wanted) => {
-      expect(nextIn(project(wanted))).toMatch(
+    async (wanted) => {
+      expect(await nextIn(project(wanted))).toMatch(
         /^npm pack .*\nnpm install -D \.\/(\S+\.tgz)\ngit add \S+ \S+ \1 package\.json package-lock\.json\nnpx --no locksim check/,
       )
     },
   )
 
-  it('installs it with the package manager of the project', () => {
-    expect(nextIn(project(undefined, { 'pnpm-lock.yaml': '' }))).toContain('pnpm add -D ./')
+  it('installs it with the package manager of the project', async () => {
+    expect(await nextIn(project(undefined, { 'pnpm-lock.yaml': '' }))).toContain('pnpm add -D ./')
   })
 
-  it('adds a tarball that is in the repository, and the files that install it', () => {
-    expect(nextIn(project('file:vendor/l.tgz', { 'package-lock.json': '{}' }))).toMatch(
+  it('adds a tarball that is in the repository, and the files that install it', async () => {
+    expect(await nextIn(project('file:vendor/l.tgz', { 'package-lock.json': '{}' }))).toMatch(
       /^git add .* vendor\/l\.tgz package\.json package-lock\.json\n/,
     )
   })
 
-  it('adds the module, without which the check cannot run', () => {
-    expect(project('file:l.tgz').locksim('new --ci ./m.mjs').out).toMatch(/git add .*m\.mjs/)
+  it('adds the module, without which the check cannot run', async () => {
+    expect((await project('file:l.tgz').locksim('new --ci ./m.mjs')).out).toMatch(
+      /git add .*m\.mjs/,
+    )
   })
 
-  it('refuses a folder that GitHub would evaluate, before it writes anything', () => {
+  it('refuses a folder that GitHub would evaluate, before it writes anything', async () => {
     const { folder, locksim } = project()
-    const { code, err } = locksim('new --ci ./m.mjs --dir ${{github.head_ref}}')
+    const { code, err } = await locksim('new --ci ./m.mjs --dir ${{github.head_ref}}')
     expect(err).toContain('GitHub would evaluate')
     expect([code, existsSync(join(folder, '${{github.head_ref}}'))]).toEqual([2, false])
   })
 
-  it('warns of an existing workflow that can download it', () => {
+  it('warns of an existing workflow that can download it', async () => {
     const { folder, locksim } = project('file:l.tgz')
     mkdirSync(join(folder, '.github/workflows'), { recursive: true })
     writeFileSync(join(folder, '.github/workflows/locks.yml'), '- run: npx locksim check a')
-    expect(locksim('new --ci redis-set-px').err).toContain('npx --no locksim')
+    expect((await locksim('new --ci redis-set-px')).err).toContain('npx --no locksim')
   })
 })
 
 describe('a command in a written file', () => {
-  it('cannot download a package', () => {
+  it('cannot download a package', async () => {
     const { folder, locksim } = project(undefined, { 'old.mjs': CAREFUL })
-    locksim('new --ci ./m.mjs')
-    locksim('new model --dir out')
+    await locksim('new --ci ./m.mjs')
+    await locksim('new model --dir out')
     writeFileSync(join(folder, 'm.mjs'), CARELESS)
-    locksim('check counterexamples --trust --junit out/a.xml --sarif out/a.sarif --html out')
-    locksim('diff ./old.mjs ./m.mjs --runs 50 --markdown out/a.md')
-    locksim('fuzz ./m.mjs --runs 20 --html out')
+    await locksim('check counterexamples --trust --junit out/a.xml --sarif out/a.sarif --html out')
+    await locksim('diff ./old.mjs ./m.mjs --runs 50 --markdown out/a.md')
+    await locksim('fuzz ./m.mjs --runs 20 --html out')
     const files = [
       '.github/workflows/locks.yml',
       ...readdirSync(join(folder, 'out')).map((name) => `out/${name}`),

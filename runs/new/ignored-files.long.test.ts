@@ -79,12 +79,12 @@ it.each([
   },
 )
 
-it('`new --ci` warns of any other file that git ignores', () => {
+it('`new --ci` warns of any other file that git ignores', async () => {
   const { folder, locksim } = commandIn({
     'a.ts': `import './built.js'\n${lockSource()}`,
     'built.js': '',
     '.gitignore': 'built.js',
   })
   execFileSync('git', ['init', '-q'], { cwd: folder })
-  expect(locksim('new --ci ./a.ts').err).toContain('which git ignores: ./built.js')
+  expect((await locksim('new --ci ./a.ts')).err).toContain('which git ignores: ./built.js')
 })

@@ -31,14 +31,16 @@ const BYTES = [...Buffer.from('FAKE')].join()
 it.each([
   ['a lock', LOCK],
   ['an operation', OPERATION],
-])('the secrets of %s are in no output, and its trace replays', (_what, source) => {
+])('the secrets of %s are in no output, and its trace replays', async (_what, source) => {
   const { folder, locksim } = commandIn({ '.env': ENV, 'a.sim.mjs': source, 'out/.keep': '' })
-  const said = [
+  const said = []
+  for (const line of [
     'run ./a.sim.mjs --seed 1 --full --trace out/t.jsonl --html out/run.html',
     'fuzz ./a.sim.mjs --runs 1 --until defect --workers 1 --html out/pages --out out/found',
     'check out/found --trust --runs 1 --workers 1 --github --junit out/a.xml --sarif out/a.sarif --html out/check',
     'replay out/t.jsonl --trust',
-  ].map(locksim)
+  ])
+    said.push(await locksim(line))
   for (const { text, code, err } of said) {
     expect(code === 2 ? err : '').toBe('')
     expect(text).toContain('it read .env (secrets are masked)')
@@ -52,12 +54,12 @@ it.each([
   expect(all.match(new RegExp(`(?:FAKE|${BYTES}|/\\.env").{0,60}`, 'g'))).toBeNull()
 })
 
-it('an error at the start has no secret', () => {
+it('an error at the start has no secret', async () => {
   const { locksim } = commandIn({ '.env': ENV, 'a.sim.mjs': `${CLIENT}throw new Error(API_KEY)` })
-  expect(locksim('run ./a.sim.mjs').err).toContain('error while loading: <API_KEY>')
+  expect((await locksim('run ./a.sim.mjs')).err).toContain('error while loading: <API_KEY>')
 })
 
-it('a trace replays in a checkout with another password and CRLF', () => {
+it('a trace replays in a checkout with another password and CRLF', async () => {
   const script = "local key = KEYS[1]\nreturn redis.call('del', key)\n"
   const { folder, locksim } = commandIn({
     '.env': ENV,
@@ -66,8 +68,8 @@ it('a trace replays in a checkout with another password and CRLF', () => {
 export const acquire = () => redis.set('lock', 1, 'PX', TTL_MS, 'NX')
 export const release = async () => redis.evalsha(await redis.script('LOAD', readFileSync('free.lua')), 1, 'lock')`,
   })
-  locksim('run ./a.sim.mjs --scenario calm --trace t.jsonl')
+  await locksim('run ./a.sim.mjs --scenario calm --trace t.jsonl')
   writeFileSync(join(folder, '.env'), ENV.replaceAll('FAKE', 'OTHER'))
   writeFileSync(join(folder, 'free.lua'), script.replaceAll('\n', '\r\n'))
-  expect(locksim('replay t.jsonl --trust')).toMatchObject({ code: 0, err: '' })
+  expect(await locksim('replay t.jsonl --trust')).toMatchObject({ code: 0, err: '' })
 })

@@ -28,6 +28,8 @@ export const hostGlobals = globalThis as unknown as {
   btoa(bytes: string): string
   readonly TextEncoder: new () => { encode(text: string): Uint8Array }
   readonly console: { warn(text: string): void }
+  /** Set by the budget of the tests. As a global, it reaches every copy of locksim in a thread. */
+  readonly locksimCountEvents?: (events: number) => void
   readonly navigator?: { readonly platform?: string }
 }
 

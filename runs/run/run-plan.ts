@@ -29,7 +29,7 @@ import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { heartbeat } from './heartbeat.ts'
 import { judge } from './judge.ts'
 import type { Judged } from './judge.ts'
-import { currentHost } from '../plan/host.ts'
+import { currentHost, hostGlobals } from '../plan/host.ts'
 import { moduleOf } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { resolvePlan } from './resolve-plan.ts'
@@ -196,6 +196,7 @@ export const run = <Guarantee extends string = GuaranteeName>(
   workload.begin()
 
   const stopped = runWorld(world, plan, algorithm)
+  hostGlobals.locksimCountEvents?.(world.kernel.events)
   const end: RunEnd = {
     atMs: world.kernel.nowMs,
     why: reasonOf(stopped, living.size),

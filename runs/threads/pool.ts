@@ -70,6 +70,12 @@ const rebuilt = ({ kind, message, stack, code }: Thrown): Error => {
   return error
 }
 
+/** The answer of a thread; its error is thrown. */
+export const unpackAnswer = (answered: Answered): { readonly answer: unknown } => {
+  if ('thrown' in answered) throw rebuilt(answered.thrown)
+  return answered
+}
+
 const lockErrorOf = (
   error: unknown,
   { blame, run }: Pick<Watched, 'blame'> & { readonly run: number | undefined },
@@ -107,8 +113,7 @@ const openThreads = async (workers: number, heapMb: number) => {
   return pool
 }
 
-/** Opens a pool and starts its threads. */
-export const openPool = <Task, Answer>({
+const openThreadPool = <Task, Answer>({
   workers,
   stallMs = 10_000,
   heapMb = 512,
@@ -148,8 +153,7 @@ export const openPool = <Task, Answer>({
     } finally {
       watch.end(watched)
     }
-    if ('thrown' in answered) throw rebuilt(answered.thrown)
-    return { answer: answered.answer }
+    return unpackAnswer(answered)
   }
 
   const withEntry = <Given, Result>(entry: TaskEntry): GuardedPool<Given, Result> => ({
@@ -175,3 +179,17 @@ export const openPool = <Task, Answer>({
   })
   return withEntry(firstEntry)
 }
+
+/** Gives a pool that takes the place of new threads, or undefined if these options need them. */
+export type LendPool = <Task, Answer>(options: PoolOptions) => GuardedPool<Task, Answer> | undefined
+
+let lend: LendPool | undefined
+
+/** For a process that runs many commands on code that it trusts, as the tests do: a new thread is three times as slow as a warm one. */
+export const lendPools = (lender: LendPool | undefined): void => {
+  lend = lender
+}
+
+/** Opens a pool and starts its threads. */
+export const openPool = <Task, Answer>(options: PoolOptions): GuardedPool<Task, Answer> =>
+  lend?.<Task, Answer>(options) ?? openThreadPool(options)

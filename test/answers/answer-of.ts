@@ -1,6 +1,6 @@
 /** For tests: the answer of `fuzz` on a lock of the table. */
 
-import { join } from 'node:path'
+import { resolve } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import { prepareReport } from '../../bin/fuzz-input.ts'
 import { isAnswered } from '../../runs/answer/answer.ts'
@@ -14,7 +14,7 @@ import { loadAlgorithms } from '../../runs/load/load-locks.ts'
 
 /** The name of a built-in lock, or the path of a module in `locks/`. */
 export const referenceIn = (lock: string): string =>
-  lock.includes('.mjs') ? join(import.meta.dirname, 'locks', lock) : lock
+  /\.(?:mjs|ts)\b/.test(lock) ? resolve(import.meta.dirname, 'locks', lock) : lock
 
 /** Loads a lock of the table. */
 export const lockNamed = async (lock: string): Promise<AnyAlgorithm> =>

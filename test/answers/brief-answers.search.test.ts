@@ -1,6 +1,6 @@
 import { describeBriefAnswers } from './brief-answers.ts'
-import { SCHEDULER_TRUTH } from './scheduler-truth.ts'
-import { TRUTH } from './truth.ts'
+import { REPORTED } from './known/reported.ts'
+import { SCHEDULERS } from './known/schedulers.ts'
 
 /** The modules in `locks/` that are in neither table. */
 const OTHERS = [
@@ -12,4 +12,4 @@ const OTHERS = [
   'unrenewed.sim.mjs',
 ]
 
-describeBriefAnswers([...TRUTH, ...SCHEDULER_TRUTH, ...OTHERS.map((lock) => ({ lock }))])
+describeBriefAnswers([...REPORTED, ...SCHEDULERS, ...OTHERS.map((lock) => ({ lock }))])

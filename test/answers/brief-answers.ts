@@ -5,7 +5,7 @@ import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
 import { campaignAnswer } from '../../runs/campaign/fuzz-outcome.ts'
 import type { FuzzResult } from '../../runs/campaign/fuzz-request.ts'
 import { answerIn, lockNamed } from './answer-of.ts'
-import type { SchedulerTruth } from './scheduler-truth.ts'
+import type { Truth } from './known/truth.ts'
 
 const RUNS = 200
 const RUNS_OF_REAL_CODE = 40
@@ -25,7 +25,7 @@ const findingsOf = (result: FuzzResult) => ({
 
 /** The tests, for these locks. */
 export const describeBriefAnswers = (
-  locks: readonly Pick<SchedulerTruth, 'lock' | 'parameters'>[],
+  locks: readonly Pick<Truth, 'lock' | 'parameters'>[],
 ): void => {
   describe('the brief report', () => {
     it.each(locks)(

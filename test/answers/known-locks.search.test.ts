@@ -1,7 +1,13 @@
-import { describeKnownLocks } from './known-locks.ts'
+/** The answer on each known lock, from a whole campaign. */
+
+import { expect, it } from 'vitest'
+import { lockNamed, wholeAnswerOf } from './answer-of.ts'
+import { KNOWN_LOCKS, requestFor } from './known/index.ts'
+import { mistakesIn } from './mistakes.ts'
 import { searchedAnswers } from './saved-answers.ts'
 
-describeKnownLocks(searchedAnswers('known-locks'))
-
-// All saved cases.
-await import('./known-locks.long.test.ts')
+it.each(KNOWN_LOCKS)('a campaign gives the right answer on %s', async (_title, truth) => {
+  const lock = await lockNamed(truth.lock)
+  const answerOf = truth.byExamination ? wholeAnswerOf : searchedAnswers('known-locks')
+  expect(mistakesIn(truth, answerOf(lock, requestFor(truth, lock)))).toEqual([])
+})

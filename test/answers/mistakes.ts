@@ -1,8 +1,10 @@
 /** Compares an answer with the right one: the first line, the defects, the limits and the repair. */
 
+import { adviceText } from '../../runs/report/text/answer-text.ts'
 import { namesOf, unwrapped } from './answer-of.ts'
 import type { Answer } from './answer-of.ts'
-import type { Truth } from './truth.ts'
+import { isBrokenLock, stopsAtDefect } from './known/truth.ts'
+import type { Truth } from './known/truth.ts'
 
 const wordsOf = (...lists: readonly (string | undefined)[]): readonly string[] =>
   lists.flatMap((list) => list?.split(' ') ?? [])
@@ -10,29 +12,62 @@ const wordsOf = (...lists: readonly (string | undefined)[]): readonly string[] =
 const without = (some: readonly string[], others: readonly string[]): readonly string[] =>
   some.filter((name) => !others.includes(name))
 
+const inDefects = (truth: Truth, { defects }: Answer): readonly string[] => {
+  if (truth.rule !== undefined)
+    return defects[0]?.ending.rule === truth.rule
+      ? []
+      : [`the first defect does not break ${truth.rule}`]
+  const names = namesOf(defects)
+  const isFound =
+    truth.defects === undefined || names.some((name) => wordsOf(truth.defects).includes(name))
+  // Such a row says nothing about later defects.
+  const others = stopsAtDefect(truth) ? [] : without(names, wordsOf(truth.defects, truth.also))
+  return [
+    ...(isFound ? [] : [`no defect ${truth.defects}`]),
+    ...others.map((name) => `the defect ${name}`),
+  ]
+}
+
+const inLimits = (truth: Truth, answer: Answer): readonly string[] => {
+  if (truth.may === undefined) return []
+  const limits = namesOf(answer.limits)
+  // A lock that can be cut off renews its lease, and one on a connection has none.
+  const ofWork = /cut-off|connection/.test(truth.limits ?? '') ? undefined : 'long-work'
+  return [
+    ...without(wordsOf(truth.limits), limits).map((name) => `no limit ${name}`),
+    ...without(limits, wordsOf(truth.limits, truth.may, ofWork)).map((name) => `the limit ${name}`),
+  ]
+}
+
+const repairsIn = (truth: Truth, { screen, defects, limits }: Answer): readonly string[] => {
+  if (!isBrokenLock(truth))
+    return [limits.find(({ ending }) => ending.name !== 'long-work')?.repair.text ?? '']
+  // A row on the whole answer is about what the screen says.
+  if (truth.may !== undefined)
+    return [...screen.matchAll(/^fix: (.*(?:\n {7}.*)*)/gm)].map(([, fix = '']) => unwrapped(fix))
+  return defects
+    .filter(({ ending }) => wordsOf(truth.defects).includes(ending.name))
+    .map(({ repair }) => adviceText(repair, ''))
+}
+
+const firstLineFor = (truth: Truth): RegExp | undefined => {
+  if (isBrokenLock(truth)) return /^[✗⊘] \S+ has a defect: /
+  return truth.may === undefined ? undefined : /^! \S+: no defect found in its code, but /
+}
+
 /** What is wrong with an answer. */
 export const mistakesIn = (truth: Truth, answer: Answer): readonly string[] => {
   const { screen } = answer
-  const [defects, limits] = [namesOf(answer.defects), namesOf(answer.limits)]
-  const isCorrect = truth.defects === undefined
-  const isFound = defects.some((name) => wordsOf(truth.defects).includes(name))
-  const firstLine = isCorrect
-    ? /^! \S+: no defect found in its code, but /
-    : /^[✗⊘] \S+ has a defect: /
-  const printed = [...screen.matchAll(/^fix: (.*(?:\n {7}.*)*)/gm)].map(([, fix = '']) =>
-    unwrapped(fix),
-  )
-  const first = answer.limits.find(({ ending }) => ending.name !== 'long-work')
-  const fixes = isCorrect ? [first?.repair.text ?? ''] : printed
-  // A lock that can be cut off renews its lease, and one on a connection has none.
-  const ofWork = /cut-off|connection/.test(truth.limits ?? '') ? undefined : 'long-work'
+  const lacking = (what: string, wanted: RegExp | undefined, texts: readonly string[]) =>
+    wanted === undefined || texts.some((text) => wanted.test(text))
+      ? []
+      : [`${what} lacks ${wanted}`]
   const mistakes = [
-    ...(isCorrect || isFound ? [] : [`no defect ${truth.defects}`]),
-    ...without(defects, wordsOf(truth.defects, truth.also)).map((name) => `the defect ${name}`),
-    ...without(wordsOf(truth.limits), limits).map((name) => `no limit ${name}`),
-    ...without(limits, wordsOf(truth.limits, truth.may, ofWork)).map((name) => `the limit ${name}`),
-    ...(firstLine.test(screen) ? [] : ['the first line']),
-    ...(fixes.some((fix) => truth.fix.test(fix)) ? [] : ['the repair']),
+    ...inDefects(truth, answer),
+    ...inLimits(truth, answer),
+    ...lacking('the first line', firstLineFor(truth), [screen]),
+    ...lacking('the screen', truth.shows, [unwrapped(screen)]),
+    ...lacking('the repair', truth.fix, repairsIn(truth, answer)),
   ]
   return mistakes.length === 0 ? [] : [...mistakes, screen]
 }

@@ -1,4 +1,106 @@
-import { describeQuestions } from './questions.ts'
-import { savedAnswers } from './saved-answers.ts'
+/** What people ask of `fuzz` and `run`, and the answer that they must get. */
 
-describeQuestions(savedAnswers('questions'))
+import { describe, expect, it } from 'vitest'
+import type { AnyLock } from '#algorithms'
+import { redisOf } from '../helpers/edited-locks.ts'
+import { locksim } from '../helpers/on-a-page.ts'
+import { lockNamed, namesOf, referenceIn, unwrapped } from './answer-of.ts'
+import { answersOn } from './saved-answers.ts'
+
+const answerOf = answersOn('questions')
+
+describe('is my ordinary Redis lock safe?', () => {
+  it('has the pause even if the campaign is too short to meet it', async () => {
+    const { limits } = answerOf(await lockNamed('redis-set-px'), { runs: 1 })
+    expect(namesOf(limits)).toEqual(['long-work', 'late', 'forgets', 'failover', 'clock'])
+  })
+
+  it('has only the limits that the faults allow', async () => {
+    const lock = await lockNamed('redis-set-px')
+    expect(namesOf(answerOf(lock, { runs: 200, faults: ['pause'] }).limits)).toEqual(['late'])
+    expect(answerOf(lock, { runs: 200, faults: [] }).limits).toEqual([])
+  })
+
+  it('changes when the store checks tokens, and promises no tokens against lost data', async () => {
+    const { limits, defects, screen } = answerOf(await lockNamed('tokens.sim.mjs'), {
+      runs: 200,
+      fencing: 'all',
+    })
+    expect([namesOf(defects), namesOf(limits)]).toEqual([[], ['forgets', 'failover']])
+    expect(unwrapped(screen)).toMatch(
+      /^! tokens: no defect found .* data, if forgets redis restarts/,
+    )
+    expect(limits.map(({ repair }) => repair.text).join()).not.toContain('token')
+    expect(limits.some(({ anyLease }) => anyLease)).toBe(false)
+  })
+})
+
+describe('does my renewal work?', () => {
+  it.each(['no-renewal.mjs#published', 'renewed-once.mjs#published'])(
+    '%s fails without any fault',
+    async (name) => {
+      const { defects, screen } = answerOf(await lockNamed(name), { runs: 200 })
+      expect(defects).toMatchObject([{ ending: { name: 'not-renewed' }, anyLease: false }])
+      expect(screen).toMatch(
+        /^✗ \S+ has a defect: client-\d loses the lock 10 s into its work\.\n.* No fault is needed/,
+      )
+    },
+  )
+
+  it('shows the bare PEXPIRE with its line and its reply', async () => {
+    const { screen } = answerOf(await lockNamed('bare-pexpire.sim.mjs'), { runs: 50 })
+    expect(screen).toMatch(/^✗ bare-pexpire has a defect: client-\d renews the lock of client-\d\./)
+    expect(screen).toMatch(/\(lock\.mjs:\d+\):\s+PEXPIRE my-lock 10000 → 1/)
+  })
+
+  it('is found although a store that checks tokens hides the harm', async () => {
+    const broken = await lockNamed('no-renewal.mjs#published')
+    const fenced = {
+      ...broken,
+      gives: () => ({ token: true, validity: false }),
+      *acquire(...given: Parameters<AnyLock['acquire']>) {
+        const held = yield* (broken as AnyLock).acquire(...given)
+        const counted = held && (yield* redisOf(given[0]).incr('token'))
+        return counted?.ok === true ? { ...held, token: counted.value } : undefined
+      },
+    }
+    expect(namesOf(answerOf(fenced, { runs: 50, fencing: 'all', faults: [] }).defects)).toEqual([
+      'not-renewed',
+    ])
+  })
+})
+
+describe('the search for a defect', () => {
+  it('does not stop at a limit with --until defect', async () => {
+    const lock = referenceIn('redbeat-extend.mjs#published')
+    const { out } = await locksim(['fuzz', lock, '--until', 'defect', '--workers', '1', '--json'])
+    const { found, runs } = JSON.parse(out) as { runs: number; found: readonly object[] }
+    expect(found[0]).toMatchObject({ ending: { name: 'renews-other', isDefect: true } })
+    expect(runs).toBeLessThan(10_000)
+  })
+})
+
+describe('what do I change?', () => {
+  it.each([
+    ['que-pool', /advisory unlock → database: false.* fix: .* unlock on the connection/],
+    ['goodjob-twice', /advisory unlock → database: true.* fix: .* unlock as often/],
+  ])(
+    'for %s is not a TTL, and the story of a run has the reply that explains it',
+    async (name, expected) => {
+      const { out } = await locksim([
+        'run',
+        referenceIn(`${name}.mjs#published`),
+        '--scenario',
+        'calm',
+      ])
+      expect(unwrapped(out)).toMatch(expected)
+      expect(out).not.toContain('TTL')
+    },
+  )
+
+  it('is a setting of the lock only if that was tried', async () => {
+    const { defects } = answerOf(await lockNamed('kubernetes-lease'), { runs: 500 })
+    expect(defects[0]?.repair).toMatchObject({ options: '--set releaseLooks=true' })
+    expect(defects[0]?.repair.triedIn).toBeGreaterThan(2)
+  })
+})

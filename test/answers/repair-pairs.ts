@@ -3,9 +3,9 @@
 import type { GuaranteeName } from '#checkers'
 import { locksim } from '../helpers/on-a-page.ts'
 import { referenceIn, unwrapped } from './answer-of.ts'
+import { REPORTED } from './known/reported.ts'
 import { savedFile } from './saved-file.ts'
 import type { SavedPlan } from './saved-file.ts'
-import { TRUTH } from './truth.ts'
 
 /** The number of plans in a comparison. */
 export type DiffRuns = Readonly<Record<'model' | 'realCode', number>>
@@ -31,9 +31,9 @@ export const diffWith =
   }
 
 export const PAIRS = [
-  ...TRUTH.flatMap(({ lock, defects = '' }) => {
+  ...REPORTED.flatMap(({ lock, defects = '' }) => {
     const repaired = lock.replace('#published', '#repaired')
-    const isPair = repaired !== lock && TRUTH.some((other) => other.lock === repaired)
+    const isPair = repaired !== lock && REPORTED.some((other) => other.lock === repaired)
     return isPair ? [{ published: lock, repaired, defect: defects }] : []
   }),
   { published: 'plain-del.sim.mjs', repaired: 'renewing.sim.mjs', defect: 'ends-other' },

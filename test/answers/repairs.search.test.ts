@@ -41,6 +41,3 @@ describe('diff', () => {
     expect(out).not.toContain('failover')
   })
 })
-
-// All saved cases.
-await import('./repairs.long.test.ts')

@@ -1,6 +1,146 @@
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
-import { testSameRepair } from './same-repair.ts'
+/** Every output prints the same answer: a run or a campaign has one repair, in all formats. */
 
-testSameRepair(
-  ['redlock', 'redis-setnx-expire', 'shedlock', 'two-phase-commit'].map(algorithmNamed),
-)
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { algorithms } from '#algorithms'
+import { isDefect } from '../../runs/endings/endings.ts'
+import type { RunPage } from '../../runs/explore/run-page.ts'
+import { EVENTS_MAX } from '../../runs/explore/play/limits.ts'
+import { playRun } from '../../runs/explore/play/play-run.ts'
+import { formatRun } from '../../runs/format-run.ts'
+import { run } from '../../runs/run/run-plan.ts'
+import { planScenario, scenarios } from '../../runs/scenarios/index.ts'
+import { commandIn } from '../helpers/command-in.ts'
+import { locksim } from '../helpers/on-a-page.ts'
+import { randomRuns } from '../runner/search/random-runs.ts'
+
+/** These run under every scenario. Pairs of another lock and a scenario are drawn. */
+const FIXED_LOCKS = ['redlock', 'redis-setnx-expire', 'shedlock', 'two-phase-commit']
+
+const FILES = {
+  'leaky.sim.mjs': `import { Redis } from 'ioredis'
+const redis = new Redis()
+export const acquire = (name) => redis.set(name, '1', 'PX', 10_000, 'NX')
+export const release = () => redis.del('lock')`,
+}
+
+/** A repair with its options, as the terminal writes it. */
+const lineOf = (repair?: { text: string; options?: string | null } | null) =>
+  repair ? [repair.text, repair.options].filter(Boolean).join(': ') : undefined
+
+const inText = (text: string) =>
+  /^fix: +(.*(?:\n {7}.*)*)/m
+    .exec(text)?.[1]
+    ?.replaceAll(/\s+/g, ' ')
+    .replace(/(?:, see \S+)?(?: \((?:not )?tried.*\))?$/, '')
+
+const pictureIn = (path: string) => {
+  const [, data = ''] = /id="data">([^<]*)/.exec(readFileSync(path, 'utf8')) ?? []
+  return (JSON.parse(data) as RunPage).picture
+}
+
+interface Project {
+  readonly folder: string
+  readonly locksim: typeof locksim | ReturnType<typeof commandIn>['locksim']
+}
+
+/** Checks all outputs of one run, and returns its repair. */
+const repairOf = async ({ folder, locksim: command }: Project, words: readonly string[]) => {
+  const [html, trace] = [join(folder, 'run.html'), join(folder, 'run.jsonl')]
+  const brief = await command([...words, '--html', html, '--trace', trace])
+  const repair = inText(brief.out)
+  expect(lineOf(pictureIn(html).advice)).toBe(repair)
+  for (const format of [['--full'], ['--format', 'timeline']]) {
+    const { code, out } = await command([...words, ...format])
+    expect([code, inText(out)]).toEqual([brief.code, repair])
+  }
+  // The JSON has only the repairs of defects and limits, and `show` has no lock to run.
+  const json = JSON.parse((await command([...words, '--json'])).out)
+  expect([json.exitCode, lineOf(json.fix)]).toEqual([brief.code, json.ending && repair])
+  const shown = await command(['show', trace, '--html', html])
+  expect([shown.code, inText(shown.out), pictureIn(html).advice]).toEqual([0, undefined, undefined])
+  expect(shown.out.split(' ', 1)).toEqual(brief.out.split(' ', 1))
+  return repair
+}
+
+describe('one run', () => {
+  const cases = algorithms.flatMap((lock) =>
+    scenarios.flatMap((scenario) => {
+      const plan = planScenario(scenario, lock, 0)
+      return 'skip' in plan ? [] : [[lock.name, scenario.name, plan] as const]
+    }),
+  )
+
+  const isFixed = ([lock]: (typeof cases)[number]) => FIXED_LOCKS.includes(lock)
+  const others = cases.filter((one) => !isFixed(one))
+  const count = randomRuns({ ci: 20, search: others.length })
+  const [drawn = []] = fc.sample(
+    fc.shuffledSubarray(others, { minLength: count, maxLength: count }),
+    1,
+  )
+
+  it.each([...cases.filter(isFixed), ...drawn])(
+    'of %s under %s has one repair in every output',
+    async (lock, scenario, plan) => {
+      const project = { ...commandIn({}), locksim }
+      const repair = await repairOf(project, ['run', lock, '--scenario', scenario])
+      const result = run(plan)
+      expect(inText(formatRun(result))).toBe(repair)
+      // The playground refuses larger runs.
+      if (result.events > EVENTS_MAX) return
+      expect(lineOf(playRun({ plan }).picture.advice)).toBe(repair)
+    },
+  )
+
+  it.each([
+    ['redis-set-px', 'crash-restart', 'appendfsync always'],
+    ['postgres-advisory', 'crash-restart', 'fencing tokens'],
+    ['redlock', 'clock-jump', '--fencing all'],
+    ['./leaky.sim.mjs', 'crash-restart', 'appendfsync always'],
+  ] as const)('of %s under %s has the repair that was tried: %s', async (lock, scenario, words) => {
+    expect(await repairOf(commandIn(FILES), ['run', lock, '--scenario', scenario])).toContain(words)
+  })
+
+  it('keeps its exit code in its trace, if only a defect makes it 1', async () => {
+    const trace = join(commandIn({}).folder, 'run.jsonl')
+    const ran = await locksim(`run consul-session-published --scenario vm-suspend --trace ${trace}`)
+    const shown = JSON.parse((await locksim(['show', trace, '--json'])).out)
+    expect([ran.code, shown.exitCode, (await locksim(['replay', trace])).code]).toEqual([1, 1, 1])
+  })
+
+  it('gives programs its repair, too', async () => {
+    const { out } = await locksim('run redis-set-px --scenario crash-restart --json')
+    expect(JSON.parse(out)).toMatchObject({
+      ending: { name: 'forgets' },
+      fix: { options: '--service persistence=always' },
+    })
+  })
+})
+
+describe('a campaign', () => {
+  it.each(['redlock', 'shedlock', './leaky.sim.mjs'])(
+    'of %s has the same repairs in text, JSON and pages',
+    async (lock) => {
+      const { folder, locksim: inProject } = commandIn(FILES)
+      const pages = join(folder, 'pages')
+      const words = ['fuzz', lock, '--runs', '60']
+      const { found } = JSON.parse((await inProject([...words, '--json', '--html', pages])).out)
+      const { text } = await inProject([...words, '--full'])
+      const pictures = readdirSync(pages).flatMap((name) =>
+        name === 'index.html' ? [] : pictureIn(join(pages, name)),
+      )
+      const repaired = found.filter((one: { fix: unknown }) => one.fix !== null)
+      expect(repaired.length).toBeGreaterThan(1)
+      // The first screen gives limits only a few words each.
+      const first = isDefect(found[0].ending.name) ? lineOf(found[0].fix) : undefined
+      expect(inText((await inProject(words)).out)).toBe(first)
+      for (const { fix, hash } of repaired) {
+        expect(text).toContain(lineOf(fix))
+        const own = pictures.filter((one) => one.hash === hash)
+        expect(own.map(({ advice }) => lineOf(advice))).toContain(lineOf(fix))
+      }
+    },
+  )
+})

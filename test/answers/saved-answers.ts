@@ -1,45 +1,24 @@
-/** The answer of a campaign without its search and its shrinking. Verdicts, endings, repairs and the screen are those of today's code. */
+/** Saves the runs that the answer of a campaign rests on, and reads them again. */
 
 import { basename } from 'node:path'
+import { inject } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
-import type { GuaranteeName } from '#checkers'
-import { advise } from '../../runs/answer/advise.ts'
-import { diagnose } from '../../runs/diagnosis/diagnose.ts'
 import { isDefect } from '../../runs/endings/endings.ts'
 import type { EndingName } from '../../runs/endings/endings.ts'
 import { confirmFailure, runForFailures } from '../../runs/diagnosis/hold-failures.ts'
-import { probe } from '../../runs/diagnosis/probes.ts'
 import { sourceOf } from '../../runs/campaign/campaign-options.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
-import { FuzzState } from '../../runs/campaign/fuzz-state.ts'
-import { partJob } from '../../runs/campaign/schedule.ts'
-import { examine } from '../../runs/examination/examine.ts'
-import { planOfRun, RUNS_MIN } from '../../runs/explore/campaign.ts'
-import { explainViolation } from '../../runs/explore/smallest.ts'
-import type { Violation } from '../../runs/explore/smallest.ts'
+import { planOfRun } from '../../runs/explore/campaign.ts'
 import { isSame } from '../../runs/plan/defaults.ts'
-import { currentHost } from '../../runs/plan/host.ts'
 import { referenceOf } from '../../runs/plan/loaded.ts'
 import type { Plan } from '../../runs/plan/plan.ts'
 import { isScripted } from '../../runs/plan/work.ts'
-import { counterexampleOf } from '../../runs/shrink/explain.ts'
 import { seeds } from '../helpers/seeds.ts'
-import { answerIn, wholeAnswerOf } from './answer-of.ts'
+import { wholeAnswerOf } from './answer-of.ts'
 import type { AnswerOf } from './answer-of.ts'
-import { isSaving, restoredPlan, savedFile, savedPlanOf } from './saved-file.ts'
-import type { SavedPlan } from './saved-file.ts'
-
-/** A run that the answer of a campaign rests on. */
-interface SavedRun {
-  /** Its number in the campaign; none for a probe. */
-  readonly run?: number | undefined
-  readonly guarantee: GuaranteeName
-  /** Only to find the smallest plan again. */
-  readonly ending?: EndingName | undefined
-  readonly smallest?: SavedPlan
-  /** For a false accusation: the defect that the run looks like until it is diagnosed. */
-  readonly looksLike?: EndingName
-}
+import { fixedAnswerOf } from './fixed-answer.ts'
+import type { SavedRun } from './fixed-answer.ts'
+import { isSaving, savedFile, savedPlanOf } from './saved-file.ts'
 
 const searchName = (algorithm: AnyAlgorithm, request: object): string =>
   `${basename(referenceOf(algorithm))} ${JSON.stringify(request).replaceAll('"', '')}`
@@ -81,7 +60,7 @@ const runsToSave = (result: FuzzResult, request: FuzzRequest): readonly SavedRun
   return [...shown, ...falseAccusations(result, drawn)]
 }
 
-/** Runs whole campaigns. With UPDATE=1, it saves what `savedAnswers` needs. */
+/** Runs whole campaigns. With UPDATE=1, it saves their runs. */
 export const searchedAnswers =
   (topic: string): AnswerOf =>
   (algorithm, request) => {
@@ -93,43 +72,17 @@ export const searchedAnswers =
     return answer
   }
 
-/** Explains a violation with its saved smallest plan, which must still fail. An ending that has none is shrunk as usual. */
-const explainedBy = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, violation: Violation) => {
-  const { guarantee } = violation
-  const { smallest } =
-    saved.find((one) => one.guarantee === guarantee && one.ending === violation.ending) ?? {}
-  const isNamed = violation.ending !== undefined
-  if (smallest === undefined || isScripted(violation.plan ?? {}))
-    return explainViolation(algorithm, { ...violation, asDrawn: !isNamed })
-  const target = { algorithm, guarantee }
-  const plan = restoredPlan(smallest, algorithm)
-  const counterexample = counterexampleOf({ ...target, plan, minimal: true, everyFault: isNamed })
-  const ending = isNamed ? diagnose(target, plan)?.ending : undefined
-  if (ending === undefined) return { counterexample }
-  return { counterexample, ending, ...advise(target, plan, ending) }
-}
+/** What the campaign of this request has saved. */
+export const savedRuns = (topic: string, algorithm: AnyAlgorithm, request: object) =>
+  savedFile<SavedRun>(topic).read(searchName(algorithm, request))
 
-const resultOf = (saved: readonly SavedRun[], algorithm: AnyAlgorithm, request: FuzzRequest) => {
-  const state = new FuzzState(algorithm, request)
-  state.takeExamined(examine(algorithm, state.examining))
-  const first = seeds(Math.min(RUNS_MIN, request.runs))
-  for (const from of new Set([...first, ...saved.flatMap(({ run }) => run ?? [])])) {
-    const part = { from, to: from + 1, ...state.wanted, source: state.source }
-    state.take(partJob.work(algorithm, part, []), part)
-  }
-  state.probed = probe(algorithm, { ...state.probing, runs: request.runs })
-  return state.result(
-    state.violations().map((violation) => ({
-      violation,
-      ...currentHost().guarded(() => explainedBy(saved, algorithm, violation)),
-    })),
-  )
-}
-
-/** Draws only the saved runs of a campaign, and its first few. The fixed runs and the probes are made as usual. */
-export const savedAnswers =
-  (topic: string): AnswerOf =>
-  (algorithm, request) => {
-    const saved = savedFile<SavedRun>(topic).read(searchName(algorithm, request))
-    return answerIn(resultOf(saved, algorithm, { seed: 0, ...request }))
-  }
+/** Whole campaigns in a search, and their fixed and saved runs in CI. */
+export const answersOn = (topic: string): AnswerOf =>
+  inject('isSearch')
+    ? searchedAnswers(topic)
+    : (algorithm, request) =>
+        fixedAnswerOf(
+          algorithm,
+          { seed: 0, ...request },
+          { saved: savedRuns(topic, algorithm, request) },
+        )

@@ -1,5 +1,6 @@
 /** What makes a version of a lock worse: found by a whole comparison, or confirmed with the plan that such a comparison has saved. */
 
+import { inject } from 'vitest'
 import type { GuaranteeName } from '#checkers'
 import { worseHere } from '../../runs/diff/diff-here.ts'
 import type { Versions } from '../../runs/diff/compare.ts'
@@ -11,16 +12,13 @@ import { isSaving, restoredPlan, savedFile, savedPlanOf } from './saved-file.ts'
 import type { SavedPlan } from './saved-file.ts'
 
 /** A way to get a run in which only the new version violates a guarantee. */
-export type RegressionOf = (
-  versions: Versions,
-  guarantee: GuaranteeName,
-) => Counterexample | undefined
+type RegressionOf = (versions: Versions, guarantee: GuaranteeName) => Counterexample | undefined
 
 /** The first plans are prepared ones, which show most defects. */
 const RUNS = 100
 
 /** Compares the versions. With UPDATE=1, it saves what `savedRegressions` needs. */
-export const searchedRegressions =
+const searchedRegressions =
   (topic: string): RegressionOf =>
   (versions, guarantee) => {
     const { found } = worseHere(versions, { seed: 0, runs: RUNS, guarantee })
@@ -30,7 +28,7 @@ export const searchedRegressions =
   }
 
 /** Examines the saved plan as `diff` examines a suspect. */
-export const savedRegressions =
+const savedRegressions =
   (topic: string): RegressionOf =>
   ({ before, after }, guarantee) => {
     const [saved] = savedFile<SavedPlan>(topic).read(`${after.name} ${guarantee}`)
@@ -40,3 +38,6 @@ export const savedRegressions =
     )
     return difference && counterexampleOf({ algorithm: after, guarantee, ...difference })
   }
+
+/** Whole comparisons in a search, and their saved plans in CI. */
+export const regressionsOn = inject('isSearch') ? searchedRegressions : savedRegressions

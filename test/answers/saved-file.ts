@@ -18,7 +18,7 @@ export const savedPlanOf = ({ algorithm: _path, ...plan }: PlanInput): SavedPlan
 export const restoredPlan = (plan: SavedPlan, lock: AnyAlgorithm): Plan =>
   parsePlan({ ...plan, algorithm: referenceOf(lock) })
 
-/** The file of `<topic>.search.test.ts`, which has a list for each search. */
+/** The file of a topic, which has a list for each search. */
 export const savedFile = <Item>(topic: string, tests = `test/answers/${topic}`) => {
   const path = join(import.meta.dirname, 'saved', `${topic}.json`)
   const all = (): Record<string, readonly Item[]> =>
@@ -28,7 +28,7 @@ export const savedFile = <Item>(topic: string, tests = `test/answers/${topic}`) 
       const items = all()[search]
       if (items !== undefined) return items
       throw new Error(
-        `nothing is saved for ${search}; run UPDATE=1 npm run test:release -- ${tests}`,
+        `nothing is saved for ${search}; run UPDATE=1 npm run test:release -- ${tests} --case <name of this test>`,
       )
     },
     /** Writes a line for each item, so that a diff shows which one has changed. */

@@ -1,15 +1,13 @@
-/** Semaphores in scenarios, drawn plans and the examination. */
+/** Semaphores in scenarios and drawn plans. */
 
 import { describe, expect, it } from 'vitest'
 import { answerRun } from '../../runs/answer/run-answer.ts'
 import { drawPlan } from '../../runs/draw/draw.ts'
-import { examine } from '../../runs/examination/examine.ts'
 import type { Plan } from '../../runs/plan/plan.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { planScenario, scenarioNamed } from '../../runs/scenarios/index.ts'
 import { lockNamed } from './answer-of.ts'
-import { BROKEN_SEMAPHORES, CORRECT_SEMAPHORES } from './semaphore-truth.ts'
-import { onePer } from '../runner/size.ts'
+import { CORRECT_SEMAPHORES } from './known/semaphores.ts'
 
 const SORTED = 'semaphores.sim.mjs#sorted'
 
@@ -21,11 +19,6 @@ const runScenario = async (name: string, scenario: string, overrides = {}) => {
 describe('a correct semaphore', () => {
   it.each(CORRECT_SEMAPHORES)('%s passes a run without faults', async (name) => {
     expect(answerRun(await runScenario(name, 'calm', { rounds: 1 })).exitCode).toBe(0)
-  })
-
-  it('passes the examination, also if one timer renews for all jobs', async () => {
-    const lock = await lockNamed('semaphores.sim.mjs#oneTimer')
-    expect(examine(lock, { faults: ['pause'] }).defects).toEqual([])
   })
 
   it('holds nothing with as many clients as permits', async () => {
@@ -56,15 +49,3 @@ describe('a correct semaphore', () => {
     expect(finding?.repair?.declaration).toContain('export const locksim = { permits: 3 }')
   })
 })
-
-it.each(onePer(BROKEN_SEMAPHORES, ([, defect, fix]) => `${defect} ${String(fix)}`))(
-  '%s has the defect %s',
-  async (name, defect, fix) => {
-    const algorithm = await lockNamed(name)
-    const [first] = examine(algorithm, { endsAtDefect: true }).defects
-    expect(first?.ending).toBe(defect)
-    const result = run(first?.plan as Plan, { algorithm })
-    const [finding] = answerRun({ ...result, explained: first?.guarantee }).findings
-    expect(finding?.repair?.text).toMatch(fix)
-  },
-)

@@ -1,29 +1,134 @@
-/** One whole campaign for each kind of lock. The tests beside this one judge saved runs, and so cannot show that `fuzz` finds and shrinks them. */
+/** A whole campaign for each kind of code, correct and defective. Each runs once, as `fuzz` runs it; all tests of outputs read its result. */
 
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import * as v from 'valibot'
 import { describe, expect, it } from 'vitest'
-import { lockNamed, namesOf, wholeAnswerOf } from './answer-of.ts'
+import { askFuzz } from '../../bin/ask-fuzz.ts'
+import type { FuzzOptions } from '../../bin/ask-fuzz.ts'
+import { openIndex } from '../../bin/campaign-index.ts'
+import { command } from '../../bin/commands/fuzz.ts'
+import { COLUMNS_MIN } from '../../bin/io.ts'
+import { printFuzz } from '../../bin/print-fuzz.ts'
+import type { FinishedFuzz } from '../../bin/print-fuzz.ts'
+import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
+import type { FuzzResult } from '../../runs/campaign/fuzz-request.ts'
+import { LIMITS } from '../../runs/endings/endings.ts'
+import { parsePlan } from '../../runs/plan/plan.ts'
+import { fuzzJsonSchema } from '../../runs/report/json/fuzz-json.ts'
+import { run } from '../../runs/run/run-plan.ts'
+import { commandIn } from '../helpers/command-in.ts'
+import { onAPage, widest } from '../helpers/on-a-page.ts'
+import { typedFor } from '../helpers/typed-line.ts'
+import { answerIn, referenceIn } from './answer-of.ts'
+import { knownLock } from './known/index.ts'
 import { mistakesIn } from './mistakes.ts'
-import { TRUTH } from './truth.ts'
-import type { Truth } from './truth.ts'
-import { firstRows, itInSearch } from '../runner/size.ts'
+
+const QUEUE = '../../packages/queues/bullmq-sigterm.sim.ts'
+const SIGNUP = '../../operations/apps/signup.sim.mjs'
+
+/** The kind, its code and options, and the exit code once all limits are accepted. */
+const CAMPAIGNS = [
+  ['a correct model', 'redis-set-px', '--runs 1000', 0],
+  ['a defective model', 'redbeat-extend.mjs#published', '--runs 400', 1],
+  ['a model that releases on SIGTERM', 'release-on-cancel.mjs#early', '--runs 200', 1],
+  ['correct code on Redis', 'renewing.sim.mjs', '--runs 100', 0],
+  ['defective code on Redis', 'bare-pexpire.sim.mjs', '--runs 100', 1],
+  ['correct code on PostgreSQL', 'pg-rows.sim.mjs#lease', '--runs 60', 0],
+  ['defective code on PostgreSQL', 'pg-rows.sim.mjs#deletesAny', '--runs 60', 1],
+  ['a correct scheduler', 'schedulers.mjs#keeps', '--runs 200', 0],
+  ['a defective scheduler', 'schedulers.mjs#deletes', '--runs 200', 1],
+  ['a correct queue worker', `${QUEUE}#graceful`, '--runs 10 --faults stop', 0],
+  ['a defective queue worker', `${QUEUE}#forced`, '--runs 10 --faults stop', 1],
+  ['a correct operation', `${SIGNUP}#repaired`, '--runs 20', 0],
+  ['a defective operation', `${SIGNUP}#faulty`, '--runs 20', 1],
+] as const
+
+const finished = new Map<string, FinishedFuzz>()
+
+const campaignOf = async (lock: string) => {
+  if (!finished.has(lock)) {
+    const [, , options = ''] = CAMPAIGNS.find(([, name]) => name === lock) ?? []
+    const asked = await askFuzz(...typedFor(command, [referenceIn(lock), ...options.split(' ')]))
+    finished.set(lock, { ...asked, ended: await fuzzEach(asked.locks, asked.request) })
+  }
+  const done = finished.get(lock) as FinishedFuzz
+  const print = (options: FuzzOptions, changes: Partial<FinishedFuzz> = {}, columns = 80) =>
+    onAPage((io) => printFuzz({ ...done, ...changes }, options, io), { columns })
+  return { result: done.ended[0] as FuzzResult, print }
+}
+
+describe.each(CAMPAIGNS)('the campaign of %s', (_kind, lock, _options, whenAccepted) => {
+  it('has the same exit code in each format', async () => {
+    const { print } = await campaignOf(lock)
+    const [brief, full, json] = [
+      await print({}),
+      await print({ full: true }),
+      await print({ json: true }),
+    ]
+    expect([full.code, json.code, JSON.parse(json.out).exitCode]).toEqual([
+      brief.code,
+      brief.code,
+      brief.code,
+    ])
+    expect(brief.err + full.err + json.err).toBe('')
+  })
+
+  it(`exits with ${whenAccepted} once all limits are accepted`, async () => {
+    const { result, print } = await campaignOf(lock)
+    expect((await print({}, { ended: [{ ...result, accepts: LIMITS }] })).code).toBe(whenAccepted)
+  })
+
+  it('fits the width of the terminal, except for what is to be copied', async () => {
+    const { print } = await campaignOf(lock)
+    const text = (await print({})).out + (await print({ full: true })).out
+    expect(widest(text)).toBeLessThanOrEqual(80)
+  })
+
+  it('prints JSON of its schema, with plans that violate what they are listed for', async () => {
+    const { result, print } = await campaignOf(lock)
+    const json = JSON.parse((await print({ json: true })).out)
+    expect(v.parse(fuzzJsonSchema, json).found).toHaveLength(result.found.length)
+    expect(json).toMatchObject({ runs: result.runs, coverage: [{ stopped: 'runs' }] })
+    for (const { guarantee, plan, hash } of json.found) {
+      const again = run(parsePlan(plan), { algorithm: result.algorithm })
+      expect(again.hash).toBe(hash)
+      expect(again.verdicts.find((one) => one.guarantee === guarantee)?.verdict).toBe('violated')
+    }
+  })
+
+  it('writes an index, and a page for each counterexample', async () => {
+    const { result, print } = await campaignOf(lock)
+    const pages = join(commandIn({}).folder, 'pages')
+    expect((await print({}, { index: await openIndex(pages) })).out).toContain('index.html')
+    const text = readdirSync(pages)
+      .map((name) => readFileSync(join(pages, name), 'utf8'))
+      .join()
+    expect(
+      result.found.filter(({ counterexample }) => !text.includes(counterexample.hash)),
+    ).toEqual([])
+  })
+})
 
 describe('a whole campaign', () => {
-  it.each(
-    firstRows(3, [
-      ['a correct model', 'redis-set-px', 1_000],
-      ['a model with a defect', 'redbeat-extend.mjs#published', 400],
-      ['a lock that reacts to SIGTERM', 'release-on-cancel.mjs#early', 200],
-      ['code on Redis with a defect', 'bare-pexpire.sim.mjs', 100],
-      ['code on PostgreSQL with a defect', 'pg-rows.sim.mjs#deletesAny', 60],
-    ] as const),
-  )('gives the right answer on %s', async (_kind, name, runs) => {
-    const truth = TRUTH.find(({ lock }) => lock === name) as Truth
-    expect(mistakesIn(truth, wholeAnswerOf(await lockNamed(name), { runs }))).toEqual([])
+  it.each(CAMPAIGNS.filter(([, lock]) => !lock.startsWith('../')))(
+    'gives the known answer on %s',
+    async (_kind, lock) => {
+      expect(mistakesIn(knownLock(lock), answerIn((await campaignOf(lock)).result))).toEqual([])
+    },
+  )
+
+  it.each([
+    [`${QUEUE}#graceful`, undefined],
+    [`${QUEUE}#forced`, expect.objectContaining({ way: 'heartbeat-ends' })],
+    [`${SIGNUP}#repaired`, undefined],
+    [`${SIGNUP}#faulty`, expect.objectContaining({ name: 'race' })],
+  ])('names the failure of %s, if it has one', async (lock, ending) => {
+    expect((await campaignOf(lock)).result.found[0]?.ending).toEqual(ending)
   })
 
   it('answers correct code on Redis on one screen: its profile, then a line and a repair for each limit', async () => {
-    const { screen } = wholeAnswerOf(await lockNamed('renewing.sim.mjs'), { runs: 100 })
+    const { screen } = answerIn((await campaignOf('renewing.sim.mjs')).result)
     const lines = screen.trimEnd().split('\n')
     expect(lines[0]).toBe('! renewing: no defect found in its code, but such locks have limits.')
     expect(screen).toMatch(/^ {2}lease +10 s, renewed after 3.3 s/m)
@@ -34,14 +139,31 @@ describe('a whole campaign', () => {
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80)
   })
 
-  it('finds that a scheduler runs its work twice', async () => {
-    const { defects } = wholeAnswerOf(await lockNamed('schedulers.mjs#deletes'), { runs: 200 })
-    expect(namesOf(defects)).toEqual(['runs-twice'])
+  it('shows what was violated and how, what was covered, and the command that repeats it', async () => {
+    const { print } = await campaignOf('redis-set-px')
+    for (const columns of [80, COLUMNS_MIN]) {
+      const { code, out, err } = await print({ full: true }, {}, columns)
+      expect([code, err]).toEqual([1, ''])
+      expect(widest(out)).toBeLessThanOrEqual(columns)
+      expect(out).toMatch(/^✗ exclusion\/effect +in \d+ of 1,?000 runs,\s+first\s+in\s+run\s+\d+$/m)
+      expect(out).toMatch(/^✗ lost-update/m)
+      expect(out).toContain('how exclusion/effect is violated')
+      expect(out.replace(/\s+/g, ' ')).toMatch(/clients competed in \d+ % of them/)
+      expect(out).toMatch(
+        /^✗ redis-set-px violated exclusion\/effect\nagain: npx locksim fuzz redis-set-px --runs 1000 --seed 0\n$/m,
+      )
+      expect(out).toContain(`npx locksim run redis-set-px --plan '{`)
+    }
   })
 
-  itInSearch('finds that the worker of a queue loses its job', async () => {
-    const worker = join(import.meta.dirname, '../packages/queues/bullmq-sigterm.sim.ts#forced')
-    const { defects } = wholeAnswerOf(await lockNamed(worker), { runs: 10, faults: ['stop'] })
-    expect(defects.map(({ ending }) => ending.way)).toEqual(['heartbeat-ends'])
+  it('fits on one screen unless everything is asked for', async () => {
+    const { print } = await campaignOf('redis-set-px')
+    const { out } = await print({})
+    expect(out).toMatch(/^! redis-set-px: no defect found/)
+    expect(out.split('\n').length).toBeLessThanOrEqual(24)
+    expect(out).toMatch(
+      /\nmore: {2}--full shows each counterexample; `limit` finds the shortest pause\n/,
+    )
+    expect(out.trimEnd().split('\n').at(-1)).toMatch(/^again: npx locksim fuzz /)
   })
 })

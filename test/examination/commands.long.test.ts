@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { LIMITS } from '../../runs/endings/endings.ts'
 import { commandIn } from '../helpers/command-in.ts'
+import { examineEdit } from '../helpers/examined-edit.ts'
 import { sourceOfLock } from './examined-locks.ts'
-import { itInSearch } from '../runner/size.ts'
 
 const WORKS = sourceOfLock('renewal-works')
 const SWAPPED = sourceOfLock('renewal-swapped')
@@ -24,10 +24,10 @@ const BLIND_TWICE = BLIND_RELEASE.replace(
   'return redis.del(name).then(() => false)',
 )
 
-const recorded = (source: string) => {
+const recorded = async (source: string) => {
   const { folder, locksim } = commandIn({ 'my.sim.mjs': source })
   mkdirSync(join(folder, 'records'))
-  expect(locksim('check records --only ./my.sim.mjs --runs 20 --update').code).toBe(0)
+  expect((await locksim('check records --only ./my.sim.mjs --runs 20 --update')).code).toBe(0)
   const checkWith = (text: string) => {
     writeFileSync(join(folder, 'my.sim.mjs'), text)
     return locksim('check records --trust')
@@ -59,9 +59,9 @@ const diffOf = (before: string, after: string) =>
   )
 
 describe('a correct lock', () => {
-  it('gets the exit code 0 with the line that its first screen shows', () => {
+  it('gets the exit code 0 with the line that its first screen shows', async () => {
     const { folder, locksim } = commandIn({ 'my.sim.mjs': NO_RENEWAL })
-    const first = locksim('fuzz ./my.sim.mjs --runs 30')
+    const first = await locksim('fuzz ./my.sim.mjs --runs 30')
     expect(first.code).toBe(1)
     expect(first.text).toMatch(
       /^! my: no defect found .* lease 10 s.* if long-work .* → renew the lease late /,
@@ -70,49 +70,51 @@ describe('a correct lock', () => {
       join(folder, 'my.sim.mjs'),
       accepting(NO_RENEWAL, /accepts: \[(.*?)]/.exec(first.text)?.[1] ?? ''),
     )
-    const second = locksim('fuzz ./my.sim.mjs --runs 30')
+    const second = await locksim('fuzz ./my.sim.mjs --runs 30')
     expect(second.text).toMatch(/^✓ my: no defect found, and its limits are accepted/)
     expect(second.code).toBe(0)
   })
 
-  it('fails for a limit that is not accepted, also with --until found', () => {
-    const { code, text } = commandIn({}).locksim(
+  it('fails for a limit that is not accepted, also with --until found', async () => {
+    const { code, text } = await commandIn({}).locksim(
       'fuzz redis-set-px --runs 50 --until found --accept long-work,late,clock,forgets',
     )
     expect(text).toContain('Exit code 1, because of failover')
     expect(code).toBe(1)
   })
 
-  it('gets a note on long work if the faults are chosen', () => {
-    const { code, text } = commandIn({}).locksim('fuzz redis-set-px --runs 100 --faults disk')
+  it('gets a note on long work if the faults are chosen', async () => {
+    const { code, text } = await commandIn({}).locksim('fuzz redis-set-px --runs 100 --faults disk')
     expect(text).toContain('a job of more than 10 s loses the lock (long-work); renew the lease')
     expect(code).toBe(0)
   })
 })
 
 describe('a defect', () => {
-  it('cannot be accepted', () => {
+  it('cannot be accepted', async () => {
     const { locksim } = commandIn({ 'my.sim.mjs': accepting(SWAPPED, "'not-renewed'") })
     for (const line of ['fuzz ./my.sim.mjs', 'fuzz redlock --accept ends-other'])
-      expect(locksim(line)).toMatchObject({
+      expect(await locksim(line)).toMatchObject({
         code: 2,
         err: expect.stringContaining('a defect cannot be accepted'),
       })
-    expect(locksim(`fuzz redis-blind-delete --runs 20 --accept ${LIMITS.join()}`).code).toBe(1)
+    expect(
+      (await locksim(`fuzz redis-blind-delete --runs 20 --accept ${LIMITS.join()}`)).code,
+    ).toBe(1)
   })
 
-  itInSearch('does not hide another of the same name from check, and may move', () => {
-    const { checkWith } = recorded(BLIND_RELEASE)
+  it('does not hide another of the same name from check, and may move', async () => {
+    const { checkWith } = await recorded(BLIND_RELEASE)
     const moved = `\n\n${BLIND_RELEASE.replace('redis.del(name)', "redis.incr('count').then(() => redis.del(name))")}`
-    expect(checkWith(moved)).toMatchObject({ code: 0 })
-    expect(checkWith(BLIND_TWICE)).toMatchObject({
+    expect(await checkWith(moved)).toMatchObject({ code: 0 })
+    expect(await checkWith(BLIND_TWICE)).toMatchObject({
       code: 1,
       text: expect.stringContaining('(hands-off, acquire, no fault)'),
     })
   })
 
-  it('does not hide another of the same name from diff', () => {
-    expect(diffOf(BLIND_RELEASE, BLIND_TWICE)).toMatchObject({
+  it('does not hide another of the same name from diff', async () => {
+    expect(await diffOf(BLIND_RELEASE, BLIND_TWICE)).toMatchObject({
       code: 1,
       text: expect.stringContaining('(hands-off, acquire, no fault)'),
     })
@@ -120,50 +122,54 @@ describe('a defect', () => {
 })
 
 describe('check', () => {
-  it('fails if the profile changes, and names an accepts that has grown', () => {
-    const { checkWith } = recorded(WORKS)
-    for (const [source, code, words] of [
-      [NO_RENEWAL, 1, 'long work no longer keeps the lock'],
-      [
-        WORKS.replace('owner, 10_000', 'owner, 5_000'),
-        1,
-        'the lease after a renewal has changed from 10 s to 5 s',
-      ],
-      [accepting(WORKS, "'late'"), 0, 'its `accepts` has grown by late'],
-    ] as const)
-      expect(checkWith(source)).toMatchObject({ code, text: expect.stringContaining(words) })
+  it.each([
+    ['long work no longer keeps the lock', NO_RENEWAL],
+    [
+      'the lease after a renewal has changed from 10 s to 5 s',
+      WORKS.replace('owner, 10_000', 'owner, 5_000'),
+    ],
+  ])('fails if %s', async (words, source) => {
+    const { differences } = await examineEdit(WORKS, source)
+    expect(differences.map(({ message }) => message).join()).toContain(words)
   })
 
-  itInSearch('passes an unchanged lock whose defect only newer fixed runs show', () => {
+  it('only notes an accepts that has grown', async () => {
+    expect(await examineEdit(WORKS, accepting(WORKS, "'late'"))).toEqual({
+      differences: [],
+      notes: [expect.stringContaining('its `accepts` has grown by late')],
+    })
+  })
+
+  it('passes an unchanged lock whose defect only newer fixed runs show', async () => {
     const source = `${sourceOfLock('wrappers')}export const { withLock } = noFinally\n`
-    const { checkWith, forgetDefects } = recorded(source)
+    const { checkWith, forgetDefects } = await recorded(source)
     forgetDefects()
-    expect(checkWith(source)).toMatchObject({
+    expect(await checkWith(source)).toMatchObject({
       code: 0,
       text: expect.stringMatching(/locksim finds more now: .*not-released/),
     })
-    expect(checkWith(`${source}// edited`).code).toBe(1)
+    expect((await checkWith(`${source}// edited`)).code).toBe(1)
   })
 
-  itInSearch('fails for a broken rule and a record of 0.2.0 only if the code has changed', () => {
-    const { checkWith, age } = recorded(SWAPPED)
+  it('fails for a broken rule and a record of 0.2.0 only if the code has changed', async () => {
+    const { checkWith, age } = await recorded(SWAPPED)
     age({ hasDigests: true })
-    expect(checkWith(SWAPPED)).toMatchObject({
+    expect(await checkWith(SWAPPED)).toMatchObject({
       code: 0,
       text: expect.stringMatching(/locksim finds more now: .*not-renewed/),
     })
-    expect(checkWith(`${SWAPPED}// edited`)).toMatchObject({
+    expect(await checkWith(`${SWAPPED}// edited`)).toMatchObject({
       code: 1,
       text: expect.stringContaining('your lock has changed'),
     })
     age({ hasDigests: false })
-    expect(checkWith(SWAPPED).out.split('\n')[0]).toContain('needs --update')
+    expect((await checkWith(SWAPPED)).out.split('\n')[0]).toContain('needs --update')
   })
 })
 
 describe('diff', () => {
-  it('fails if long work no longer keeps the lock', () => {
-    expect(diffOf(WORKS, NO_RENEWAL)).toMatchObject({
+  it('fails if long work no longer keeps the lock', async () => {
+    expect(await diffOf(WORKS, NO_RENEWAL)).toMatchObject({
       code: 1,
       text: expect.stringMatching(
         /long work no longer keeps the lock.* fix: renew .* show: .* --plan /,
@@ -171,9 +177,9 @@ describe('diff', () => {
     })
   })
 
-  itInSearch('does not call a repair worse because of long work, and names another lease', () => {
+  it('does not call a repair worse because of long work, and names another lease', async () => {
     const blind = NO_RENEWAL.replace('redis.eval(RELEASE, 1, name, owner)', 'redis.del(name)')
-    const { code, text } = diffOf(blind, NO_RENEWAL.replace('10_000', '8_000'))
+    const { code, text } = await diffOf(blind, NO_RENEWAL.replace('10_000', '8_000'))
     expect(text).toMatch(
       /no longer has the defect ends-other.* the lease has changed from 10 s to 8 s/,
     )
@@ -181,8 +187,8 @@ describe('diff', () => {
   })
 })
 
-it('limit names the lease that a renewal sets', () => {
-  const { text } = commandIn({ 'my.sim.mjs': sourceOfLock('short-renewal') }).locksim(
+it('limit names the lease that a renewal sets', async () => {
+  const { text } = await commandIn({ 'my.sim.mjs': sourceOfLock('short-renewal') }).locksim(
     'limit ./my.sim.mjs --pause 10s',
   )
   expect(text).toMatch(/a TTL of 1[23] s in each renewal.* 5 s after a renewal/)

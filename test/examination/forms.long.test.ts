@@ -75,14 +75,14 @@ export const locksim = { worksInTransaction: true }
 export const withLock = (name, work) =>
   db.transaction((tx) => tx.raw('SELECT pg_advisory_xact_lock(1)').then(() => work(tx)))`
 
-  it('runs on knex, and says what it assumes', () => {
-    const { code, text } = runOf(ON_KNEX, '--scenario gc-pause')
+  it('runs on knex, and says what it assumes', async () => {
+    const { code, text } = await runOf(ON_KNEX, '--scenario gc-pause')
     expect(text).toContain('assumes work that writes only through its transaction')
     expect(code).toBe(0)
   })
 
-  it('is refused if the work gets no transaction', () => {
-    const { code, err } = runOf(ON_KNEX.replace('work(tx)', 'work()'))
+  it('is refused if the work gets no transaction', async () => {
+    const { code, err } = await runOf(ON_KNEX.replace('work(tx)', 'work()'))
     expect(err).toContain('call work(client)')
     expect(code).toBe(2)
   })
@@ -94,21 +94,23 @@ describe('a module', () => {
     ['withLock campaign resign', 'it mixes forms: withLock, and campaign and resign'],
     ['campaign', 'no function "resign"'],
     ['lock', 'no function "acquire"'],
-  ])('that exports %s is refused with the forms that exist', (names, why) => {
-    const { code, err } = runOf(names.replaceAll(/\w+/g, 'export const $& = () => {};'))
+  ])('that exports %s is refused with the forms that exist', async (names, why) => {
+    const { code, err } = await runOf(names.replaceAll(/\w+/g, 'export const $& = () => {};'))
     expect(err).toContain(why)
     expect(err).toMatch(/acquire\(name\).*register.*withLock\(name, work\).*campaign.*due/s)
     expect(code).toBe(2)
   })
 
-  it('with withLock beside acquire and release gets a warning', () => {
-    const { code, text } = runOf(`${sourceOfLock('renewal-works')}export const withLock = () => {}`)
+  it('with withLock beside acquire and release gets a warning', async () => {
+    const { code, text } = await runOf(
+      `${sourceOfLock('renewal-works')}export const withLock = () => {}`,
+    )
     expect(text).toContain('locksim tests acquire and release, but not withLock')
     expect(code).toBe(0)
   })
 
-  it('with withLock and due is a scheduler', () => {
-    const { text } = runOf(
+  it('with withLock and due is a scheduler', async () => {
+    const { text } = await runOf(
       `${sourceOfLock('late-reply')}export const due = { everyMs: 60_000 }`,
       '--scenario calm --full',
     )

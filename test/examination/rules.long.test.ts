@@ -1,4 +1,4 @@
-/** The fixed runs find each broken rule, quote its request, and accuse no correct lock. */
+/** What the examination judges and measures. Its answers on whole locks are in `test/answers/known`. */
 
 import { describe, expect, it } from 'vitest'
 import { answerRun } from '../../runs/answer/run-answer.ts'
@@ -10,32 +10,9 @@ import { algorithmNamed } from '../../runs/plan/resolve.ts'
 import { effectOf } from '../../runs/requests/deciding-requests.ts'
 import { traceRequests } from '../../runs/requests/traced-requests.ts'
 import { run } from '../../runs/run/run-plan.ts'
-import { unwrapped, wholeAnswerOf } from '../answers/answer-of.ts'
-import { BROKEN, CORRECT, examinedLock } from './examined-locks.ts'
-import { onePer } from '../runner/size.ts'
+import { examinedLock } from './examined-locks.ts'
 
 describe('the examination', () => {
-  it.each(BROKEN)(
-    'shows how %s breaks %s, with a plan that repeats it',
-    async (name, rule, shown) => {
-      const algorithm = await examinedLock(name)
-      const { result, defects, screen } = wholeAnswerOf(algorithm, { runs: 9, until: 'defect' })
-      expect(result.runs).toBe(0)
-      expect(defects.map(({ ending }) => ending.rule)).toEqual([rule])
-      expect(screen).toMatch(/^[✗⊘] \S+ has a defect: /)
-      expect(unwrapped(screen)).toMatch(shown)
-      const again = answerRun(run(parsePlan(defects[0]?.counterexample.plan), { algorithm }))
-      expect(again).toMatchObject({ exitCode: 1 })
-      expect(again.findings[0]?.evidence).toEqual(defects[0]?.evidence)
-    },
-  )
-
-  it.each(onePer(CORRECT, (name) => name.split('#')[0]))('finds no defect in %s', async (name) => {
-    const { defects, runs, whyIncomplete } = examine(await examinedLock(name), {})
-    expect({ defects, whyIncomplete }).toEqual({ defects: [], whyIncomplete: undefined })
-    expect(runs).toBeGreaterThan(40)
-  })
-
   it('claims no effect for a request that never reached its server', async () => {
     const algorithm = await examinedLock('renewal-works')
     const lost = { kind: 'message', action: 'lose', from: FIRST, to: 'redis', at: 500 } as const

@@ -35,3 +35,7 @@ export const locksim = (
   page: Partial<Io> = {},
 ): Promise<Printed> =>
   onAPage((io) => program(typeof line === 'string' ? line.split(' ') : line, io), page)
+
+/** The width of the widest line. Commands are never wrapped, and do not count. */
+export const widest = (text: string): number =>
+  Math.max(...text.split('\n').map((line) => (line.includes('npx locksim') ? 0 : line.length)))

@@ -1,9 +1,19 @@
 /** A project outside this repository in which locksim is installed from its tarball, without a network. */
 
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { inject } from 'vitest'
+import { writeWhole } from '../../runs/files/text-file.ts'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import { neededBy } from './needed-packages.ts'
 
@@ -69,9 +79,24 @@ const succeeded = (what: string, { status, out, err }: Ended): string => {
   return out
 }
 
+/** Packs the built `dist`, unless another file of this test run has. */
+const packOnce = (): { readonly path: string; readonly files: readonly PackedFile[] } => {
+  const listing = join(inject('temporaryFolder'), 'packed.json')
+  if (!existsSync(listing)) {
+    const folder = mkdtempSync(join(inject('temporaryFolder'), 'packed-'))
+    // Without scripts: they would build again and delete files that other tests use.
+    const words = ['pack', '--json', '--ignore-scripts', ROOT]
+    const [{ filename, files }] = JSON.parse(
+      succeeded('npm pack', execute(folder, 'npm', words, process.platform === 'win32')),
+    )
+    writeWhole(listing, JSON.stringify({ path: join(folder, filename), files }))
+  }
+  return JSON.parse(readFileSync(listing, 'utf8'))
+}
+
 /**
- * Packs locksim and installs it into an empty project, with its dependencies. These are copied from this repository, so
- * the test needs neither a network nor a cache. The built `dist` is packed.
+ * Installs the packed locksim into an empty project, with its dependencies. These are copied from this repository, so
+ * the test needs neither a network nor a cache.
  *
  * @param installed packages that the project uses itself
  */
@@ -87,22 +112,14 @@ export const outsideProject = (installed: readonly string[] = []): OutsideProjec
   const write = (path: string, text: string): void => writeFileSync(join(folder, path), text)
 
   write('package.json', '{ "name": "outside", "private": true, "type": "module" }\n')
-  // Without scripts: they would build again and delete files that other tests use.
-  const written = succeeded(
-    'npm pack',
-    exec('npm', ...['pack', '--json', '--ignore-scripts', '--pack-destination', above, ROOT]),
-  )
-  const [tarball] = JSON.parse(written) as readonly {
-    readonly filename: string
-    readonly files: readonly PackedFile[]
-  }[]
+  const tarball = packOnce()
   const modules = join(folder, 'node_modules')
   mkdirSync(join(modules, 'locksim'), { recursive: true })
   succeeded(
     'tar',
     exec(
       'tar',
-      ...['-xzf', join(above, tarball?.filename ?? '')],
+      ...['-xzf', tarball.path],
       ...['-C', join(modules, 'locksim'), '--strip-components', '1'],
     ),
   )
@@ -115,7 +132,7 @@ export const outsideProject = (installed: readonly string[] = []): OutsideProjec
   succeeded('npm rebuild', exec('npm', 'rebuild', '--ignore-scripts', 'locksim'))
   return {
     folder,
-    packed: tarball?.files ?? [],
+    packed: tarball.files,
     exec,
     shell: (line) => execute(folder, line, [], true),
     tsc: (...words) => exec('node', join(ROOT, 'node_modules/typescript/bin/tsc'), ...words),

@@ -3,7 +3,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, it, vi } from 'vitest'
 import { describePages } from './pages.ts'
-import { IS_SEARCH } from '../runner/size.ts'
 
 /** Chromium cannot be made to stall. This is what a page does when it has. */
 const stall = (page: Page): void =>
@@ -42,23 +41,20 @@ describePages('a test with pages', (pages) => {
   })
 
   // A stall or a hang takes 20 s to notice.
-  describe.for(FAILURES.filter(({ harm }) => IS_SEARCH || harm === undefined))(
-    'on $what',
-    ({ text, scripts = true, harm, why, tries }) => {
-      const reasons: unknown[] = []
+  describe.for(FAILURES)('on $what', ({ text, scripts = true, harm, why, tries }) => {
+    const reasons: unknown[] = []
 
-      // `fails` accepts any failure, so the next test checks the reason of each try.
-      it.fails('fails', async ({ onTestFailed }) => {
-        onTestFailed(({ task }) => void reasons.push(task.result?.errors?.at(-1)?.message))
-        const page = await pages.open(text, '', { javaScriptEnabled: scripts })
-        const title = await page.title()
-        harm?.(page)
-        expect(title).toBe('Right')
-      })
+    // `fails` accepts any failure, so the next test checks the reason of each try.
+    it.fails('fails', async ({ onTestFailed }) => {
+      onTestFailed(({ task }) => void reasons.push(task.result?.errors?.at(-1)?.message))
+      const page = await pages.open(text, '', { javaScriptEnabled: scripts })
+      const title = await page.title()
+      harm?.(page)
+      expect(title).toBe('Right')
+    })
 
-      it(`was tried ${tries === 1 ? 'once' : 'twice'}, and says why it failed`, () => {
-        expect(reasons).toEqual(Array.from({ length: tries }, () => expect.stringContaining(why)))
-      })
-    },
-  )
+    it(`was tried ${tries === 1 ? 'once' : 'twice'}, and says why it failed`, () => {
+      expect(reasons).toEqual(Array.from({ length: tries }, () => expect.stringContaining(why)))
+    })
+  })
 })

@@ -90,7 +90,6 @@ export const outside = (module: string, expression: string, asked: unknown): unk
     {
       encoding: 'utf8',
       input: JSON.stringify(asked),
-      env: { ...process.env, NODE_OPTIONS: '' },
     },
   )
   if (status !== 0) throw new Error(`exited with ${status}: ${stderr}`)

@@ -1,23 +1,11 @@
 /** Changes one thing in a correct real lock, and checks it against the record of the original. */
 
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import { execFile } from 'node:child_process'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { execPath } from 'node:process'
 import type { Evidence } from '../../runs/requests/evidence.ts'
+import { commandIn } from '../helpers/command-in.ts'
 
-const ROOT = join(import.meta.dirname, '../..')
-const LOCKS = join(ROOT, 'test/mutation/locks')
+const LOCKS = join(import.meta.dirname, 'locks')
 
 export interface LockMutant {
   readonly name: string
@@ -37,9 +25,12 @@ export const MUTATED_LOCKS = readdirSync(LOCKS).flatMap(
   (file) => /(.*)\.mutants\.txt$/.exec(file)?.[1] ?? [],
 )
 
+export const originalOf = (lock: string): string =>
+  readFileSync(join(LOCKS, `${lock}.sim.mjs`), 'utf8')
+
 /** The mutants of a lock, from the list beside it. */
 export const mutantsOf = (lock: string): readonly LockMutant[] => {
-  const original = readFileSync(join(LOCKS, `${lock}.sim.mjs`), 'utf8')
+  const original = originalOf(lock)
   const rows = readFileSync(join(LOCKS, `${lock}.mutants.txt`), 'utf8').split('\n')
   return rows
     .filter((row) => /^\w/.test(row))
@@ -78,45 +69,24 @@ const pointsAt = (
 
 /** A project in which the lock is recorded with so many random runs. */
 export const recordedLock = async (lock: string, runs: number) => {
-  const cwd = mkdtempSync(join(tmpdir(), 'locksim-mutants-'))
-  writeFileSync(join(cwd, 'package.json'), '{}')
-  for (const folder of ['node_modules', 'records']) mkdirSync(join(cwd, folder))
-  for (const name of ['ioredis', 'redis', 'pg'])
-    symlinkSync(join(ROOT, 'node_modules', name), join(cwd, 'node_modules', name))
-  cpSync(join(LOCKS, `${lock}.sim.mjs`), join(cwd, 'my.sim.mjs'))
-  const check = (...options: readonly string[]) => {
-    const words = [
-      'check',
-      'records',
-      '--only',
-      './my.sim.mjs',
-      '--workers',
-      '1',
-      '--json',
-      ...options,
-    ]
-    return new Promise<{ status: number | null; stdout: string; stderr: string }>((resolve) => {
-      const child = execFile(
-        execPath,
-        [join(ROOT, 'bin/locksim.js'), ...words],
-        { cwd, maxBuffer: Infinity },
-        (_error, stdout, stderr) => resolve({ status: child.exitCode, stdout, stderr }),
-      )
-    })
-  }
-  const { status: recorded, stderr } = await check('--update', '--runs', String(runs))
-  if (recorded !== 0) throw new Error(stderr)
+  const { folder: cwd, locksim } = commandIn({
+    'package.json': '{}',
+    'records/.keep': '',
+    'my.sim.mjs': originalOf(lock),
+  })
+  const check = (options = '') => locksim(`check records --only ./my.sim.mjs --json${options}`)
+  const { code: recorded, err } = await check(` --update --runs ${runs}`)
+  if (recorded !== 0) throw new Error(err)
   const record = JSON.parse(readFileSync(join(cwd, 'records/my.sim.json'), 'utf8'))
   return {
     brokenRules: record.verdicts.brokenRules as readonly string[],
     async check(mutant: LockMutant) {
       writeFileSync(join(cwd, 'my.sim.mjs'), mutant.source)
-      const { status, stdout, stderr } = await check()
+      const { code: status, out: stdout, err: stderr } = await check()
       const differences: readonly Difference[] =
         status === 1 ? JSON.parse(stdout).locks[0].differences : []
       const said = differences.map(({ message }) => message).join('; ') || stderr.trim()
       return { status, said, isQuoted: differences.some((one) => pointsAt(mutant, one)) }
     },
-    remove: () => rmSync(cwd, { recursive: true, force: true }),
   }
 }

@@ -140,28 +140,28 @@ export const order = async () => { await pay(1); await bill() }`,
 })
 
 describe('the command new --job', () => {
-  it('exits with 0 for a job that throws; then fuzz exits with 2, and asks for the invariant first', () => {
+  it('exits with 0 for a job that throws; then fuzz exits with 2, and asks for the invariant first', async () => {
     const { folder, locksim } = commandIn({
       'app.ts': `${REDIS}export const pay = async () => { await redis.get('card'); throw new Error('no card') }`,
     })
-    const made = locksim('new --job ./app.ts#pay')
+    const made = await locksim('new --job ./app.ts#pay')
     expect(made.code).toBe(0)
     expect(made.text).toContain(
       'the job threw: no card If it needs rows or keys, create them in `setup`',
     )
-    const fuzzed = locksim('fuzz ./app.sim.ts')
+    const fuzzed = await locksim('fuzz ./app.sim.ts')
     expect(fuzzed.code).toBe(2)
     expect(fuzzed.err).toMatch(/app\.sim\.ts: the invariant is not written yet.*no\scard/s)
     writeFileSync(join(folder, 'app.sim.ts'), 'mine')
-    expect(locksim('new --job ./app.ts#pay').err).toContain('already exists')
+    expect((await locksim('new --job ./app.ts#pay')).err).toContain('already exists')
     expect(readFileSync(join(folder, 'app.sim.ts'), 'utf8')).toBe('mine')
   })
 
   it.each([
     ['--real', 'use either --job'],
     ['--ci', '--ci records a finished module'],
-  ])('refuses %s beside it', (flag, message) => {
-    const { code, err } = commandIn({}).locksim(`new --job ./app.ts#pay ${flag} ./app.ts`)
+  ])('refuses %s beside it', async (flag, message) => {
+    const { code, err } = await commandIn({}).locksim(`new --job ./app.ts#pay ${flag} ./app.ts`)
     expect(code).toBe(2)
     expect(err).toContain(message)
   })

@@ -5,7 +5,6 @@ import { describe, expect, it } from 'vitest'
 import { limitJsonSchema } from '../../runs/report/json/limit-json.ts'
 import { locksim } from '../helpers/on-a-page.ts'
 import { realModule } from '../helpers/real-module.ts'
-import { itInSearch } from '../runner/size.ts'
 
 const app = (name: string): string => `./test/operations/apps/${name.replace('#', '.sim.mjs#')}`
 
@@ -43,20 +42,13 @@ describe('limit of an operation', () => {
     expect((await locksim(['run', '--plan', /--plan '(.*)'/.exec(out)?.[1] ?? ''])).code).toBe(1)
   })
 
-  itInSearch(
-    'finds a later request at which a shorter pause is enough, and says that a still shorter one does no harm',
-    async () => {
-      const { result, exitCode } = await limit(
-        slowJob("value >= count(jobs, 'ok')"),
-        '--pause',
-        '2s',
-      )
-      expect(result.shortestMs).toBeCloseTo(3_000, -2)
-      expect([result.verdict, exitCode]).toEqual(['held', 0])
-    },
-  )
+  it('finds a later request at which a shorter pause is enough, and says that a still shorter one does no harm', async () => {
+    const { result, exitCode } = await limit(slowJob("value >= count(jobs, 'ok')"), '--pause', '2s')
+    expect(result.shortestMs).toBeCloseTo(3_000, -2)
+    expect([result.verdict, exitCode]).toEqual(['held', 0])
+  })
 
-  itInSearch('fails for a race, however short the pause that is asked for', async () => {
+  it('fails for a race, however short the pause that is asked for', async () => {
     const { answer, exitCode } = await limit(app('signup#faulty'), '--pause', '1ms')
     expect(answer).toContain('fails without a pause')
     expect(exitCode).toBe(1)
@@ -68,17 +60,14 @@ describe('limit of an operation', () => {
     expect(exitCode).toBe(0)
   })
 
-  itInSearch(
-    'finds a lease that no key shows, with enough clients to overfill a semaphore',
-    async () => {
-      const { result, exitCode } = await limit(app('semaphore#half'), '--of', 'suspend')
-      expect(result.shortestMs).toBeCloseTo(5_000, -2)
-      expect(result).toMatchObject({ leaseMs: null, plan: { faults: [{ kind: 'suspend' }] } })
-      expect(exitCode).toBe(1)
-    },
-  )
+  it('finds a lease that no key shows, with enough clients to overfill a semaphore', async () => {
+    const { result, exitCode } = await limit(app('semaphore#half'), '--of', 'suspend')
+    expect(result.shortestMs).toBeCloseTo(5_000, -2)
+    expect(result).toMatchObject({ leaseMs: null, plan: { faults: [{ kind: 'suspend' }] } })
+    expect(exitCode).toBe(1)
+  })
 
-  itInSearch('warns of an invariant that is too weak', async () => {
+  it('warns of an invariant that is too weak', async () => {
     const { warnings } = await limit(slowJob('value >= 0'))
     expect(warnings.join()).toContain('may be too weak')
   })

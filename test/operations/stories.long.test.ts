@@ -151,12 +151,12 @@ describe('the story of an operation', () => {
     })
   })
 
-  it('is shown from a saved trace, with its violation', () => {
+  it('is shown from a saved trace, with its violation', async () => {
     const { locksim } = commandIn({
       'plan.json': JSON.stringify(planOf('apps/charge.sim.mjs#faulty', [crash(4)])),
     })
-    locksim('run --plan plan.json --trust --trace trace.jsonl')
-    const { out } = locksim('show trace.jsonl')
+    await locksim('run --plan plan.json --trust --trace trace.jsonl')
+    const { out } = await locksim('show trace.jsonl')
     expect(out).toMatch(/^✗ charge: job 1 crashed before "UPDATE invoice/)
     expect(out).toMatch(/job 2 +POST payments\/charges → 200 \{"charges":2\} .*:20/)
   })

@@ -17,7 +17,6 @@ import { diffJsonSchema } from '../../runs/report/json/diff-json.ts'
 import { fuzzJsonSchema } from '../../runs/report/json/fuzz-json.ts'
 import { commandIn } from '../helpers/command-in.ts'
 import { realModule } from '../helpers/real-module.ts'
-import { itInSearch } from '../runner/size.ts'
 import { ACCEPTING, counter, JOBS } from './edited-apps.ts'
 
 const FEW = { runs: 8, seed: 0 }
@@ -104,7 +103,7 @@ describe('diff of operations', () => {
     await expect(diff(versions, FEW)).rejects.toThrow('no guarantee in common')
   })
 
-  itInSearch('compares with a Git revision, in every format', () => {
+  it('compares with a Git revision, in every format', async () => {
     const { folder, locksim, edit, read } = project(JOBS.correct)
     for (const line of [
       'init -q',
@@ -114,11 +113,14 @@ describe('diff of operations', () => {
       execFileSync('git', line.split(' '), { cwd: folder })
     edit(JOBS.interrupted)
     const line = 'diff HEAD ./count.sim.mjs --runs 8 --workers 1'
-    const { code, out } = locksim(`${line} --github --markdown diff.md --html pages`)
+    const { code, out } = await locksim(`${line} --github --markdown diff.md --html pages`)
     expect(code).toBe(1)
     expect(out).toContain('::error file=count.sim.mjs')
     expect(out + read('diff.md')).not.toMatch(LOCK_WORDS)
-    const { before, after } = v.parse(diffJsonSchema, JSON.parse(locksim(`${line} --json`).out))
+    const { before, after } = v.parse(
+      diffJsonSchema,
+      JSON.parse((await locksim(`${line} --json`)).out),
+    )
     expect(before.operation?.found).toEqual([])
     expect(after.operation?.found).toContainEqual({
       guarantee: 'invariant',
@@ -131,17 +133,17 @@ describe('diff of operations', () => {
 describe('check of an operation', () => {
   const CHECK = 'check kept --only ./count.sim.mjs --runs 8 --workers 1'
 
-  it('warns of a recorded failure, passes a harmless edit, and fails for a new failure', () => {
+  it('warns of a recorded failure, passes a harmless edit, and fails for a new failure', async () => {
     const { locksim, edit, read } = project(JOBS.interrupted)
-    expect(locksim(`${CHECK} --update`).text).toContain(
+    expect((await locksim(`${CHECK} --update`)).text).toContain(
       'WARNING: you have recorded an operation that fails: wrong data (interrupted',
     )
     edit(`await redis.get('other'); ${JOBS.interrupted}`)
-    const harmless = locksim(`${CHECK} --github`)
+    const harmless = await locksim(`${CHECK} --github`)
     expect(harmless.code).toBe(0)
     expect(harmless.out).toMatch(/^::warning .*it still fails/m)
     edit(JOBS.race)
-    const { code, text } = locksim(`${CHECK} --github --junit j.xml --sarif s.json`)
+    const { code, text } = await locksim(`${CHECK} --github --junit j.xml --sarif s.json`)
     expect(code).toBe(1)
     for (const report of [text, read('j.xml'), read('s.json')]) {
       expect(report).toContain('this is new: wrong data (race)')
@@ -149,34 +151,37 @@ describe('check of an operation', () => {
     }
   })
 
-  itInSearch('records with new --ci, and asks to record a repair', () => {
+  it('records with new --ci, and asks to record a repair', async () => {
     const { locksim, edit } = project(JOBS.race)
-    expect(locksim('new --ci ./count.sim.mjs --dir kept').text).toContain(
+    expect((await locksim('new --ci ./count.sim.mjs --dir kept')).text).toContain(
       'WARNING: you have recorded',
     )
     edit(JOBS.correct)
-    expect(locksim(CHECK)).toMatchObject({
+    expect(await locksim(CHECK)).toMatchObject({
       code: 1,
       text: expect.stringContaining('these failures are gone') as string,
     })
-    expect(locksim(`${CHECK} --update`).text).toContain('failures: none')
-    expect(locksim(`${CHECK} --update`).text).toContain('nothing has changed')
+    expect((await locksim(`${CHECK} --update`)).text).toContain('failures: none')
+    expect((await locksim(`${CHECK} --update`)).text).toContain('nothing has changed')
   })
 
-  itInSearch('fails for what a resumed fuzz has saved, until the module accepts it', () => {
+  it('fails for what a resumed fuzz has saved, until the module accepts it', async () => {
     const { locksim, edit } = project(JOBS.interrupted)
-    const fuzz = () =>
+    const fuzz = async () =>
       v.parse(
         fuzzJsonSchema,
-        JSON.parse(locksim('fuzz ./count.sim.mjs --runs 8 --seed 0 --out kept --json').out),
+        JSON.parse((await locksim('fuzz ./count.sim.mjs --runs 8 --seed 0 --out kept --json')).out),
       )
-    const first = fuzz()
+    const first = await fuzz()
     expect(first.coverage[0]).toMatchObject({ dataServers: ['redis'], sweep: { unjudged: 0 } })
     expect(first.coverage[0]?.jobs?.begun).toBeGreaterThan(8)
-    expect(fuzz()).toEqual(first)
-    expect(locksim(`${CHECK} --html pages`).code).toBe(1)
+    expect(await fuzz()).toEqual(first)
+    expect((await locksim(`${CHECK} --html pages`)).code).toBe(1)
     edit(JOBS.interrupted, ACCEPTING)
-    const { exitCode, locks } = v.parse(checkJsonSchema, JSON.parse(locksim(`${CHECK} --json`).out))
+    const { exitCode, locks } = v.parse(
+      checkJsonSchema,
+      JSON.parse((await locksim(`${CHECK} --json`)).out),
+    )
     expect([exitCode, locks[0]?.operation?.found[0]?.accepted]).toEqual([0, true])
   })
 })

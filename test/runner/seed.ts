@@ -16,3 +16,6 @@ export const seedOr = (otherwise: number): number => {
   if (/^\d{1,9}$/.test(text)) return Number(text)
   throw new Error(`LOCKSIM_SEED is "${text}"; expected an integer of at most nine digits`)
 }
+
+/** Seeds are below this. */
+export const TEST_SEEDS = 1_000_000_000

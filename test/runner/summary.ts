@@ -1,19 +1,6 @@
-/** Ends the output of vitest with the slowest files and with the skipped tests. `.ci/run` repeats the latter in its last lines. */
+/** Ends the output of vitest with the skipped tests. `.ci/run` repeats them in its last lines. */
 
 import type { Reporter, TestModule } from 'vitest/node'
-
-const SLOWEST = 10
-
-const secondsOf = (file: TestModule): number => {
-  const { collectDuration, duration } = file.diagnostic()
-  return (collectDuration + duration) / 1_000
-}
-
-const slowestOf = (files: readonly TestModule[]): readonly string[] =>
-  files
-    .toSorted((one, other) => secondsOf(other) - secondsOf(one))
-    .slice(0, SLOWEST)
-    .map((file) => `${secondsOf(file).toFixed(1).padStart(7)} s  ${file.relativeModuleId}`)
 
 /** A suite that is skipped as a whole is named once. */
 const skippedIn = ({ children }: Pick<TestModule, 'children'>): readonly string[] =>
@@ -26,9 +13,8 @@ const skippedIn = ({ children }: Pick<TestModule, 'children'>): readonly string[
 
 export const summary: Reporter = {
   onTestRunEnd(files) {
-    const slowest = files.length > SLOWEST ? ['The slowest files:', ...slowestOf(files)] : []
     // With `-t`, tests are left out on purpose.
     const whole = files.filter(({ project }) => project.globalConfig.testNamePattern === undefined)
-    for (const line of [...slowest, ...whole.flatMap(skippedIn)]) console.log(line)
+    for (const line of whole.flatMap(skippedIn)) console.log(line)
   },
 }

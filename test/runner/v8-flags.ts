@@ -1,6 +1,4 @@
-/** Lets V8 optimize only the hottest functions in tests, which mostly end before optimizing the others pays. */
+/** Options of Node for the processes that run many simulations. */
 
-/** Ten times the default. Only the V8 of Node 20 has this flag. */
-export const V8_FLAGS: readonly string[] = process.versions.v8.startsWith('11.3.')
-  ? ['--interrupt-budget=675840']
-  : []
+/** The objects of a run then mostly die before a collection copies them. */
+export const V8_FLAGS: readonly string[] = ['--min-semi-space-size=64', '--max-semi-space-size=64']

@@ -11,12 +11,14 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, inject, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import { namesOf, wholeAnswerOf } from '../../../test/answers/answer-of.ts'
+import { fixedAnswerOf } from '../../../test/answers/fixed-answer.ts'
 import { newModule } from '../../../test/helpers/new-module.ts'
 import { INSTALLED } from '../../../test/helpers/project-with.ts'
-import { firstRows, IS_SEARCH } from '../../../test/runner/size.ts'
+import { randomRuns } from '../../../test/runner/search/random-runs.ts'
+import type { FuzzRequest } from '../../campaign/fuzz-request.ts'
 import { loadAlgorithms } from '../../load/load-locks.ts'
 
 const SOURCES = join(INSTALLED, '../test/packages/applications')
@@ -42,20 +44,26 @@ const DEFECTS: readonly (readonly [name: string, defect: string | undefined])[] 
   ['typeorm', 'nobody-gets-it'],
 ]
 
+const answerOf = (lock: AnyLock, request: FuzzRequest) =>
+  inject('isSearch')
+    ? wholeAnswerOf(lock, request)
+    : fixedAnswerOf(lock, request, { repairedLimits: 0 })
+
 describe('the lock of an application', () => {
   it('has its truth in the table', () => {
     expect(DEFECTS.map(([name]) => name).toSorted()).toEqual(readdirSync(SOURCES))
   })
 
-  it.each(firstRows(8, DEFECTS))('%s has the defect %s', async (name, defect) => {
+  it.each(DEFECTS)('%s has the defect %s', async (name, defect) => {
     const module = join(top, name, 'lock.sim.ts')
     const made = existsSync(module)
       ? undefined
       : await newModule({ what: join(top, name, 'lock.ts') })
     expect(made?.problem).toBeUndefined()
     const [lock] = await loadAlgorithms([module])
-    const { defects } = wholeAnswerOf(lock as AnyLock, {
-      runs: IS_SEARCH ? 100 : 1,
+    const { defects } = answerOf(lock as AnyLock, {
+      seed: 0,
+      runs: randomRuns({ ci: 1, search: 100 }),
       until: 'defect',
     })
     expect(namesOf(defects)[0]).toBe(defect)

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { newModule } from '../../../test/helpers/new-module.ts'
 import { projectWith } from '../../../test/helpers/project-with.ts'
-import { firstRows, itInSearch } from '../../../test/runner/size.ts'
+import { useRealThreads } from '../../../test/runner/warm-thread.ts'
 import { createRealLock } from './create-real.ts'
 
 const top = mkdtempSync(join(tmpdir(), 'locksim-behaviour-'))
@@ -360,22 +360,20 @@ export type Tx = Parameters<Parameters<typeof db.transaction>[0]>[0]`,
     ],
   ])('%s', (...row) => expectModule(...row))
 
-  it.each(
-    firstRows(1, [
-      ['typeorm', 'EntityManager', `query('${XACT}')`],
-      ['typeorm', 'QueryRunner', `query('${XACT}')`],
-      ['knex', 'Knex', `raw('${XACT}')`],
-      ['postgres', 'TransactionSql', `unsafe('${XACT}')`],
-      ['drizzle-orm/postgres-js', 'PostgresJsDatabase', `execute('${XACT}')`],
-      ['drizzle-orm/pg-core', 'PgTransaction', `execute('${XACT}')`],
-      [
-        'kysely',
-        'Transaction',
-        `selectNoFrom((eb) => eb.fn('pg_advisory_xact_lock', [eb.lit(7)]).as('a')).execute()`,
-      ],
-      ['sequelize', 'Transaction', `sequelize.query('${XACT}', { transaction: tx })`],
-    ]),
-  )('is the caller’s transaction of %s, as %s', (from, type, call) =>
+  it.each([
+    ['typeorm', 'EntityManager', `query('${XACT}')`],
+    ['typeorm', 'QueryRunner', `query('${XACT}')`],
+    ['knex', 'Knex', `raw('${XACT}')`],
+    ['postgres', 'TransactionSql', `unsafe('${XACT}')`],
+    ['drizzle-orm/postgres-js', 'PostgresJsDatabase', `execute('${XACT}')`],
+    ['drizzle-orm/pg-core', 'PgTransaction', `execute('${XACT}')`],
+    [
+      'kysely',
+      'Transaction',
+      `selectNoFrom((eb) => eb.fn('pg_advisory_xact_lock', [eb.lit(7)]).as('a')).execute()`,
+    ],
+    ['sequelize', 'Transaction', `sequelize.query('${XACT}', { transaction: tx })`],
+  ])('is the caller’s transaction of %s, as %s', (from, type, call) =>
     expectModule(
       type,
       `import type { ${type} } from '${from}'\nexport const lockCart = async (tx: ${type}) => { await tx.${call} }`,
@@ -433,7 +431,8 @@ export const withLock = async (cache: Cache, key: string, fn: () => Promise<void
     expect(problem).toContain('locksim could not build `cache`')
   })
 
-  itInSearch('leaves its module if it never returns', async () => {
+  it('leaves its module if it never returns', async () => {
+    useRealThreads()
     const what = written('export const acquireLock = () => { for (;;); }')
     const { problem, file } = await createRealLock({ what, javascript: false })
     expect(problem).toContain('endless loop')

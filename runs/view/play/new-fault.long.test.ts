@@ -7,10 +7,9 @@ import { playRun } from '../../explore/play/play-run.ts'
 import { withAddedFault } from './edit-plan.ts'
 import { NEW_FAULTS, newFault, nodesFor } from './new-fault.ts'
 import type { NewFault } from './new-fault.ts'
-import { onePer } from '../../../test/runner/size.ts'
 
 /** A quiet run of each lock, or of one per family. */
-const runs = onePer(algorithms, ({ name }) => name.split('-')[0]).map((algorithm) => {
+const runs = algorithms.map((algorithm) => {
   const scenario = lockChoiceOf(algorithm).scenarios[0]?.name ?? ''
   return [algorithm.name, playRun({ request: { lock: algorithm.name, scenario } })] as const
 })

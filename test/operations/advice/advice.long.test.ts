@@ -12,7 +12,6 @@ import { examine } from '../../../runs/examination/examine.ts'
 import { planJobScene } from '../../../runs/examination/operation/job-scenes.ts'
 import { loadAlgorithms } from '../../../runs/load/load-locks.ts'
 import type { ScenarioPlan } from '../../../runs/plan/plan.ts'
-import { itInSearch } from '../../runner/size.ts'
 import { CASES, LOOKALIKES } from './cases.ts'
 import type { AdvisedRun } from './cases.ts'
 
@@ -53,7 +52,7 @@ describe.each(Object.entries(CASES))('the advice %s', (_name, one) => {
     expect(failuresIn(await load(one.after), one.scene)).toEqual([])
   })
 
-  itInSearch('is what the sweep gives, and then the sweep finds no such failure', async () => {
+  it('is what the sweep gives, and then the sweep finds no such failure', async () => {
     const before = await load(one.before)
     const { brief, ending } = adviceOn(before, sweep(before))
     expect(brief).toBe((await adviceIn(one)).brief)

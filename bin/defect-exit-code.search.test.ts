@@ -1,1 +1,0 @@
-await import('./defect-exit-code.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./fuzz-progress.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./odd-names.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./real-code-stories.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./service-flag.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./fuzz-folder.long.test.ts')

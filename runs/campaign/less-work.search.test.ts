@@ -1,1 +1,0 @@
-await import('./less-work.long.test.ts')

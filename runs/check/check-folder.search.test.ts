@@ -1,1 +1,0 @@
-await import('./check-folder.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./edits.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./diff-plans.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./applications.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./behaviour.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./new-fault.long.test.ts')

@@ -1,0 +1,110 @@
+/** The answer of a campaign without its search and its shrinking. Verdicts, endings, repairs and the screen are those of today's code. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { advise, nameAdvice } from '../../runs/answer/advise.ts'
+import type { FuzzRequest } from '../../runs/campaign/fuzz-request.ts'
+import { FuzzState } from '../../runs/campaign/fuzz-state.ts'
+import { partJob } from '../../runs/campaign/schedule.ts'
+import { diagnose } from '../../runs/diagnosis/diagnose.ts'
+import { probe } from '../../runs/diagnosis/probes.ts'
+import { LIMITS } from '../../runs/endings/endings.ts'
+import type { EndingName } from '../../runs/endings/endings.ts'
+import { examine } from '../../runs/examination/examine.ts'
+import { RUNS_MIN } from '../../runs/explore/campaign.ts'
+import { explainViolation } from '../../runs/explore/smallest.ts'
+import type { Violation } from '../../runs/explore/smallest.ts'
+import { currentHost } from '../../runs/plan/host.ts'
+import { isScripted } from '../../runs/plan/work.ts'
+import { withRecall } from '../../runs/run/recall.ts'
+import { counterexampleOf } from '../../runs/shrink/explain.ts'
+import { seeds } from '../helpers/seeds.ts'
+import { answerIn } from './answer-of.ts'
+import type { Answer } from './answer-of.ts'
+import { restoredPlan } from './saved-file.ts'
+import type { SavedPlan } from './saved-file.ts'
+
+/** A run that the answer of a campaign rests on. */
+export interface SavedRun {
+  /** Its number in the campaign; none for a probe. */
+  readonly run?: number | undefined
+  readonly guarantee: GuaranteeName
+  /** Only to find the smallest plan again. */
+  readonly ending?: EndingName | undefined
+  readonly smallest?: SavedPlan
+  /** For a false accusation: the defect that the run looks like until it is diagnosed. */
+  readonly looksLike?: EndingName
+}
+
+interface FixedRuns {
+  /** If given, these and the first few runs of the campaign are drawn. */
+  readonly saved?: readonly SavedRun[] | undefined
+  /** For how many limits a repair is tried; the others are only named. All if left out. */
+  readonly repairedLimits?: number
+}
+
+/** Explains a violation with its saved smallest plan, which must still fail. An ending that has none is shrunk as usual. */
+const explainedBy = (
+  saved: readonly SavedRun[],
+  algorithm: AnyAlgorithm,
+  violation: Violation,
+  triesRepair: boolean,
+) => {
+  const { guarantee } = violation
+  const { smallest } =
+    saved.find((one) => one.guarantee === guarantee && one.ending === violation.ending) ?? {}
+  const isNamed = violation.ending !== undefined
+  if (smallest === undefined || isScripted(violation.plan ?? {}))
+    return explainViolation(algorithm, { ...violation, asDrawn: !isNamed || !triesRepair })
+  const target = { algorithm, guarantee }
+  const plan = restoredPlan(smallest, algorithm)
+  const counterexample = counterexampleOf({ ...target, plan, minimal: true, everyFault: isNamed })
+  const ending = isNamed ? diagnose(target, plan)?.ending : undefined
+  if (ending === undefined) return { counterexample }
+  return { counterexample, ending, ...(triesRepair ? advise : nameAdvice)(target, plan, ending) }
+}
+
+/** The examination, the saved runs and the probes. With `until: 'defect'`, they stop at the first defect. */
+const makeFixedRuns = (
+  algorithm: AnyAlgorithm,
+  request: FuzzRequest,
+  saved?: readonly SavedRun[],
+): FuzzState => {
+  const state = new FuzzState(algorithm, request)
+  state.takeExamined(examine(algorithm, state.examining))
+  if (state.isFinal) return state
+  const first = seeds(saved === undefined ? 1 : Math.min(RUNS_MIN, request.runs))
+  for (const from of new Set([...first, ...(saved ?? []).flatMap(({ run }) => run ?? [])])) {
+    const part = { from, to: from + 1, ...state.wanted, source: state.source }
+    state.take(partJob.work(algorithm, part, []), part)
+  }
+  state.probed = probe(algorithm, {
+    ...state.probing,
+    runs: saved === undefined ? 0 : request.runs,
+  })
+  return state
+}
+
+export const fixedAnswerOf = (
+  algorithm: AnyAlgorithm,
+  request: FuzzRequest,
+  { saved, repairedLimits = Infinity }: FixedRuns,
+): Answer => {
+  const state = makeFixedRuns(algorithm, request, saved)
+  const violations = state.violations()
+  const onlyNamed = LIMITS.filter((name) => violations.some(({ ending }) => ending === name))
+    .toSorted((one, other) => Number(one === 'long-work') - Number(other === 'long-work'))
+    .slice(repairedLimits)
+  const explain = (violation: Violation) => ({
+    violation,
+    ...explainedBy(
+      saved ?? [],
+      algorithm,
+      violation,
+      onlyNamed.every((name) => name !== violation.ending),
+    ),
+  })
+  return answerIn(
+    state.result(currentHost().guarded(() => withRecall(algorithm, () => violations.map(explain)))),
+  )
+}

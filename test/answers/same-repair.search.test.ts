@@ -1,4 +1,0 @@
-import { algorithms } from '#algorithms'
-import { testSameRepair } from './same-repair.ts'
-
-testSameRepair(algorithms)

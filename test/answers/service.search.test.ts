@@ -1,4 +1,0 @@
-import { describeClassInServices } from './service.ts'
-import { searchedAnswers } from './saved-answers.ts'
-
-describeClassInServices(searchedAnswers('service'))

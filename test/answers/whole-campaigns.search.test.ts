@@ -1,1 +1,0 @@
-await import('./whole-campaigns.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./commands.long.test.ts')

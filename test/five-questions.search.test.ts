@@ -1,1 +1,0 @@
-await import('./five-questions.long.test.ts')

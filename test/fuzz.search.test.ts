@@ -1,1 +1,0 @@
-await import('./fuzz.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./pages.long.test.ts')

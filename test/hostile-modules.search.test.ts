@@ -1,1 +1,0 @@
-await import('./hostile-modules.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./limit.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./matchers.long.test.ts')

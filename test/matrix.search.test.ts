@@ -1,1 +1,0 @@
-await import('./matrix.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./nondeterminism.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./advice.long.test.ts')

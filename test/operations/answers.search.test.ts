@@ -1,1 +1,0 @@
-await import('./answers.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./operation-limit.long.test.ts')

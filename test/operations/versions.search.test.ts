@@ -1,1 +1,0 @@
-await import('./versions.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./released.long.test.ts')

@@ -1,3 +1,0 @@
-import { describeBusyMachine } from './busy.ts'
-
-describeBusyMachine(10)

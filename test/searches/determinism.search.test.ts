@@ -1,3 +1,0 @@
-import { describeDeterminism } from './determinism.ts'
-
-describeDeterminism({ scenarioSeeds: 2, drawnPlans: 50 })

@@ -1,3 +1,0 @@
-import { describeHarmlessRequest } from './harmless-request.ts'
-
-describeHarmlessRequest(10_000)

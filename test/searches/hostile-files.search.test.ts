@@ -1,3 +1,0 @@
-import { describeHostileFiles } from './hostile-files.ts'
-
-describeHostileFiles(4_000)

@@ -1,3 +1,0 @@
-import { describeHostileTraces } from './hostile-traces.ts'
-
-describeHostileTraces(2_000)

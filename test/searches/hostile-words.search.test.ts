@@ -1,3 +1,0 @@
-import { describeHostileWords } from './hostile-words.ts'
-
-describeHostileWords(4_000)

@@ -1,3 +1,0 @@
-import { describeModelsAndPackages } from './models-and-packages.ts'
-
-describeModelsAndPackages(100)

@@ -1,3 +1,0 @@
-import { describeShorterPauses } from './shorter-pauses.ts'
-
-describeShorterPauses(1_000)

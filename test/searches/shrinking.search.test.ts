@@ -1,3 +1,0 @@
-import { describeShrinking } from './shrinking.ts'
-
-describeShrinking(500)

@@ -1,3 +1,0 @@
-import { describeHostileAddresses } from './hostile-addresses.ts'
-
-describeHostileAddresses(10_000)

@@ -1,3 +1,0 @@
-import { describeHostilePages } from './hostile-pages.ts'
-
-describeHostilePages(10_000)

@@ -1,3 +1,0 @@
-import { describeScenarioPages } from './scenario-pages.ts'
-
-describeScenarioPages(Infinity)

@@ -1,1 +1,0 @@
-await import('./site.long.test.ts')

@@ -1,1 +1,0 @@
-await import('./tutorial.long.test.ts')
