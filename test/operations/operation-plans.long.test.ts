@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { diagnose } from '../../runs/diagnosis/diagnose.ts'
+import { drawPlan } from '../../runs/draw/draw.ts'
 import { planFor } from '../../runs/draw/request.ts'
 import type { Plan, ScenarioPlan } from '../../runs/plan/plan.ts'
 import type { RunRequest } from '../../runs/plan/repeat.ts'
@@ -10,6 +11,7 @@ import { lockOf } from '../../runs/threads/load-in-thread.ts'
 import { SEARCHES } from '../../runs/threads/similar-runs.ts'
 import { pauseAt } from '../../runs/workloads/operation/job-troubles.ts'
 import { locksim } from '../helpers/on-a-page.ts'
+import { seeds } from '../helpers/seeds.ts'
 
 const pathOf = (name: string): string => `./test/operations/apps/${name.replace('#', '.sim.mjs#')}`
 const load = async (name: string) => (await lockOf(pathOf(name))).lock
@@ -113,4 +115,15 @@ describe('what is only for locks', () => {
     expect(err).toContain(text)
     expect(code).toBe(2)
   })
+})
+
+it('a drawn fault waits for a request of the first client of a process, which states them all', async () => {
+  const operation = await load('balance#faulty')
+  const nodes = seeds(500)
+    .map((seed) => drawPlan(operation, seed))
+    .filter(({ workload }) => workload.clientsPerProcess === 2)
+    .flatMap(({ faults }) => faults.flatMap(({ at }) => (typeof at === 'object' ? at.node : [])))
+  expect(new Set(nodes.filter((node) => node.startsWith('client-')))).toEqual(
+    new Set(['client-1', 'client-3']),
+  )
 })
