@@ -16,7 +16,6 @@ export type Killing =
 
 /** The module that is loaded from the changed copy. */
 const ENTRY = 'bench/mutants/under-test.js'
-const PARTS = ['sim', 'algorithms', 'checkers', 'runs', ENTRY]
 /** The limit of runs of a campaign. */
 const RUNS_MAX = 3_000
 
@@ -118,7 +117,7 @@ export const withMutant = async (
   probe: (mutated: Library) => Killing,
 ): Promise<Killing> => {
   try {
-    return await withEditedCopy(mutant, ENTRY, PARTS, probe)
+    return await withEditedCopy(mutant, ENTRY, probe)
   } catch (error) {
     if (error instanceof UnfitEdit) return { outcome: 'unfit', why: error.message }
     throw error

@@ -3,9 +3,6 @@
 import { UnfitEdit, withEditedCopy } from '../helpers/edited-copy.ts'
 import type { AnyComparison, Mistake } from './comparison.ts'
 
-/** The compiled parts that a comparison needs to replay recordings. */
-const PARTS = ['sim', 'algorithms', 'test/conformance', 'test/helpers']
-
 const kindAt = (comparison: AnyComparison, recording: unknown): string | undefined => {
   try {
     const difference = comparison.replay(recording)
@@ -28,7 +25,6 @@ export const findMistake = async (
     return await withEditedCopy(
       mistake,
       'test/conformance/index.js',
-      PARTS,
       ({ comparisons }: { readonly comparisons: readonly AnyComparison[] }) => {
         const mistaken = comparisons.find(({ name }) => name === comparison.name) as AnyComparison
         const at = recordings.findIndex(

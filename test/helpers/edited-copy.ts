@@ -1,15 +1,6 @@
-/** Loads a compiled module from a copy of `dist` with one edit: a planted mistake. */
+/** Loads a compiled module with one edit in a file that it imports: a planted mistake. */
 
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -24,7 +15,7 @@ export interface Edit {
 }
 
 /** From `dist/test/helpers`. */
-const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
+const DIST = fileURLToPath(new URL('../..', import.meta.url))
 
 /** How often a piece occurs in a text. An edit is possible if it does exactly once. */
 export const occurrences = (text: string, { find }: Pick<Edit, 'find'>): number =>
@@ -33,70 +24,62 @@ export const occurrences = (text: string, { find }: Pick<Edit, 'find'>): number 
 /** The edit does not match its file, because the source has changed. */
 export class UnfitEdit extends Error {}
 
-const copied = (parts: readonly string[]): string => {
-  const folder = mkdtempSync(join(tmpdir(), 'locksim-edited-'))
-  mkdirSync(join(folder, 'dist'))
-  for (const part of parts) {
-    cpSync(join(ROOT, 'dist', part), join(folder, 'dist', part), {
-      recursive: true,
-      filter: (path) => !path.endsWith('.d.ts'),
-    })
-  }
-  cpSync(join(ROOT, 'package.json'), join(folder, 'package.json'))
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction')
-  return folder
+/** The specifier in an import or export statement, as the compiler writes it. */
+const SPECIFIER = /(?<=^(?:import|export)\b[^'\n]*(?:from|(?<=^import)) ')[^']+/gm
+
+interface CompiledFile {
+  /** Its code, with whole URLs, so that it can run in any folder. */
+  readonly text: string
+  readonly importers: Set<string>
 }
 
-/** Copies that no edit uses now, by their parts. */
-const unused = new Map<string, string>()
-process.on('exit', () => {
-  for (const folder of unused.values()) rmSync(folder, { recursive: true, force: true })
-})
+/** By URL. */
+const files = new Map<string, CompiledFile>()
 
-let edits = 0
+/** Reads a file and all that it imports from `dist`. */
+const read = (url: string): CompiledFile => {
+  const known = files.get(url)
+  if (known !== undefined) return known
+  const text = readFileSync(new URL(url), 'utf8')
+    .replaceAll(SPECIFIER, (id) =>
+      id.startsWith('.') ? new URL(id, url).href : import.meta.resolve(id),
+    )
+    .replaceAll('import.meta.url', JSON.stringify(url))
+  const file = { text, importers: new Set<string>() }
+  files.set(url, file)
+  for (const [other] of text.matchAll(SPECIFIER))
+    if (other.startsWith(pathToFileURL(DIST).href)) read(other).importers.add(url)
+  return file
+}
+
+const urlOf = (path: string): string => pathToFileURL(join(DIST, path.replace(/\.ts$/, '.js'))).href
 
 /**
- * A copy in a folder that had another name before: Node loads a module again only from another path, and renaming a
- * folder takes much less time than copying its files.
+ * Passes a copy of the module `entry` of `dist` to `use`. Only the edited file and those that lead to it are copied: the
+ * others are loaded and optimized already.
  */
-const copyOf = (parts: readonly string[]): string => {
-  const key = parts.join()
-  const known = unused.get(key)
-  if (known === undefined) return copied(parts)
-  unused.delete(key)
-  const folder = `${known.replace(/\.\d+$/, '')}.${++edits}`
-  renameSync(known, folder)
-  return folder
-}
-
-/** Makes the edit in a compiled file, and returns what undoes it. */
-const editing = (path: string, edit: Edit): (() => void) => {
-  const text = readFileSync(path, 'utf8')
-  const count = occurrences(text, edit)
-  if (count !== 1) throw new UnfitEdit(`its piece is ${count} times in ${edit.file}`)
-  writeFileSync(
-    path,
-    text.replace(edit.find, () => edit.replace),
-  )
-  return () => writeFileSync(path, text)
-}
-
-/** Makes the edit in a copy of `parts` of `dist`, and passes the module `entry` of the copy to `use`. */
 export const withEditedCopy = async <Module, Result>(
   edit: Edit,
   entry: string,
-  parts: readonly string[],
   use: (module: Module) => Result | Promise<Result>,
 ): Promise<Result> => {
-  const folder = copyOf(parts)
+  read(urlOf(entry))
+  const edited = urlOf(edit.file)
+  const count = occurrences(read(edited).text, edit)
+  if (count !== 1) throw new UnfitEdit(`its piece is ${count} times in ${edit.file}`)
+  const copied = new Set([edited, urlOf(entry)])
+  for (const url of copied) for (const importer of read(url).importers) copied.add(importer)
+  const folder = mkdtempSync(join(tmpdir(), 'locksim-edited-'))
+  const copies = new Map(
+    [...copied].map((url, index) => [url, pathToFileURL(join(folder, `${index}.mjs`))]),
+  )
   try {
-    const undo = editing(join(folder, 'dist', edit.file.replace(/\.ts$/, '.js')), edit)
-    try {
-      return await use((await import(pathToFileURL(join(folder, 'dist', entry)).href)) as Module)
-    } finally {
-      undo()
+    for (const [url, copy] of copies) {
+      const text = read(url).text.replaceAll(SPECIFIER, (id) => copies.get(id)?.href ?? id)
+      writeFileSync(copy, url === edited ? text.replace(edit.find, () => edit.replace) : text)
     }
+    return await use((await import(String(copies.get(urlOf(entry))))) as Module)
   } finally {
-    unused.set(parts.join(), folder)
+    rmSync(folder, { recursive: true, force: true })
   }
 }
