@@ -1,4 +1,4 @@
-/** Seeds random cases, and keeps temporary files apart. */
+/** Seeds random cases, keeps temporary files apart, and makes child processes cheaper. */
 
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,3 +12,7 @@ fc.configureGlobal({ seed: inject('seed') })
 const folder = join(inject('temporaryFolder'), env['VITEST_POOL_ID'] ?? '0')
 mkdirSync(folder, { recursive: true })
 for (const name of ['TMPDIR', 'TEMP', 'TMP']) env[name] = folder
+
+const preload = `--require ${JSON.stringify(join(import.meta.dirname, 'late-optimizer.cjs'))}`
+const options = env['NODE_OPTIONS'] ?? ''
+if (!options.includes(preload)) env['NODE_OPTIONS'] = `${options} ${preload}`
