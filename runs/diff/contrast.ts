@@ -17,6 +17,8 @@ export interface Contrast extends ForBothVersions {
   readonly guarantee: GuaranteeName
   /** If given, only violations count whose ending has this name. */
   readonly ending?: EndingName
+  /** How many similar plans confirm the result, if not the usual number. */
+  readonly thorough?: { readonly near: number; readonly far: number }
 }
 
 /** Whether a version shows it. A plan that it cannot run does not count. */

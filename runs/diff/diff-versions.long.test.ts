@@ -54,7 +54,7 @@ describe('diff', () => {
   it('ends at its time limit, but not before the first runs', async () => {
     const result = await diff(
       { before: original, after: repaired },
-      { seed: 0, runs: 1e9, timeMs: 1 },
+      { seed: 0, runs: 1e9, timeMs: 1, guarantee: 'ownership' },
     )
     expect(result.stopped).toBe('time')
     expect(result.runs).toBe(200)

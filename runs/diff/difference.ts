@@ -40,8 +40,10 @@ export interface VersionDifference extends Pick<Shrunk, 'plan' | 'minimal'> {
 }
 
 /** How many similar plans are tried for these versions. */
-export const effortOf = ({ failing, other }: Contrast): Effort =>
-  [failing, other].some((one) => one.isRealCode) ? EFFORT_OF_REAL_CODE : EFFORT
+export const effortOf = ({ failing, other, thorough }: Contrast): Effort => ({
+  ...([failing, other].some((one) => one.isRealCode) ? EFFORT_OF_REAL_CODE : EFFORT),
+  ...(thorough && { thorough }),
+})
 
 /** The limits for making a plan smaller. A store that the user asked for stays. */
 export const shrinkOptionsOf = ({ fencing }: Contrast): ShrinkOptions => ({

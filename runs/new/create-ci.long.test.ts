@@ -65,8 +65,8 @@ describe('a command in a written file', () => {
     await locksim('new model --dir out')
     writeFileSync(join(folder, 'm.mjs'), CARELESS)
     await locksim('check counterexamples --trust --junit out/a.xml --sarif out/a.sarif --html out')
-    await locksim('diff ./old.mjs ./m.mjs --runs 50 --markdown out/a.md')
-    await locksim('fuzz ./m.mjs --runs 20 --html out')
+    await locksim('diff ./old.mjs ./m.mjs --runs 20 --faults pause --markdown out/a.md')
+    await locksim('fuzz ./m.mjs --runs 20 --faults pause --html out')
     const files = [
       '.github/workflows/locks.yml',
       ...readdirSync(join(folder, 'out')).map((name) => `out/${name}`),

@@ -4,12 +4,13 @@ import { describe, expect, it } from 'vitest'
 import { isDefect } from '../../runs/endings/endings.ts'
 import { algorithmNamed } from '../../runs/plan/resolve.ts'
 import type { FuzzRequest } from '../../runs/campaign/fuzz-request.ts'
+import { ONLY_DEFECTS } from './fixed-answer.ts'
 import { answersOn } from './saved-answers.ts'
 
 /** A lock, its defect according to its sources, and how its counterexample is recognised. */
 type Cause = [string, string, RegExp, FuzzRequest['faults']?]
 
-const answerOf = answersOn('causes')
+const answerOf = answersOn('causes', ONLY_DEFECTS)
 
 describe('what is shown of a lock with a published defect', () => {
   it.each<Cause>([

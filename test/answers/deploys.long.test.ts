@@ -12,6 +12,7 @@ import { planScenario, scenarioNamed } from '../../runs/scenarios/index.ts'
 import { highlightsOf } from '../../runs/story/highlights.ts'
 import { runForStory } from '../../runs/story/rerun.ts'
 import { lockNamed, namesOf } from './answer-of.ts'
+import { ONLY_DEFECTS } from './fixed-answer.ts'
 import { ON_SIGTERM } from './known/reported.ts'
 import { answersOn } from './saved-answers.ts'
 
@@ -39,7 +40,7 @@ const wayOf = (algorithm: AnyAlgorithm, input: Partial<PlanInput>) =>
 const GRANTED = { node: 'client-1', event: 'granted' } as const
 const STOP = { kind: 'stop', node: 'client-1', at: GRANTED } as const
 
-const answerOf = answersOn('deploys')
+const answerOf = answersOn('deploys', ONLY_DEFECTS)
 
 describe.each(WRONG)('%s', (name) => {
   it('shows its defect in 200 plans with the usual faults, even without a probe', async () => {

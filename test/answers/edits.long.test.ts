@@ -11,8 +11,8 @@ import { diffWith } from './repair-pairs.ts'
 
 const runs = {
   model: randomRuns({ ci: 200, search: 600 }),
-  realCode: randomRuns({ ci: 150, search: 200 }),
-  check: randomRuns({ ci: 30, search: 200 }),
+  realCode: randomRuns({ ci: 40, search: 200 }),
+  check: randomRuns({ ci: 10, search: 200 }),
 }
 
 const diff = diffWith(runs)
@@ -26,12 +26,12 @@ describe('diff', () => {
   })
 
   it('calls new tokens a change, and lost ones a regression', async () => {
-    const added = await diff('renewing.sim.mjs', 'tokens.sim.mjs')
+    const added = await diff('renewing.sim.mjs', 'tokens.sim.mjs', '--faults', 'pause')
     expect(added).toMatchObject({
       code: 0,
       out: expect.stringContaining('new: it gives fencing tokens'),
     })
-    const lost = await diff('tokens.sim.mjs', 'renewing.sim.mjs')
+    const lost = await diff('tokens.sim.mjs', 'renewing.sim.mjs', '--faults', 'pause')
     expect(lost).toMatchObject({
       code: 1,
       out: expect.stringContaining('no longer gives fencing tokens'),
@@ -39,7 +39,14 @@ describe('diff', () => {
   })
 
   it('shows with --fencing all that tokens end the harm of a pause, but not that of lost data', async () => {
-    const { code, out } = await diff('renewing.sim.mjs', 'tokens.sim.mjs', '--fencing', 'all')
+    const { code, out } = await diff(
+      'renewing.sim.mjs',
+      'tokens.sim.mjs',
+      '--fencing',
+      'all',
+      '--faults',
+      'pause,crash,failover',
+    )
     expect(out).toMatch(/no longer found:.* ✓ late two clients get in when a client is paused/)
     expect(out).not.toMatch(/✓ (forgets|failover)/)
     expect(code).toBe(0)

@@ -8,7 +8,7 @@ import { FuzzState } from '../../runs/campaign/fuzz-state.ts'
 import { partJob } from '../../runs/campaign/schedule.ts'
 import { diagnose } from '../../runs/diagnosis/diagnose.ts'
 import { probe } from '../../runs/diagnosis/probes.ts'
-import { LIMITS } from '../../runs/endings/endings.ts'
+import { isDefect, LIMITS } from '../../runs/endings/endings.ts'
 import type { EndingName } from '../../runs/endings/endings.ts'
 import { examine } from '../../runs/examination/examine.ts'
 import { RUNS_MIN } from '../../runs/explore/campaign.ts'
@@ -36,11 +36,22 @@ export interface SavedRun {
   readonly looksLike?: EndingName
 }
 
-interface FixedRuns {
+export interface FixedRuns {
   /** If given, these and the first few runs of the campaign are drawn. */
   readonly saved?: readonly SavedRun[] | undefined
   /** For how many limits a repair is tried; the others are only named. All if left out. */
   readonly repairedLimits?: number
+  /** Whether defects are only named, too. Trying the settings of a lock takes most of the time of its answer. */
+  readonly onlyNamesDefects?: boolean
+  /** Whether probes make only their aimed runs, which may miss a limit. */
+  readonly onlyAimsProbes?: boolean
+}
+
+/** For a test that reads neither limits nor repairs. */
+export const ONLY_DEFECTS: FixedRuns = {
+  repairedLimits: 0,
+  onlyNamesDefects: true,
+  onlyAimsProbes: true,
 }
 
 /** Explains a violation with its saved smallest plan, which must still fail. An ending that has none is shrunk as usual. */
@@ -68,7 +79,7 @@ const explainedBy = (
 const makeFixedRuns = (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  saved?: readonly SavedRun[],
+  { saved, onlyAimsProbes = saved === undefined }: FixedRuns,
 ): FuzzState => {
   const state = new FuzzState(algorithm, request)
   state.takeExamined(examine(algorithm, state.examining))
@@ -80,7 +91,7 @@ const makeFixedRuns = (
   }
   state.probed = probe(algorithm, {
     ...state.probing,
-    runs: saved === undefined ? 0 : request.runs,
+    runs: onlyAimsProbes ? 0 : request.runs,
   })
   return state
 }
@@ -88,21 +99,19 @@ const makeFixedRuns = (
 export const fixedAnswerOf = (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  { saved, repairedLimits = Infinity }: FixedRuns,
+  fixed: FixedRuns,
 ): Answer => {
-  const state = makeFixedRuns(algorithm, request, saved)
+  const { saved = [], repairedLimits = Infinity, onlyNamesDefects = false } = fixed
+  const state = makeFixedRuns(algorithm, request, fixed)
   const violations = state.violations()
   const onlyNamed = LIMITS.filter((name) => violations.some(({ ending }) => ending === name))
     .toSorted((one, other) => Number(one === 'long-work') - Number(other === 'long-work'))
     .slice(repairedLimits)
+  const triesRepair = ({ ending }: Violation): boolean =>
+    isDefect(ending) ? !onlyNamesDefects : onlyNamed.every((name) => name !== ending)
   const explain = (violation: Violation) => ({
     violation,
-    ...explainedBy(
-      saved ?? [],
-      algorithm,
-      violation,
-      onlyNamed.every((name) => name !== violation.ending),
-    ),
+    ...explainedBy(saved, algorithm, violation, triesRepair(violation)),
   })
   return answerIn(
     state.result(currentHost().guarded(() => withRecall(algorithm, () => violations.map(explain)))),

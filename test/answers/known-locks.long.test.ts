@@ -34,6 +34,7 @@ it.each(KNOWN_LOCKS)('the fixed runs give the right answer on %s', async (_title
     {
       saved: truth.byExamination ? undefined : savedRuns('known-locks', lock, request),
       repairedLimits: truth.fix === undefined || isBrokenLock(truth) ? 0 : 1,
+      onlyNamesDefects: (truth.fix ?? truth.shows) === undefined,
     },
   )
   expect(mistakesIn(truth, answer)).toEqual([])

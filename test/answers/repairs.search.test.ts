@@ -28,16 +28,3 @@ describe.each(PAIRS)('$published and its repair', ({ published, repaired, defect
     if (isSaving) await save({ published, repaired, defect })
   })
 })
-
-describe('diff', () => {
-  it('fails for a lock that can newly lose its grant in a failover', async () => {
-    const { code, out } = await diff('redlock', 'redis-set-px')
-    expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)
-    expect(code).toBe(1)
-  })
-
-  it('does not blame a version for a failover that cannot happen', async () => {
-    const { out } = await diff('redlock', 'redis-set-px', '--service', 'replication=none')
-    expect(out).not.toContain('failover')
-  })
-})

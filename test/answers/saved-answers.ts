@@ -17,7 +17,7 @@ import { seeds } from '../helpers/seeds.ts'
 import { wholeAnswerOf } from './answer-of.ts'
 import type { AnswerOf } from './answer-of.ts'
 import { fixedAnswerOf } from './fixed-answer.ts'
-import type { SavedRun } from './fixed-answer.ts'
+import type { FixedRuns, SavedRun } from './fixed-answer.ts'
 import { isSaving, savedFile, savedPlanOf } from './saved-file.ts'
 
 const searchName = (algorithm: AnyAlgorithm, request: object): string =>
@@ -77,12 +77,12 @@ export const savedRuns = (topic: string, algorithm: AnyAlgorithm, request: objec
   savedFile<SavedRun>(topic).read(searchName(algorithm, request))
 
 /** Whole campaigns in a search, and their fixed and saved runs in CI. */
-export const answersOn = (topic: string): AnswerOf =>
+export const answersOn = (topic: string, fixed?: FixedRuns): AnswerOf =>
   inject('isSearch')
     ? searchedAnswers(topic)
     : (algorithm, request) =>
         fixedAnswerOf(
           algorithm,
           { seed: 0, ...request },
-          { saved: savedRuns(topic, algorithm, request) },
+          { ...fixed, saved: savedRuns(topic, algorithm, request) },
         )

@@ -17,6 +17,9 @@ type RegressionOf = (versions: Versions, guarantee: GuaranteeName) => Counterexa
 /** The first plans are prepared ones, which show most defects. */
 const RUNS = 100
 
+/** A saved plan has been confirmed with hundreds of similar ones, so CI repeats only the first of them. */
+export const FEW_SIMILAR_PLANS = { near: 20, far: 10 }
+
 /** Compares the versions. With UPDATE=1, it saves what `savedRegressions` needs. */
 const searchedRegressions =
   (topic: string): RegressionOf =>
@@ -33,8 +36,9 @@ const savedRegressions =
   ({ before, after }, guarantee) => {
     const [saved] = savedFile<SavedPlan>(topic).read(`${after.name} ${guarantee}`)
     if (saved === undefined) return undefined
+    const contrast = { failing: after, other: before, guarantee, thorough: FEW_SIMILAR_PLANS }
     const difference = currentHost().guarded(() =>
-      confirmDifference({ failing: after, other: before, guarantee }, restoredPlan(saved, after)),
+      confirmDifference(contrast, restoredPlan(saved, after)),
     )
     return difference && counterexampleOf({ algorithm: after, guarantee, ...difference })
   }

@@ -10,6 +10,7 @@ import { parsePlan } from '../../runs/plan/plan.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import type { Counterexample } from '../../runs/shrink/counterexample.ts'
 import { loadAlgorithms } from '../../runs/load/load-locks.ts'
+import { ONLY_DEFECTS } from './fixed-answer.ts'
 import { answersOn } from './saved-answers.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-service-'))
@@ -54,7 +55,7 @@ export const release = (lock) => lock.release()`,
   return lock
 }
 
-const answerOf = answersOn('service')
+const answerOf = answersOn('service', ONLY_DEFECTS)
 
 const found = (lock: AnyAlgorithm): Counterexample | undefined =>
   answerOf(lock, { runs: 200, guarantee: 'ownership' }).result.found[0]?.counterexample

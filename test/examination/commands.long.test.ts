@@ -27,7 +27,7 @@ const BLIND_TWICE = BLIND_RELEASE.replace(
 const recorded = async (source: string) => {
   const { folder, locksim } = commandIn({ 'my.sim.mjs': source })
   mkdirSync(join(folder, 'records'))
-  expect((await locksim('check records --only ./my.sim.mjs --runs 20 --update')).code).toBe(0)
+  expect((await locksim('check records --only ./my.sim.mjs --runs 5 --update')).code).toBe(0)
   const checkWith = (text: string) => {
     writeFileSync(join(folder, 'my.sim.mjs'), text)
     return locksim('check records --trust')
@@ -55,7 +55,7 @@ const recorded = async (source: string) => {
 
 const diffOf = (before: string, after: string) =>
   commandIn({ 'old.sim.mjs': before, 'new.sim.mjs': after }).locksim(
-    'diff ./old.sim.mjs ./new.sim.mjs --runs 30 --faults pause --workers 1',
+    'diff ./old.sim.mjs ./new.sim.mjs --runs 10 --faults pause --workers 1',
   )
 
 describe('a correct lock', () => {

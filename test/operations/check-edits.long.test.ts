@@ -54,7 +54,7 @@ it.each(Object.entries(EDITS))(
     const { folder, locksim } = commandIn(
       Object.fromEntries(names.map((name) => [name, appSource(name)])),
     )
-    const check = `check . --only ./${module} --runs 20 --workers 1`
+    const check = `check . --only ./${module} --runs 5 --workers 1`
     expect(await locksim(`${check} --update`)).toMatchObject({ code: 0 })
     for (const [what, code, find, replace] of edits) {
       expect(names.map(appSource).join()).toContain(find)

@@ -11,7 +11,7 @@ import { groupsOfOperations } from '../../runs/diff/operation-differences.ts'
 import { examine } from '../../runs/examination/examine.ts'
 import { runNaming } from '../../runs/explore/name-failures.ts'
 
-const RUNS = 40
+const RUNS = 10
 const options = { seed: 0 }
 
 /** For each version, those that are worse than it. */

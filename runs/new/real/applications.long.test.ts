@@ -14,7 +14,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, inject, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import { namesOf, wholeAnswerOf } from '../../../test/answers/answer-of.ts'
-import { fixedAnswerOf } from '../../../test/answers/fixed-answer.ts'
+import { fixedAnswerOf, ONLY_DEFECTS } from '../../../test/answers/fixed-answer.ts'
 import { newModule } from '../../../test/helpers/new-module.ts'
 import { INSTALLED } from '../../../test/helpers/project-with.ts'
 import { randomRuns } from '../../../test/runner/search/random-runs.ts'
@@ -45,9 +45,7 @@ const DEFECTS: readonly (readonly [name: string, defect: string | undefined])[] 
 ]
 
 const answerOf = (lock: AnyLock, request: FuzzRequest) =>
-  inject('isSearch')
-    ? wholeAnswerOf(lock, request)
-    : fixedAnswerOf(lock, request, { repairedLimits: 0 })
+  inject('isSearch') ? wholeAnswerOf(lock, request) : fixedAnswerOf(lock, request, ONLY_DEFECTS)
 
 describe('the lock of an application', () => {
   it('has its truth in the table', () => {
