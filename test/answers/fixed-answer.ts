@@ -8,6 +8,7 @@ import { FuzzState } from '../../runs/campaign/fuzz-state.ts'
 import { partJob } from '../../runs/campaign/schedule.ts'
 import { diagnose } from '../../runs/diagnosis/diagnose.ts'
 import { probe } from '../../runs/diagnosis/probes.ts'
+import type { Probed, ProbeOptions } from '../../runs/diagnosis/probes.ts'
 import { isDefect, LIMITS } from '../../runs/endings/endings.ts'
 import type { EndingName } from '../../runs/endings/endings.ts'
 import { examine } from '../../runs/examination/examine.ts'
@@ -43,16 +44,10 @@ export interface FixedRuns {
   readonly repairedLimits?: number
   /** Whether defects are only named, too. Trying the settings of a lock takes most of the time of its answer. */
   readonly onlyNamesDefects?: boolean
-  /** Whether probes make only their aimed runs, which may miss a limit. */
-  readonly onlyAimsProbes?: boolean
 }
 
 /** For a test that reads neither limits nor repairs. */
-export const ONLY_DEFECTS: FixedRuns = {
-  repairedLimits: 0,
-  onlyNamesDefects: true,
-  onlyAimsProbes: true,
-}
+export const ONLY_DEFECTS: FixedRuns = { repairedLimits: 0, onlyNamesDefects: true }
 
 /** Explains a violation with its saved smallest plan, which must still fail. An ending that has none is shrunk as usual. */
 const explainedBy = (
@@ -75,11 +70,25 @@ const explainedBy = (
   return { counterexample, ending, ...(triesRepair ? advise : nameAdvice)(target, plan, ending) }
 }
 
+/** The aimed runs of all probes. Their random runs follow only if a saved ending needs them. */
+const probeAsSaved = (
+  algorithm: AnyAlgorithm,
+  options: ProbeOptions,
+  saved: readonly SavedRun[] = [],
+): Probed => {
+  const aimed = probe(algorithm, { ...options, runs: 0 })
+  const isMissed = ({ run, ending }: SavedRun): boolean =>
+    run === undefined &&
+    ending !== undefined &&
+    aimed.failures.every((one) => one.ending !== ending)
+  return saved.some(isMissed) ? probe(algorithm, options) : aimed
+}
+
 /** The examination, the saved runs and the probes. With `until: 'defect'`, they stop at the first defect. */
 const makeFixedRuns = (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  { saved, onlyAimsProbes = saved === undefined }: FixedRuns,
+  saved: FixedRuns['saved'],
 ): FuzzState => {
   const state = new FuzzState(algorithm, request)
   state.takeExamined(examine(algorithm, state.examining))
@@ -89,10 +98,7 @@ const makeFixedRuns = (
     const part = { from, to: from + 1, ...state.wanted, source: state.source }
     state.take(partJob.work(algorithm, part, []), part)
   }
-  state.probed = probe(algorithm, {
-    ...state.probing,
-    runs: onlyAimsProbes ? 0 : request.runs,
-  })
+  state.probed = probeAsSaved(algorithm, { ...state.probing, runs: request.runs }, saved)
   return state
 }
 
@@ -102,7 +108,7 @@ export const fixedAnswerOf = (
   fixed: FixedRuns,
 ): Answer => {
   const { saved = [], repairedLimits = Infinity, onlyNamesDefects = false } = fixed
-  const state = makeFixedRuns(algorithm, request, fixed)
+  const state = makeFixedRuns(algorithm, request, fixed.saved)
   const violations = state.violations()
   const onlyNamed = LIMITS.filter((name) => violations.some(({ ending }) => ending === name))
     .toSorted((one, other) => Number(one === 'long-work') - Number(other === 'long-work'))
