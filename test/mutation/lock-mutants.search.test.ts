@@ -1,37 +1,10 @@
 /** `check` against all mutants of the real locks. It prints the score of each lock. */
 
-import { expect, it } from 'vitest'
+import { afterAll, describe, expect, it } from 'vitest'
 import { MUTATED_LOCKS, mutantsOf, recordedLock } from './lock-mutants.ts'
 
 /** Few random runs, so that the fixed runs and the profile have to do the work. */
 const RUNS = 20
-
-const scoreOf = async (lock: string) => {
-  const project = await recordedLock(lock, RUNS)
-  const checked = []
-  for (const mutant of mutantsOf(lock))
-    checked.push({ ...mutant, ...(await project.check(mutant)) })
-  const harmful = checked.filter(({ label }) => label === 'harmful')
-  const score = {
-    harmful: harmful.length,
-    violated: harmful.filter(({ status }) => status === 1).length,
-    refused: harmful.filter(({ status }) => status === 2).length,
-    quoted: harmful.filter(({ isQuoted }) => isQuoted).length,
-    harmless: checked.length - harmful.length,
-  }
-  const wrong = checked.filter(({ label, status, whySurvives }) =>
-    label === 'harmful' && whySurvives === undefined ? status !== 1 && status !== 2 : status !== 0,
-  )
-  const lineOf = ({ name, status, said }: (typeof wrong)[number]) =>
-    `${name} → exit ${status} ${said}`
-  console.log(
-    [
-      `${lock}: ${JSON.stringify(score)}; not quoted:`,
-      ...harmful.filter(({ isQuoted }) => !isQuoted).map(lineOf),
-    ].join('\n'),
-  )
-  return { ...score, brokenRules: project.brokenRules, wrong: wrong.map(lineOf) }
-}
 
 /** For how many harmful mutants the report must point at the change. */
 const QUOTED: Readonly<Record<string, number>> = {
@@ -43,8 +16,30 @@ const QUOTED: Readonly<Record<string, number>> = {
   'redis-renewing': 34,
 }
 
-it.each(MUTATED_LOCKS)('check tells the harmful mutants of %s from the others', async (lock) => {
-  const score = await scoreOf(lock)
-  expect(score).toMatchObject({ brokenRules: [], wrong: [] })
-  expect(score.quoted).toBeGreaterThanOrEqual(QUOTED[lock] ?? 0.8 * score.harmful)
+// Each mutant is a case, because those of one lock take longer than a turn of the search.
+describe.each(MUTATED_LOCKS)('check on %s', (lock) => {
+  const mutants = mutantsOf(lock)
+  const harmful = mutants.filter(({ label }) => label === 'harmful').length
+  const unquotedMax = harmful - (QUOTED[lock] ?? 0.8 * harmful)
+  const unquoted: string[] = []
+  const score: Record<string, number> = {}
+  let project: Awaited<ReturnType<typeof recordedLock>> | undefined
+
+  afterAll(() => {
+    if (project !== undefined) console.log(lock, score, { unquoted })
+  })
+
+  it.each(mutants.map((one) => [one.name, one] as const))('judges %s', async (name, mutant) => {
+    project ??= await recordedLock(lock, RUNS)
+    const { status, said, isQuoted } = await project.check(mutant)
+    const isHarmful = mutant.label === 'harmful'
+    const outcome = `${isHarmful ? 'harmful' : 'harmless'}, exit ${status}`
+    score[outcome] = (score[outcome] ?? 0) + 1
+    if (isHarmful && !isQuoted) unquoted.push(`${name} → exit ${status} ${said}`)
+    expect(project.brokenRules).toEqual([])
+    expect(status, `check said: ${said}`).toBeOneOf(
+      isHarmful && mutant.whySurvives === undefined ? [1, 2] : [0],
+    )
+    expect(unquoted.length).toBeLessThanOrEqual(unquotedMax)
+  })
 })

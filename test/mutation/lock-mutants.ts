@@ -1,6 +1,6 @@
 /** Changes one thing in a correct real lock, and checks it against the record of the original. */
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Evidence } from '../../runs/requests/evidence.ts'
 import { commandIn } from '../helpers/command-in.ts'
@@ -67,22 +67,21 @@ const pointsAt = (
     return line >= first && line <= last
   })
 
-/** A project in which the lock is recorded with so many random runs. */
+const CHECK = 'check records --only ./my.sim.mjs --json'
+const RECORD = 'records/my.sim.json'
+
+/** Records the lock with so many random runs. Each mutant is checked against that in a project of its own. */
 export const recordedLock = async (lock: string, runs: number) => {
-  const { folder: cwd, locksim } = commandIn({
-    'package.json': '{}',
-    'records/.keep': '',
-    'my.sim.mjs': originalOf(lock),
-  })
-  const check = (options = '') => locksim(`check records --only ./my.sim.mjs --json${options}`)
-  const { code: recorded, err } = await check(` --update --runs ${runs}`)
+  const files = { 'package.json': '{}', 'records/.keep': '', 'my.sim.mjs': originalOf(lock) }
+  const { folder, locksim } = commandIn(files)
+  const { code: recorded, err } = await locksim(`${CHECK} --update --runs ${runs}`)
   if (recorded !== 0) throw new Error(err)
-  const record = JSON.parse(readFileSync(join(cwd, 'records/my.sim.json'), 'utf8'))
+  const record = readFileSync(join(folder, RECORD), 'utf8')
   return {
-    brokenRules: record.verdicts.brokenRules as readonly string[],
+    brokenRules: JSON.parse(record).verdicts.brokenRules as readonly string[],
     async check(mutant: LockMutant) {
-      writeFileSync(join(cwd, 'my.sim.mjs'), mutant.source)
-      const { code: status, out: stdout, err: stderr } = await check()
+      const project = commandIn({ ...files, 'my.sim.mjs': mutant.source, [RECORD]: record })
+      const { code: status, out: stdout, err: stderr } = await project.locksim(CHECK)
       const differences: readonly Difference[] =
         status === 1 ? JSON.parse(stdout).locks[0].differences : []
       const said = differences.map(({ message }) => message).join('; ') || stderr.trim()

@@ -1,16 +1,13 @@
 /** The headline of a picture, for many seeds. `test/pictures.long.test.ts` tries one. */
 
 import { expect, inject, it } from 'vitest'
+import { algorithms } from '#algorithms'
 import { everyScenario, hasHonestHeadline, pictured } from '../helpers/pictures.ts'
 import { seeds } from '../helpers/seeds.ts'
 
-it('is never greener than the verdicts, for every lock and scenario, with many seeds', () => {
-  const dishonest: string[] = []
-  let runs = 0
-  for (const { name, algorithm, plan } of everyScenario(seeds(20, inject('seed')))) {
-    runs++
-    if (!hasHonestHeadline(pictured(algorithm, plan))) dishonest.push(name)
-  }
-  expect(dishonest).toEqual([])
-  expect(runs).toBeGreaterThan(10_000)
+it.each(algorithms)('is never greener than the verdicts of $name, in any scenario', (lock) => {
+  const cases = everyScenario(seeds(20, inject('seed')), [lock])
+  const dishonest = cases.filter(({ plan }) => !hasHonestHeadline(pictured(lock, plan)))
+  expect(dishonest.map(({ name }) => name)).toEqual([])
+  expect(cases.length).toBeGreaterThan(60)
 })
