@@ -97,8 +97,9 @@ describe('limit', () => {
   })
 
   it('says so if the search ends at its limit of events', async () => {
-    const { code, lines } = await limit('etcd-mutex --work 24h --fencing all')
-    expect(lines[0]).toMatch(/^\? etcd-mutex is untested: the search reached its limit of events/)
+    // The limit for a queue is a hundredth of that for a lock.
+    const { code, lines } = await limit('test/packages/queues/bullmq.sim.ts --work 24h')
+    expect(lines[0]).toMatch(/^\? bullmq is untested: the search reached its limit of events/)
     expect(code).toBe(4)
   })
 

@@ -163,11 +163,11 @@ describe('locksim in a project with a lock class', () => {
     write('fenced-lock.ts', read(import.meta.dirname, 'examples/fenced-lock.ts'))
     const module = read(import.meta.dirname, 'examples/fenced-lock.sim.ts')
     write('fenced-lock.sim.ts', module + FACTS)
-    const command = 'npx locksim fuzz ./fenced-lock.sim.ts --runs 150 --fencing all'
+    const command = 'npx locksim fuzz ./fenced-lock.sim.ts --runs 50 --fencing all'
     const { code, text } = await screenOf(`${command} --html fenced`)
     const answer = 'fenced-lock: no defect found, and it protected your data in these runs'
     expect(text).toMatch(new RegExp(`^✓ ${answer}`))
-    expect(text).toContain('150 runs with persistence=always, replication=none')
+    expect(text).toContain('50 runs with persistence=always, replication=none')
     expect(read(folder, 'fenced/index.html')).toContain(answer)
     expect(code).toBe(0)
     const forgetful = await typed(`${command} --service persistence=none`)

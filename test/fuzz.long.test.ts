@@ -17,7 +17,9 @@ const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined }
 
 const words = (runs: number, ...more: readonly string[]): readonly string[] => [
   EXECUTABLE,
-  ...`fuzz redis-blind-delete --guarantee ownership --runs ${runs} --seed 4 --json`.split(' '),
+  ...`fuzz redis-blind-delete --guarantee ownership --faults pause --runs ${runs} --seed 4 --json`.split(
+    ' ',
+  ),
   ...more,
 ]
 
@@ -53,7 +55,8 @@ describe('a campaign', () => {
   it('of a user’s lock draws its plans in threads, where the lock must not use the functions that drawing needs', () => {
     const modules = makeFolder()
     const path = modules.write('mine', moduleOf('mine', {}))
-    const asked = `${EXECUTABLE} fuzz ${path} --runs 20 --workers 2 --json`.split(' ')
+    const asked =
+      `${EXECUTABLE} fuzz ${path} --runs 20 --guarantee ownership --workers 2 --json`.split(' ')
     const { stdout, stderr } = spawnSync('node', asked, { encoding: 'utf8', env })
     modules.clear()
     expect(stderr).toBe('')

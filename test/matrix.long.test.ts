@@ -110,7 +110,8 @@ describe('a matrix', () => {
   })
 
   it('is the same whatever the number of threads', () => {
-    const words = 'bin/locksim.js matrix redis-set-px db-insert --seeds 60 --json --workers'
+    const words =
+      'bin/locksim.js matrix redis-set-px db-insert --seeds 60 --under pause --under failover --json --workers'
     const outputs = ['1', '3'].map(
       (workers) =>
         spawnSync('node', [...words.split(' '), workers], {

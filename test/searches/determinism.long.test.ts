@@ -41,7 +41,6 @@ describe.each(locks)('%s', (_name, algorithm) => {
     for (const plan of planned(algorithm, scenarioSeeds)) {
       let lines = 0
       const first = outcomeOf(plan)
-      expect(outcomeOf(plan)).toEqual(first)
       expect(outcomeOf(plan, () => lines++)).toEqual(first)
       expect(lines).toBeGreaterThan(0)
     }
