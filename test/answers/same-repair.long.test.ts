@@ -15,8 +15,9 @@ import { planScenario, scenarios } from '../../runs/scenarios/index.ts'
 import { commandIn } from '../helpers/command-in.ts'
 import { locksim } from '../helpers/on-a-page.ts'
 import { randomRuns } from '../runner/search/random-runs.ts'
+import { repairIn, repairLine } from './repair-line.ts'
 
-/** These run under every scenario. Pairs of another lock and a scenario are drawn. */
+/** One of each kind goes through the commands. `scenario-reports.long.test.ts` compares the outputs of all locks on data. */
 const FIXED_LOCKS = ['redlock', 'redis-setnx-expire', 'shedlock', 'two-phase-commit']
 
 const FILES = {
@@ -25,16 +26,6 @@ const redis = new Redis()
 export const acquire = (name) => redis.set(name, '1', 'PX', 10_000, 'NX')
 export const release = () => redis.del('lock')`,
 }
-
-/** A repair with its options, as the terminal writes it. */
-const lineOf = (repair?: { text: string; options?: string | null } | null) =>
-  repair ? [repair.text, repair.options].filter(Boolean).join(': ') : undefined
-
-const inText = (text: string) =>
-  /^fix: +(.*(?:\n {7}.*)*)/m
-    .exec(text)?.[1]
-    ?.replaceAll(/\s+/g, ' ')
-    .replace(/(?:, see \S+)?(?: \((?:not )?tried.*\))?$/, '')
 
 const pictureIn = (path: string) => {
   const [, data = ''] = /id="data">([^<]*)/.exec(readFileSync(path, 'utf8')) ?? []
@@ -50,17 +41,21 @@ interface Project {
 const repairOf = async ({ folder, locksim: command }: Project, words: readonly string[]) => {
   const [html, trace] = [join(folder, 'run.html'), join(folder, 'run.jsonl')]
   const brief = await command([...words, '--html', html, '--trace', trace])
-  const repair = inText(brief.out)
-  expect(lineOf(pictureIn(html).advice)).toBe(repair)
+  const repair = repairIn(brief.out)
+  expect(repairLine(pictureIn(html).advice)).toBe(repair)
   for (const format of [['--full'], ['--format', 'timeline']]) {
     const { code, out } = await command([...words, ...format])
-    expect([code, inText(out)]).toEqual([brief.code, repair])
+    expect([code, repairIn(out)]).toEqual([brief.code, repair])
   }
   // The JSON has only the repairs of defects and limits, and `show` has no lock to run.
   const json = JSON.parse((await command([...words, '--json'])).out)
-  expect([json.exitCode, lineOf(json.fix)]).toEqual([brief.code, json.ending && repair])
+  expect([json.exitCode, repairLine(json.fix)]).toEqual([brief.code, json.ending && repair])
   const shown = await command(['show', trace, '--html', html])
-  expect([shown.code, inText(shown.out), pictureIn(html).advice]).toEqual([0, undefined, undefined])
+  expect([shown.code, repairIn(shown.out), pictureIn(html).advice]).toEqual([
+    0,
+    undefined,
+    undefined,
+  ])
   expect(shown.out.split(' ', 1)).toEqual(brief.out.split(' ', 1))
   return repair
 }
@@ -73,26 +68,26 @@ describe('one run', () => {
     }),
   )
 
-  const isFixed = ([lock]: (typeof cases)[number]) => FIXED_LOCKS.includes(lock)
-  const others = cases.filter((one) => !isFixed(one))
-  const count = randomRuns({ ci: 20, search: others.length })
-  const [drawn = []] = fc.sample(
-    fc.shuffledSubarray(others, { minLength: count, maxLength: count }),
-    1,
+  const expectOneRepair = async (...[lock, scenario, plan]: (typeof cases)[number]) => {
+    const project = { ...commandIn({}), locksim }
+    const repair = await repairOf(project, ['run', lock, '--scenario', scenario])
+    const result = run(plan)
+    expect(repairIn(formatRun(result))).toBe(repair)
+    // The playground refuses larger runs.
+    if (result.events > EVENTS_MAX) return
+    expect(repairLine(playRun({ plan }).picture.advice)).toBe(repair)
+  }
+
+  it.each(cases.filter(([lock]) => FIXED_LOCKS.includes(lock)))(
+    'of %s under %s has one repair in every output',
+    (...one) => expectOneRepair(...one),
   )
 
-  it.each([...cases.filter(isFixed), ...drawn])(
-    'of %s under %s has one repair in every output',
-    async (lock, scenario, plan) => {
-      const project = { ...commandIn({}), locksim }
-      const repair = await repairOf(project, ['run', lock, '--scenario', scenario])
-      const result = run(plan)
-      expect(inText(formatRun(result))).toBe(repair)
-      // The playground refuses larger runs.
-      if (result.events > EVENTS_MAX) return
-      expect(lineOf(playRun({ plan }).picture.advice)).toBe(repair)
-    },
-  )
+  it('of a random lock and scenario has one repair in every output', () =>
+    fc.assert(
+      fc.asyncProperty(fc.constantFrom(...cases), (one) => expectOneRepair(...one)),
+      { numRuns: randomRuns({ ci: 3, search: 100 }) },
+    ))
 
   it.each([
     ['redis-set-px', 'crash-restart', 'appendfsync always'],
@@ -134,12 +129,12 @@ describe('a campaign', () => {
       const repaired = found.filter((one: { fix: unknown }) => one.fix !== null)
       expect(repaired.length).toBeGreaterThan(1)
       // The first screen gives limits only a few words each.
-      const first = isDefect(found[0].ending.name) ? lineOf(found[0].fix) : undefined
-      expect(inText((await inProject(words)).out)).toBe(first)
+      const first = isDefect(found[0].ending.name) ? repairLine(found[0].fix) : undefined
+      expect(repairIn((await inProject(words)).out)).toBe(first)
       for (const { fix, hash } of repaired) {
-        expect(text).toContain(lineOf(fix))
+        expect(text).toContain(repairLine(fix))
         const own = pictures.filter((one) => one.hash === hash)
-        expect(own.map(({ advice }) => lineOf(advice))).toContain(lineOf(fix))
+        expect(own.map(({ advice }) => repairLine(advice))).toContain(repairLine(fix))
       }
     },
   )

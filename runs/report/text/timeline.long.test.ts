@@ -1,4 +1,4 @@
-/** The timeline of every lock under every scenario: it fits the page, and what it draws as true was true. */
+/** What the timeline of a run draws as true was true. */
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -13,19 +13,11 @@ import { repeatLine } from '../../plan/repeat.ts'
 import type { RunRequest } from '../../plan/repeat.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 import { run } from '../../run/run-plan.ts'
-import { scenarios } from '../../scenarios/index.ts'
 import { storyOf } from '../../story/story.ts'
-import { asciiGlyphs, plainStyle, unicodeGlyphs } from './style.ts'
-import type { Style } from './style.ts'
+import { plainStyle } from './style.ts'
 import { chartOf } from './timeline/timeline-chart.ts'
 import { clientLane } from './timeline/lanes.ts'
 import { runTimeline } from './timeline.ts'
-
-/** A terminal of 24 lines, with one for the prompt. */
-const LINES_MAX = 23
-
-/** Five nodes, a headline of three lines, and sentences that need two. The brief report is longer, too. */
-const LONGER = ['three-phase-commit under pre-commit-partition']
 
 const recorded = (plan: Plan) => {
   const events: TraceEvent[] = []
@@ -33,51 +25,7 @@ const recorded = (plan: Plan) => {
   return { ...result, events, story: storyOf({ ...result, events }) }
 }
 
-const pairs = algorithms.flatMap((algorithm) =>
-  scenarios.map(({ name: scenario }) => ({ algorithm, scenario })),
-)
-
-const runs = pairs.flatMap(({ algorithm, scenario }) => {
-  const request: RunRequest = { scenario }
-  const plan = planFor(algorithm, request)
-  if ('skip' in plan) return []
-  const repeat = repeatLine(plan, request)
-  const what = `${algorithm.name} under ${scenario}`
-  return [{ what, input: withAnswer({ ...recorded(plan), repeat, docs: 'docs/' }) }]
-})
-
-const timelines = (style: Style) =>
-  runs.map(({ what, input }) => ({
-    what,
-    lines: runTimeline(input, style).trimEnd().split('\n'),
-  }))
-
-const usual = timelines(plainStyle)
-
 describe('the timeline of a run', () => {
-  it.each([50, 80])('has no line that is longer than a page of %i columns', (columns) => {
-    const all = columns === plainStyle.columns ? usual : timelines({ ...plainStyle, columns })
-    expect(all.length).toBeGreaterThan(350)
-    // The command at the end is not wrapped, so that it can be copied.
-    const longer = all.flatMap(({ what, lines }) =>
-      lines.slice(0, -1).flatMap((line) => (line.length > columns ? [`${what}: ${line}`] : [])),
-    )
-    expect(longer).toEqual([])
-  })
-
-  it('fits a terminal of 80 columns and 24 lines', () => {
-    const longer = usual.filter(({ lines }) => lines.length > LINES_MAX)
-    expect(longer.map(({ what }) => what).filter((what) => !LONGER.includes(what))).toEqual([])
-  })
-
-  it('is drawn in ASCII where a terminal supports only that', () => {
-    const drawn = new Set(Object.values(unicodeGlyphs).filter((glyph) => /\P{ASCII}/u.test(glyph)))
-    const others = timelines({ ...plainStyle, glyphs: asciiGlyphs }).filter(({ lines }) =>
-      Array.from(lines.join('')).some((character) => drawn.has(character)),
-    )
-    expect(others.map(({ what }) => what)).toEqual([])
-  })
-
   it('never draws a false belief as a true one', () => {
     const locks = algorithms.filter((algorithm) => !isProtocol(algorithm))
     let falseBeliefs = 0

@@ -17,19 +17,18 @@ const CAMPAIGNS = [
   'test/answers/edits.long',
   'test/answers/published-repairs.long',
   'test/answers/questions.long',
-  'test/answers/same-repair.long',
   'test/answers/schedulers.long',
   'test/answers/service.long',
   'test/mutation/lock-mutants.search',
   'test/clients/sharing.long',
   'test/searches/busy.long',
   'test/searches/same-hash.long',
-  'test/searches/view/scenario-pages.long',
   'runs/new/real/applications.long',
 ]
 
 const SEEDED = [
   'test/answers/correct-locks.long',
+  'test/answers/same-repair.long',
   'test/operations/answers.long',
   'test/searches/determinism.long',
   'test/searches/harmless-request.long',

@@ -1,0 +1,209 @@
+/** Every built-in lock under every scenario. Each run is answered once, and all tests of its reports read that answer. */
+
+import { afterAll, describe, expect, it } from 'vitest'
+import { algorithms } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { answerRun, withAnswer } from '../../runs/answer/run-answer.ts'
+import { planFor } from '../../runs/draw/request.ts'
+import { runPageOf } from '../../runs/explore/run-page.ts'
+import type { RunPage } from '../../runs/explore/run-page.ts'
+import { repeatLine } from '../../runs/plan/repeat.ts'
+import { dataText, pageText } from '../../runs/report/html/page-text.ts'
+import { runBrief } from '../../runs/report/text/run-brief.ts'
+import { runReport } from '../../runs/report/text/run-report.ts'
+import { asciiGlyphs, plainStyle, unicodeGlyphs } from '../../runs/report/text/style.ts'
+import { runTimeline } from '../../runs/report/text/timeline.ts'
+import { mainViolation, outcomeOf } from '../../runs/run/outcome.ts'
+import { run } from '../../runs/run/run-plan.ts'
+import { scenarios } from '../../runs/scenarios/index.ts'
+import { highlightsOf } from '../../runs/story/highlights.ts'
+import { recordRun } from '../../runs/story/rerun.ts'
+import { storyOf } from '../../runs/story/story.ts'
+import { describePages } from '../helpers/pages.ts'
+import { repairIn, repairLine } from './repair-line.ts'
+
+/** A terminal of 24 lines, with one for the prompt. */
+const LINES_MAX = 23
+
+/** The board of five nodes and their long names leave 35 columns for sentences. */
+const LONGER = 'three-phase-commit under pre-commit-partition'
+
+const answerAll = (lock: AnyAlgorithm) =>
+  scenarios.flatMap(({ name: scenario }) => {
+    const plan = planFor(lock, { scenario })
+    if ('skip' in plan) return []
+    const { result, events } = recordRun(plan, lock)
+    const story = storyOf({ ...result, events })
+    const repeat = repeatLine(plan, { scenario })
+    const input = withAnswer({ ...result, events, story, repeat, docs: 'docs/' })
+    return {
+      what: `${lock.name} under ${scenario}`,
+      input,
+      brief: runBrief(input, plainStyle),
+      timeline: runTimeline(input, plainStyle),
+      page: runPageOf(input, { repeat }),
+    }
+  })
+
+type Reports = ReturnType<typeof answerAll>[number]
+
+const answered = new Map<AnyAlgorithm, readonly Reports[]>()
+afterAll(() => answered.clear())
+
+const reportsOf = (lock: AnyAlgorithm): readonly Reports[] => {
+  const reports = answered.get(lock) ?? answerAll(lock)
+  answered.set(lock, reports)
+  return reports
+}
+
+const violationsOf = (lock: AnyAlgorithm) =>
+  reportsOf(lock).filter(({ input }) => input.story.clashes.length > 0)
+
+/** The violations whose repair names options, with these. */
+const advisedOf = (lock: AnyAlgorithm) =>
+  violationsOf(lock).flatMap(({ what, input, brief }) => {
+    const fix = /^fix: ([^]*?)^more:/m.exec(brief)?.[1]?.replaceAll(/\s+/g, ' ') ?? ''
+    const settings = [...fix.matchAll(/--set (\S+)/g)].map(([, setting = '']) => setting)
+    const store = fix.includes('--fencing all') ? ({ fencing: 'all' } as const) : undefined
+    return settings.length > 0 || store ? { what, input, options: { settings, ...store } } : []
+  })
+
+const linesOf = (text: string): readonly string[] => text.trimEnd().split('\n')
+
+/** How many lines of the terminal a text takes: it breaks long ones. */
+const heightOf = (text: string): number =>
+  linesOf(text).reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / 80)), 0)
+
+describe.each(algorithms)('under each scenario, $name', (lock) => {
+  it('has the same repair in every report', () => {
+    expect(reportsOf(lock).length).toBeGreaterThan(3)
+    for (const { what, input, brief, timeline, page } of reportsOf(lock)) {
+      const repair = repairLine(page.picture.advice)
+      const printed = [brief, timeline, runReport(input, plainStyle)].map(repairIn)
+      expect([what, ...printed]).toEqual([what, repair, repair, repair])
+    }
+  })
+
+  describe('has a brief report of a violation that', () => {
+    it('fits a terminal of 80 columns and 24 lines', () => {
+      for (const { what, brief } of violationsOf(lock))
+        expect([what, heightOf(brief) > LINES_MAX]).toEqual([what, what === LONGER])
+    })
+
+    it('begins with one sentence, whose sign is that of the exit code', () => {
+      const signs = { 0: /^~ /, 1: /^(?:✗|⊘|✗⊘) /, 2: /^! /, 3: /^! /, 4: /^\? / } as const
+      for (const { input, brief } of violationsOf(lock)) {
+        const [first = ''] = brief.split('\n\n')
+        expect(first).toMatch(signs[answerRun(input, { effort: 'defects' }).exitCode])
+        expect(first.replace(/\s+/g, ' ')).toMatch(/(?:: without any fault,|; then) \S.*[^.]$/)
+      }
+    })
+
+    it('names every violated guarantee', () => {
+      for (const { input, brief } of violationsOf(lock))
+        for (const { guarantee } of input.story.clashes) expect(brief).toContain(guarantee)
+    })
+
+    it('gives options that prevent the violation, where it names any', () => {
+      const useless = advisedOf(lock).filter(({ input, options }) => {
+        const plan = planFor(lock, { plan: input.plan, ...options })
+        const verdicts = 'skip' in plan ? [] : run(plan).verdicts
+        const verdictOn = (name: string) =>
+          verdicts.find(({ guarantee }) => guarantee === name)?.verdict
+        const main = mainViolation(outcomeOf(input.setup.lock, input))
+        if (main?.guarantee === 'once') return verdictOn('once') !== 'held'
+        return !['held', 'untested'].includes(verdictOn('exclusion/effect') ?? '')
+      })
+      expect(useless.map(({ what }) => what)).toEqual([])
+    })
+  })
+
+  describe('has highlights that', () => {
+    it('keep every clashing event, however few rows there may be', () => {
+      for (const {
+        what,
+        input: { story },
+      } of violationsOf(lock)) {
+        for (const { guarantee, events } of story.clashes) {
+          const kept = highlightsOf(story, guarantee, 1).rows.flatMap((row) => row.events)
+          const told = story.rows.flatMap((row) => row.events).filter((one) => events.includes(one))
+          expect([what, kept]).toEqual([what, expect.arrayContaining(told)])
+        }
+      }
+    })
+
+    it('are in the order of the run, and more than asked for only to keep the clash and its cause', () => {
+      for (const { input } of violationsOf(lock)) {
+        const { rows } = highlightsOf(input.story, undefined, 6)
+        const needed = highlightsOf(input.story, undefined, 0).rows
+        expect(rows.length).toBeLessThanOrEqual(Math.max(6, needed.length))
+        expect(rows).toEqual(rows.toSorted((one, other) => one.atMs - other.atMs))
+      }
+    })
+  })
+
+  describe('has a timeline that', () => {
+    it.each([50, 80])('has no line that is longer than a page of %i columns', (columns) => {
+      for (const { what, input, timeline } of reportsOf(lock)) {
+        const text =
+          columns === plainStyle.columns ? timeline : runTimeline(input, { ...plainStyle, columns })
+        // The command at the end is not wrapped, so that it can be copied.
+        const longer = linesOf(text)
+          .slice(0, -1)
+          .filter(({ length }) => length > columns)
+        expect([what, longer]).toEqual([what, []])
+      }
+    })
+
+    it('fits a terminal of 24 lines', () => {
+      const longer = reportsOf(lock).filter(({ timeline }) => linesOf(timeline).length > LINES_MAX)
+      expect(longer.map(({ what }) => what).filter((what) => what !== LONGER)).toEqual([])
+    })
+
+    it('is drawn in ASCII where a terminal supports only that', () => {
+      const drawn = Object.values(unicodeGlyphs).filter((glyph) => /\P{ASCII}/u.test(glyph))
+      for (const { what, input } of reportsOf(lock)) {
+        const text = runTimeline(input, { ...plainStyle, glyphs: asciiGlyphs })
+        expect([what, drawn.filter((glyph) => text.includes(glyph))]).toEqual([what, []])
+      }
+    })
+  })
+})
+
+it('many of these runs violate something, and many locks get options against that', () => {
+  expect(algorithms.flatMap(reportsOf).length).toBeGreaterThan(350)
+  expect(algorithms.flatMap(violationsOf).length).toBeGreaterThan(200)
+  expect(algorithms.filter((lock) => advisedOf(lock).length > 0).length).toBeGreaterThan(7)
+})
+
+/** Runs the script of a page again for each of these data, and tells which get a chart. They are hidden, because layout takes most of the time. */
+const redrawing = (script: string, pages: readonly RunPage[]): string =>
+  `${JSON.stringify(pages.map(dataText))}.map((data) => {
+    'use strict'
+    document.querySelector('#data').textContent = data
+    document.querySelector('#page').outerHTML = '<main id="page" style="display: none"></main>'
+    { ${script} }
+    return document.querySelector('svg.chart') !== null
+  })`
+
+/** The locks of a service share a tab, because opening one takes longer than the pages of a lock. */
+const serviceOf = ({ needs }: AnyAlgorithm): string => Object.keys(needs)[0] ?? 'no service'
+
+describePages('the page of each scenario', (browser) => {
+  it.each([...new Set(algorithms.map(serviceOf))])(
+    'is drawn for the locks on %s, without an error in the console',
+    async (service) => {
+      // One page of each lock is laid out, but little of it is painted.
+      const tab = await browser.open('', '', { viewport: { width: 1280, height: 16 } })
+      for (const lock of algorithms.filter((one) => serviceOf(one) === service)) {
+        const pages = reportsOf(lock).map(({ page }) => page)
+        await tab.setContent(pageText(pages[algorithms.indexOf(lock) % pages.length] as RunPage))
+        const script = await tab.evaluate<string>(
+          "document.querySelector('[type=module]').textContent",
+        )
+        const charts = await tab.evaluate(redrawing(script, pages))
+        expect([lock.name, charts, ...browser.problems]).toEqual([lock.name, pages.map(() => true)])
+      }
+    },
+  )
+})
