@@ -127,12 +127,12 @@ describe('campaigns with --service', () => {
   })
 
   it('diff does not blame a version for what cannot happen', async () => {
-    const line = 'diff redlock redis-set-px --faults partition,failover --runs 20 --workers 1'
+    const line = 'diff redlock redis-set-px --faults crash,failover --runs 100 --workers 1'
     const { code, out } = await locksim(line)
     expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)
     expect(code).toBe(1)
     const single = await locksim(`${line} --service replication=none`)
-    expect(single.out.replaceAll('partition,failover', '')).not.toContain('failover')
+    expect(single.out.replaceAll('crash,failover', '')).not.toContain('failover')
   })
 
   it('check takes over what fuzz was told, and records it', async () => {

@@ -137,7 +137,7 @@ describe('locksim in a project with a lock class', () => {
   })
 
   it('reports on one screen that a change made the lock worse', async () => {
-    const { code, text } = await ask('did it help?', '--runs 50 --faults pause')
+    const { code, text } = await ask('did it help?', '--runs 150 --faults pause')
     expect(text).toMatch(/^✗ my-lock is worse than HEAD: it has the defect ends-other/)
     expect(code).toBe(1)
     write('my-lock.ts', CLASS)
@@ -152,7 +152,7 @@ describe('locksim in a project with a lock class', () => {
 
   it('reports that facts in the module have removed two limits', async () => {
     write('my-lock.sim.ts', read(folder, 'my-lock.sim.ts') + FACTS)
-    const { code, text } = await ask('did it help?', `${FEW_RUNS} --faults crash,failover`)
+    const { code, text } = await ask('did it help?', '--runs 150')
     expect(text).toMatch(
       /^✓ .* no longer has the limits (forgets and failover|failover and forgets)/,
     )
