@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { drawPlan } from '../runs/draw/draw.ts'
 import { algorithmNamed } from '../runs/plan/resolve.ts'
+import { diffOn } from '../test/helpers/compared-versions.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
 
 const CRASH = 'run redis-set-px --scenario crash-restart'
@@ -127,11 +128,12 @@ describe('campaigns with --service', () => {
   })
 
   it('diff does not blame a version for what cannot happen', async () => {
-    const line = 'diff redlock redis-set-px --faults crash,failover --runs 100 --workers 1'
-    const { code, out } = await locksim(line)
+    const diff = (more = '') =>
+      diffOn(['redlock', 'redis-set-px'], `--faults crash,failover --runs 100${more}`, ['failover'])
+    const { code, out } = await diff()
     expect(out).toMatch(/is worse than redlock: it has the limits? [\w, -]*failover/)
     expect(code).toBe(1)
-    const single = await locksim(`${line} --service replication=none`)
+    const single = await diff(' --service replication=none')
     expect(single.out.replaceAll('crash,failover', '')).not.toContain('failover')
   })
 

@@ -189,7 +189,8 @@ type Judged = Omit<
   'algorithm' | 'budget' | 'files' | 'edits' | 'recorded' | 'recordPath'
 >
 
-const judgeLock = (
+/** Compares the runs of a lock with its record, or makes a new record of them. */
+export const judgeLock = (
   algorithm: AnyAlgorithm,
   task: LockTask,
   { files, sum, examined, begun }: CheckRuns,
@@ -239,21 +240,31 @@ const judgeOperation = (operation: Operation, task: LockTask, runs: CheckRuns): 
   }
 }
 
-const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
-  const { record, budget, edits, recordPath } = task
-  const { seed, parameters, service, runs } = budget
-  const files = currentHost().guarded(() =>
-    task.files.map(({ path, counterexample }, index): Rechecked => {
+/** Repeats the saved counterexamples. */
+export const recheckFiles = (algorithm: AnyAlgorithm, { files, budget }: LockTask) =>
+  currentHost().guarded(() =>
+    files.map(({ path, counterexample }, index): Rechecked => {
       beginRun(index)
-      return { path, counterexample, recheck: recheck(counterexample, algorithm, service) }
+      return { path, counterexample, recheck: recheck(counterexample, algorithm, budget.service) }
     }),
   )
+
+/** The random and the fixed runs. Their results do not depend on the record. */
+export const makeFreshRuns = (
+  algorithm: AnyAlgorithm,
+  { files, budget: { seed, parameters, service, runs } }: Pick<LockTask, 'files' | 'budget'>,
+): Omit<CheckRuns, 'files'> => {
   const begun = (run: number): void => beginRun(files.length + run)
   const source = { seed, parameters, service }
   const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
   begun(runs)
-  const examined = examine(algorithm, { parameters, service, isCompared: true })
-  const made = { files, sum, examined, begun }
+  return { sum, begun, examined: examine(algorithm, { parameters, service, isCompared: true }) }
+}
+
+const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
+  const { record, budget, edits, recordPath } = task
+  const files = recheckFiles(algorithm, task)
+  const made = { files, ...makeFreshRuns(algorithm, task) }
   const { inputs = [], warnings = [] } = algorithm.realCode ?? {}
   return {
     algorithm: task.algorithm,

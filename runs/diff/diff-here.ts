@@ -8,16 +8,17 @@ import { comparedPlans, compareRuns, refuseMixed } from './compare.ts'
 import type { CampaignOptions } from '../explore/campaign.ts'
 import type { Side, Versions } from './compare.ts'
 import { explainJob } from './diff-jobs.ts'
+import type { FoundDifference } from './diff-jobs.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
+import type { SuspectGroup } from './diff-suspects.ts'
 import { diffResultOf, probingOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
 import { isRegression } from '../endings/endings.ts'
 
-/** The same as `diff`, but synchronous. It explains only the first thing that got worse, because each takes seconds. */
-export const worseHere = (
-  versions: Versions,
-  { runs, ...options }: CampaignOptions & { readonly runs: number },
-): DiffResult => {
+type CountedOptions = CampaignOptions & { readonly runs: number }
+
+/** Makes the runs of a comparison. The caller chooses which groups to explain, because each takes seconds. */
+export const compareHere = (versions: Versions, { runs, ...options }: CountedOptions) => {
   refuseMixed(versions)
   const { before, after } = versions
   const examinedIn = (lock: AnyAlgorithm) => examine(lock, examiningOf(lock, options))
@@ -30,13 +31,25 @@ export const worseHere = (
   }
   const probed = { before: probedIn('before'), after: probedIn('after') }
   const done = { runs, sums, examined, prepared: comparedPlans(versions, options).prepared }
-  for (const group of suspectGroupsOf(versions, options, { ...comparison, examined, probed })) {
-    const { failing, ending, wasHidden = false } = group
-    if (failing === 'before') break
-    if (wasHidden || (ending !== undefined && !isRegression(ending))) continue
-    const difference = explainJob.work(after, { ...group, options, timeMs: undefined }, [before])
-    const result = difference && diffResultOf(versions, options, done, [difference])
+  return {
+    groups: suspectGroupsOf(versions, options, { ...comparison, examined, probed }),
+    explain: (group: SuspectGroup) =>
+      explainJob.work(after, { ...group, options, timeMs: undefined }, [before]),
+    resultWith: (found: readonly FoundDifference[]) => diffResultOf(versions, options, done, found),
+  }
+}
+
+/** Whether a group can show a regression of the new version. */
+export const mayBeWorse = ({ failing, ending, wasHidden = false }: SuspectGroup): boolean =>
+  failing === 'after' && !wasHidden && (ending === undefined || isRegression(ending))
+
+/** The same as `diff`, but synchronous. It explains only the first thing that got worse. */
+export const worseHere = (versions: Versions, options: CountedOptions): DiffResult => {
+  const { groups, explain, resultWith } = compareHere(versions, options)
+  for (const group of groups.filter(mayBeWorse)) {
+    const difference = explain(group)
+    const result = difference && resultWith([difference])
     if (result !== undefined && result.found.length > 0) return result
   }
-  return diffResultOf(versions, options, done)
+  return resultWith([])
 }

@@ -2,7 +2,8 @@
 
 import { describe, expect, it } from 'vitest'
 import { askDiff } from '../../bin/ask-diff.ts'
-import { locksim } from '../../test/helpers/on-a-page.ts'
+import { diffOn } from '../../test/helpers/compared-versions.ts'
+import { beyondScreen } from '../../test/helpers/on-a-page.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { keyLock, realModule } from '../../test/helpers/real-module.ts'
 import { diff } from './diff-versions.ts'
@@ -16,36 +17,35 @@ describe('each version has its own servers', () => {
     ['published', 'unstated', '', 0],
     ['repaired', 'published', ' --service pooler=none', 0],
   ] as const)('so from %s to %s%s the exit code is %i', async (old, now, more, code) => {
-    const line = `diff ${POOLER}#${old} ${POOLER}#${now} --runs 30 --faults pause${more}`
-    expect(await locksim(line)).toMatchObject({ code })
+    const versions = [old, now].map((name) => `${POOLER}#${name}`)
+    expect(await diffOn(versions, `--runs 30 --faults pause${more}`)).toMatchObject({ code })
   })
 
+  const onServers = (service: object) =>
+    realModule({ 'a.sim.ts': keyLock(`export const locksim = ${JSON.stringify({ service })}`) })
+
   it('so a Redis that no longer keeps its data is worse', async () => {
-    const versions = ['always', 'none'].map((persistence) =>
-      realModule({
-        'a.sim.ts': keyLock(
-          `export const locksim = { service: { persistence: '${persistence}' } }`,
-        ),
-      }),
-    )
-    const { out } = await locksim([
-      'diff',
-      ...versions,
-      '--runs',
-      '30',
-      '--faults',
-      'crash',
-      '--json',
-    ])
+    const versions = [{ persistence: 'always' }, { persistence: 'none' }].map(onServers)
+    const { out } = await diffOn(versions, '--runs 30 --faults crash --json')
     expect(JSON.parse(out).conclusion).toMatch(/is worse .* the limit forgets/)
+  })
+
+  it('so a Redis that keeps its data and has no replica has two limits less', async () => {
+    const versions = [{}, { persistence: 'always', replication: 'none' }].map(onServers)
+    const { code, out, text } = await diffOn(versions, '--runs 150', ['forgets', 'failover'])
+    expect(text).toMatch(
+      /^✓ .* no longer has the limits (forgets and failover|failover and forgets)/,
+    )
+    expect(beyondScreen(out)).toEqual([])
+    expect(code).toBe(0)
   })
 })
 
 describe('the budget', () => {
   it('of 100 plans can pass, and the report counts the prepared plans that are left out', async () => {
     const versions = ['', '// edited'].map((more) => realModule({ 'a.sim.ts': keyLock(more) }))
-    const { code, out } = await locksim(['diff', ...versions, '--runs', '100'])
-    expect(out.replaceAll(/\s+/g, ' ')).toMatch(/\d+ prepared plans left out/)
+    const { code, text } = await diffOn(versions, '--runs 100')
+    expect(text).toMatch(/\d+ prepared plans left out/)
     expect(code).toBe(0)
   })
 

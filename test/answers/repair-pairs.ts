@@ -1,34 +1,9 @@
 /** Locks with a defect, each with its repair. */
 
 import type { GuaranteeName } from '#checkers'
-import { locksim } from '../helpers/on-a-page.ts'
-import { referenceIn, unwrapped } from './answer-of.ts'
 import { REPORTED } from './known/reported.ts'
 import { savedFile } from './saved-file.ts'
 import type { SavedPlan } from './saved-file.ts'
-
-/** The number of plans in a comparison. */
-export type DiffRuns = Readonly<Record<'model' | 'realCode', number>>
-
-export const FULL_RUNS: DiffRuns = { model: 600, realCode: 200 }
-
-/** Runs the command `diff` on two locks of the table. */
-export const diffWith =
-  ({ model, realCode }: DiffRuns) =>
-  async (before: string, after: string, ...options: readonly string[]) => {
-    const runs = String(after.includes('.sim.') ? realCode : model)
-    const words = [
-      'diff',
-      referenceIn(before),
-      referenceIn(after),
-      '--runs',
-      runs,
-      '--workers',
-      '1',
-    ]
-    const { code, out } = await locksim([...words, ...options])
-    return { code, out: unwrapped(out) }
-  }
 
 export const PAIRS = [
   ...REPORTED.flatMap(({ lock, defects = '' }) => {

@@ -1,10 +1,17 @@
 /** Whole comparisons of published locks with their repairs, in both directions. */
 
 import { describe, expect, it } from 'vitest'
-import { diffWith, FULL_RUNS, PAIRS, savedRepairs } from './repair-pairs.ts'
+import { locksim } from '../helpers/on-a-page.ts'
+import { referenceIn, unwrapped } from './answer-of.ts'
+import { PAIRS, savedRepairs } from './repair-pairs.ts'
 import { isSaving, savedPlanOf } from './saved-file.ts'
 
-const diff = diffWith(FULL_RUNS)
+const diff = async (before: string, after: string, ...options: readonly string[]) => {
+  const budget = ['--runs', after.includes('.sim.') ? '200' : '600', '--workers', '1']
+  const versions = [before, after].map(referenceIn)
+  const { code, out } = await locksim(['diff', ...versions, ...budget, ...options])
+  return { code, out: unwrapped(out) }
+}
 
 const save = async ({ published, repaired, defect }: (typeof PAIRS)[number]): Promise<void> => {
   const { worse } = JSON.parse((await diff(repaired, published, '--json')).out)

@@ -4,8 +4,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { LIMITS } from '../../runs/endings/endings.ts'
+import { checkedVersion } from '../helpers/checked-version.ts'
 import { commandIn } from '../helpers/command-in.ts'
+import { diffOn } from '../helpers/compared-versions.ts'
 import { examineEdit } from '../helpers/examined-edit.ts'
+import { realModule } from '../helpers/real-module.ts'
 import { sourceOfLock } from './examined-locks.ts'
 
 const WORKS = sourceOfLock('renewal-works')
@@ -41,22 +44,13 @@ const recorded = async (source: string) => {
     if (!hasDigests) record.counterexamples = {}
     writeFileSync(path, JSON.stringify(record))
   }
-  /** Makes it a record of the first edition of the fixed runs, in which no work failed. */
-  const forgetDefects = (): void => {
-    const path = join(folder, 'records/my.sim.json')
-    const record = JSON.parse(readFileSync(path, 'utf8'))
-    const endings = record.verdicts.endings.filter((name: never) => LIMITS.includes(name))
-    Object.assign(record.verdicts, { examination: undefined, brokenRules: [], endings })
-    record.verdicts.guarantees['deadlock-freedom'] = 'held'
-    writeFileSync(path, JSON.stringify(record))
-  }
-  return { checkWith, age, forgetDefects }
+  return { checkWith, age }
 }
 
-const diffOf = (before: string, after: string) =>
-  commandIn({ 'old.sim.mjs': before, 'new.sim.mjs': after }).locksim(
-    'diff ./old.sim.mjs ./new.sim.mjs --runs 10 --faults pause --workers 1',
-  )
+const moduleOf = (source: string) => realModule({ 'my.sim.mjs': source })
+const checked = (source: string) => checkedVersion(moduleOf(source), 5)
+const diffOf = (...sources: readonly string[]) =>
+  diffOn(sources.map(moduleOf), '--runs 10 --faults pause')
 
 describe('a correct lock', () => {
   it('gets the exit code 0 with the line that its first screen shows', async () => {
@@ -104,13 +98,12 @@ describe('a defect', () => {
   })
 
   it('does not hide another of the same name from check, and may move', async () => {
-    const { checkWith } = await recorded(BLIND_RELEASE)
+    const saved = (await checked(BLIND_RELEASE)).record()
     const moved = `\n\n${BLIND_RELEASE.replace('redis.del(name)', "redis.incr('count').then(() => redis.del(name))")}`
-    expect(await checkWith(moved)).toMatchObject({ code: 0 })
-    expect(await checkWith(BLIND_TWICE)).toMatchObject({
-      code: 1,
-      text: expect.stringContaining('(hands-off, acquire, no fault)'),
-    })
+    expect((await checked(moved)).check(saved).differences).toEqual([])
+    expect((await checked(BLIND_TWICE)).check(saved).differences[0]?.message).toContain(
+      '(hands-off, acquire, no fault)',
+    )
   })
 
   it('does not hide another of the same name from diff', async () => {
@@ -142,13 +135,23 @@ describe('check', () => {
 
   it('passes an unchanged lock whose defect only newer fixed runs show', async () => {
     const source = `${sourceOfLock('wrappers')}export const { withLock } = noFinally\n`
-    const { checkWith, forgetDefects } = await recorded(source)
-    forgetDefects()
-    expect(await checkWith(source)).toMatchObject({
-      code: 0,
-      text: expect.stringMatching(/locksim finds more now: .*not-released/),
-    })
-    expect((await checkWith(`${source}// edited`)).code).toBe(1)
+    const version = await checked(source)
+    const { record, files } = version.record()
+    // In the first edition of the fixed runs, no work failed.
+    const older = {
+      ...record,
+      examination: 1,
+      brokenRules: [],
+      endings: LIMITS.filter((name) => record.endings?.includes(name)),
+      guarantees: { ...record.guarantees, 'deadlock-freedom': 'held' as const },
+    }
+    const { differences, notes } = version.check({ record: older, files })
+    expect(differences).toEqual([])
+    expect(notes.join()).toMatch(/locksim finds more now: .*not-released/)
+    const edited = { ...older, code: { ...record.code, ioredis: '1.0.0' } }
+    expect(version.check({ record: edited, files }).differences[0]?.message).toMatch(
+      /^your lock has changed .*not-released/,
+    )
   })
 
   it('fails for a broken rule and a record of 0.2.0 only if the code has changed', async () => {

@@ -39,3 +39,11 @@ export const locksim = (
 /** The width of the widest line. Commands are never wrapped, and do not count. */
 export const widest = (text: string): number =>
   Math.max(...text.split('\n').map((line) => (line.includes('npx locksim') ? 0 : line.length)))
+
+/** The rows of a text that do not fit a terminal of 80 × 24. */
+export const beyondScreen = (text: string): readonly string[] =>
+  text
+    .trimEnd()
+    .split('\n')
+    .flatMap((line) => line.match(/.{1,80}/g) ?? [''])
+    .slice(24)
