@@ -8,6 +8,7 @@ import { unwrapped } from '../test/answers/answer-of.ts'
 import { asProject } from '../test/helpers/as-project.ts'
 import { locksim } from '../test/helpers/on-a-page.ts'
 import type { Printed } from '../test/helpers/on-a-page.ts'
+import { useRealThreads } from '../test/runner/warm-thread.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-real-cli-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -103,6 +104,15 @@ export const release = () => redis.del('x', 'y')`,
     const told = mistake(await locksim(['run', path]))
     expect(told).toContain(path)
     expect(told).toContain(message)
+  })
+
+  it('is reported if it loops for ever after a request', async () => {
+    useRealThreads()
+    const acquire = 'export const acquire = async () => { await redis.ping(); for (;;); }\n'
+    const path = written('loop.sim.ts', REDIS + acquire + RELEASE)
+    expect(mistake(await locksim(['run', path]))).toMatch(
+      /^locksim: \S+\/loop\.sim\.ts: .*does it contain an endless loop\?\n$/,
+    )
   })
 
   it('is a finding if it takes no lock', async () => {

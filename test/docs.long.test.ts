@@ -182,7 +182,7 @@ const follow = async (path: string): Promise<{ problems: string[]; text: string 
 
   for (const block of blocksOf(page)) {
     const { marks, language } = block
-    // These need a separate project: see tutorial.long.test.ts and five-questions.long.test.ts.
+    // These need a separate project: see tutorial.long.test.ts and readme.long.test.ts.
     if (marks.has('outside') || marks.has('questions')) continue
     const [output, source, table] = ['output', 'source', 'table'].map((name) => marks.get(name))
     try {

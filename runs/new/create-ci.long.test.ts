@@ -1,10 +1,12 @@
-/** What `new --ci` and the reports write never downloads a package called locksim. */
+/** What `new --ci` writes and refuses. No written file downloads a package called locksim. */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { commandIn } from '../../test/helpers/command-in.ts'
 import { CAREFUL, CARELESS } from '../../test/helpers/lock-source.ts'
+import { beyondScreen } from '../../test/helpers/on-a-page.ts'
+import { keyLock } from '../../test/helpers/real-module.ts'
 
 const project = (locksim?: string, more = {}) =>
   commandIn({
@@ -48,6 +50,24 @@ describe('new --ci', () => {
     const { code, err } = await locksim('new --ci ./m.mjs --dir ${{github.head_ref}}')
     expect(err).toContain('GitHub would evaluate')
     expect([code, existsSync(join(folder, '${{github.head_ref}}'))]).toEqual([2, false])
+  })
+
+  it('names a misspelled fact in the module, before it writes anything', async () => {
+    const module = keyLock("export const locksim = { service: { persistance: 'always' } }")
+    const { folder, locksim } = project('file:l.tgz', { 'my.sim.ts': module })
+    const { code, err } = await locksim('new --ci ./my.sim.ts --dir other')
+    expect(err).toMatch(/my\.sim\.ts: locksim\.service .*did you mean "persistence"/)
+    expect([code, existsSync(join(folder, 'other'))]).toEqual([2, false])
+  })
+
+  it('warns when it records a lock with a defect, and keeps an existing workflow', async () => {
+    const workflow = '.github/workflows/locks.yml'
+    const { folder, locksim } = project('file:l.tgz', { [workflow]: '# mine\n' })
+    const { out, err, text } = await locksim('new --ci redis-blind-delete')
+    expect(text).toContain('accepted, but better fix this defect: ends-other')
+    expect(text).toContain('locks.yml was there already')
+    expect([err, beyondScreen(out)]).toEqual(['', []])
+    expect(readFileSync(join(folder, workflow), 'utf8')).toBe('# mine\n')
   })
 
   it('warns of an existing workflow that can download it', async () => {

@@ -1,13 +1,18 @@
 /** What people ask of `fuzz` and `run`, and the answer that they must get. */
 
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { AnyLock } from '#algorithms'
+import { commandIn } from '../helpers/command-in.ts'
 import { redisOf } from '../helpers/edited-locks.ts'
-import { locksim } from '../helpers/on-a-page.ts'
+import { beyondScreen, locksim } from '../helpers/on-a-page.ts'
 import { lockNamed, namesOf, referenceIn, unwrapped } from './answer-of.ts'
 import { answersOn } from './saved-answers.ts'
 
 const answerOf = answersOn('questions')
+const example = (name: string) =>
+  readFileSync(join(import.meta.dirname, '../examples', name), 'utf8')
 
 describe('is my ordinary Redis lock safe?', () => {
   it('has the pause even if the campaign is too short to meet it', async () => {
@@ -32,6 +37,25 @@ describe('is my ordinary Redis lock safe?', () => {
     )
     expect(limits.map(({ repair }) => repair.text).join()).not.toContain('token')
     expect(limits.some(({ anyLease }) => anyLease)).toBe(false)
+  })
+
+  it('protects the data with tokens, as long as its servers lose nothing', async () => {
+    const service = { persistence: 'always', replication: 'none' }
+    const project = commandIn({
+      'fenced-lock.ts': example('fenced-lock.ts'),
+      'fenced-lock.sim.ts': `${example('fenced-lock.sim.ts')}export const locksim = ${JSON.stringify({ service })}`,
+    })
+    const line = 'fuzz ./fenced-lock.sim.ts --runs 50 --fencing all'
+    const { code, out, err, text } = await project.locksim(`${line} --html pages`)
+    const answer = 'fenced-lock: no defect found, and it protected your data in these runs'
+    expect(text).toMatch(new RegExp(`^✓ ${answer}`))
+    expect(text).toContain('50 runs with persistence=always, replication=none')
+    expect(readFileSync(join(project.folder, 'pages/index.html'), 'utf8')).toContain(answer)
+    expect([code, err, beyondScreen(out)]).toEqual([0, '', []])
+    expect(await project.locksim(`${line} --service persistence=none`)).toMatchObject({
+      code: 1,
+      text: expect.stringMatching(/^! .*restarts/),
+    })
   })
 })
 
@@ -81,6 +105,16 @@ describe('the search for a defect', () => {
 })
 
 describe('what do I change?', () => {
+  it('is to compare the owner if the release is a plain DEL, which is shown with its line', async () => {
+    const lock = referenceIn('plain-del.sim.mjs')
+    const { out } = await locksim(['fuzz', lock, '--until', 'defect', '--faults', 'pause'])
+    const text = unwrapped(out)
+    expect(text).toMatch(/^✗ plain-del has a defect: client-\d removes the lock of client-\d/)
+    expect(text).toMatch(/\(lock\.mjs:40\): DEL my-lock → 1 before: held by client-2/)
+    expect(text).toContain('hold: compare the owner and delete in one step')
+    expect(beyondScreen(out)).toEqual([])
+  })
+
   it.each([
     ['que-pool', /advisory unlock → database: false.* fix: .* unlock on the connection/],
     ['goodjob-twice', /advisory unlock → database: true.* fix: .* unlock as often/],

@@ -18,9 +18,9 @@ import { parsePlan } from '../../runs/plan/plan.ts'
 import { fuzzJsonSchema } from '../../runs/report/json/fuzz-json.ts'
 import { run } from '../../runs/run/run-plan.ts'
 import { commandIn } from '../helpers/command-in.ts'
-import { onAPage, widest } from '../helpers/on-a-page.ts'
+import { beyondScreen, onAPage, widest } from '../helpers/on-a-page.ts'
 import { typedFor } from '../helpers/typed-line.ts'
-import { answerIn, referenceIn } from './answer-of.ts'
+import { answerIn, referenceIn, unwrapped } from './answer-of.ts'
 import { knownLock } from './known/index.ts'
 import { mistakesIn } from './mistakes.ts'
 
@@ -137,6 +137,12 @@ describe('a whole campaign', () => {
     expect(screen).toMatch(/ a replica is promoted in a failover +→ synchronous durability$/m)
     expect(lines.length).toBeLessThan(24)
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80)
+  })
+
+  it('answers defective code on Redis on one screen: its defect, then the names of its limits', async () => {
+    const { code, out } = await (await campaignOf('bare-pexpire.sim.mjs')).print({})
+    expect(unwrapped(out)).toMatch(/^✗ bare-pexpire has a defect: .* Limits of such locks: late/)
+    expect([code, beyondScreen(out)]).toEqual([1, []])
   })
 
   it('shows what was violated and how, what was covered, and the command that repeats it', async () => {

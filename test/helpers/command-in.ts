@@ -27,7 +27,7 @@ const printed = (code: number | null, out: string, err: string) => ({
 let commands = 0
 
 /** Runs a command in this process. A process loads each path only once, so the folder has a new name meanwhile. */
-export const locksimIn = async (folder: string, line: Line) => {
+const locksimIn = async (folder: string, line: Line) => {
   const [before, alias] = [process.cwd(), `${folder}-${++commands}`]
   let warnings = ''
   const host = currentHost()

@@ -6,7 +6,7 @@ import { expect } from 'vitest'
 import { blocksOf } from './markdown.ts'
 import type { Block } from './markdown.ts'
 import { outsideProject } from './outside-project.ts'
-import type { OutsideProject } from './outside-project.ts'
+import type { Ended, OutsideProject } from './outside-project.ts'
 import { commandsOf, edit, excerpt, withTexts } from './page-blocks.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -31,13 +31,14 @@ export const readersProject = (packages: readonly string[]): OutsideProject => {
   return project
 }
 
-/** Runs the commands of a block, and returns the output of the last one. */
-const runCommands = (project: OutsideProject, block: Block): string => {
+/** Runs the commands of a block, adds their results to `ended`, and returns the output of the last one. */
+const runCommands = (project: OutsideProject, block: Block, ended: Map<string, Ended>): string => {
   let output = ''
   for (const { command, code } of commandsOf(block)) {
     // Tests have no network, so the packages must be there already.
     const { status, out, err } = project.shell(command.replace(/^npm install /, 'npm explain '))
     expect({ command, status }, `${out}${err}`).toEqual({ command, status: code })
+    ended.set(command, { status, out, err })
     output = out
   }
   return output
@@ -45,19 +46,27 @@ const runCommands = (project: OutsideProject, block: Block): string => {
 
 const linesOf = (code: string): readonly string[] => code.match(/\S.*/g) ?? []
 
-/** Follows one section of a page. Besides `output`, `edit` and `file`, a block may have the mark `quote`: its lines are in that file. */
-export const expectToWork = (project: OutsideProject, page: string, heading: string): void => {
+/**
+ * Follows one section of a page, and returns the result of each command. Besides `output`, `edit` and `file`, a block may have the
+ * mark `quote`: its lines are in that file.
+ */
+export const expectToWork = (
+  project: OutsideProject,
+  page: string,
+  heading: string,
+): ReadonlyMap<string, Ended> => {
   const text = textOf(page)
   const blocks = blocksOf(text).filter(
     ({ marks, start }) =>
       marks.has('outside') && headingsIn(text.slice(0, start)).at(-1) === heading,
   )
   expect(blocks).not.toEqual([])
+  const ended = new Map<string, Ended>()
   const excerpts = new Map<Block, string>()
   let output = ''
   for (const block of blocks) {
     const [mark, value = ''] = [...block.marks].at(-1) ?? []
-    if (block.language === 'sh') output = runCommands(project, block)
+    if (block.language === 'sh') output = runCommands(project, block, ended)
     else if (mark === 'output') excerpts.set(block, excerpt(output, value))
     else if (mark === 'edit') edit(join(project.folder, value), block.text)
     else if (mark === 'file') project.write(value, block.text)
@@ -69,4 +78,5 @@ export const expectToWork = (project: OutsideProject, page: string, heading: str
   const current = withTexts(text, excerpts)
   if (UPDATE) writeFileSync(join(ROOT, page), current)
   expect(textOf(page)).toBe(current)
+  return ended
 }
