@@ -80,7 +80,7 @@ export const licences = {
 const sourceMaps = {
   name: 'source-maps',
   load(id) {
-    if (!/[\\/]dist[\\/]algorithms[\\/][^\\/]+\.js$/.test(id)) return null
+    if (!/[\\/]dist[\\/]algorithms[\\/].+\.js$/.test(id)) return null
     return { code: readFileSync(id, 'utf8'), map: readFileSync(`${id}.map`, 'utf8') }
   },
 }
@@ -97,7 +97,7 @@ const lockLines = {
       if (map === undefined || map === null) continue
       rmSync(`${dir}/${fileName}.map`, { force: true })
       eachMapping(new TraceMap(map), ({ generatedLine, generatedColumn, source, originalLine }) => {
-        const lock = /algorithms\/([^/]+\.ts)$/.exec(source ?? '')?.[1]
+        const lock = /algorithms\/(?:.+\/)?([^/]+\.ts)$/.exec(source ?? '')?.[1]
         if (lock === undefined) return
         const columns = (((table[fileName] ??= {})[lock] ??= {})[generatedLine] ??= [])
         if (columns.at(-1)?.[1] !== originalLine) columns.push([generatedColumn, originalLine])
@@ -110,18 +110,18 @@ const lockLines = {
 const node = defineConfig({
   input: {
     main: 'dist/bin/main.js',
-    library: 'dist/runs/library.js',
-    vitest: 'dist/runs/vitest/index.js',
+    library: 'dist/runs/api/library.js',
+    vitest: 'dist/runs/api/vitest/index.js',
     // What threads load, by the names of its exports.
-    thread: 'dist/runs/threads/thread.js',
-    'plans-task': 'dist/runs/threads/plans-task.js',
-    'play-task': 'dist/runs/threads/play-task.js',
-    'limit-task': 'dist/runs/threads/limit-task.js',
-    'module-task': 'dist/runs/new/real/module-task.js',
-    workers: 'dist/runs/campaign/workers.js',
-    schedule: 'dist/runs/campaign/schedule.js',
-    'diff-jobs': 'dist/runs/diff/diff-jobs.js',
-    'check-lock': 'dist/runs/check/check-lock.js',
+    thread: 'dist/runs/user-code/threads/thread.js',
+    'plans-task': 'dist/runs/user-code/threads/plans-task.js',
+    'play-task': 'dist/runs/commands/play/play-task.js',
+    'limit-task': 'dist/runs/commands/limit/limit-task.js',
+    'module-task': 'dist/runs/commands/new/real/module-task.js',
+    workers: 'dist/runs/commands/fuzz/workers.js',
+    schedule: 'dist/runs/commands/fuzz/schedule.js',
+    'diff-jobs': 'dist/runs/commands/diff/diff-jobs.js',
+    'check-lock': 'dist/runs/commands/check/check-lock.js',
   },
   platform: 'node',
   external: (id) =>
@@ -150,7 +150,7 @@ const node = defineConfig({
 const core = (name, alias) =>
   defineConfig({
     resolve: { alias },
-    input: 'dist/runs/core.js',
+    input: 'dist/runs/api/core.js',
     platform: 'browser',
     plugins: [licences],
     optimization: { inlineConst: { mode: 'all', pass: 2 } },
@@ -168,7 +168,7 @@ const builtins = defineConfig({
   input: Object.fromEntries(
     ['index', 'dns', 'fetch', 'fs', 'http', 'net', 'stream', 'tls', 'web', 'zlib'].map((name) => [
       name,
-      `dist/runs/node/builtins/${name}.js`,
+      `dist/runs/user-code/node/builtins/${name}.js`,
     ]),
   ),
   platform: 'node',

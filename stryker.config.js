@@ -2,18 +2,19 @@
 export default {
   mutate: [
     'checkers/*.ts',
-    'runs/run/outcome.ts',
-    'runs/campaign/fuzz-outcome.ts',
-    'runs/explore/campaign-outcome.ts',
-    'runs/explore/cells.ts',
-    'runs/report/**/*.ts',
+    'runs/engine/run/outcome.ts',
+    'runs/commands/fuzz/fuzz-outcome.ts',
+    'runs/commands/fuzz/campaign-outcome.ts',
+    'runs/commands/matrix/cells.ts',
+    'runs/output/**/*.ts',
+    '!runs/output/pages/**',
     '!**/*.test.ts',
   ],
   // Tests run the compiled files.
   buildCommand: 'npm run build',
   testRunner: 'vitest',
-  vitest: { configFile: 'bench/drawn-mutants/vitest.config.ts', related: false },
-  plugins: ['@stryker-mutator/vitest-runner', './dist/bench/drawn-mutants/plugin.js'],
+  vitest: { configFile: 'test/answers/drawn-mutants/vitest.config.ts', related: false },
+  plugins: ['@stryker-mutator/vitest-runner', './dist/test/answers/drawn-mutants/plugin.js'],
   ignorers: ['labels'],
   reporters: ['progress', 'survivors'],
   // A mutant that runs for ever is found by counting; this is for a machine that is busy.

@@ -1,19 +1,19 @@
 // The suites, chosen by the name of a file. All run the compiled files. CONTRIBUTING.md says what belongs where.
 import { defineConfig } from 'vitest/config'
 import type { TestUserConfig, ViteUserConfig } from 'vitest/config'
-import { budgetReporter } from './test/runner/budget/budget.ts'
-import { COUNTER } from './test/runner/budget/costs.ts'
-import { compiledFiles } from './test/runner/compiled-files.ts'
-import { seedOr } from './test/runner/seed.ts'
-import { SlowFirst } from './test/runner/slow-first.ts'
-import { summary } from './test/runner/summary.ts'
-import { V8_FLAGS } from './test/runner/v8-flags.ts'
-import { TEST_MAX_MS } from './test/runner/watchdog.ts'
+import { budgetReporter } from './test/support/runner/budget/budget.ts'
+import { COUNTER } from './test/support/runner/budget/costs.ts'
+import { compiledFiles } from './test/support/runner/compiled-files.ts'
+import { seedOr } from './test/support/runner/seed.ts'
+import { SlowFirst } from './test/support/runner/slow-first.ts'
+import { summary } from './test/support/runner/summary.ts'
+import { V8_FLAGS } from './test/support/runner/v8-flags.ts'
+import { TEST_MAX_MS } from './test/support/runner/watchdog.ts'
 
 const named = (ending: string): string =>
   `{sim,algorithms,checkers,runs,bin,test,bench}/**/*${ending}`
 export const runner = (...names: readonly string[]): string[] =>
-  names.map((name) => `test/runner/${name}.ts`)
+  names.map((name) => `test/support/runner/${name}.ts`)
 
 /** With this, `locksim` in the module of a lock is the copy that the test has loaded, and not the bundle. */
 const conditions = ['locksim-modules', 'node']

@@ -24,5 +24,5 @@ try {
 }
 await import('./declarations.mjs')
 await import('./bundle.mjs')
-await import('../dist/bench/site.js')
+await import('../dist/docs/generate/site.js')
 markBuiltFrom(digest)

@@ -9,7 +9,7 @@ const checks = { bundlerTimings: false }
 // One after the other: the last one writes the licences of all.
 for (const config of configs) await build({ ...config, checks })
 for (const name of ['vite', 'campaign', 'site']) {
-  const configFile = `runs/view/${name}.config.ts`
+  const configFile = `runs/output/pages/${name}.config.ts`
   await buildPages({
     configFile,
     logLevel: 'warn',

@@ -9,9 +9,9 @@ const missing = [
   ...(readFileSync('CHANGELOG.md', 'utf8').includes(`\n## ${version}`)
     ? []
     : [`CHANGELOG.md: a section "## ${version}"`]),
-  ...(readFileSync('runs/new/install.ts', 'utf8').includes('IS_PUBLISHED: boolean = true')
+  ...(readFileSync('runs/commands/new/install.ts', 'utf8').includes('IS_PUBLISHED: boolean = true')
     ? []
-    : ['runs/new/install.ts: IS_PUBLISHED = true']),
+    : ['runs/commands/new/install.ts: IS_PUBLISHED = true']),
 ]
 if (missing.length > 0) {
   console.error(`Missing for a release of ${version}, see "Publishing" in CONTRIBUTING.md:`)

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 
 /** The files and folders that the build reads. Vitest loads `test/` as it is, so a change there needs no build. */
 const SOURCES = [
-  ...['sim', 'algorithms', 'checkers', 'runs', 'bin', 'bench', 'docs/table'],
+  ...['sim', 'algorithms', 'checkers', 'runs', 'bin', 'bench', 'docs/generate', 'docs/table'],
   ...['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
   ...['rolldown.config.js', '.ci/build.mjs', '.ci/bundle.mjs', '.ci/declarations.mjs'],
 ]

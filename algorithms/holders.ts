@@ -2,16 +2,19 @@
 
 import type { Origin, ServerView, ServiceViews } from '#sim'
 
-export { sessionOwner as consulOwner } from './consul-holders.ts'
-export { advisoryOwners as sqlAdvisoryOwners, ownersOfRow as sqlRowOwners } from './db-rows.ts'
-export { firstOwner as etcdFirstOwner, ownersUnder as etcdOwners } from './etcd-holders.ts'
-export { lockOwner as hazelcastOwner } from './hazelcast-holders.ts'
+export { sessionOwner as consulOwner } from './consul/consul-holders.ts'
+export { advisoryOwners as sqlAdvisoryOwners, ownersOfRow as sqlRowOwners } from './sql/db-rows.ts'
+export { firstOwner as etcdFirstOwner, ownersUnder as etcdOwners } from './etcd/etcd-holders.ts'
+export { lockOwner as hazelcastOwner } from './hazelcast/hazelcast-holders.ts'
 export {
   majorityOwners as redisMajorityOwners,
   ownersOf as redisOwners,
   quorumOwners as redisQuorumOwners,
-} from './redis-holders.ts'
-export { lowestOwner as zookeeperFirstOwner, ownersOf as zookeeperOwners } from './zk-holders.ts'
+} from './redis/redis-holders.ts'
+export {
+  lowestOwner as zookeeperFirstOwner,
+  ownersOf as zookeeperOwners,
+} from './zookeeper/zk-holders.ts'
 
 type Item = NonNullable<ReturnType<ServiceViews['dynamodb']['item']>>['item']
 

@@ -2,10 +2,10 @@
 
 import { algorithms } from '#algorithms'
 import { RollingHash } from '#sim'
-import { drawPlan } from '../runs/draw/draw.ts'
-import type { Plan } from '../runs/plan/plan.ts'
-import { run } from '../runs/run/run-plan.ts'
-import { planScenario, scenarios } from '../runs/scenarios/index.ts'
+import { drawPlan } from '../runs/plans/random/draw.ts'
+import type { Plan } from '../runs/engine/plan/plan.ts'
+import { run } from '../runs/engine/run/run-plan.ts'
+import { planScenario, scenarios } from '../runs/plans/scenarios/index.ts'
 
 const SEEDS_BY_DEFAULT = 200
 

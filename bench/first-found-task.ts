@@ -1,8 +1,8 @@
 /** One campaign for the table of first violations: runs a lock from a base seed until every known violation was found. */
 
 import type { GuaranteeName } from '#checkers'
-import { runCampaign } from '../runs/explore/campaign.ts'
-import { algorithmNamed } from '../runs/plan/resolve.ts'
+import { runCampaign } from '../runs/commands/fuzz/campaign.ts'
+import { algorithmNamed } from '../runs/engine/plan/resolve.ts'
 
 /** The violations to find. */
 export interface FirstFoundTask {

@@ -9,8 +9,8 @@ import { Piscina } from 'piscina'
 import type { FirstFinds, FirstFoundTask } from './first-found-task.ts'
 import { numeral } from '#checkers'
 import type { GuaranteeName } from '#checkers'
-import { cellsOf } from '../runs/explore/cells.ts'
-import { recordedRows } from './records.ts'
+import { cellsOf } from '../runs/commands/matrix/cells.ts'
+import { recordedRows } from '../docs/generate/records.ts'
 
 const PAGE = fileURLToPath(new URL('../../docs/reference/first-found.md', import.meta.url))
 /** The results so far. The same command continues from here. */

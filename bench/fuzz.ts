@@ -9,9 +9,9 @@ import { ENVIRONMENT } from './node-process.ts'
 import type { Rate } from './measure.ts'
 import { redlockRuns } from './runs.ts'
 import { numeral } from '#checkers'
-import { fuzz } from '../runs/campaign/fuzz-campaign.ts'
-import { runCampaign } from '../runs/explore/campaign.ts'
-import { algorithmNamed } from '../runs/plan/resolve.ts'
+import { fuzz } from '../runs/commands/fuzz/fuzz-campaign.ts'
+import { runCampaign } from '../runs/commands/fuzz/campaign.ts'
+import { algorithmNamed } from '../runs/engine/plan/resolve.ts'
 
 const redlock = algorithmNamed('redlock')
 const STEP = 200

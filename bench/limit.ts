@@ -1,7 +1,7 @@
 /** The CPU time of `limit`, in empty Node processes. The exit code is 1 if a target is missed. Arguments replace the list of commands. */
 
 import { algorithms, isLock } from '#algorithms'
-import { isPathReference } from '../runs/plan/reference.ts'
+import { isPathReference } from '../runs/engine/plan/reference.ts'
 import { median } from './measure.ts'
 import { measureNode, PROGRAM } from './node-process.ts'
 

@@ -1,10 +1,10 @@
 /** Whole runs: Redlock with all checkers, simulated time, and one lock with more and more clients. */
 
 import { seedOfRun } from '#sim'
-import { parsePlan } from '../runs/plan/plan.ts'
-import type { Plan, PlanInput } from '../runs/plan/plan.ts'
-import { run } from '../runs/run/run-plan.ts'
-import { withTraps } from '../runs/traps/traps.ts'
+import { parsePlan } from '../runs/engine/plan/plan.ts'
+import type { Plan, PlanInput } from '../runs/engine/plan/plan.ts'
+import { run } from '../runs/engine/run/run-plan.ts'
+import { withTraps } from '../runs/user-code/traps/traps.ts'
 
 const planOf = (input: Omit<PlanInput, 'format'>): Plan =>
   parsePlan({ format: 'locksim-plan/1', ...input })

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { algorithms } from '#algorithms'
-import type * as Library from '../runs/library.ts'
+import type * as Library from '../runs/api/library.ts'
 
 const USAGE = `npm run same-runs -- <another checkout, built> [lock …] [--seeds <n>]
 

@@ -2,8 +2,8 @@
 
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { shrinkingMarkdown } from '../runs/report/markdown/shrinking-markdown.ts'
-import type { ShrunkCase } from '../runs/report/markdown/shrinking-markdown.ts'
+import { shrinkingMarkdown } from './shrinking-markdown.ts'
+import type { ShrunkCase } from './shrinking-markdown.ts'
 import { shrunkCases } from './shrunk-cases.ts'
 
 const FILE = fileURLToPath(new URL('../../docs/reference/shrinking.md', import.meta.url))

@@ -2,16 +2,16 @@
 
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { faultClasses } from '../runs/draw/classes/index.ts'
-import { drawPlan } from '../runs/draw/draw.ts'
-import type { Plan } from '../runs/plan/plan.ts'
-import type { ShrunkCase } from '../runs/report/markdown/shrinking-markdown.ts'
-import { run } from '../runs/run/run-plan.ts'
-import type { RunResult } from '../runs/run/run-plan.ts'
-import { breaks, failsWhere, shrink } from '../runs/shrink/shrink-plan.ts'
-import { sizeOf } from '../runs/shrink/sizes.ts'
-import { isUnrecoverable } from '../runs/shrink/unrecoverable.ts'
-import { weakenings } from '../runs/shrink/weaken.ts'
+import { faultClasses } from '../runs/plans/random/classes/index.ts'
+import { drawPlan } from '../runs/plans/random/draw.ts'
+import type { Plan } from '../runs/engine/plan/plan.ts'
+import type { ShrunkCase } from './shrinking-markdown.ts'
+import { run } from '../runs/engine/run/run-plan.ts'
+import type { RunResult } from '../runs/engine/run/run-plan.ts'
+import { breaks, failsWhere, shrink } from '../runs/explain/shrink/shrink-plan.ts'
+import { sizeOf } from '../runs/explain/shrink/sizes.ts'
+import { isUnrecoverable } from '../runs/explain/shrink/unrecoverable.ts'
+import { weakenings } from '../runs/explain/shrink/weaken.ts'
 
 const SEEDS_MAX = 2_000
 /** The sources of plans: each fault class, and all of them mixed. */

@@ -1,7 +1,7 @@
 /** The contract of a command: its options, an example for `--help`, and what it does. */
 
 import type { Command } from 'commander'
-import type { Io } from './io.ts'
+import type { Io } from './terminal/io.ts'
 
 /** One command. Its name and summary are in the registry, `program.ts`, which loads its file only when it is used. */
 export interface CommandEntry<Options> {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { failureOf, withPlan } from './failure.ts'
-import { onAPage } from '../test/helpers/on-a-page.ts'
-import type { Printed } from '../test/helpers/on-a-page.ts'
+import { onAPage } from '../test/support/helpers/on-a-page.ts'
+import type { Printed } from '../test/support/helpers/on-a-page.ts'
 import { LocksimBug, SimulationError } from '#sim'
-import { InputError } from '../runs/plan/errors.ts'
+import { InputError } from '../runs/engine/plan/errors.ts'
 
 const failing = (
   error: unknown,

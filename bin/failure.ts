@@ -1,19 +1,19 @@
 /** What users see of an error: one message and an exit code, and a stack trace only for a bug in locksim. */
 
-import { START_HELP } from './docs.ts'
-import { writeJson } from './io.ts'
-import type { Io } from './io.ts'
+import { START_HELP } from './terminal/docs.ts'
+import { writeJson } from './terminal/io.ts'
+import type { Io } from './terminal/io.ts'
 import { algorithms } from '#algorithms'
 import { LocksimBug, SimulationError } from '#sim'
-import { InputError } from '../runs/plan/errors.ts'
-import { commandLine } from '../runs/plan/repeat.ts'
-import { annotationLines } from '../runs/report/ci/workflow-commands.ts'
-import { errorJson } from '../runs/report/json/error-json.ts'
-import { printableJson, printableLines } from '../runs/plan/printable.ts'
-import { EXIT } from '../runs/run/outcome.ts'
-import type { ExitCode } from '../runs/run/outcome.ts'
-import { UntrustedError } from '../runs/load/refuse-untrusted.ts'
-import { StartError } from '../runs/load/start-error.ts'
+import { InputError } from '../runs/engine/plan/errors.ts'
+import { commandLine } from '../runs/engine/plan/repeat.ts'
+import { annotationLines } from '../runs/output/ci/workflow-commands.ts'
+import { errorJson } from '../runs/output/json/error-json.ts'
+import { printableJson, printableLines } from '../runs/engine/plan/printable.ts'
+import { EXIT } from '../runs/engine/run/outcome.ts'
+import type { ExitCode } from '../runs/engine/run/outcome.ts'
+import { UntrustedError } from '../runs/user-code/load/refuse-untrusted.ts'
+import { StartError } from '../runs/user-code/load/start-error.ts'
 
 /** With `--json`, standard output gets one JSON value also for an error; with `--github`, an annotation. */
 export const writeErrorForPrograms = (

@@ -1,6 +1,6 @@
 /** The executable: runs the command line and exits with its exit code. */
 
-import { processIo } from './io.ts'
+import { processIo } from './terminal/io.ts'
 import { program } from './program.ts'
 
 /** Time for threads and files to close by themselves. */

@@ -2,8 +2,8 @@
 
 import { Command, CommanderError, Option } from 'commander'
 import type { CommandModule } from './command.ts'
-import type { Io } from './io.ts'
-import { printableLines } from '../runs/plan/printable.ts'
+import type { Io } from './terminal/io.ts'
+import { printableLines } from '../runs/engine/plan/printable.ts'
 
 /** All commands. Only the one that is used is loaded, to start fast. */
 export const commands: Readonly<
@@ -132,7 +132,7 @@ export const program = async (given: readonly string[], io: Io): Promise<number>
     if (command !== undefined) refuseMissingValues(command, words)
     const unknown = command === undefined ? -1 : unknownOptionIn(command, words)
     if (command !== undefined && unknown >= 0) {
-      const { refuseFaultAsOption } = await import('./fault-as-option.ts')
+      const { refuseFaultAsOption } = await import('./options/fault-as-option.ts')
       refuseFaultAsOption(command, words, unknown)
     }
     if (asked !== undefined && words[0] === asked && !Object.hasOwn(commands, asked)) {

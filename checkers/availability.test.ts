@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest'
 import type { FactEvent, FaultEffect } from '#sim'
 import type { RunEnd } from './checker.ts'
 import { availability } from './availability.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
-import { at, did, granted } from '../test/helpers/traces/traces.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
+import { at, did, granted } from '../test/support/helpers/traces/traces.ts'
 
 const one = 'client-1#1'
 const servers = ['redis-1', 'redis-2', 'redis-3']

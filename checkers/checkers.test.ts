@@ -11,9 +11,14 @@ import {
   goodRun,
   loneRun,
   pausedHolder,
-} from '../test/helpers/traces/traces.ts'
-import type { Example } from '../test/helpers/traces/traces.ts'
-import { deadCoordinator, goodCommit, outvoted, twoMinds } from '../test/helpers/traces/commits.ts'
+} from '../test/support/helpers/traces/traces.ts'
+import type { Example } from '../test/support/helpers/traces/traces.ts'
+import {
+  deadCoordinator,
+  goodCommit,
+  outvoted,
+  twoMinds,
+} from '../test/support/helpers/traces/commits.ts'
 import { startJudging } from './fold.ts'
 import { newHistory } from './shared-history.ts'
 import { checkers, commitCheckers, lockCheckers } from './index.ts'

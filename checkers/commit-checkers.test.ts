@@ -17,9 +17,9 @@ import {
   faultAt,
   twoMinds,
   votes,
-} from '../test/helpers/traces/commits.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
-import { at } from '../test/helpers/traces/traces.ts'
+} from '../test/support/helpers/traces/commits.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
+import { at } from '../test/support/helpers/traces/traces.ts'
 import { termination } from './termination.ts'
 
 const header = { ...commitHeader, progressWithinMs: 100 }

@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest'
 
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
-import { goodRun, loneRun } from '../test/helpers/traces/traces.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
+import { goodRun, loneRun } from '../test/support/helpers/traces/traces.ts'
 import { contention } from './contention.ts'
 
 it('names the first client that competed with another, and is untested if none did', () => {

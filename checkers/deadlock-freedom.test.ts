@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
 import type { RunEnd } from './checker.ts'
 import { deadlockFreedom } from './deadlock-freedom.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import {
   at,
   crashed,
@@ -16,7 +16,7 @@ import {
   released,
   serves,
   told,
-} from '../test/helpers/traces/traces.ts'
+} from '../test/support/helpers/traces/traces.ts'
 
 const one = 'client-1#1'
 const two = 'client-2#1'

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { decides, preCommits, votes } from '../test/helpers/traces/commits.ts'
-import { at } from '../test/helpers/traces/traces.ts'
+import { decides, preCommits, votes } from '../test/support/helpers/traces/commits.ts'
+import { at } from '../test/support/helpers/traces/traces.ts'
 import { crashOf, crashText, decisionOf, doubtOf, watchDoubts } from './doubts.ts'
 
 const node = 'participant-1'

@@ -4,8 +4,15 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
-import { at, did, pausedHolder, reads, refuses, writes } from '../test/helpers/traces/traces.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
+import {
+  at,
+  did,
+  pausedHolder,
+  reads,
+  refuses,
+  writes,
+} from '../test/support/helpers/traces/traces.ts'
 import { exclusionEffect } from './exclusion-effect.ts'
 
 const one = 'client-1#1'

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import {
   at,
   clientOf,
@@ -15,7 +15,7 @@ import {
   pausedHolder,
   serves,
   told,
-} from '../test/helpers/traces/traces.ts'
+} from '../test/support/helpers/traces/traces.ts'
 import { exclusionBelief } from './exclusion-belief.ts'
 import { exclusionService } from './exclusion-service.ts'
 import { exclusionValidity } from './exclusion-validity.ts'

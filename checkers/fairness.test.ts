@@ -12,8 +12,8 @@ import {
   header,
   queued,
   serves,
-} from '../test/helpers/traces/traces.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+} from '../test/support/helpers/traces/traces.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import { startJudging } from './fold.ts'
 import { fairness } from './fairness.ts'
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import {
   at,
   crashed,
@@ -13,7 +13,7 @@ import {
   refuses,
   serves,
   writes,
-} from '../test/helpers/traces/traces.ts'
+} from '../test/support/helpers/traces/traces.ts'
 import { fencing } from './fencing.ts'
 
 const one = 'client-1#1'

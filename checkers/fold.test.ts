@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import type { FactKind } from '#sim'
 import { defineChecker } from './checker.ts'
 import type { Checker, GuaranteeName } from './index.ts'
-import { finished, goodRun, header } from '../test/helpers/traces/traces.ts'
+import { finished, goodRun, header } from '../test/support/helpers/traces/traces.ts'
 import { startJudging } from './fold.ts'
 
 const listener = (

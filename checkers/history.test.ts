@@ -3,7 +3,15 @@
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { at, crashed, did, drops, granted, serves, told } from '../test/helpers/traces/traces.ts'
+import {
+  at,
+  crashed,
+  did,
+  drops,
+  granted,
+  serves,
+  told,
+} from '../test/support/helpers/traces/traces.ts'
 import { grantOf, lifeOf, serviceGrantOf, writeSentMs } from './history.ts'
 
 const one = 'client-1#1'

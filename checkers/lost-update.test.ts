@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
-import { acknowledged, did, pausedHolder, writes } from '../test/helpers/traces/traces.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
+import { acknowledged, did, pausedHolder, writes } from '../test/support/helpers/traces/traces.ts'
 import { lostUpdate } from './lost-update.ts'
 
 const one = 'client-1#1'

@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest'
 import { FACT_KINDS } from '#sim'
 import type { FactEvent, FactKind } from '#sim'
 import type { RunHeader } from './checker.ts'
-import { commitMutants } from '../test/helpers/traces/commit-mutants.ts'
-import { dueHeader, dueRun } from '../test/helpers/traces/due-work.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { commitMutants } from '../test/support/helpers/traces/commit-mutants.ts'
+import { dueHeader, dueRun } from '../test/support/helpers/traces/due-work.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import { newHistory } from './shared-history.ts'
 import {
   acknowledged,
@@ -29,11 +29,11 @@ import {
   serves,
   told,
   writes,
-} from '../test/helpers/traces/traces.ts'
+} from '../test/support/helpers/traces/traces.ts'
 import { checkers } from './index.ts'
 import type { Checker, GuaranteeName } from './index.ts'
-import type { Example } from '../test/helpers/traces/example.ts'
-import { jobExamples } from '../test/helpers/traces/jobs.ts'
+import type { Example } from '../test/support/helpers/traces/example.ts'
+import { jobExamples } from '../test/support/helpers/traces/jobs.ts'
 
 type Change = (event: FactEvent) => FactEvent | undefined
 type Trace = readonly FactEvent[]

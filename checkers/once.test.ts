@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
-import { dueRun, EVERY_MINUTE, finish, turn } from '../test/helpers/traces/due-work.ts'
-import { at } from '../test/helpers/traces/example.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { dueRun, EVERY_MINUTE, finish, turn } from '../test/support/helpers/traces/due-work.ts'
+import { at } from '../test/support/helpers/traces/example.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import type { DueTimes, FaultReach, RunEnd } from './checker.ts'
 import { deadlockFreedom } from './deadlock-freedom.ts'
 import { once } from './once.ts'

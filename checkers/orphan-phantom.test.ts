@@ -3,7 +3,14 @@
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { crashed, did, drops, granted, serves, told } from '../test/helpers/traces/traces.ts'
+import {
+  crashed,
+  did,
+  drops,
+  granted,
+  serves,
+  told,
+} from '../test/support/helpers/traces/traces.ts'
 import { measureOrphansAndPhantoms } from './orphan-phantom.ts'
 
 const one = 'client-1#1'

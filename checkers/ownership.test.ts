@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { Activity, FactEvent } from '#sim'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import {
   at,
   clientOf,
@@ -15,7 +15,7 @@ import {
   released,
   serves,
   told,
-} from '../test/helpers/traces/traces.ts'
+} from '../test/support/helpers/traces/traces.ts'
 import { ownership } from './ownership.ts'
 
 const one = 'client-1#1'

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
-import { at } from '../test/helpers/traces/example.ts'
-import { begins, ends, expires, JOB_TIMES, jobRun } from '../test/helpers/traces/jobs.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { at } from '../test/support/helpers/traces/example.ts'
+import { begins, ends, expires, JOB_TIMES, jobRun } from '../test/support/helpers/traces/jobs.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import { progress } from './progress.ts'
 
 const verdictOf = (events: readonly FactEvent[], times = {}) =>

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 
 import type { Fact, FactEvent } from '#sim'
 import type { RunEnd } from './checker.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
-import { at, crashed, did, drops, granted, serves } from '../test/helpers/traces/traces.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
+import { at, crashed, did, drops, granted, serves } from '../test/support/helpers/traces/traces.ts'
 import { reentrancy } from './reentrancy.ts'
 
 const one = 'client-1#1'

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
 import type { RunEnd } from './checker.ts'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
-import { at, crashed, did, granted } from '../test/helpers/traces/traces.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
+import { at, crashed, did, granted } from '../test/support/helpers/traces/traces.ts'
 import { starvation } from './starvation.ts'
 
 const two = 'client-2#1'

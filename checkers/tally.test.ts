@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest'
 
-import { did, goodRun, granted, released } from '../test/helpers/traces/traces.ts'
+import { did, goodRun, granted, released } from '../test/support/helpers/traces/traces.ts'
 import { countAttempts } from './tally.ts'
 
 it('counts attempts, grants, denials and releases, each once', () => {

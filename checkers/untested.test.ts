@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { judgeEvents } from '../test/helpers/traces/judge.ts'
+import { judgeEvents } from '../test/support/helpers/traces/judge.ts'
 import {
   acknowledged,
   at,
@@ -12,8 +12,8 @@ import {
   granted,
   refuses,
   writes,
-} from '../test/helpers/traces/traces.ts'
-import { EVERY_MINUTE } from '../test/helpers/traces/due-work.ts'
+} from '../test/support/helpers/traces/traces.ts'
+import { EVERY_MINUTE } from '../test/support/helpers/traces/due-work.ts'
 import { lockCheckers } from './index.ts'
 
 const one = 'client-1#1'

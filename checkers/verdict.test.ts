@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest'
 
-import { did } from '../test/helpers/traces/traces.ts'
+import { did } from '../test/support/helpers/traces/traces.ts'
 import { inTraceOrder, untested } from './verdict.ts'
 
 it('witness events come in the order of the trace, each once', () => {

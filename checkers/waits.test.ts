@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { FactEvent } from '#sim'
-import { at, crashed, did, granted } from '../test/helpers/traces/traces.ts'
+import { at, crashed, did, granted } from '../test/support/helpers/traces/traces.ts'
 import { watchWaits } from './waits.ts'
 
 const one = 'client-1#1'

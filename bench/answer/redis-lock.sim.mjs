@@ -1,7 +1,7 @@
 /** A correct lock class on Redis, as `new --real` sets it up. */
 
 import { Redis } from 'ioredis'
-import { RedisLock } from '../../test/service/redis-lock.ts'
+import { RedisLock } from '../../test/support/service/redis-lock.ts'
 
 const redis = new Redis('redis://redis')
 

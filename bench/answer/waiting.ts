@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import { table } from '../markdown.ts'
+import { table } from '../../docs/generate/markdown.ts'
 import { median } from '../measure.ts'
 import { measureNode, PROGRAM } from '../node-process.ts'
 import type { Usage } from '../node-process.ts'
@@ -19,8 +19,9 @@ const stepsIn = (folder: string): Readonly<Record<string, string>> => ({
   '`check --update` on that class': `check ${folder} --only ${REDIS_LOCK} --update`,
   '`new --real` on a lock in PostgreSQL': `new advisory --real ./test/packages/applications/callers-transaction/lock.ts --dir ${folder}`,
   '`fuzz` on a lease in a row with `pg`': 'fuzz ./test/examples/fenced-row.sim.mjs',
-  '`fuzz` on an operation with 8 requests': 'fuzz ./test/operations/sized.sim.mjs#eight',
-  '`fuzz` on an operation with Prisma': 'fuzz ./test/operations/libraries/wallet.sim.mjs#repaired',
+  '`fuzz` on an operation with 8 requests': 'fuzz ./test/answers/operations/sized.sim.mjs#eight',
+  '`fuzz` on an operation with Prisma':
+    'fuzz ./test/answers/operations/libraries/wallet.sim.mjs#repaired',
   '`fuzz` on the model `redlock`': 'fuzz redlock',
   '`limit` on that model': 'limit redlock',
 })

@@ -3,7 +3,7 @@
 import { cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import { neededBy } from '../../test/helpers/needed-packages.ts'
+import { neededBy } from '../../test/support/helpers/needed-packages.ts'
 import { LOCK_FOLDERS, MODULES } from './drawn.ts'
 
 /** The name of a package in an `import`, and not of a module of Node or a file. */

@@ -2,12 +2,12 @@
 
 import { join } from 'node:path'
 import type { AnyLock } from '#algorithms'
-import { faultClasses } from '../../runs/draw/classes/index.ts'
-import { drawPlan } from '../../runs/draw/draw.ts'
+import { faultClasses } from '../../runs/plans/random/classes/index.ts'
+import { drawPlan } from '../../runs/plans/random/draw.ts'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import type { Plan } from '../../runs/plan/plan.ts'
-import '../../runs/load/node-host.ts'
-import { loadRealLock } from '../../runs/load/load-real-lock.ts'
+import type { Plan } from '../../runs/engine/plan/plan.ts'
+import '../../runs/user-code/load/node-host.ts'
+import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
 
 /** The folder of the modules, from the top of the project. */
 export const MODULES = 'test/packages'

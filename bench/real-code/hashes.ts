@@ -7,9 +7,9 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { parseArgs } from 'node:util'
 import { RollingHash } from '#sim'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import { NO_SHARING } from '../../runs/node/loader/shared-libraries.ts'
-import { theRealm } from '../../runs/real/backends/index.ts'
-import { run } from '../../runs/run/run-plan.ts'
+import { NO_SHARING } from '../../runs/user-code/node/loader/shared-libraries.ts'
+import { theRealm } from '../../runs/user-code/real/backends/index.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
 import { copyProject } from './copy.ts'
 import { drawnPlans, LOCK_FOLDERS, MODULES, packageNamed } from './drawn.ts'
 

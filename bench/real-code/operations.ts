@@ -4,5 +4,5 @@ import { printFuzzRatio } from './fuzz-ratio.ts'
 
 const LOCK_CLASS = '../../bench/answer/redis-lock.sim.mjs'
 
-printFuzzRatio('../operations/sized.sim.mjs#eight', LOCK_CLASS, 2)
-printFuzzRatio('../operations/sized.sim.mjs#thirty', LOCK_CLASS, 10)
+printFuzzRatio('../answers/operations/sized.sim.mjs#eight', LOCK_CLASS, 2)
+printFuzzRatio('../answers/operations/sized.sim.mjs#thirty', LOCK_CLASS, 10)

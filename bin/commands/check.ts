@@ -1,19 +1,19 @@
 /** `check`: for CI. Runs saved counterexamples and fresh runs, and compares the results with the recorded ones. */
 
-import { check } from '../../runs/check/check-folder.ts'
+import { check } from '../../runs/commands/check/check-folder.ts'
 import { makeWritable } from '../../runs/files/text-file.ts'
-import { checkExitCode } from '../../runs/report/json/check-json.ts'
-import { checkLine } from '../../runs/report/text/check-text.ts'
-import { askCheck, FOLDER_BY_DEFAULT } from '../ask-check.ts'
-import type { CheckOptions } from '../ask-check.ts'
+import { checkExitCode } from '../../runs/output/json/check-json.ts'
+import { checkLine } from '../../runs/output/text/check-text.ts'
+import { askCheck, FOLDER_BY_DEFAULT } from '../options/ask-check.ts'
+import type { CheckOptions } from '../options/ask-check.ts'
 import { defineCommand } from '../command.ts'
-import { WORKERS_FLAG } from '../lock-flags.ts'
-import { collected, wholeNumber } from '../option-values.ts'
-import { styleOf, writePage } from '../paint.ts'
-import { printCheck } from '../print-check.ts'
-import { liveCampaign } from '../progress.ts'
-import { SERVICE } from '../service-flag.ts'
-import { TRUST } from '../trust.ts'
+import { WORKERS_FLAG } from '../options/lock-flags.ts'
+import { collected, wholeNumber } from '../options/option-values.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
+import { printCheck } from '../results/print-check.ts'
+import { liveCampaign } from '../terminal/progress.ts'
+import { SERVICE } from '../options/service-flag.ts'
+import { TRUST } from '../options/trust.ts'
 
 export const command = defineCommand<CheckOptions>({
   example: 'npx locksim check counterexamples\nnpx locksim check counterexamples --update',

@@ -1,22 +1,22 @@
 /** `fuzz`: runs a lock with many random plans, and shows its defects and the limits of its kind, each with a repair. */
 
-import { answered } from '../../runs/campaign/fuzz-outcome.ts'
-import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
-import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
-import { isTrusted } from '../../runs/plan/loaded.ts'
-import { fuzzLine } from '../../runs/report/text/fuzz-text.ts'
-import { printable } from '../../runs/plan/printable.ts'
-import { askFuzz } from '../ask-fuzz.ts'
-import type { FuzzOptions } from '../ask-fuzz.ts'
+import { answered } from '../../runs/commands/fuzz/fuzz-outcome.ts'
+import type { FuzzRequest, FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
+import { fuzzEach } from '../../runs/commands/fuzz/fuzz-campaign.ts'
+import { isTrusted } from '../../runs/engine/plan/loaded.ts'
+import { fuzzLine } from '../../runs/output/text/fuzz-text.ts'
+import { printable } from '../../runs/engine/plan/printable.ts'
+import { askFuzz } from '../options/ask-fuzz.ts'
+import type { FuzzOptions } from '../options/ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
-import { fuzzActivity } from '../fuzz-activity.ts'
+import { fuzzActivity } from '../terminal/fuzz-activity.ts'
 import {
   RUNS_MAX,
   RUNS_OF_EACH,
   RUNS_OF_ONE,
   RUNS_OF_OPERATION,
   RUNS_OF_REAL_CODE,
-} from '../fuzz-budget.ts'
+} from '../options/fuzz-budget.ts'
 import { delayOptimizer } from '../late-optimizer.ts'
 import {
   DUE_FLAG,
@@ -25,13 +25,13 @@ import {
   LOCKS_OR_OPERATIONS_ARGUMENT,
   SET_FLAG,
   WORKERS_FLAG,
-} from '../lock-flags.ts'
-import { duration, wholeNumber } from '../option-values.ts'
-import { printFuzz } from '../print-fuzz.ts'
-import { SERVICE } from '../service-flag.ts'
-import { TRUST } from '../trust.ts'
-import { styleOf, writePage } from '../paint.ts'
-import { liveCampaign, startProgress } from '../progress.ts'
+} from '../options/lock-flags.ts'
+import { duration, wholeNumber } from '../options/option-values.ts'
+import { printFuzz } from '../results/print-fuzz.ts'
+import { SERVICE } from '../options/service-flag.ts'
+import { TRUST } from '../options/trust.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
+import { liveCampaign, startProgress } from '../terminal/progress.ts'
 
 export const command = defineCommand<FuzzOptions>({
   example:
@@ -91,7 +91,9 @@ export const command = defineCommand<FuzzOptions>({
     }
     const { html } = options
     const index =
-      html === undefined ? undefined : await (await import('../campaign-index.ts')).openIndex(html)
+      html === undefined
+        ? undefined
+        : await (await import('../pages/campaign-index.ts')).openIndex(html)
     const finished = (result: FuzzResult): void => {
       if (isTable) writePage(fuzzLine(answered(result), styleOf(io)), io)
     }

@@ -1,21 +1,21 @@
 /** `limit`: the shortest pause that breaks a lock or an operation, or the TTL that pauses of some length need. */
 
 import { InvalidArgumentError } from 'commander'
-import { oneOfWords } from '../../runs/draw/request.ts'
-import { PAUSE_KINDS, pauseExitCode } from '../../runs/limit/pause-answer.ts'
-import { InputError } from '../../runs/plan/errors.ts'
-import { limitJson } from '../../runs/report/json/limit-json.ts'
-import { limitText } from '../../runs/report/text/limit-text.ts'
-import { limitWords } from '../../runs/report/text/ttl-words.ts'
-import { askLimit } from '../../runs/threads/ask-limit.ts'
+import { oneOfWords } from '../../runs/plans/random/request.ts'
+import { PAUSE_KINDS, pauseExitCode } from '../../runs/commands/limit/pause-answer.ts'
+import { InputError } from '../../runs/engine/plan/errors.ts'
+import { limitJson } from '../../runs/output/json/limit-json.ts'
+import { limitText } from '../../runs/output/text/limit-text.ts'
+import { limitWords } from '../../runs/output/text/ttl-words.ts'
+import { askLimit } from '../../runs/commands/limit/ask-limit.ts'
 import { defineCommand } from '../command.ts'
-import { writeJson } from '../io.ts'
-import { askFencing, FENCING_FLAG, SET_FLAG, TTL_FLAG } from '../lock-flags.ts'
-import type { LockFlags } from '../lock-flags.ts'
-import { duration } from '../option-values.ts'
-import { styleOf, writePage } from '../paint.ts'
-import { startProgress } from '../progress.ts'
-import { askService, SERVICE } from '../service-flag.ts'
+import { writeJson } from '../terminal/io.ts'
+import { askFencing, FENCING_FLAG, SET_FLAG, TTL_FLAG } from '../options/lock-flags.ts'
+import type { LockFlags } from '../options/lock-flags.ts'
+import { duration } from '../options/option-values.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
+import { startProgress } from '../terminal/progress.ts'
+import { askService, SERVICE } from '../options/service-flag.ts'
 
 interface LimitOptions extends LockFlags {
   readonly pause?: number
@@ -92,7 +92,7 @@ export const command = defineCommand<LimitOptions>({
       settings: options.set,
       ...askService(options.service),
     }
-    const page = options.html === undefined ? undefined : await import('../limit-page.ts')
+    const page = options.html === undefined ? undefined : await import('../pages/limit-page.ts')
     const writeHtml = page?.prepareLimitPage(options, reference)
     const { follow, clear } = startProgress(io)
     follow(() => ({ phase: 'searching' }))

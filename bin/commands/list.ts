@@ -1,12 +1,12 @@
 /** `list`: all names that locksim knows. */
 
-import { oneOfWords } from '../../runs/draw/request.ts'
-import { catalogue } from '../../runs/report/json/catalogue.ts'
-import type { CatalogueSection } from '../../runs/report/json/catalogue.ts'
-import { catalogueList } from '../../runs/report/text/catalogue-list.ts'
+import { oneOfWords } from '../../runs/plans/random/request.ts'
+import { catalogue } from '../../runs/output/json/catalogue.ts'
+import type { CatalogueSection } from '../../runs/output/json/catalogue.ts'
+import { catalogueList } from '../../runs/output/text/catalogue-list.ts'
 import { defineCommand } from '../command.ts'
-import { writeJson } from '../io.ts'
-import { styleOf, writePage } from '../paint.ts'
+import { writeJson } from '../terminal/io.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
 
 const SECTIONS = ['algorithms', 'scenarios', 'faults', 'checkers', 'classes', 'sequences'] as const
 /** Other common names of sections. */

@@ -2,19 +2,19 @@
 
 import { availableParallelism } from 'node:os'
 import { algorithms } from '#algorithms'
-import { runMatrix } from '../../runs/campaign/matrix-campaigns.ts'
-import { faultClassNamed } from '../../runs/draw/classes/index.ts'
-import { usualClassesOf } from '../../runs/draw/kinds.ts'
-import { oneOfWords } from '../../runs/draw/request.ts'
-import { plannedCells } from '../../runs/explore/witness.ts'
-import { recordedSeeds } from '../../runs/files/recorded-table.ts'
-import { refuseOperations } from '../../runs/plan/only-locks.ts'
-import { parametersOf } from '../../runs/plan/resolve.ts'
-import { serviceFlags } from '../../runs/plan/service-options.ts'
-import { settingFlags } from '../../runs/plan/workload-settings.ts'
-import type { WorkloadSettings } from '../../runs/plan/workload-settings.ts'
-import { matrixExitCode, matrixJson } from '../../runs/report/json/matrix-json.ts'
-import { matrixMarkdown } from '../../runs/report/markdown/matrix-markdown.ts'
+import { runMatrix } from '../../runs/commands/matrix/matrix-campaigns.ts'
+import { faultClassNamed } from '../../runs/plans/random/classes/index.ts'
+import { usualClassesOf } from '../../runs/plans/random/kinds.ts'
+import { oneOfWords } from '../../runs/plans/random/request.ts'
+import { plannedCells } from '../../runs/commands/matrix/witness.ts'
+import { recordedSeeds } from '../../runs/commands/matrix/recorded-table.ts'
+import { refuseOperations } from '../../runs/engine/plan/only-locks.ts'
+import { parametersOf } from '../../runs/engine/plan/resolve.ts'
+import { serviceFlags } from '../../runs/engine/plan/service-options.ts'
+import { settingFlags } from '../../runs/engine/plan/workload-settings.ts'
+import type { WorkloadSettings } from '../../runs/engine/plan/workload-settings.ts'
+import { matrixExitCode, matrixJson } from '../../runs/output/json/matrix-json.ts'
+import { matrixMarkdown } from '../../runs/output/markdown/matrix-markdown.ts'
 import {
   matrixConclusions,
   matrixLegend,
@@ -22,18 +22,24 @@ import {
   matrixNotes,
   matrixOfLock,
   matrixTable,
-} from '../../runs/report/text/matrix-text.ts'
-import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
-import { askPlanOptions } from '../ask-campaign.ts'
+} from '../../runs/output/text/matrix-text.ts'
+import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
+import { askPlanOptions } from '../options/ask-campaign.ts'
 import { defineCommand } from '../command.ts'
-import { writeJson } from '../io.ts'
-import { DUE_FLAG, FENCING_FLAG, LOCKS_ARGUMENT, SET_FLAG, WORKERS_FLAG } from '../lock-flags.ts'
-import type { LockFlags } from '../lock-flags.ts'
-import { collected, wholeNumber } from '../option-values.ts'
-import { styleOf, writePage } from '../paint.ts'
-import { liveCampaign } from '../progress.ts'
-import { SERVICE } from '../service-flag.ts'
-import { skippedText, withTokens } from '../with-tokens.ts'
+import { writeJson } from '../terminal/io.ts'
+import {
+  DUE_FLAG,
+  FENCING_FLAG,
+  LOCKS_ARGUMENT,
+  SET_FLAG,
+  WORKERS_FLAG,
+} from '../options/lock-flags.ts'
+import type { LockFlags } from '../options/lock-flags.ts'
+import { collected, wholeNumber } from '../options/option-values.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
+import { liveCampaign } from '../terminal/progress.ts'
+import { SERVICE } from '../options/service-flag.ts'
+import { skippedText, withTokens } from '../options/with-tokens.ts'
 
 interface MatrixOptions extends LockFlags, WorkloadSettings {
   readonly seeds?: number

@@ -1,24 +1,24 @@
 /** `new`: writes a model of a lock with its test, the module that runs a real lock or job, or the check for CI. */
 
-import type { Workflow } from '../../runs/new/create-ci.ts'
-import { createLock } from '../../runs/new/create-model.ts'
-import type { NewRealLock, RealLockRequest } from '../../runs/new/real/create-real.ts'
-import { SHARDS_MAX } from '../../runs/new/workflow-template.ts'
-import { InputError } from '../../runs/plan/errors.ts'
-import { newJson } from '../../runs/report/json/new-json.ts'
-import { recordedLines } from '../../runs/report/text/recorded-text.ts'
-import { hanging, indented } from '../../runs/report/text/style.ts'
-import { EXIT } from '../../runs/run/outcome.ts'
+import type { Workflow } from '../../runs/commands/new/create-ci.ts'
+import { createLock } from '../../runs/commands/new/create-model.ts'
+import type { NewRealLock, RealLockRequest } from '../../runs/commands/new/real/create-real.ts'
+import { SHARDS_MAX } from '../../runs/commands/new/workflow-template.ts'
+import { InputError } from '../../runs/engine/plan/errors.ts'
+import { newJson } from '../../runs/output/json/new-json.ts'
+import { recordedLines } from '../../runs/output/text/recorded-text.ts'
+import { hanging, indented } from '../../runs/output/text/style.ts'
+import { EXIT } from '../../runs/engine/run/outcome.ts'
 import { defineCommand } from '../command.ts'
-import { START_HELP } from '../docs.ts'
-import { writeJson } from '../io.ts'
-import type { Io } from '../io.ts'
-import { wholeNumber } from '../option-values.ts'
-import { styleOf, writePage } from '../paint.ts'
-import { liveCampaign } from '../progress.ts'
-import { askService, SERVICE } from '../service-flag.ts'
-import { warn } from '../../runs/plan/warn.ts'
-import { warningsOfCheck } from '../../runs/report/operation-warnings.ts'
+import { START_HELP } from '../terminal/docs.ts'
+import { writeJson } from '../terminal/io.ts'
+import type { Io } from '../terminal/io.ts'
+import { wholeNumber } from '../options/option-values.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
+import { liveCampaign } from '../terminal/progress.ts'
+import { askService, SERVICE } from '../options/service-flag.ts'
+import { warn } from '../../runs/engine/plan/warn.ts'
+import { warningsOfCheck } from '../../runs/output/operation-warnings.ts'
 
 interface NewOptions {
   readonly real?: string
@@ -90,7 +90,7 @@ const realLines = (created: NewRealLock, io: Io): readonly string[] => {
 
 /** `--real` and `--job`: returns the exit code. */
 const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promise<number> => {
-  const { createRealLock } = await import('../../runs/new/real/create-real.ts')
+  const { createRealLock } = await import('../../runs/commands/new/real/create-real.ts')
   const { signal, follow, clear, exitCode } = liveCampaign(io)
   const { what, isJob = false } = request
   follow(() => ({ subject: what, phase: isJob ? 'trying the job' : 'trying its functions' }))
@@ -118,7 +118,7 @@ const setUpShards = async (options: NewOptions, io: Io): Promise<number> => {
   if (shards === undefined || service !== undefined) {
     throw new InputError('name the lock to record, e.g. `npx locksim new --ci ./my-lock.sim.ts`')
   }
-  const { shardCi } = await import('../../runs/new/create-ci.ts')
+  const { shardCi } = await import('../../runs/commands/new/create-ci.ts')
   const { workflow, next } = await shardCi(dir, shards)
   const files = workflow.isNew ? [workflow.path] : []
   if (json) writeJson(newJson({ files, next }), io)
@@ -128,7 +128,7 @@ const setUpShards = async (options: NewOptions, io: Io): Promise<number> => {
 
 /** `--ci`: returns the exit code. */
 const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<number> => {
-  const { createCi } = await import('../../runs/new/create-ci.ts')
+  const { createCi } = await import('../../runs/commands/new/create-ci.ts')
   const { signal, follow, clear, exitCode } = liveCampaign(io)
   const { dir: folder = CI_FOLDER, shards, service, json = false } = options
   follow(() => ({ subject: lock, phase: 'recording its verdicts' }))

@@ -1,17 +1,17 @@
 /** `replay`: runs a plan file or a saved trace again. A trace must be reproduced exactly. */
 
 import type { TraceEvent } from '#sim'
-import { oneOfWords } from '../../runs/draw/request.ts'
+import { oneOfWords } from '../../runs/plans/random/request.ts'
 import { planOf, refuseDifference, replay as replayFile } from '../../runs/files/replay-file.ts'
-import { printable } from '../../runs/plan/printable.ts'
-import { commandLine } from '../../runs/plan/repeat.ts'
-import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
+import { printable } from '../../runs/engine/plan/printable.ts'
+import { commandLine } from '../../runs/engine/plan/repeat.ts'
+import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
 import { defineCommand } from '../command.ts'
-import { EVENTS_SHOWN_MAX } from '../events-shown.ts'
+import { EVENTS_SHOWN_MAX } from '../options/events-shown.ts'
 import { withPlan } from '../failure.ts'
-import type { HtmlOptions } from '../html.ts'
-import { FORMATS, htmlWanted, dryRunIfUntrusted, report } from '../show-run.ts'
-import { TRUST, trustWords } from '../trust.ts'
+import type { HtmlOptions } from '../pages/html.ts'
+import { FORMATS, htmlWanted, dryRunIfUntrusted, report } from '../results/show-run.ts'
+import { TRUST, trustWords } from '../options/trust.ts'
 
 interface ReplayOptions extends HtmlOptions {
   readonly format: string

@@ -1,17 +1,17 @@
 /** `show`: shows a saved trace without running anything. */
 
 import { Option } from 'commander'
-import { withAnswer } from '../../runs/answer/run-answer.ts'
-import { oneOfWords } from '../../runs/draw/request.ts'
+import { withAnswer } from '../../runs/explain/answer/run-answer.ts'
+import { oneOfWords } from '../../runs/plans/random/request.ts'
 import { judgeTrace } from '../../runs/files/judge-trace.ts'
 import { readFirstLine, readTrace } from '../../runs/files/trace-file.ts'
-import { commandLine } from '../../runs/plan/repeat.ts'
-import { runJson } from '../../runs/report/json/run-json.ts'
-import { setupIn } from '../../runs/run/setup.ts'
-import { loadUntrusted } from '../../runs/threads/load-untrusted.ts'
+import { commandLine } from '../../runs/engine/plan/repeat.ts'
+import { runJson } from '../../runs/output/json/run-json.ts'
+import { setupIn } from '../../runs/engine/run/setup.ts'
+import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
 import { defineCommand } from '../command.ts'
-import { FORMATS, htmlWanted, writeRun } from '../show-run.ts'
-import { TRUST } from '../trust.ts'
+import { FORMATS, htmlWanted, writeRun } from '../results/show-run.ts'
+import { TRUST } from '../options/trust.ts'
 
 const SHOWN_FORMATS = [...FORMATS, 'json'] as const
 

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import { withoutDownload } from '../../runs/plan/repeat.ts'
-import { asCalledHere } from '../called.ts'
+import { withoutDownload } from '../../runs/engine/plan/repeat.ts'
+import { asCalledHere } from '../terminal/called.ts'
 import { defineCommand } from '../command.ts'
 
 export const command = defineCommand({

@@ -1,9 +1,9 @@
-/** The data of the local server: answers to the requests that `runs/view/play/protocol.ts` describes. */
+/** The data of the local server: answers to the requests that `runs/output/pages/play/protocol.ts` describes. */
 
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { parseJson } from '../../runs/files/parse-json.ts'
-import { InputError } from '../../runs/plan/errors.ts'
-import type { PlayQuestion } from '../../runs/threads/play-task.ts'
+import { InputError } from '../../runs/engine/plan/errors.ts'
+import type { PlayQuestion } from '../../runs/commands/play/play-task.ts'
 import type { OwnLocks } from './own-locks.ts'
 import { BODY_MAX_BYTES } from './refusal.ts'
 

@@ -2,12 +2,12 @@
 
 import { setTimeout } from 'node:timers/promises'
 import { SimulationError } from '#sim'
-import type { FindProgress, FindRequest } from '../../runs/explore/play/find.ts'
-import { openPlayThread } from '../../runs/threads/play-pool.ts'
-import type { PlayThread } from '../../runs/threads/play-pool.ts'
-import { progressMemory, readProgress } from '../../runs/threads/play-task.ts'
-import type { PlayQuestion } from '../../runs/threads/play-task.ts'
-import type { Limits } from '../../runs/threads/watch.ts'
+import type { FindProgress, FindRequest } from '../../runs/commands/play/find.ts'
+import { openPlayThread } from '../../runs/commands/play/play-pool.ts'
+import type { PlayThread } from '../../runs/commands/play/play-pool.ts'
+import { progressMemory, readProgress } from '../../runs/commands/play/play-task.ts'
+import type { PlayQuestion } from '../../runs/commands/play/play-task.ts'
+import type { Limits } from '../../runs/user-code/threads/watch.ts'
 import { loadedFiles } from './changed-files.ts'
 
 /** Answers the requests of the page as JSON. An error in the code of a lock is an `InputError` or a `SimulationError`. */

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { extname, join } from 'node:path'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import { InputError } from '../../runs/plan/errors.ts'
+import { InputError } from '../../runs/engine/plan/errors.ts'
 
 export interface SiteFile {
   readonly type: string

@@ -2,12 +2,12 @@
 
 import { basename, dirname, extname, join } from 'node:path'
 import type * as v from 'valibot'
-import { InputError } from '../plan/errors.ts'
-import { describeValue, readBySchema } from '../plan/issues.ts'
-import { parsePlan } from '../plan/plan.ts'
-import { sparsePlan } from '../plan/sparse.ts'
-import { counterexampleSchema } from '../shrink/counterexample.ts'
-import type { Counterexample } from '../shrink/counterexample.ts'
+import { InputError } from '../engine/plan/errors.ts'
+import { describeValue, readBySchema } from '../engine/plan/issues.ts'
+import { parsePlan } from '../engine/plan/plan.ts'
+import { sparsePlan } from '../engine/plan/sparse.ts'
+import { counterexampleSchema } from '../explain/shrink/counterexample.ts'
+import type { Counterexample } from '../explain/shrink/counterexample.ts'
 import { readJson } from './json-file.ts'
 import { jsonText } from './json-text.ts'
 import { formatIn, upToDate, writerOf } from './migrations.ts'
@@ -17,7 +17,7 @@ import { planOfCounterexample } from './saved-defaults.ts'
 import { writeWhole } from './text-file.ts'
 import { VERSION } from './version.ts'
 
-export { guaranteeName } from '../shrink/counterexample.ts'
+export { guaranteeName } from '../explain/shrink/counterexample.ts'
 
 /** The maximum size of a file with counterexamples. */
 export const BYTES_MAX = 1 << 22

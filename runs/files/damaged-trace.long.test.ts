@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { commandIn } from '../../test/helpers/command-in.ts'
+import { commandIn } from '../../test/support/helpers/command-in.ts'
 import { judgeTrace } from './judge-trace.ts'
 import { readTrace } from './trace-file.ts'
 

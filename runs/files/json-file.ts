@@ -1,6 +1,6 @@
 /** Reads untrusted JSON files, and single counterexamples from the file of their lock. */
 
-import { didYouMean, InputError } from '../plan/errors.ts'
+import { didYouMean, InputError } from '../engine/plan/errors.ts'
 import { isDocument } from './migrations.ts'
 import { parseDocument } from './parse-json.ts'
 import { readText } from './read-text.ts'

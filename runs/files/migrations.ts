@@ -1,7 +1,7 @@
 /** Brings documents of earlier releases up to date, one version of their format at a time. */
 
-import { FIRST_VERSION } from '../plan/earlier-defaults.ts'
-import { InputError } from '../plan/errors.ts'
+import { FIRST_VERSION } from '../engine/plan/earlier-defaults.ts'
+import { InputError } from '../engine/plan/errors.ts'
 
 /** Any document with a format. */
 type Document = Readonly<Record<string, unknown>>

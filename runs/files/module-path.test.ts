@@ -8,7 +8,7 @@ import {
   rebaseReference,
   relativeReference,
 } from './module-path.ts'
-import { isPathReference, splitReference } from '../plan/reference.ts'
+import { isPathReference, splitReference } from '../engine/plan/reference.ts'
 
 const folder = fc
   .array(fc.constantFrom('a', 'b', 'my locks', 'c#d', '..x'), { maxLength: 4 })

@@ -2,7 +2,7 @@
 
 import { isAbsolute, relative, resolve, sep } from 'node:path'
 import { cwd } from 'node:process'
-import { isPathReference, splitReference } from '../plan/reference.ts'
+import { isPathReference, splitReference } from '../engine/plan/reference.ts'
 
 /**
  * Whether a path names another computer: `\\\\host\\share\\lock.js`, `//host/lock.js`, `file://host/lock.js`. Files may come from

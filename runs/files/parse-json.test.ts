@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { InputError } from '../plan/errors.ts'
+import { InputError } from '../engine/plan/errors.ts'
 import { parseDocument, parseJson } from './parse-json.ts'
 
 const PLAN = `// A client that is paused for too long.

@@ -2,7 +2,7 @@
 
 import { createRequire } from 'node:module'
 import type * as Jsonc from 'jsonc-parser'
-import { InputError } from '../plan/errors.ts'
+import { InputError } from '../engine/plan/errors.ts'
 
 const DEPTH_MAX = 100
 

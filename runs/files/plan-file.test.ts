@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { parsePlan } from '../plan/plan.ts'
+import { parsePlan } from '../engine/plan/plan.ts'
 import { readPlan, writePlan } from './plan-file.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-plans-'))

@@ -1,13 +1,13 @@
 /** Reads and writes plan files: one JSON document each. */
 
 import { dirname } from 'node:path'
-import { InputError } from '../plan/errors.ts'
+import { InputError } from '../engine/plan/errors.ts'
 import { counterexamplesIn, readJson } from './json-file.ts'
 import { isDocument, writerOf } from './migrations.ts'
 import { asReadFrom, asWrittenIn } from './module-path.ts'
-import { parsePlan } from '../plan/plan.ts'
-import type { Plan, PlanInput } from '../plan/plan.ts'
-import { ENCODED_PLAN } from '../plan/shell.ts'
+import { parsePlan } from '../engine/plan/plan.ts'
+import type { Plan, PlanInput } from '../engine/plan/plan.ts'
+import { ENCODED_PLAN } from '../engine/plan/shell.ts'
 import { writeWhole } from './text-file.ts'
 import { parseDocument } from './parse-json.ts'
 import { planOfCounterexample, warnOfChangedDefaults } from './saved-defaults.ts'

@@ -5,7 +5,7 @@ import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { TextDecoder } from 'node:util'
 import type * as Zlib from 'node:zlib'
-import { InputError } from '../plan/errors.ts'
+import { InputError } from '../engine/plan/errors.ts'
 import { fileError } from './text-file.ts'
 
 const PIECE_BYTES = 1 << 16

@@ -3,11 +3,11 @@
 import { dirname } from 'node:path'
 import * as v from 'valibot'
 import { VERDICTS } from '#checkers'
-import { profileSchema } from '../examination/profile.ts'
-import { InputError } from '../plan/errors.ts'
-import { openObject } from '../plan/issues.ts'
-import { statedSchema } from '../plan/plan.ts'
-import type { Counterexample } from '../shrink/counterexample.ts'
+import { profileSchema } from '../plans/fixed/profile.ts'
+import { InputError } from '../engine/plan/errors.ts'
+import { openObject } from '../engine/plan/issues.ts'
+import { statedSchema } from '../engine/plan/plan.ts'
+import type { Counterexample } from '../explain/shrink/counterexample.ts'
 import {
   BYTES_MAX,
   counterexampleAt,

@@ -2,15 +2,15 @@
 
 import type { TraceEvent } from '#sim'
 import { isSameLine, tellDifference } from './trace-difference.ts'
-import { InputError } from '../plan/errors.ts'
-import type { Plan } from '../plan/plan.ts'
-import { commandLine } from '../plan/repeat.ts'
+import { InputError } from '../engine/plan/errors.ts'
+import type { Plan } from '../engine/plan/plan.ts'
+import { commandLine } from '../engine/plan/repeat.ts'
 import { readPlan } from './plan-file.ts'
-import { run } from '../run/run-plan.ts'
-import type { RunOptions, RunResult } from '../run/run-plan.ts'
+import { run } from '../engine/run/run-plan.ts'
+import type { RunOptions, RunResult } from '../engine/run/run-plan.ts'
 import { looksLikeTrace, openTraceReader, readFirstLine } from './trace-file.ts'
 import type { TraceLine, TraceReader } from './trace-file.ts'
-import { endOf, eventLine } from '../run/trace.ts'
+import { endOf, eventLine } from '../engine/run/trace.ts'
 import { VERSION } from './version.ts'
 
 /** The first difference between a trace and a new run of its plan. */

@@ -1,11 +1,11 @@
 /** Gives what was saved the defaults with which it ran, and tells the user if these are not today's. */
 
-import { earlierDefaults, versionWithFirstDefaults } from '../plan/earlier-defaults.ts'
-import { InputError } from '../plan/errors.ts'
-import type { Plan } from '../plan/plan.ts'
-import { statedWords } from '../plan/service-options.ts'
-import { warn } from '../plan/warn.ts'
-import { run } from '../run/run-plan.ts'
+import { earlierDefaults, versionWithFirstDefaults } from '../engine/plan/earlier-defaults.ts'
+import { InputError } from '../engine/plan/errors.ts'
+import type { Plan } from '../engine/plan/plan.ts'
+import { statedWords } from '../engine/plan/service-options.ts'
+import { warn } from '../engine/plan/warn.ts'
+import { run } from '../engine/run/run-plan.ts'
 import { splitPath } from './json-file.ts'
 
 type Saved = Pick<Plan, 'algorithm' | 'parameters'>

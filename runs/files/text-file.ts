@@ -13,7 +13,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isNativeError } from 'node:util/types'
-import { InputError } from '../plan/errors.ts'
+import { InputError } from '../engine/plan/errors.ts'
 import { OWNER, removeLeftovers } from './leftovers.ts'
 
 /** Number of characters that are written at once. */

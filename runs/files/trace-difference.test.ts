@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '#sim'
 import { firstDifference, isSameLine, tellDifference } from './trace-difference.ts'
-import { eventLine } from '../run/trace.ts'
+import { eventLine } from '../engine/run/trace.ts'
 
 const note = (atMs: number, text = 'here', node = 'client-1'): TraceEvent => ({
   atMs,

@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { TraceEvent } from '#sim'
-import { omitted } from '../plan/defaults.ts'
-import { eventLine } from '../run/trace.ts'
+import { omitted } from '../engine/plan/defaults.ts'
+import { eventLine } from '../engine/run/trace.ts'
 
 /** The first event in which two runs of one plan differ. */
 export interface EventDifference {

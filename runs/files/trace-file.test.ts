@@ -4,8 +4,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { parsePlan } from '../plan/plan.ts'
-import { run } from '../run/run-plan.ts'
+import { parsePlan } from '../engine/plan/plan.ts'
+import { run } from '../engine/run/run-plan.ts'
 import { openTrace, readTrace } from './trace-file.ts'
 
 let folder: string

@@ -8,27 +8,34 @@ import type { InferOutput } from 'valibot'
 import { LocksimBug } from '#sim'
 import type { TraceEvent } from '#sim'
 import type { AnyAlgorithm } from '#algorithms'
-import { given } from '../plan/defaults.ts'
-import { InputError } from '../plan/errors.ts'
-import { readBySchema } from '../plan/issues.ts'
-import { resolvePlan } from '../run/resolve-plan.ts'
+import { given } from '../engine/plan/defaults.ts'
+import { InputError } from '../engine/plan/errors.ts'
+import { readBySchema } from '../engine/plan/issues.ts'
+import { resolvePlan } from '../engine/run/resolve-plan.ts'
 import { formatIn, traceEndNow, upToDate } from './migrations.ts'
-import { commandLine } from '../plan/repeat.ts'
+import { commandLine } from '../engine/plan/repeat.ts'
 import { splitPath } from './json-file.ts'
 import { judgeTrace } from './judge-trace.ts'
 import { asReadFrom, asWrittenIn } from './module-path.ts'
-import { parsePlan } from '../plan/plan.ts'
-import type { Plan } from '../plan/plan.ts'
-import { warnOfUnknown } from '../plan/unknown-names.ts'
-import type { RunResult } from '../run/run-plan.ts'
+import { parsePlan } from '../engine/plan/plan.ts'
+import type { Plan } from '../engine/plan/plan.ts'
+import { warnOfUnknown } from '../engine/plan/unknown-names.ts'
+import type { RunResult } from '../engine/run/run-plan.ts'
 import { parseJson } from './parse-json.ts'
 import { linesOf } from './read-text.ts'
 import { asWrittenBy } from './saved-defaults.ts'
 import { CHUNK_CHARACTERS, draftOf, fileError, writeAll } from './text-file.ts'
-import { endOf, eventLine, readEvent, TRACE_FORMAT, traceEnd, traceHeader } from '../run/trace.ts'
-import type { TraceEnd } from '../run/trace.ts'
-import { setupIn, setupOf } from '../run/setup.ts'
-import type { RunSetup } from '../run/setup.ts'
+import {
+  endOf,
+  eventLine,
+  readEvent,
+  TRACE_FORMAT,
+  traceEnd,
+  traceHeader,
+} from '../engine/run/trace.ts'
+import type { TraceEnd } from '../engine/run/trace.ts'
+import { setupIn, setupOf } from '../engine/run/setup.ts'
+import type { RunSetup } from '../engine/run/setup.ts'
 import { VERSION } from './version.ts'
 
 /** The first line of a trace. Module paths in its plan are relative to the current folder. */

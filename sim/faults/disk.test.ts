@@ -1,8 +1,8 @@
 /** Tests what waits for a stalled disk in each service, and what does not. */
 
 import { describe, expect, it } from 'vitest'
-import { playScene, words } from '../../test/helpers/scene.ts'
-import type { Stage } from '../../test/helpers/scene.ts'
+import { playScene, words } from '../../test/support/helpers/scene.ts'
+import type { Stage } from '../../test/support/helpers/scene.ts'
 import { sleep, spawn } from '../kernel/index.ts'
 import type { Effect, Process, Reply } from '../kernel/index.ts'
 import type { ServiceClients, ServiceName } from '../services/index.ts'

@@ -1,11 +1,11 @@
 /** Tests when Redis evicts a lock, when campaigns try that, and how the failure is named. */
 
 import { describe, expect, it } from 'vitest'
-import { diagnose } from '../../runs/diagnosis/diagnose.ts'
-import { probe } from '../../runs/diagnosis/probes.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
-import { run } from '../../runs/run/run-plan.ts'
+import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
+import { probe } from '../../runs/explain/examine/probes.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
 
 const EVICT = { kind: 'evict', node: 'redis', at: 50 }
 

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest'
 import { clock, mark, monotonic, sleep } from '../kernel/index.ts'
-import { smallWorld, wordOf } from '../../test/helpers/small-world.ts'
-import type { SmallWorldOptions } from '../../test/helpers/small-world.ts'
+import { smallWorld, wordOf } from '../../test/support/helpers/small-world.ts'
+import type { SmallWorldOptions } from '../../test/support/helpers/small-world.ts'
 import { armFaults, faults } from './index.ts'
 import type { AnyFaultPlan } from './index.ts'
 

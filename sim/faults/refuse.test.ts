@@ -1,13 +1,13 @@
 /** Tests which requests the fault `refuse` hits, and what real clients see. The conformance suite compares the errors with real servers. */
 
 import { describe, expect, it } from 'vitest'
-import { diagnose } from '../../runs/diagnosis/diagnose.ts'
-import { drawPlan } from '../../runs/draw/draw.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
-import { run } from '../../runs/run/run-plan.ts'
-import { simulate } from '../../test/helpers/program.ts'
-import { realModule } from '../../test/helpers/real-module.ts'
+import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
+import { drawPlan } from '../../runs/plans/random/draw.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { simulate } from '../../test/support/helpers/program.ts'
+import { realModule } from '../../test/support/helpers/real-module.ts'
 
 const refusal = (fields: object) => ({ kind: 'refuse', node: 'redis', at: 0, ...fields })
 

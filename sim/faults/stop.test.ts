@@ -2,11 +2,11 @@
 
 import { describe, expect, it } from 'vitest'
 import type { AnyAlgorithm, AnyLock, Client, Needs } from '#algorithms'
-import { changedLock } from '../../runs/plan/changed-lock.ts'
-import { parsePlan, PLAN_FORMAT } from '../../runs/plan/plan.ts'
-import type { PlanInput } from '../../runs/plan/plan.ts'
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
-import { run } from '../../runs/run/run-plan.ts'
+import { changedLock } from '../../runs/engine/plan/changed-lock.ts'
+import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'
+import type { PlanInput } from '../../runs/engine/plan/plan.ts'
+import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
 import { note, sleep, spawn } from '../kernel/index.ts'
 import type { FactEvent, Process } from '../kernel/index.ts'
 

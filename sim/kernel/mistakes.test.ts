@@ -1,8 +1,8 @@
 /** Mistakes in the code of a process are reported with its node, its name, the effect and the time. */
 
 import { describe, expect, it } from 'vitest'
-import { smallWorld } from '../../test/helpers/small-world.ts'
-import type { SmallClient } from '../../test/helpers/small-world.ts'
+import { smallWorld } from '../../test/support/helpers/small-world.ts'
+import type { SmallClient } from '../../test/support/helpers/small-world.ts'
 import { all, clock, note, race, sleep, spawn } from './effect.ts'
 import type { Effect, Process } from './effect.ts'
 import { LocksimBug, SimulationError } from './errors.ts'

@@ -1,7 +1,7 @@
 /** The answer of each effect, its time, and its effect on waiting processes. */
 
 import { describe, expect, it } from 'vitest'
-import { smallWorld, valueOf } from '../../test/helpers/small-world.ts'
+import { smallWorld, valueOf } from '../../test/support/helpers/small-world.ts'
 import {
   all,
   clock,

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Clock } from './clock.ts'
-import { smallWorld } from '../../test/helpers/small-world.ts'
+import { smallWorld } from '../../test/support/helpers/small-world.ts'
 
 const ticks = (max: number) => fc.integer({ min: 0, max: max * 8 }).map((count) => count / 8)
 const drifts = fc.integer({ min: -500_000, max: 2_000_000 })

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest'
 import { all, receive, sleep } from '../kernel/index.ts'
 import type { Process } from '../kernel/index.ts'
-import { smallWorld, wordOf } from '../../test/helpers/small-world.ts'
-import type { SmallClient } from '../../test/helpers/small-world.ts'
+import { smallWorld, wordOf } from '../../test/support/helpers/small-world.ts'
+import type { SmallClient } from '../../test/support/helpers/small-world.ts'
 
 const RESET = 'timeout: connection reset'
 const TIMEOUT = 'timeout: timeout'

@@ -1,7 +1,7 @@
 /** TCP keepalive at both ends of a byte stream. */
 
 import { describe, expect, it } from 'vitest'
-import { streaming } from '../../test/helpers/streaming.ts'
+import { streaming } from '../../test/support/helpers/streaming.ts'
 
 /** A client that has sent a request at 10 ms and waits for its reply. */
 const waiting = (idleSeconds?: number) => {

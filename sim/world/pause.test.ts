@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { clock, Mailbox, monotonic, post, receive, sleep } from '../kernel/index.ts'
-import { smallWorld, wordOf } from '../../test/helpers/small-world.ts'
+import { smallWorld, wordOf } from '../../test/support/helpers/small-world.ts'
 
 const TIMEOUT = 'timeout: timeout'
 

@@ -1,7 +1,7 @@
 /** Pings: which machines answer. */
 
 import { describe, expect, it } from 'vitest'
-import { smallWorld } from '../../test/helpers/small-world.ts'
+import { smallWorld } from '../../test/support/helpers/small-world.ts'
 
 /** Pings the first client at 10 ms, after something was done to the world. */
 const pinged = (act: (small: ReturnType<typeof smallWorld>) => void): readonly string[] => {

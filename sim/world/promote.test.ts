@@ -1,8 +1,8 @@
 /** Promotion: the leader that each client knows, and the inputs of the servers. */
 
 import { describe, expect, it } from 'vitest'
-import { smallWorld } from '../../test/helpers/small-world.ts'
-import type { SmallClient } from '../../test/helpers/small-world.ts'
+import { smallWorld } from '../../test/support/helpers/small-world.ts'
+import type { SmallClient } from '../../test/support/helpers/small-world.ts'
 
 const group = () => {
   const small = smallWorld({ clients: 3, servers: 3 })

@@ -1,8 +1,8 @@
 /** Byte streams that real code opens, and processes that end by themselves or have several clients. */
 
 import { describe, expect, it } from 'vitest'
-import { smallWorld } from '../../test/helpers/small-world.ts'
-import { streaming } from '../../test/helpers/streaming.ts'
+import { smallWorld } from '../../test/support/helpers/small-world.ts'
+import { streaming } from '../../test/support/helpers/streaming.ts'
 
 describe('a byte stream', () => {
   it('is open after one round trip, and answers in order', () => {

@@ -2,15 +2,15 @@
 
 import { resolve } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
-import { prepareReport } from '../../bin/fuzz-input.ts'
-import { isAnswered } from '../../runs/answer/answer.ts'
-import { answered } from '../../runs/campaign/fuzz-outcome.ts'
-import { isDefect } from '../../runs/endings/endings.ts'
-import { fuzzHere } from '../../runs/campaign/fuzz-campaign.ts'
-import type { FuzzRequest, FuzzResult } from '../../runs/campaign/fuzz-request.ts'
-import { fuzzBrief } from '../../runs/report/text/fuzz-brief.ts'
-import { plainStyle } from '../../runs/report/text/style.ts'
-import { loadAlgorithms } from '../../runs/load/load-locks.ts'
+import { prepareReport } from '../../bin/results/fuzz-input.ts'
+import { isAnswered } from '../../runs/explain/answer/answer.ts'
+import { answered } from '../../runs/commands/fuzz/fuzz-outcome.ts'
+import { isDefect } from '../../runs/engine/endings/endings.ts'
+import { fuzzHere } from '../../runs/commands/fuzz/fuzz-campaign.ts'
+import type { FuzzRequest, FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
+import { fuzzBrief } from '../../runs/output/text/fuzz-brief.ts'
+import { plainStyle } from '../../runs/output/text/style.ts'
+import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
 
 /** The name of a built-in lock, or the path of a module in `locks/`. */
 export const referenceIn = (lock: string): string =>

@@ -1,9 +1,9 @@
 /** The brief report of `fuzz` shrinks few counterexamples, and `--json` all of them. Both must give the same answer. */
 
 import { describe, expect, it } from 'vitest'
-import { fuzzEach } from '../../runs/campaign/fuzz-campaign.ts'
-import { campaignAnswer } from '../../runs/campaign/fuzz-outcome.ts'
-import type { FuzzResult } from '../../runs/campaign/fuzz-request.ts'
+import { fuzzEach } from '../../runs/commands/fuzz/fuzz-campaign.ts'
+import { campaignAnswer } from '../../runs/commands/fuzz/fuzz-outcome.ts'
+import type { FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { answerIn, lockNamed } from './answer-of.ts'
 import type { Truth } from './known/truth.ts'
 

@@ -1,9 +1,9 @@
 /** The defects that the sources of a lock describe are among the first counterexamples of a campaign. */
 
 import { describe, expect, it } from 'vitest'
-import { isDefect } from '../../runs/endings/endings.ts'
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
-import type { FuzzRequest } from '../../runs/campaign/fuzz-request.ts'
+import { isDefect } from '../../runs/engine/endings/endings.ts'
+import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { ONLY_DEFECTS } from './fixed-answer.ts'
 import { answersOn } from './saved-answers.ts'
 

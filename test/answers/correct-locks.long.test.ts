@@ -1,8 +1,8 @@
 /** Long campaigns meet rare runs, in which a correct lock may seem to have a defect. */
 
 import { describe, expect, inject, it } from 'vitest'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import type { Plan } from '../../runs/plan/plan.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import type { Plan } from '../../runs/engine/plan/plan.ts'
 import { lockNamed, namesOf } from './answer-of.ts'
 import type { Answer } from './answer-of.ts'
 import { knownLock } from './known/index.ts'

@@ -1,10 +1,10 @@
 /** `diff` and `check` understand edits: a repair that uncovers another defect, and new or lost tokens. */
 
 import { describe, expect, it } from 'vitest'
-import { checkedVersion } from '../helpers/checked-version.ts'
-import { diffOn } from '../helpers/compared-versions.ts'
-import { locksim } from '../helpers/on-a-page.ts'
-import { randomRuns } from '../runner/search/random-runs.ts'
+import { checkedVersion } from '../support/helpers/checked-version.ts'
+import { diffOn } from '../support/helpers/compared-versions.ts'
+import { locksim } from '../support/helpers/on-a-page.ts'
+import { randomRuns } from '../support/runner/search/random-runs.ts'
 import { referenceIn, unwrapped } from './answer-of.ts'
 
 const runs = {

@@ -1,9 +1,9 @@
 /** The answer on each known lock, from its fixed runs. */
 
 import { expect, it } from 'vitest'
-import { answerRun } from '../../runs/answer/run-answer.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { run } from '../../runs/run/run-plan.ts'
+import { answerRun } from '../../runs/explain/answer/run-answer.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
 import { lockNamed } from './answer-of.ts'
 import type { Answer } from './answer-of.ts'
 import { fixedAnswerOf } from './fixed-answer.ts'

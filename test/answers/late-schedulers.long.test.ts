@@ -1,7 +1,7 @@
 /** The probe that pauses a client of a scheduler until the next due time. */
 
 import { expect, it } from 'vitest'
-import { probe } from '../../runs/diagnosis/probes.ts'
+import { probe } from '../../runs/explain/examine/probes.ts'
 import { lockNamed } from './answer-of.ts'
 
 const endingsOf = async (name: string) =>

@@ -1,6 +1,6 @@
 /** Compares an answer with the right one: the first line, the defects, the limits and the repair. */
 
-import { adviceText } from '../../runs/report/text/answer-text.ts'
+import { adviceText } from '../../runs/output/text/answer-text.ts'
 import { namesOf, unwrapped } from './answer-of.ts'
 import type { Answer } from './answer-of.ts'
 import { isBrokenLock, stopsAtDefect } from './known/truth.ts'

@@ -7,14 +7,14 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
 import { readPlan } from '../../runs/files/plan-file.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
-import { run } from '../../runs/run/run-plan.ts'
-import { loadAlgorithms } from '../../runs/load/load-locks.ts'
-import type { Counterexample } from '../../runs/shrink/counterexample.ts'
-import { findings } from '../real/findings.ts'
-import type { Finding } from '../real/findings.ts'
-import { repairedCopy } from '../real/repaired.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
+import type { Counterexample } from '../../runs/explain/shrink/counterexample.ts'
+import { findings } from '../fidelity/real/findings.ts'
+import type { Finding } from '../fidelity/real/findings.ts'
+import { repairedCopy } from '../fidelity/real/repaired.ts'
 import { regressionsOn } from './saved-differences.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -54,7 +54,7 @@ interface Pair {
   readonly isShownBy: (counterexample: Counterexample, facts: readonly FactEvent[]) => boolean
 }
 
-/** By the names in `test/real/findings.ts`. */
+/** By the names in `test/fidelity/real/findings.ts`. */
 const packages: Readonly<Record<string, Pair>> = {
   'redis-lock-late-release': {
     defect: 'a release deletes the lock of another client',

@@ -1,10 +1,10 @@
 /** Published locks and their repairs, without the search of `diff`. */
 
 import { describe, expect, it } from 'vitest'
-import type { EndingName } from '../../runs/endings/endings.ts'
-import { worseHere } from '../../runs/diff/diff-here.ts'
-import { confirmOwnEnding } from '../../runs/diff/own-ending.ts'
-import { currentHost } from '../../runs/plan/host.ts'
+import type { EndingName } from '../../runs/engine/endings/endings.ts'
+import { worseHere } from '../../runs/commands/diff/diff-here.ts'
+import { confirmOwnEnding } from '../../runs/commands/diff/own-ending.ts'
+import { currentHost } from '../../runs/engine/plan/host.ts'
 import { lockNamed } from './answer-of.ts'
 import { PAIRS, savedRepairs } from './repair-pairs.ts'
 import { FEW_SIMILAR_PLANS } from './saved-differences.ts'

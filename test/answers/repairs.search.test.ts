@@ -1,7 +1,7 @@
 /** Whole comparisons of published locks with their repairs, in both directions. */
 
 import { describe, expect, it } from 'vitest'
-import { locksim } from '../helpers/on-a-page.ts'
+import { locksim } from '../support/helpers/on-a-page.ts'
 import { referenceIn, unwrapped } from './answer-of.ts'
 import { PAIRS, savedRepairs } from './repair-pairs.ts'
 import { isSaving, savedPlanOf } from './saved-file.ts'

@@ -2,12 +2,12 @@
 
 import { inject } from 'vitest'
 import type { GuaranteeName } from '#checkers'
-import { worseHere } from '../../runs/diff/diff-here.ts'
-import type { Versions } from '../../runs/diff/compare.ts'
-import { confirmDifference } from '../../runs/diff/difference.ts'
-import { currentHost } from '../../runs/plan/host.ts'
-import type { Counterexample } from '../../runs/shrink/counterexample.ts'
-import { counterexampleOf } from '../../runs/shrink/explain.ts'
+import { worseHere } from '../../runs/commands/diff/diff-here.ts'
+import type { Versions } from '../../runs/commands/diff/compare.ts'
+import { confirmDifference } from '../../runs/commands/diff/difference.ts'
+import { currentHost } from '../../runs/engine/plan/host.ts'
+import type { Counterexample } from '../../runs/explain/shrink/counterexample.ts'
+import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 import { isSaving, restoredPlan, savedFile, savedPlanOf } from './saved-file.ts'
 import type { SavedPlan } from './saved-file.ts'
 

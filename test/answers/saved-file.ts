@@ -3,9 +3,9 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
-import { referenceOf } from '../../runs/plan/loaded.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import type { Plan, PlanInput } from '../../runs/plan/plan.ts'
+import { referenceOf } from '../../runs/engine/plan/loaded.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import type { Plan, PlanInput } from '../../runs/engine/plan/plan.ts'
 
 /** Whether searches save what they find. */
 export const isSaving = process.env['UPDATE'] === '1'

@@ -1,9 +1,9 @@
 /** Whether the defect of a known scheduler needs a fault. */
 
 import { describe, expect, it } from 'vitest'
-import { runCampaign } from '../../runs/explore/campaign.ts'
-import { adviceText } from '../../runs/report/text/answer-text.ts'
-import { randomRuns } from '../runner/search/random-runs.ts'
+import { runCampaign } from '../../runs/commands/fuzz/campaign.ts'
+import { adviceText } from '../../runs/output/text/answer-text.ts'
+import { randomRuns } from '../support/runner/search/random-runs.ts'
 import { lockNamed } from './answer-of.ts'
 import { titled } from './known/index.ts'
 import { MISSES, SCHEDULERS } from './known/schedulers.ts'

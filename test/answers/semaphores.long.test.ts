@@ -1,11 +1,11 @@
 /** Semaphores in scenarios and drawn plans. */
 
 import { describe, expect, it } from 'vitest'
-import { answerRun } from '../../runs/answer/run-answer.ts'
-import { drawPlan } from '../../runs/draw/draw.ts'
-import type { Plan } from '../../runs/plan/plan.ts'
-import { run } from '../../runs/run/run-plan.ts'
-import { planScenario, scenarioNamed } from '../../runs/scenarios/index.ts'
+import { answerRun } from '../../runs/explain/answer/run-answer.ts'
+import { drawPlan } from '../../runs/plans/random/draw.ts'
+import type { Plan } from '../../runs/engine/plan/plan.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { planScenario, scenarioNamed } from '../../runs/plans/scenarios/index.ts'
 import { lockNamed } from './answer-of.ts'
 import { CORRECT_SEMAPHORES } from './known/semaphores.ts'
 

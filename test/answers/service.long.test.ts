@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
 import type { TraceEvent } from '#sim'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { run } from '../../runs/run/run-plan.ts'
-import type { Counterexample } from '../../runs/shrink/counterexample.ts'
-import { loadAlgorithms } from '../../runs/load/load-locks.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import type { Counterexample } from '../../runs/explain/shrink/counterexample.ts'
+import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
 import { ONLY_DEFECTS } from './fixed-answer.ts'
 import { answersOn } from './saved-answers.ts'
 
@@ -21,7 +21,7 @@ symlinkSync(
   'junction',
 )
 
-const CLASS = readFileSync(join(import.meta.dirname, '../service/redis-lock.ts'), 'utf8')
+const CLASS = readFileSync(join(import.meta.dirname, '../support/service/redis-lock.ts'), 'utf8')
 const BLIND = CLASS.replace(
   /await this\.redis\.eval\(`\$\{IF_MINE\} return redis.call\('del'.*/,
   'await this.redis.del(this.key)',

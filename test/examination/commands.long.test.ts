@@ -3,12 +3,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { LIMITS } from '../../runs/endings/endings.ts'
-import { checkedVersion } from '../helpers/checked-version.ts'
-import { commandIn } from '../helpers/command-in.ts'
-import { diffOn } from '../helpers/compared-versions.ts'
-import { examineEdit } from '../helpers/examined-edit.ts'
-import { realModule } from '../helpers/real-module.ts'
+import { LIMITS } from '../../runs/engine/endings/endings.ts'
+import { checkedVersion } from '../support/helpers/checked-version.ts'
+import { commandIn } from '../support/helpers/command-in.ts'
+import { diffOn } from '../support/helpers/compared-versions.ts'
+import { examineEdit } from '../support/helpers/examined-edit.ts'
+import { realModule } from '../support/helpers/real-module.ts'
 import { sourceOfLock } from './examined-locks.ts'
 
 const WORKS = sourceOfLock('renewal-works')

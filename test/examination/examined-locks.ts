@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
-import { loadAlgorithms } from '../../runs/load/load-locks.ts'
+import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
 
 const pathOf = (name: string): string =>
   join(

@@ -1,11 +1,11 @@
 /** The forms `withLock` and leader, and work in a transaction, as their users meet them. */
 
 import { describe, expect, it } from 'vitest'
-import { examine } from '../../runs/examination/examine.ts'
-import { FIRST, planScene } from '../../runs/examination/scene.ts'
-import type { Scene } from '../../runs/examination/scene.ts'
-import { traceRequests } from '../../runs/requests/traced-requests.ts'
-import { commandIn } from '../helpers/command-in.ts'
+import { examine } from '../../runs/explain/examine/examine.ts'
+import { FIRST, planScene } from '../../runs/plans/fixed/scene.ts'
+import type { Scene } from '../../runs/plans/fixed/scene.ts'
+import { traceRequests } from '../../runs/engine/requests/traced-requests.ts'
+import { commandIn } from '../support/helpers/command-in.ts'
 import { examinedLock, sourceOfLock } from './examined-locks.ts'
 
 const played = async (name: string, scene: Scene) => {

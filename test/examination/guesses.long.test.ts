@@ -2,13 +2,13 @@
 
 import { describe, expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
-import { answerRun } from '../../runs/answer/run-answer.ts'
-import { examine } from '../../runs/examination/examine.ts'
-import { loadAlgorithms } from '../../runs/load/load-locks.ts'
-import type { PlanInput } from '../../runs/plan/plan.ts'
-import { run } from '../../runs/run/run-plan.ts'
-import { trialPlan } from '../../runs/run/trial.ts'
-import { realModule } from '../helpers/real-module.ts'
+import { answerRun } from '../../runs/explain/answer/run-answer.ts'
+import { examine } from '../../runs/explain/examine/examine.ts'
+import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
+import type { PlanInput } from '../../runs/engine/plan/plan.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { trialPlan } from '../../runs/engine/run/trial.ts'
+import { realModule } from '../support/helpers/real-module.ts'
 import { examinedLock } from './examined-locks.ts'
 
 const answerTo = (algorithm: AnyAlgorithm, plan: Partial<PlanInput>) =>

@@ -2,14 +2,14 @@
 
 import { expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
-import { answerRun } from '../../runs/answer/run-answer.ts'
-import { loadRealLock } from '../../runs/load/load-real-lock.ts'
-import { parsePlan, PLAN_FORMAT } from '../../runs/plan/plan.ts'
-import type { PlanInput } from '../../runs/plan/plan.ts'
-import { run } from '../../runs/run/run-plan.ts'
-import { highlightsOf } from '../../runs/story/highlights.ts'
-import { runForStory } from '../../runs/story/rerun.ts'
-import { keyLock, realModule } from '../helpers/real-module.ts'
+import { answerRun } from '../../runs/explain/answer/run-answer.ts'
+import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
+import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'
+import type { PlanInput } from '../../runs/engine/plan/plan.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { highlightsOf } from '../../runs/explain/story/highlights.ts'
+import { runForStory } from '../../runs/explain/story/rerun.ts'
+import { keyLock, realModule } from '../support/helpers/real-module.ts'
 import { examinedLock } from './examined-locks.ts'
 
 const planOf = ({ name }: AnyAlgorithm, input: Partial<PlanInput>) =>

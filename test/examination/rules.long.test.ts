@@ -1,15 +1,15 @@
 /** What the examination judges and measures. Its answers on whole locks are in `test/answers/known`. */
 
 import { describe, expect, it } from 'vitest'
-import { answerRun } from '../../runs/answer/run-answer.ts'
-import { examine } from '../../runs/examination/examine.ts'
-import { keysOf } from '../../runs/examination/examined.ts'
-import { FIRST, planScene } from '../../runs/examination/scene.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { algorithmNamed } from '../../runs/plan/resolve.ts'
-import { effectOf } from '../../runs/requests/deciding-requests.ts'
-import { traceRequests } from '../../runs/requests/traced-requests.ts'
-import { run } from '../../runs/run/run-plan.ts'
+import { answerRun } from '../../runs/explain/answer/run-answer.ts'
+import { examine } from '../../runs/explain/examine/examine.ts'
+import { keysOf } from '../../runs/explain/examine/examined.ts'
+import { FIRST, planScene } from '../../runs/plans/fixed/scene.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { effectOf } from '../../runs/engine/requests/deciding-requests.ts'
+import { traceRequests } from '../../runs/engine/requests/traced-requests.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
 import { examinedLock } from './examined-locks.ts'
 
 describe('the examination', () => {

@@ -3,10 +3,10 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '#sim'
-import '../../runs/load/node-host.ts'
-import { parsePlan } from '../../runs/plan/plan.ts'
-import { run } from '../../runs/run/run-plan.ts'
-import { loadRealLock } from '../../runs/load/load-real-lock.ts'
+import '../../runs/user-code/load/node-host.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
 
 const OVER_MS = 3_000
 

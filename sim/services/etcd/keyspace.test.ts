@@ -1,4 +1,4 @@
-/** Tests of what the store of etcd keeps for checkers. What it answers is compared with the real server in `test/conformance`. */
+/** Tests of what the store of etcd keeps for checkers. What it answers is compared with the real server in `test/fidelity/conformance`. */
 
 import { expect, it } from 'vitest'
 import { applyCommand, newKeySpace } from './keyspace.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 
-import { redisOnATable } from '../../../test/helpers/redis-on-a-table.ts'
+import { redisOnATable } from '../../../test/support/helpers/redis-on-a-table.ts'
 import type { RedisRequest } from './requests.ts'
 
 const set = (key: string): RedisRequest => ({ op: 'set', key, value: 'x', pxMs: 60_000 })

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 
-import { connectionOf, redisOnATable } from '../../../test/helpers/redis-on-a-table.ts'
+import { connectionOf, redisOnATable } from '../../../test/support/helpers/redis-on-a-table.ts'
 import type { RedisRequest } from './requests.ts'
 
 const table = (options = {}) => {

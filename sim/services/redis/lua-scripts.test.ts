@@ -1,11 +1,11 @@
-/** Scripts in Lua: what a server keeps of them, what a replica refuses, and what ends them. Their answers are in test/conformance. */
+/** Scripts in Lua: what a server keeps of them, what a replica refuses, and what ends them. Their answers are in test/fidelity/conformance. */
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { requests } from '../../../test/conformance/redis/requests.ts'
-import { LUA } from '../../../test/conformance/redis/scripts.ts'
-import { ALL_KEYS } from '../../../test/conformance/redis/steps.ts'
-import { connectionOf, redisOnATable } from '../../../test/helpers/redis-on-a-table.ts'
+import { requests } from '../../../test/fidelity/conformance/redis/requests.ts'
+import { LUA } from '../../../test/fidelity/conformance/redis/scripts.ts'
+import { ALL_KEYS } from '../../../test/fidelity/conformance/redis/steps.ts'
+import { connectionOf, redisOnATable } from '../../../test/support/helpers/redis-on-a-table.ts'
 import { commands } from './commands.ts'
 import { formOf } from './forms.ts'
 import type { RedisRequest } from './requests.ts'

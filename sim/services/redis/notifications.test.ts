@@ -1,7 +1,7 @@
-/** Keyspace notifications where the real server's depend on chance or configuration. Their order is in test/conformance. */
+/** Keyspace notifications where the real server's depend on chance or configuration. Their order is in test/fidelity/conformance. */
 
 import { describe, expect, it } from 'vitest'
-import { connectionOf, redisOnATable } from '../../../test/helpers/redis-on-a-table.ts'
+import { connectionOf, redisOnATable } from '../../../test/support/helpers/redis-on-a-table.ts'
 
 const listener = connectionOf('listener')
 const EXPIRED = '__keyevent@0__:expired'

@@ -1,11 +1,11 @@
 /** Redis, one server: the view of checkers, its ticks, and invariants. */
 
-// That commands answer as the real ones do is tested with recordings, in `test/conformance/redis`.
+// That commands answer as the real ones do is tested with recordings, in `test/fidelity/conformance/redis`.
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { connectionOf, redisOnATable } from '../../../test/helpers/redis-on-a-table.ts'
+import { connectionOf, redisOnATable } from '../../../test/support/helpers/redis-on-a-table.ts'
 
 const L = 'lock'
 

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { database } from '../../../test/helpers/small-database.ts'
+import { database } from '../../../test/support/helpers/small-database.ts'
 import type { Statement } from './statements.ts'
 
 type Someone = ReturnType<typeof database>['a']

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest'
 
-import { both, code, database } from '../../../test/helpers/small-database.ts'
-import type { Answer } from '../../../test/helpers/small-database.ts'
+import { both, code, database } from '../../../test/support/helpers/small-database.ts'
+import type { Answer } from '../../../test/support/helpers/small-database.ts'
 import { replayingChoice } from '../../kernel/index.ts'
 import type { SqlOptions } from './options.ts'
 import type { Flavour, Statement } from './statements.ts'

@@ -1,4 +1,4 @@
-/** Tests of the relational server. What PostgreSQL and MariaDB answer is recorded in `test/conformance`. */
+/** Tests of the relational server. What PostgreSQL and MariaDB answer is recorded in `test/fidelity/conformance`. */
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -7,8 +7,8 @@ import { replayingChoice } from '../../kernel/index.ts'
 import type { Origin } from '../../kernel/index.ts'
 import type { Connection, Outbox } from '../service.ts'
 import type { SqlOptions } from './options.ts'
-import { both, code, database, say } from '../../../test/helpers/small-database.ts'
-import type { Answer } from '../../../test/helpers/small-database.ts'
+import { both, code, database, say } from '../../../test/support/helpers/small-database.ts'
+import type { Answer } from '../../../test/support/helpers/small-database.ts'
 import { END } from './record-locks.ts'
 import { sql } from './sql.ts'
 import type { Isolation, Statement } from './statements.ts'

@@ -1,7 +1,7 @@
 /** What survives a crash and a clean restart. The numbers are those of PostgreSQL 18. */
 
 import { describe, expect, it } from 'vitest'
-import { smallPostgres } from '../../../test/helpers/small-postgres.ts'
+import { smallPostgres } from '../../../test/support/helpers/small-postgres.ts'
 
 const TABLES =
   'CREATE SEQUENCE s; CREATE TABLE t (n int PRIMARY KEY); CREATE UNLOGGED TABLE u (n serial)'

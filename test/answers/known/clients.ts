@@ -1,7 +1,7 @@
 /** Locks on unmodified clients of PostgreSQL and Upstash. */
 
-import { given } from '../../../runs/plan/defaults.ts'
-import { SQL_CLIENTS, WITH_SESSIONS } from '../../clients/client-modules.ts'
+import { given } from '../../../runs/engine/plan/defaults.ts'
+import { SQL_CLIENTS, WITH_SESSIONS } from '../../packages/clients/client-modules.ts'
 import type { Truth } from './truth.ts'
 
 const ANSWERS: readonly (readonly [client: string, lock: string, defect?: string | undefined])[] = [

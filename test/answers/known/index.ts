@@ -3,7 +3,7 @@
 import { basename } from 'node:path'
 import { expect } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
-import { given } from '../../../runs/plan/defaults.ts'
+import { given } from '../../../runs/engine/plan/defaults.ts'
 import { ON_CLIENTS } from './clients.ts'
 import { REPORTED } from './reported.ts'
 import { BY_RULE } from './rules.ts'

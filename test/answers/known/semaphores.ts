@@ -1,6 +1,6 @@
 /** Semaphores whose right answer is known. */
 
-import type { EndingName } from '../../../runs/endings/endings.ts'
+import type { EndingName } from '../../../runs/engine/endings/endings.ts'
 import type { Truth } from './truth.ts'
 
 const REDIS = 'semaphores.sim.mjs#'

@@ -1,7 +1,7 @@
-/** Streams with faults: clocks, crashes and replicas. The answers of one server are compared in test/conformance. */
+/** Streams with faults: clocks, crashes and replicas. The answers of one server are compared in test/fidelity/conformance. */
 
 import { describe, expect, it } from 'vitest'
-import { connectionOf, redisOnATable } from '../../../../test/helpers/redis-on-a-table.ts'
+import { connectionOf, redisOnATable } from '../../../../test/support/helpers/redis-on-a-table.ts'
 import type { RedisRequest } from '../requests.ts'
 import type { StreamValue } from './stream-nodes.ts'
 

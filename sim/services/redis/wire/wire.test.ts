@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { Model } from '../../../../test/conformance/redis-protocol/model.ts'
+import { Model } from '../../../../test/fidelity/conformance/redis-protocol/model.ts'
 import { ok } from '../../../kernel/reply.ts'
 import type { Directory, Line } from '../../machine.ts'
 import { formNamed } from '../forms.ts'

@@ -1,7 +1,7 @@
 /** Fields with a TTL, functions, WAITAOF and snapshots across crashes and promotions, which one real server cannot show. */
 
 import { describe, expect, it } from 'vitest'
-import { connectionOf, redisOnATable } from '../../../../test/helpers/redis-on-a-table.ts'
+import { connectionOf, redisOnATable } from '../../../../test/support/helpers/redis-on-a-table.ts'
 import { askedBy } from '../wire/commands.ts'
 import { SESSION_COMMANDS } from '../wire/session.ts'
 

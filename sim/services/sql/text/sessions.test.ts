@@ -1,7 +1,7 @@
 /** Timeouts of sessions, queues with four of them, and a pooler: what the comparison with two connections cannot show. */
 
 import { describe, expect, it } from 'vitest'
-import { smallPostgres } from '../../../../test/helpers/small-postgres.ts'
+import { smallPostgres } from '../../../../test/support/helpers/small-postgres.ts'
 
 const TRY = 'SELECT pg_try_advisory_lock(1)'
 

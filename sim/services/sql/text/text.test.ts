@@ -1,7 +1,7 @@
-/** SQL text on the relational server: what locks depend on. test/conformance compares single answers with PostgreSQL. */
+/** SQL text on the relational server: what locks depend on. test/fidelity/conformance compares single answers with PostgreSQL. */
 
 import { describe, expect, it } from 'vitest'
-import { smallPostgres } from '../../../../test/helpers/small-postgres.ts'
+import { smallPostgres } from '../../../../test/support/helpers/small-postgres.ts'
 
 const LOCKS =
   'CREATE TABLE locks (name text PRIMARY KEY, owner text, token bigserial, until timestamptz)'

@@ -1,7 +1,7 @@
 /** Values that depend on the session, the clock or the catalog: what the comparison with one real server cannot show. */
 
 import { describe, expect, it } from 'vitest'
-import { smallPostgres } from '../../../../test/helpers/small-postgres.ts'
+import { smallPostgres } from '../../../../test/support/helpers/small-postgres.ts'
 
 describe('a plan that is kept', () => {
   it('follows the labels that an enum has in each database', () => {

@@ -1,7 +1,7 @@
 /** The SQL of `tables`: which tables can be used after statements that are not modelled. */
 
 import { describe, expect, it } from 'vitest'
-import { smallPostgres } from '../../../../../test/helpers/small-postgres.ts'
+import { smallPostgres } from '../../../../../test/support/helpers/small-postgres.ts'
 import { randomChoice } from '../../../../kernel/index.ts'
 import { OPTIONS } from '../../options.ts'
 import { sql as service } from '../../sql.ts'

@@ -1,7 +1,7 @@
 /** What joins, foreign keys and the order of conditions mean for locks. */
 
 import { describe, expect, it } from 'vitest'
-import { smallPostgres } from '../../../../../test/helpers/small-postgres.ts'
+import { smallPostgres } from '../../../../../test/support/helpers/small-postgres.ts'
 
 const SHOP = `CREATE TABLE accounts (id int PRIMARY KEY, n int);
   CREATE TABLE orders (id int PRIMARY KEY, account int REFERENCES accounts ON DELETE CASCADE);

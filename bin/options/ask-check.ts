@@ -1,0 +1,55 @@
+/** Turns the options of `locksim check` into a request. */
+
+import { existsSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
+import type { CheckRequest } from '../../runs/commands/check/check-folder.ts'
+import { parseShard } from '../../runs/commands/check/shard.ts'
+import { given } from '../../runs/engine/plan/defaults.ts'
+import { InputError } from '../../runs/engine/plan/errors.ts'
+import { askService } from './service-flag.ts'
+
+export interface CheckOptions {
+  readonly seed?: number
+  readonly runs?: number
+  readonly workers?: number
+  readonly service?: readonly string[]
+  readonly update?: boolean
+  readonly trust?: boolean
+  readonly only?: readonly string[]
+  readonly shard?: string
+  readonly junit?: string
+  readonly sarif?: string
+  readonly github?: boolean
+  readonly html?: string
+  readonly json?: boolean
+}
+
+/** The folder in the repository of locksim. */
+export const FOLDER_BY_DEFAULT = 'test/corpus'
+
+/**
+ * Reads the argument and the options.
+ *
+ * @throws InputError for options that do not fit together
+ */
+export const askCheck = (named: string | undefined, options: CheckOptions): CheckRequest => {
+  const folder = named ?? FOLDER_BY_DEFAULT
+  if (named === undefined && !existsSync(folder)) {
+    throw new InputError(
+      `name the folder with your counterexamples, e.g. \`npx locksim check counterexamples\`; the default, ${FOLDER_BY_DEFAULT}, does not exist here`,
+    )
+  }
+  if (options.json === true && options.github === true) {
+    throw new InputError('use only one of --json and --github: both write to standard output')
+  }
+  const { seed, runs, only, shard, update = false, trust = false } = options
+  if (shard !== undefined) parseShard('--shard', shard)
+  return {
+    folder,
+    workers: options.workers ?? availableParallelism(),
+    update,
+    trust,
+    ...given({ seed, runs, only, shard }),
+    ...askService(options.service),
+  }
+}

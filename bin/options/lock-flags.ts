@@ -1,0 +1,65 @@
+/** The options that several commands have, as the arguments that declare them. */
+
+import { oneOfWords } from '../../runs/plans/random/request.ts'
+import { readDue } from '../../runs/engine/plan/workload-settings.ts'
+import { FENCING } from '../../runs/engine/plan/plan.ts'
+import { collected, durationOrMs, wholeNumber } from './option-values.ts'
+
+/** The values of the options that change a lock, its servers and its store. */
+export interface LockFlags {
+  readonly fencing?: string
+  readonly set?: readonly string[]
+  readonly service?: readonly string[]
+}
+
+export const WORKERS_FLAG = [
+  '--workers <n>',
+  'number of threads; does not affect the results',
+  wholeNumber(1, 256),
+] as const
+
+export const FAULTS_FLAG = [
+  '--faults <kinds>',
+  'only these faults, e.g. pause,clock (see `npx locksim list faults`)',
+] as const
+
+export const LOCKS_ARGUMENT = [
+  '[lock...]',
+  'names of locks (see `npx locksim list`) or paths to your own; default: every built-in lock',
+] as const
+
+export const LOCKS_OR_OPERATIONS_ARGUMENT = [
+  LOCKS_ARGUMENT[0],
+  'names of locks (see `npx locksim list`) or paths to your own locks or operations; default: every built-in lock',
+] as const
+
+export const TTL_FLAG = [
+  '--ttl <time>',
+  'how long the lock lasts without renewal, e.g. 30s',
+  durationOrMs,
+] as const
+
+export const DUE_FLAG = [
+  '--due <time>',
+  'clients ask for the lock on a schedule, e.g. every 5m; with 5m,until-done they retry until the work is done',
+  readDue,
+] as const
+
+export const FENCING_FLAG = [
+  '--fencing <what>',
+  'how the store protects its data: off, writes (checks their tokens), all (also of reads) or compare (compare-and-set)',
+] as const
+
+export const SET_FLAG = [
+  '--set <name=value>',
+  'a parameter of the lock; repeatable',
+  collected,
+] as const
+
+/**
+ * The value of `--fencing`, if it was given.
+ *
+ * @throws InputError for an unknown word
+ */
+export const askFencing = (written: string | undefined) =>
+  written === undefined ? undefined : oneOfWords('--fencing', written, FENCING)

@@ -1,0 +1,26 @@
+/** `limit --html`: the run with the shortest pause as a page. */
+
+import type { PauseAnswer } from '../../runs/commands/limit/pause-answer.ts'
+import { planCommand } from '../../runs/engine/plan/repeat.ts'
+import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
+import { htmlTarget, writeHtml } from './html.ts'
+import type { HtmlOptions } from './html.ts'
+import { answerSafely } from '../results/search-similar.ts'
+import { runAndRecord } from '../results/show-run.ts'
+
+/**
+ * Checks the file before the search. The returned function writes the page, and gives the line that says where it is.
+ *
+ * @throws InputError if the file cannot be written
+ */
+export const prepareLimitPage = (options: HtmlOptions, reference: string) => {
+  const target = htmlTarget(options, reference)
+  return async ({ finding: { shortest } }: PauseAnswer): Promise<string> => {
+    if (target === undefined || shortest === undefined)
+      return 'html:  not written, because no run failed\n'
+    await loadUntrusted([reference], { typed: [reference] })
+    const { result, events } = await runAndRecord(shortest.plan, undefined, true)
+    const answered = await answerSafely(result, 'repair')
+    return writeHtml({ ...answered, events }, planCommand(shortest.plan), target)
+  }
+}

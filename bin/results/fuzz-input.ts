@@ -1,0 +1,31 @@
+/** Prepares the result of a campaign for its reports, which run nothing themselves. */
+
+import { sourceOf } from '../../runs/commands/fuzz/campaign-options.ts'
+import type { AnsweredCampaign } from '../../runs/commands/fuzz/fuzz-outcome.ts'
+import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
+import { planOfRun } from '../../runs/commands/fuzz/campaign.ts'
+import { referenceOf } from '../../runs/engine/plan/loaded.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import type { FuzzReportInput } from '../../runs/output/text/fuzz-text.ts'
+import { runForStory } from '../../runs/explain/story/rerun.ts'
+import { fuzzOptions } from '../options/ask-fuzz.ts'
+import { DOCS } from '../terminal/docs.ts'
+
+/** The input for the report: the result, the stories of its counterexamples, and the plans of failed runs. */
+export const prepareReport = (result: AnsweredCampaign, request: FuzzRequest): FuzzReportInput => {
+  const { algorithm, mishaps, neverReleased } = result
+  const told = result.answer.findings.slice(0, 1)
+  const planOf = (failed: { readonly run: number } | undefined) =>
+    failed === undefined ? undefined : planOfRun(algorithm, sourceOf(request), failed.run - 1)
+  return {
+    result,
+    reference: referenceOf(algorithm),
+    options: fuzzOptions(request),
+    stories: new Map(
+      told.map((one) => [one, runForStory(parsePlan(one.counterexample.plan), algorithm)]),
+    ),
+    docs: DOCS,
+    failedPlan: planOf(mishaps[0]),
+    stuckPlan: planOf(neverReleased.first),
+  }
+}

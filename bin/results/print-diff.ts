@@ -1,0 +1,111 @@
+/** Prints the result of `locksim diff`, and writes its reports. */
+
+import { withRemedy } from '../../runs/explain/answer/answer.ts'
+import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
+import type { DiffRequest, DiffResult } from '../../runs/commands/diff/diff-versions.ts'
+import type { FoundDifference } from '../../runs/commands/diff/diff-jobs.ts'
+import { SIDES } from '../../runs/commands/diff/compare.ts'
+import { writeWhole } from '../../runs/files/text-file.ts'
+import { absoluteReference, relativeReference } from '../../runs/files/module-path.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { isPathReference } from '../../runs/engine/plan/reference.ts'
+import { commandLine, withoutDownload } from '../../runs/engine/plan/repeat.ts'
+import { diffGithub } from '../../runs/output/ci/diff-github.ts'
+import { diffSummary } from '../../runs/output/diff-report.ts'
+import type { DiffReportInput } from '../../runs/output/diff-report.ts'
+import { diffJson } from '../../runs/output/json/diff-json.ts'
+import { diffMarkdown } from '../../runs/output/markdown/diff-markdown.ts'
+import { diffReport } from '../../runs/output/text/diff-text.ts'
+import { splitRevision } from '../../runs/user-code/load/revision.ts'
+import type { OpenVersions } from '../../runs/user-code/load/versions.ts'
+import type { ExitCode } from '../../runs/engine/run/outcome.ts'
+import { runForStory } from '../../runs/explain/story/rerun.ts'
+import type { DiffOptions } from '../options/ask-diff.ts'
+import { DOCS } from '../terminal/docs.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
+import { writeJson } from '../terminal/io.ts'
+import type { Io } from '../terminal/io.ts'
+import { given } from '../../runs/engine/plan/defaults.ts'
+
+type Names = DiffReportInput['names']
+
+/** The same data, in which files of old versions have the names that the user knows. */
+const withNames = <Data>(data: Data, { named }: OpenVersions): Data =>
+  JSON.parse(JSON.stringify(data), (_field, value: unknown) =>
+    typeof value === 'string' ? named(value) : value,
+  ) as Data
+
+/** A file as all reports write it, with a relative path. Revisions and built-in locks are named as the user did. */
+const nameOf = (reference: string): string =>
+  splitRevision(reference) === undefined && isPathReference(reference)
+    ? relativeReference(absoluteReference(reference))
+    : reference
+
+/** The command that repeats a comparison with the same runs, even if a time limit ended it. */
+const repeatLine = (names: Names, { runs, seed }: DiffResult, request: DiffRequest): string => {
+  const budget = ['--runs', String(Math.max(1, runs)), '--seed', String(seed)]
+  return commandLine(['diff', names.before, names.after, ...budget, ...campaignWords(request)])
+}
+
+/** The parts of the reports that depend on the result. */
+const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => {
+  const { sums, found, changes, versions, operations } = result
+  const named = withNames(
+    { sums, found: found.map(withRemedy), changes, ...given({ operations }) },
+    opened,
+  )
+  const stories = new Map(
+    [...named.found, ...named.changes].map((one) => [
+      one,
+      runForStory(parsePlan(one.counterexample.plan), versions[one.failing]),
+    ]),
+  )
+  // An old version from Git has another path here.
+  const references = Object.fromEntries(
+    SIDES.flatMap((side) => (opened.isTemporary(side) ? [] : [[side, names[side]]])),
+  )
+  return { result: { ...result, ...named }, names, references, stories }
+}
+
+/** Writes the reports that the options ask for. */
+const writeReports = async (
+  input: DiffReportInput,
+  options: DiffOptions,
+  io: Io,
+): Promise<void> => {
+  const { html, markdown, json, github, full = false } = options
+  const pages =
+    html === undefined
+      ? undefined
+      : (await import('../pages/counterexample-pages.ts')).diffPages(html, input)
+  const withPages = { ...input, htmlOf: (difference: FoundDifference) => pages?.get(difference) }
+  if (markdown !== undefined) writeWhole(markdown, withoutDownload(diffMarkdown(input)))
+  if (json === true) {
+    writeJson(diffJson(withPages), io)
+    return
+  }
+  writePage(diffReport({ ...withPages, full, docs: DOCS }, styleOf(io)), io)
+  if (github === true) io.out(diffGithub(input), 'commands')
+}
+
+/** A request with its result. */
+interface FinishedDiff {
+  /** The versions as the user named them. */
+  readonly typed: Names
+  readonly opened: OpenVersions
+  readonly request: DiffRequest
+  readonly result: DiffResult
+  readonly isUnchanged: boolean
+}
+
+/** Returns the exit code of the result. */
+export const printDiff = async (
+  { typed, opened, request, result, isUnchanged }: FinishedDiff,
+  options: DiffOptions,
+  io: Io,
+): Promise<ExitCode> => {
+  const names = { before: nameOf(typed.before), after: nameOf(typed.after) }
+  const input = { ...reportInput(result, names, opened), isUnchanged }
+  await writeReports({ ...input, repeat: repeatLine(names, result, request) }, options, io)
+  return diffSummary(input).exitCode
+}

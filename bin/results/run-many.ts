@@ -1,0 +1,75 @@
+/** `run` with several locks: a table. If one lock cannot be run, the others still are. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { SimulationError } from '#sim'
+import { planFor } from '../../runs/plans/random/request.ts'
+import { whyNoFencing } from '../../runs/engine/plan/fencing.ts'
+import { repeatLine } from '../../runs/engine/plan/repeat.ts'
+import type { RunRequest } from '../../runs/engine/plan/repeat.ts'
+import { parametersOf } from '../../runs/engine/plan/resolve.ts'
+import { notRunJson, runJson, runsJson } from '../../runs/output/json/run-json.ts'
+import type { RunJson } from '../../runs/output/json/run-json.ts'
+import { runTable } from '../../runs/output/text/table.ts'
+import type { TableRow } from '../../runs/output/text/table.ts'
+import { EXIT, worstOf } from '../../runs/engine/run/outcome.ts'
+import type { ExitCode } from '../../runs/engine/run/outcome.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { withPlan } from '../failure.ts'
+import { writeJson } from '../terminal/io.ts'
+import type { Io } from '../terminal/io.ts'
+import { answerSafely } from './search-similar.ts'
+import { dryRunIfUntrusted } from './show-run.ts'
+import { styleOf, writePage } from '../terminal/paint.ts'
+
+/** Whether the store should check tokens that this lock does not give. */
+const lacksTokens = (algorithm: AnyAlgorithm, { fencing }: RunRequest): boolean =>
+  fencing !== undefined &&
+  whyNoFencing(algorithm, parametersOf(algorithm, {}), fencing) !== undefined
+
+/** Runs each lock and returns the worst exit code. */
+export const runMany = async (
+  locks: readonly AnyAlgorithm[],
+  request: RunRequest,
+  { json, everyLock }: { readonly json: boolean; readonly everyLock: boolean },
+  io: Io,
+): Promise<number> => {
+  const codes: ExitCode[] = []
+  const rows: TableRow[] = []
+  const values: (RunJson | ReturnType<typeof notRunJson>)[] = []
+
+  for (const algorithm of locks) {
+    // Locks with a fixed number of servers keep it if every lock is run.
+    const { servers: _servers, ...fixed } = request
+    const own = everyLock && algorithm.scales === undefined ? fixed : request
+    const plan =
+      everyLock && lacksTokens(algorithm, request)
+        ? { skip: 'it gives no fencing tokens' }
+        : planFor(algorithm, own)
+    if ('skip' in plan) {
+      rows.push({ algorithm, skip: plan.skip })
+      values.push(notRunJson(algorithm.name, request.scenario, { skipped: plan.skip }))
+      continue
+    }
+    const repeat = repeatLine(plan, request)
+    try {
+      await dryRunIfUntrusted(plan)
+      const ran = withPlan(plan, () => run(plan))
+      const result = await answerSafely({ ...ran, asked: request.guarantee }, 'defects')
+      const { answer: outcome } = result
+      // If every lock was run, those that are wrong on purpose do not count.
+      if (!everyLock || algorithm.canary !== true) codes.push(outcome.exitCode)
+      rows.push({ algorithm, plan, verdicts: result.verdicts, outcome, repeat })
+      values.push(runJson(result))
+    } catch (error) {
+      if (!(error instanceof SimulationError)) throw error
+      codes.push(EXIT.input)
+      rows.push({ algorithm, error: error.message, repeat })
+      const failed = { exitCode: EXIT.input, message: error.message }
+      values.push(notRunJson(algorithm.name, request.scenario, { error: failed }))
+    }
+  }
+  const exitCode = codes.length === 0 ? EXIT.inconclusive : worstOf(codes)
+  if (json) writeJson(runsJson(exitCode, values), io)
+  else writePage(runTable(rows, styleOf(io)), io)
+  return exitCode
+}

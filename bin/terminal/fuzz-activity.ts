@@ -1,0 +1,53 @@
+/** What `fuzz` is doing and has seen, in words. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { numeral } from '#checkers'
+import type { GuaranteeName } from '#checkers'
+import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
+import type { FuzzStatus } from '../../runs/commands/fuzz/fuzz-status.ts'
+import { decides } from '../../runs/engine/run/outcome.ts'
+import type { Activity } from './progress-text.ts'
+
+/** The worst first. */
+const HARMS: readonly (readonly [GuaranteeName, string])[] = [
+  ['exclusion/effect', 'two clients got in'],
+  ['deadlock-freedom', 'nobody got in'],
+]
+
+const phaseText = ({ phase, nth, of }: FuzzStatus, { timeMs }: FuzzRequest): string =>
+  ({
+    audit: 'checking determinism',
+    examination: nth > 1 ? `fixed run ${numeral(nth)}` : 'fixed runs',
+    // With a time limit, the number of runs is not known.
+    runs: `run ${numeral(nth)}${timeMs === undefined ? ` of ${numeral(of)}` : ''}`,
+    probes: 'probing',
+    shrinking: `shrinking ${nth} of ${of}`,
+    repair: 'trying the fix',
+  })[phase]
+
+/** Only what makes the lock fail: almost every lock violates a guarantee that it does not offer. */
+const seenText = (
+  algorithm: AnyAlgorithm,
+  { violated, hasDefect }: FuzzStatus,
+  { guarantee }: FuzzRequest,
+): string | undefined => {
+  if (hasDefect) return 'a defect'
+  const deciding = violated.filter((name) => decides(algorithm, name, guarantee))
+  const [, harm] = HARMS.find(([name]) => deciding.includes(name)) ?? []
+  return harm ?? (deciding[0] && `${deciding[0]} violated`)
+}
+
+/** The progress line of a campaign. */
+export const fuzzActivity = (
+  algorithm: AnyAlgorithm,
+  status: FuzzStatus,
+  request: FuzzRequest,
+  isBrief: boolean,
+): Activity => {
+  const seen = seenText(algorithm, status, request)
+  const hint =
+    request.signal?.aborted === true
+      ? 'interrupted'
+      : seen && `Ctrl-C shows it${isBrief ? ' now' : ''}`
+  return { subject: algorithm.name, phase: phaseText(status, request), seen, hint }
+}

@@ -1,0 +1,115 @@
+/** Generates the reference of the locks: a page for each, and the table with links to them. */
+
+import { algorithms, isProtocol } from '#algorithms'
+import type { AnyAlgorithm, ParameterDefinition } from '#algorithms'
+import { servicesOf } from '../../runs/engine/plan/lock-setup.ts'
+import { modelSource } from './model-sources.ts'
+import { planScenario, scenarios } from '../../runs/plans/scenarios/index.ts'
+import {
+  EVIDENCE_LEGEND,
+  matrixEvidence,
+  matrixOverview,
+} from '../../runs/output/markdown/matrix-markdown.ts'
+import { runsOf } from '../../runs/output/text/matrix-text.ts'
+import { cell, code, page, sentence, table } from './markdown.ts'
+import { recordedRow } from '../../runs/commands/matrix/recorded-table.ts'
+import { recordedRows } from './records.ts'
+
+const needsText = (algorithm: AnyAlgorithm): string => {
+  const parts = [...servicesOf(algorithm)].map(
+    ([service, { servers }]) =>
+      `${servers} × [${service}](../services.md#${service})${service === algorithm.scales ? ' (or as many as `--servers` says)' : ''}`,
+  )
+  return parts.length === 0 ? 'no servers' : parts.join(', ')
+}
+
+const typeText = (definition: ParameterDefinition): string => {
+  switch (definition.type) {
+    case 'duration':
+      return 'ms'
+    case 'count':
+      return 'integer'
+    case 'flag':
+      return 'true or false'
+    case 'choice':
+      return definition.words.map(code).join(', ')
+  }
+}
+
+const claimsOf = ({ claims, canary }: AnyAlgorithm): readonly string[] => {
+  if (claims.length === 0) return ['- Documents no guarantee.']
+  return claims.map(({ guarantee, from }) => {
+    const checker = `[${guarantee}](../checkers.md#${guarantee.replace('/', '')})`
+    return canary === true
+      ? `- Wrong on purpose: must violate ${checker}`
+      : `- Documents ${checker}: ${from}`
+  })
+}
+
+/** The scenarios that do not apply to this lock, with the reasons. */
+const skippedOf = (algorithm: AnyAlgorithm): readonly string[] =>
+  scenarios
+    .filter(({ about }) => (about === 'commits') === isProtocol(algorithm))
+    .flatMap((scenario) => {
+      const plan = planScenario(scenario, algorithm, 0)
+      return 'skip' in plan
+        ? [
+            `- Scenario [${scenario.name}](../scenarios.md#${scenario.name}) does not apply: ${plan.skip}`,
+          ]
+        : []
+    })
+
+const parametersOf = ({ parameters }: AnyAlgorithm): string => {
+  const rows = Object.entries(parameters).map(([name, definition]) => [
+    code(name),
+    typeText(definition),
+    code(definition.default),
+    cell(sentence(definition.about)),
+  ])
+  return rows.length === 0
+    ? 'No parameters.'
+    : table(['parameter', 'type', 'default', 'meaning'], rows)
+}
+
+const lockPage = (algorithm: AnyAlgorithm): string => {
+  const { name, summary, sources } = algorithm
+  const row = recordedRow(algorithm)
+  const path = modelSource(`${name}.ts`)
+  return page(name, sentence(summary), [
+    [
+      `- Steps: [\`${path}\`](../../../${path})`,
+      `- Runs on: ${needsText(algorithm)}`,
+      `- Based on: ${sources.join('; ')}`,
+      ...claimsOf(algorithm),
+      ...skippedOf(algorithm),
+    ].join('\n'),
+    parametersOf(algorithm),
+    '## Results for each fault class',
+    ...(row === undefined
+      ? [`Not measured yet: \`npm run table -- ${name}\`.`]
+      : [
+          `${runsOf([row])} for each [class](../locks.md). ${EVIDENCE_LEGEND}`,
+          matrixEvidence(row),
+        ]),
+  ])
+}
+
+const overview = (): string =>
+  page(
+    'Locks',
+    `Every lock has a page with its sources, documented guarantees, parameters and violations. Set a parameter with \`--set name=value\`, or
+under \`parameters\` in a [plan](../plans.md). A run fails if a lock violates a required guarantee: one that it documents, \`exclusion/effect\`, which
+every user of a lock needs, or \`once\` if [work is due](../schedulers.md).
+For a commit protocol, each client of a plan is a coordinator and each round is a transaction.
+Its \`agreement\` is always required, and its participants are a [service](services.md#participant).`,
+    [matrixOverview(recordedRows(), (lock) => `locks/${lock}.md`)],
+  )
+
+/** The pages of these locks and the table of all locks, by their path in docs/reference. */
+export const lockPages = (
+  locks: readonly AnyAlgorithm[] = algorithms,
+): ReadonlyMap<string, string> =>
+  new Map([
+    ['locks.md', overview()],
+    ...locks.map((lock) => [`locks/${lock.name}.md`, lockPage(lock)] as const),
+  ])

@@ -1,0 +1,198 @@
+/** Checks a folder: compares every lock in it with its recorded results, and reports any difference. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { given } from '../../engine/plan/defaults.ts'
+import { didYouMean, InputError } from '../../engine/plan/errors.ts'
+import { changesSince, codeOf } from '../../files/lock-code.ts'
+import type { LockCode } from '../../files/lock-code.ts'
+import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { applyingTo, checkStated } from '../../engine/plan/service-options.ts'
+import type { StatedOptions } from '../../engine/plan/service-options.ts'
+import { inOrder } from '../fuzz/schedule.ts'
+import { openWorkers } from '../fuzz/workers.ts'
+import { checkJob, failedCheck } from './check-lock.ts'
+import { FRESH_RUNS } from './differences.ts'
+import type { Budget } from './differences.ts'
+import { loadLocks, readFolder } from './folder.ts'
+import type { RecordedLock } from './folder.ts'
+import type { LockCheck, LockTask } from './lock-task.ts'
+import { inShardOrder, parseShard, partOf } from './shard.ts'
+import type { Shard } from './shard.ts'
+import { sinceRecordOf } from './since-record.ts'
+import { applyUpdates } from './update.ts'
+import type { Change } from './update.ts'
+import { hasOnlyOtherRuns } from './other-runs.ts'
+
+/** The request for a check. */
+export interface CheckRequest {
+  readonly folder: string
+  /** The first seed and the number of the fresh runs; as recorded if left out. */
+  readonly seed?: number
+  readonly runs?: number
+  readonly workers: number
+  /** What the servers of the locks are like, e.g. `{ persistence: 'always' }`. It is added to what is recorded. */
+  readonly service?: StatedOptions
+  /** Record the current results. */
+  readonly update?: boolean
+  /** Check only these locks. With `update`, locks that are not in the folder yet are allowed. */
+  readonly only?: readonly string[]
+  /** Check one part of the locks, e.g. `'2/4'`. All parts together check each lock once. */
+  readonly shard?: string
+  /** Also run locks that are not part of the project in which locksim is installed. */
+  readonly trust?: boolean
+  readonly signal?: AbortSignal
+  /** Called for each lock, in order. `all` are the names of all locks that are checked. */
+  readonly lock?: (check: LockCheck, all: readonly string[]) => void
+  readonly progress?: (share: number) => void
+}
+
+/** The result of a check. */
+export interface CheckResult {
+  readonly folder: string
+  /** What the request has stated about the servers. */
+  readonly service?: StatedOptions
+  /** The part that was checked, with the number of locks in all parts. */
+  readonly shard?: Shard & { readonly totalLocks: number }
+  readonly locks: readonly LockCheck[]
+  /** The changes that `update` wrote. */
+  readonly changes: readonly Change[]
+  /** Whether the check was interrupted before all locks were checked. Then nothing was written. */
+  readonly interrupted: boolean
+}
+
+/** The requested locks. */
+const chosen = (
+  { folder, only, update }: CheckRequest,
+  locks: readonly RecordedLock[],
+): readonly RecordedLock[] => {
+  if (only === undefined) return locks
+  return [...new Set(only)].map((reference) => {
+    const found = locks.find(({ algorithm }) => algorithm === reference)
+    if (found !== undefined) return found
+    if (update === true) {
+      return { algorithm: reference, files: [], record: undefined, recordPath: undefined }
+    }
+    const names = locks.map(({ algorithm }) => algorithm)
+    throw new InputError(
+      `there is no lock "${reference}" in ${folder}${didYouMean(reference, names)}; it contains ${names.join(', ') || 'none'}`,
+    )
+  })
+}
+
+interface Selection extends Pick<CheckResult, 'shard'> {
+  readonly locks: readonly RecordedLock[]
+  readonly ofAllShards?: readonly RecordedLock[]
+}
+
+/** Reads the folder, and selects the locks to check. */
+const select = async (request: CheckRequest): Promise<Selection> => {
+  const { folder, update = false } = request
+  const shard = request.shard === undefined ? undefined : parseShard('shard', request.shard)
+  // An invalid file may be the record of any lock, so it stops the update of every shard.
+  const locks = chosen(request, await readFolder(folder, update ? undefined : shard))
+  if (locks.length === 0) {
+    throw new InputError(
+      `there are no counterexamples in ${folder}; \`npx locksim fuzz <lock> --out ${folder}\` finds counterexamples and saves them there`,
+    )
+  }
+  if (shard === undefined) return { locks }
+  const ofAllShards = inShardOrder(folder, locks)
+  return {
+    locks: partOf(ofAllShards, shard),
+    shard: { ...shard, totalLocks: locks.length },
+    ofAllShards,
+  }
+}
+
+/**
+ * What `fuzz --service` has stated in all counterexamples of a lock. What its module says is left out: it must not stay recorded when the
+ * module no longer says it.
+ */
+const statedInFiles = ({ algorithm, files }: RecordedLock): StatedOptions => {
+  const { statedOptions: ofModule = {} } = algorithmNamed(algorithm)
+  const [first = {}, ...others] = files.map((one) => one.counterexample.plan.statedOptions ?? {})
+  const isCommon = ([name, value]: readonly [string, unknown]): boolean =>
+    !Object.hasOwn(ofModule, name) && others.every((one) => one[name] === value)
+  return Object.fromEntries(Object.entries(first).filter(isCommon))
+}
+
+const budgetOf = ({ seed, runs, service }: CheckRequest, lock: RecordedLock): Budget => {
+  const { record } = lock
+  const stated = { ...(record === undefined ? statedInFiles(lock) : record.service), ...service }
+  return {
+    seed: seed ?? record?.seed ?? 0,
+    runs: runs ?? record?.runs ?? FRESH_RUNS,
+    parameters: record?.parameters ?? {},
+    service: applyingTo(algorithmNamed(lock.algorithm), stated),
+  }
+}
+
+/** The changes in the code of a lock since its counterexamples were recorded. */
+const editsOf = ({ files }: RecordedLock, now: LockCode = {}): readonly string[] => {
+  const changes = files.flatMap(({ counterexample: { code } }) =>
+    code === undefined ? [] : changesSince(code, now),
+  )
+  return [...new Set(changes)]
+}
+
+/**
+ * Checks a folder. The number of threads does not affect the result.
+ *
+ * @throws InputError if the folder or a file in it is invalid, or cannot be written
+ */
+export const check = async (request: CheckRequest): Promise<CheckResult> => {
+  const { folder, workers, update = false, signal } = request
+  const { locks, shard, ofAllShards } = await select(request)
+  await loadLocks(locks, { typed: request.only, trust: request.trust })
+  const names = locks.map(({ algorithm }) => algorithm)
+  // An option may be for the locks of another shard. `budgetOf` still refuses one that no service has.
+  if (shard === undefined) checkStated('--service', names.map(algorithmNamed), request.service)
+  const tasks: readonly LockTask[] = await Promise.all(
+    locks.map(async (lock) => {
+      const budget = budgetOf(request, lock)
+      const code = await codeOf(algorithmNamed(lock.algorithm))
+      const sinceRecord = sinceRecordOf(lock, budget, code)
+      return {
+        ...lock,
+        budget,
+        edits: editsOf(lock, code),
+        sinceRecord,
+        hasOnlyOtherRuns: hasOnlyOtherRuns(lock.record, budget, code),
+        update,
+      }
+    }),
+  )
+  const lockOf = ({ algorithm }: LockTask): AnyAlgorithm => algorithmNamed(algorithm)
+  const crew = openWorkers(tasks.map(lockOf), workers)
+  const checks: LockCheck[] = []
+  let isCut = false
+  const stop = (): void => void crew.close()
+  signal?.addEventListener('abort', stop)
+  try {
+    await inOrder(tasks, (task) => crew.run(checkJob, lockOf(task), task), {
+      lanes: crew.lanes,
+      isOver: () => signal?.aborted === true,
+      taken(ended, task) {
+        isCut ||= 'lockError' in ended && ended.lockError.kind === 'closed'
+        if (isCut) return
+        const one =
+          'answer' in ended ? ended.answer : failedCheck(task, ended.lockError, lockOf(task))
+        checks.push(one)
+        request.lock?.(one, names)
+        request.progress?.(checks.length / tasks.length)
+      },
+    })
+  } finally {
+    signal?.removeEventListener('abort', stop)
+    await crew.close()
+  }
+  const interrupted = checks.length < tasks.length
+  const changes = update && !interrupted ? await applyUpdates(folder, checks, ofAllShards) : []
+  return {
+    folder,
+    ...given({ service: request.service, shard }),
+    locks: checks,
+    changes,
+    interrupted,
+  }
+}

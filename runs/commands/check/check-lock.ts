@@ -1,0 +1,288 @@
+/** Checks one lock: repeats its counterexamples, makes fresh runs, and compares both with the recorded results. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm, Operation } from '#algorithms'
+import type { Job } from '../fuzz/workers.ts'
+import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
+import { examine } from '../../explain/examine/examine.ts'
+import { runNaming } from '../fuzz/name-failures.ts'
+import { explainViolation } from '../fuzz/smallest.ts'
+import type { CampaignSum } from '../fuzz/sum.ts'
+import { currentHost } from '../../engine/plan/host.ts'
+import { beginRun } from '../../engine/run/heartbeat.ts'
+import { decides, isClaimed, isDoubtful } from '../../engine/run/outcome.ts'
+import type { FatalLockError } from '../../user-code/threads/pool.ts'
+import { checkersOf } from '../../engine/workloads/index.ts'
+import { difference, differencesOf } from './differences.ts'
+import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
+import { findEndingCases } from './ending-cases.ts'
+import {
+  asNote,
+  compareExamination,
+  guessNote,
+  newlyJudged,
+  isOnlyLocksimNew,
+  lacksDigests,
+  withFixedViolation,
+} from './examined-differences.ts'
+import type { LockCheck, LockTask } from './lock-task.ts'
+import { compareWithRecord, differenceOfAdded } from './named-differences.ts'
+import { isBroken, updateOf } from './new-record.ts'
+import type { LockResults } from './new-record.ts'
+import { coverageNote, withOrigin } from './since-record.ts'
+import { recheck } from './recheck.ts'
+import { searchedOperation } from '../diff/job-failures.ts'
+import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
+import { verdictOfRuns } from '../fuzz/campaign-outcome.ts'
+import { OperationCheck } from './check-operation.ts'
+import type { CheckRuns } from './check-operation.ts'
+import { withLimitViolations } from './limit-verdicts.ts'
+import { isOnlyRarer, rarerNote } from './other-runs.ts'
+
+const casesOf = (
+  algorithm: AnyAlgorithm,
+  files: readonly Rechecked[],
+  { record, budget: { seed, parameters, service } }: LockTask,
+  { guarantees }: CampaignSum,
+  begun: (run: number) => void,
+): readonly Case[] =>
+  checkersOf(algorithm).map(({ guarantee }) => {
+    const own = files.filter(({ counterexample }) => counterexample.guarantee === guarantee)
+    const { counts = {}, smallest } = guarantees[guarantee] ?? {}
+    const source = { seed, parameters, service }
+    const now = own.some(isBroken) ? 'violated' : verdictOfRuns(counts)
+    return {
+      guarantee,
+      files: own,
+      recorded: record?.guarantees[guarantee],
+      now,
+      decides: decides(algorithm, guarantee),
+      isClaimed: isClaimed(algorithm, guarantee),
+      isDoubtful: isDoubtful(algorithm, { guarantee, verdict: now }),
+      violated: counts.violated ?? 0,
+      smallest:
+        smallest &&
+        (() => explainViolation(algorithm, { source, run: smallest.run, guarantee }, begun)),
+    }
+  })
+
+const failure = (message: string): CheckDifference => difference('fails', undefined, message)
+
+const ownFailure = (
+  { errors, firstErrors: [first] }: CampaignSum,
+  { runs }: Budget,
+  inFixedRun: string | undefined,
+): readonly CheckDifference[] =>
+  first === undefined
+    ? [inFixedRun ?? []].flat().map(failure)
+    : [
+        failure(
+          `its own code failed in ${errors} of ${runs} fresh runs, first in run ${first.run + 1} (seed ${first.seed}): ${first.message}`,
+        ),
+      ]
+
+/** The run in which a thread ended. Counterexamples are counted first. */
+const placeOf = (at: number, files: LockTask['files'], { seed, runs }: Budget): string => {
+  if (at === files.length + runs) return 'in a fixed run'
+  const file = files[at]
+  return file === undefined
+    ? `in fresh run ${at - files.length + 1} of seed ${seed}`
+    : `in ${file.path}`
+}
+
+/** The result for a lock that crashed or hung its thread. Nothing of it is recorded. */
+export const failedCheck = (
+  { algorithm, budget, record, recordPath, files, edits }: LockTask,
+  { beat: at, message }: FatalLockError,
+  loaded: AnyAlgorithm,
+): LockCheck => ({
+  algorithm,
+  budget,
+  files: [],
+  verdicts: {},
+  edits,
+  recorded: record?.guarantees,
+  recordPath,
+  differences: [
+    failure(`its code ${message}${at === undefined ? '' : `, ${placeOf(at, files, budget)}`}`),
+  ],
+  notes: [],
+  ...(isOperation(loaded) && { operation: searchedOperation(loaded, NOT_EXAMINED, []) }),
+  update: undefined,
+})
+
+/** An edit of real code moves its requests, so luck decides what few runs test and nobody claims. */
+const luckNote = (
+  { isRealCode }: AnyAlgorithm,
+  { guarantee, recorded, now, files, decides: isDeciding }: Case,
+) => {
+  const isByLuck = isRealCode === true && !isDeciding && !(explainedBy(guarantee) in READERS)
+  return isByLuck && recorded !== undefined && (now !== recorded || !files.every(isBroken))
+    ? `${guarantee} is recorded as ${recorded}, and is ${now} now; the lock does not claim it`
+    : undefined
+}
+
+/** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
+const compared = (
+  algorithm: AnyAlgorithm,
+  task: LockTask,
+  { cases, endings, examined }: LockResults,
+): Pick<LockCheck, 'differences' | 'notes'> => {
+  const { record, budget, sinceRecord: since } = task
+  const fixed = compareExamination(algorithm, task, examined)
+  const { harmless, tokens, ...names } = compareWithRecord(
+    record,
+    cases,
+    endings,
+    algorithm.accepts,
+  )
+  const excused = newlyJudged(task, endings)
+  const excuseOf = ({ guarantee, recorded, now }: Case) =>
+    recorded !== now && excused.some(({ guarantees }) => guarantees.includes(guarantee))
+      ? asNote({ message: `${guarantee} is violated` })
+      : undefined
+  const changes = cases.map(
+    (one, index) =>
+      harmless[index] ??
+      excuseOf(one) ??
+      guessNote(algorithm, task, one) ??
+      (since && coverageNote(one, since)) ??
+      luckNote(algorithm, one),
+  )
+  const added = [
+    ...fixed.differences,
+    ...names.added
+      .filter((one) => !excused.includes(one))
+      .flatMap((one) => differenceOfAdded(algorithm, one)),
+  ]
+  const ofGuarantees = cases
+    .filter((_one, index) => changes[index] === undefined)
+    .flatMap((one) => differencesOf(one, { record, budget, tokens }))
+    .filter(
+      ({ kind, file, guarantee }) =>
+        kind !== 'broken' ||
+        file !== undefined ||
+        added.every((one) => one.guarantee !== guarantee),
+    )
+  const all = [...added, ...ofGuarantees]
+  const rarer = all.filter(
+    (one) => task.hasOnlyOtherRuns && record && isOnlyRarer(record, cases, one),
+  )
+  return {
+    differences: all
+      .filter((one) => !rarer.includes(one))
+      .map((one) => (since ? withOrigin(one, since) : one)),
+    notes: [
+      ...rarer.map(rarerNote),
+      ...fixed.notes,
+      ...names.notes,
+      ...excused.flatMap(({ name, isExamined }) =>
+        isExamined ? [] : asNote({ message: `the defect ${name}` }),
+      ),
+      ...changes.filter((text) => text !== undefined),
+    ],
+  }
+}
+
+type Judged = Omit<
+  LockCheck,
+  'algorithm' | 'budget' | 'files' | 'edits' | 'recorded' | 'recordPath'
+>
+
+/** Compares the runs of a lock with its record, or makes a new record of them. */
+export const judgeLock = (
+  algorithm: AnyAlgorithm,
+  task: LockTask,
+  { files, sum, examined, begun }: CheckRuns,
+): Judged => {
+  const { record, budget, update } = task
+  const seen = casesOf(algorithm, files, task, sum, begun).map((one) =>
+    withFixedViolation(algorithm, task, one, examined),
+  )
+  const cases = withLimitViolations(algorithm, task, seen)
+  const endings =
+    record === undefined && !update
+      ? []
+      : findEndingCases(algorithm, budget, { files, sum, examined }, begun)
+  const results = { cases, endings, examined }
+  const failures = ownFailure(
+    sum,
+    budget,
+    isOnlyLocksimNew(task) && !update ? undefined : examined.whyIncomplete,
+  )
+  const { differences, notes } = update
+    ? { differences: [], notes: [] }
+    : compared(algorithm, task, results)
+  return {
+    verdicts: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
+    differences: [...failures, ...differences],
+    notes,
+    ...(lacksDigests(task) && !update && { needsUpdate: true }),
+    // If the code of a lock fails, its recorded results must not be overwritten.
+    update: update && failures.length === 0 ? updateOf(algorithm, task, files, results) : undefined,
+  }
+}
+
+const judgeOperation = (operation: Operation, task: LockTask, runs: CheckRuns): Judged => {
+  const { budget, update, sinceRecord: since } = task
+  const check = new OperationCheck(operation, task, runs)
+  const gaps = [...ownFailure(runs.sum, budget, runs.examined.whyIncomplete), ...check.doubts]
+  const { differences, notes } = update ? { differences: [], notes: [] } : check.compare()
+  return {
+    verdicts: check.verdicts,
+    operation: searchedOperation(operation, runs.examined, check.failures),
+    differences: [
+      ...gaps,
+      ...differences.map((one) => (since ? withOrigin(one, since, 'code') : one)),
+    ],
+    notes,
+    update: update && gaps.length === 0 ? check.makeUpdate() : undefined,
+  }
+}
+
+/** Repeats the saved counterexamples. */
+export const recheckFiles = (algorithm: AnyAlgorithm, { files, budget }: LockTask) =>
+  currentHost().guarded(() =>
+    files.map(({ path, counterexample }, index): Rechecked => {
+      beginRun(index)
+      return { path, counterexample, recheck: recheck(counterexample, algorithm, budget.service) }
+    }),
+  )
+
+/** The random and the fixed runs. Their results do not depend on the record. */
+export const makeFreshRuns = (
+  algorithm: AnyAlgorithm,
+  { files, budget: { seed, parameters, service, runs } }: Pick<LockTask, 'files' | 'budget'>,
+): Omit<CheckRuns, 'files'> => {
+  const begun = (run: number): void => beginRun(files.length + run)
+  const source = { seed, parameters, service }
+  const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
+  begun(runs)
+  return { sum, begun, examined: examine(algorithm, { parameters, service, isCompared: true }) }
+}
+
+const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
+  const { record, budget, edits, recordPath } = task
+  const files = recheckFiles(algorithm, task)
+  const made = { files, ...makeFreshRuns(algorithm, task) }
+  const { inputs = [], warnings = [] } = algorithm.realCode ?? {}
+  return {
+    algorithm: task.algorithm,
+    caveats: [...inputs, ...warnings],
+    budget,
+    files,
+    edits,
+    recorded: record?.guarantees,
+    recordPath,
+    ...(isOperation(algorithm)
+      ? judgeOperation(algorithm, task, made)
+      : judgeLock(algorithm, task, made)),
+  }
+}
+
+/** One job for each lock, not for each part of its runs: its verdicts depend on the counterexamples and the fresh runs together. */
+export const checkJob: Job<LockTask, LockCheck> = {
+  module: import.meta.url,
+  name: 'checkJob',
+  work: checkLock,
+}

@@ -1,0 +1,41 @@
+/** The task of checking one lock, and its result. */
+
+import type { VerdictName } from '#checkers'
+import type { LockRecord } from '../../files/record-file.ts'
+import type { Budget, CheckDifference, Rechecked } from './differences.ts'
+import type { RecordedLock } from './folder.ts'
+import type { LockUpdate } from './new-record.ts'
+import type { SinceRecord } from './since-record.ts'
+import type { SearchedOperation } from '../diff/job-failures.ts'
+
+/** One lock to check. */
+export interface LockTask extends RecordedLock {
+  /** Files and packages that have changed since its counterexamples were recorded, as text. This alone is not a difference. */
+  readonly edits: readonly string[]
+  readonly budget: Budget
+  /** What has changed, if another version of locksim wrote its record. */
+  readonly sinceRecord: SinceRecord | undefined
+  /** Whether only its seed or number of runs differs from its record. */
+  readonly hasOnlyOtherRuns: boolean
+  /** Whether to collect new results for recording, instead of differences. */
+  readonly update: boolean
+}
+
+/** The result for one lock. */
+export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edits' | 'recordPath'> {
+  readonly files: readonly Rechecked[]
+  /** The verdict on each guarantee, from the counterexamples and the fresh runs together. */
+  readonly verdicts: Readonly<Record<string, VerdictName>>
+  /** The recorded verdicts; undefined if there are none. */
+  readonly recorded: LockRecord['guarantees'] | undefined
+  readonly differences: readonly CheckDifference[]
+  /** Changes that do not fail the check, a sentence each: new tokens, a new limit, a defect that is gone or was hidden. */
+  readonly notes: readonly string[]
+  /** What real code has read besides its sources, and what its verdicts do not cover. */
+  readonly caveats?: readonly string[]
+  /** Only for an operation: its sweep, and all its failures. */
+  readonly operation?: SearchedOperation
+  /** Set if its record has no digests of the code. */
+  readonly needsUpdate?: true
+  readonly update: LockUpdate | undefined
+}

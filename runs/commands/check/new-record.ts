@@ -1,0 +1,107 @@
+/** What `check --update` records of a lock. */
+
+import { VERSION } from '../../files/version.ts'
+import type { AnyAlgorithm } from '#algorithms'
+import type { VerdictName } from '#checkers'
+import { isDefect } from '../../engine/endings/endings.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
+import type { Explained, Unrepeatable } from '../fuzz/smallest.ts'
+import type { LockRecord } from '../../files/record-file.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import type { Counterexample } from '../../explain/shrink/counterexample.ts'
+import { counterexampleOf } from '../../explain/shrink/explain.ts'
+import { breaks, shrink } from '../../explain/shrink/shrink-plan.ts'
+import type { Budget, Case, Rechecked } from './differences.ts'
+import { examinationToRecord } from './examined-differences.ts'
+import { namesToRecord } from './named-differences.ts'
+import type { EndingCase } from './named-differences.ts'
+
+/** The new results that `--update` writes. */
+export interface LockUpdate {
+  readonly record: LockRecord
+  readonly rewritten: readonly {
+    readonly path: string
+    readonly counterexample: Counterexample
+    readonly why: string
+  }[]
+  readonly removed: readonly { readonly path: string; readonly why: string }[]
+  readonly added: readonly Counterexample[]
+}
+
+export const isBroken = ({ recheck: { outcome } }: Rechecked): boolean => outcome === 'still broken'
+
+const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counterexample => {
+  const smallest = shrink(algorithm, plan, breaks(algorithm, guarantee))
+  return counterexampleOf({ algorithm, guarantee, ...smallest })
+}
+
+export const counterexampleIn = (
+  made: Explained | Unrepeatable | undefined,
+): readonly Counterexample[] =>
+  made === undefined || 'unrepeatable' in made ? [] : [made.counterexample]
+
+/** New counterexamples: one for each defect without one, so that it stays recorded, and one for each other violated guarantee. */
+const addedOf = (
+  cases: readonly Case[],
+  endings: readonly EndingCase[],
+): readonly Counterexample[] => {
+  const named = endings.flatMap(({ name, hasFile, smallest }) =>
+    isDefect(name) && !hasFile ? counterexampleIn(smallest?.()) : [],
+  )
+  const isShown = ({ guarantee, files }: Case): boolean =>
+    files.some(isBroken) || named.some((one) => one.guarantee === guarantee)
+  return [
+    ...named,
+    ...cases.flatMap((one) => (isShown(one) ? [] : counterexampleIn(one.smallest?.()))),
+  ]
+}
+
+/** What a lock does now. */
+export interface LockResults {
+  readonly cases: readonly Case[]
+  readonly endings: readonly EndingCase[]
+  readonly examined: Examined
+}
+
+export const budgetToRecord = ({ service, ...budget }: Budget) => ({
+  locksim: VERSION,
+  ...budget,
+  ...(Object.keys(service).length === 0 ? {} : { service }),
+})
+
+/** What becomes of the saved counterexamples. `remake` is called for those whose run has changed. */
+export const updatedFiles = (
+  files: readonly Rechecked[],
+  remake: (guarantee: string, plan: Plan) => Counterexample,
+): Pick<LockUpdate, 'rewritten' | 'removed'> => ({
+  rewritten: files.flatMap(({ path, counterexample: { guarantee }, recheck: found }) =>
+    found.outcome === 'still broken' && !found.identical
+      ? [{ path, why: found.message, counterexample: remake(guarantee, found.plan) }]
+      : [],
+  ),
+  removed: files.flatMap(({ path, recheck: found }) =>
+    found.outcome === 'still broken' ? [] : [{ path, why: found.message }],
+  ),
+})
+
+export const updateOf = (
+  algorithm: AnyAlgorithm,
+  { budget }: { readonly budget: Budget },
+  files: readonly Rechecked[],
+  { cases, endings, examined }: LockResults,
+): LockUpdate => {
+  const added = addedOf(cases, endings)
+  // A probe may violate a guarantee that none of the fresh runs did.
+  const verdictOf = ({ guarantee, now }: Case): VerdictName =>
+    added.some((one) => one.guarantee === guarantee) ? 'violated' : now
+  return {
+    record: {
+      ...budgetToRecord(budget),
+      guarantees: Object.fromEntries(cases.map((one) => [one.guarantee, verdictOf(one)])),
+      endings: [...namesToRecord(endings)],
+      ...examinationToRecord(algorithm, examined),
+    },
+    ...updatedFiles(files, (guarantee, plan) => shrunk(algorithm, guarantee, plan)),
+    added,
+  }
+}

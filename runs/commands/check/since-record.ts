@@ -1,0 +1,91 @@
+/** A record that another version of locksim wrote: whether a difference comes from the lock, or from locksim. */
+
+import { writerOfFile } from '../../files/counterexample-file.ts'
+import { changesSince } from '../../files/lock-code.ts'
+import type { LockCode } from '../../files/lock-code.ts'
+import { VERSION } from '../../files/version.ts'
+import { isSameBudget } from './differences.ts'
+import type { Budget, Case, CheckDifference } from './differences.ts'
+import type { RecordedLock } from './folder.ts'
+import { EXAMINATION_EDITION } from '../../explain/examine/examined.ts'
+import type { LockRecord } from '../../files/record-file.ts'
+
+/** What has changed since such a record. */
+export interface SinceRecord {
+  readonly version: string
+  /** The files and packages of the lock that have changed; undefined if the record does not tell. */
+  readonly edits: readonly string[] | undefined
+  /** Whether the check asks for the recorded seed, number of runs and servers. */
+  readonly isSameRequest: boolean
+}
+
+/** Versions differ in which imports they list. An edit that adds or removes one also changes a file that both have. */
+const editsSince = (recorded: LockCode, now: LockCode): readonly string[] => {
+  const common = Object.keys(recorded).filter((name) => Object.hasOwn(now, name))
+  const isSame = common.length > 0 && common.every((name) => recorded[name] === now[name])
+  return isSame ? [] : changesSince(recorded, now)
+}
+
+/** Whether the fixed runs can find more than when the record was written. */
+export const hasOlderExamination = ({ brokenRules, examination = 1 }: LockRecord): boolean =>
+  brokenRules === undefined || examination < EXAMINATION_EDITION
+
+/**
+ * Undefined if this version wrote the record, or there is none.
+ *
+ * @param now the code of the lock; undefined for a built-in one
+ */
+export const sinceRecordOf = (
+  { record, files }: RecordedLock,
+  budget: Budget,
+  now: LockCode | undefined,
+): SinceRecord | undefined => {
+  if (record === undefined || (record.locksim === VERSION && !hasOlderExamination(record)))
+    return undefined
+  const { locksim: version } = record
+  const known = { version, isSameRequest: isSameBudget(record, budget) }
+  if (now === undefined) return { ...known, edits: [] }
+  // A counterexample of a later version has the code of a later day.
+  const codes =
+    record.code === undefined
+      ? files.flatMap(({ path, counterexample: { code } }) =>
+          code !== undefined && (writerOfFile(path) ?? version) === version ? [code] : [],
+        )
+      : [record.code]
+  const edits = [...new Set(codes.flatMap((code) => editsSince(code, now)))]
+  return { ...known, edits: codes.length === 0 ? undefined : edits }
+}
+
+const NOT_VIOLATED: readonly unknown[] = ['held', 'untested', 'inconclusive']
+
+/** The note for a guarantee that the runs of only one version test. One that decides gets none if an edit may have left it untested. */
+export const coverageNote = (
+  { guarantee, recorded, now, decides }: Case,
+  { version, edits, isSameRequest }: SinceRecord,
+): string | undefined => {
+  const isCoverage = now !== recorded && [recorded, now].every((one) => NOT_VIOLATED.includes(one))
+  return isCoverage && (now === 'held' || !decides || (edits?.length === 0 && isSameRequest))
+    ? `${guarantee} is recorded as ${recorded}, and is ${now} now; locksim ${version} may have made other random runs`
+    : undefined
+}
+
+const originText = (
+  { kind }: CheckDifference,
+  { edits, isSameRequest }: SinceRecord,
+  noun: string,
+): string => {
+  if (edits === undefined) return `the record does not tell whether your ${noun} has changed`
+  if (edits.length > 0) return `your ${noun} has changed (${edits.join(', ')})`
+  if (!isSameRequest) return `your ${noun} is unchanged`
+  return `your ${noun} is unchanged, but locksim ${kind === 'broken' ? 'finds more now' : 'has changed'}`
+}
+
+/** The difference with a message that says first what has changed. */
+export const withOrigin = (
+  found: CheckDifference,
+  since: SinceRecord,
+  noun = 'lock',
+): CheckDifference => ({
+  ...found,
+  message: `${originText(found, since, noun)}: ${found.message} (${since.version === VERSION ? 'recorded with fewer fixed runs' : `recorded by locksim ${since.version}, this is ${VERSION}`})`,
+})

@@ -1,0 +1,55 @@
+/** Compares two versions of a lock in this thread, also if they are in no file. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { probe } from '../../explain/examine/probes.ts'
+import { examine } from '../../explain/examine/examine.ts'
+import { examiningOf } from './compare-profiles.ts'
+import { comparedPlans, compareRuns, refuseMixed } from './compare.ts'
+import type { CampaignOptions } from '../fuzz/campaign.ts'
+import type { Side, Versions } from './compare.ts'
+import { explainJob } from './diff-jobs.ts'
+import type { FoundDifference } from './diff-jobs.ts'
+import { suspectGroupsOf } from './diff-suspects.ts'
+import type { SuspectGroup } from './diff-suspects.ts'
+import { diffResultOf, probingOf } from './diff-versions.ts'
+import type { DiffResult } from './diff-versions.ts'
+import { isRegression } from '../../engine/endings/endings.ts'
+
+type CountedOptions = CampaignOptions & { readonly runs: number }
+
+/** Makes the runs of a comparison. The caller chooses which groups to explain, because each takes seconds. */
+export const compareHere = (versions: Versions, { runs, ...options }: CountedOptions) => {
+  refuseMixed(versions)
+  const { before, after } = versions
+  const examinedIn = (lock: AnyAlgorithm) => examine(lock, examiningOf(lock, options))
+  const examined = { before: examinedIn(before), after: examinedIn(after) }
+  const comparison = compareRuns(versions, options, { from: 0, to: runs })
+  const { sums } = comparison
+  const probedIn = (side: Side) => {
+    const probing = probingOf(versions[side], options, sums[side])
+    return probing === undefined ? [] : probe(versions[side], probing).failures
+  }
+  const probed = { before: probedIn('before'), after: probedIn('after') }
+  const done = { runs, sums, examined, prepared: comparedPlans(versions, options).prepared }
+  return {
+    groups: suspectGroupsOf(versions, options, { ...comparison, examined, probed }),
+    explain: (group: SuspectGroup) =>
+      explainJob.work(after, { ...group, options, timeMs: undefined }, [before]),
+    resultWith: (found: readonly FoundDifference[]) => diffResultOf(versions, options, done, found),
+  }
+}
+
+/** Whether a group can show a regression of the new version. */
+export const mayBeWorse = ({ failing, ending, wasHidden = false }: SuspectGroup): boolean =>
+  failing === 'after' && !wasHidden && (ending === undefined || isRegression(ending))
+
+/** The same as `diff`, but synchronous. It explains only the first thing that got worse. */
+export const worseHere = (versions: Versions, options: CountedOptions): DiffResult => {
+  const { groups, explain, resultWith } = compareHere(versions, options)
+  for (const group of groups.filter(mayBeWorse)) {
+    const difference = explain(group)
+    const result = difference && resultWith([difference])
+    if (result !== undefined && result.found.length > 0) return result
+  }
+  return resultWith([])
+}

@@ -1,0 +1,126 @@
+/** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { advise } from '../../explain/answer/advise.ts'
+import type { OwnFinding } from '../../explain/answer/compare-answers.ts'
+import { diagnose } from '../../explain/diagnosis/diagnose.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
+import type { Ending } from '../../engine/endings/endings.ts'
+import { HARMFUL } from '../../engine/endings/hold-readers.ts'
+import type { CampaignOptions, RunRange } from '../fuzz/campaign.ts'
+import { comparedPlans, compareRuns } from './compare.ts'
+import type { Comparison, Side } from './compare.ts'
+import type { Contrast } from './contrast.ts'
+import { confirmDifference } from './difference.ts'
+import type { VersionDifference } from './difference.ts'
+import { confirmOwnEnding, stopsRenewing } from './own-ending.ts'
+import type { Explained } from '../fuzz/smallest.ts'
+import { currentHost } from '../../engine/plan/host.ts'
+import { beginRun } from '../../engine/run/heartbeat.ts'
+import { withoutTraps } from '../../user-code/traps/traps.ts'
+import { counterexampleOf } from '../../explain/shrink/explain.ts'
+import type { SuspectGroup } from './diff-suspects.ts'
+import type { Job } from '../fuzz/workers.ts'
+import { explainOwnFailure } from './operation-differences.ts'
+
+/** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
+export interface FoundDifference
+  extends Explained, Pick<OwnFinding, 'byName' | 'wasHidden' | 'key'> {
+  /** The version that has it. */
+  readonly failing: Side
+  readonly guarantee: GuaranteeName
+  readonly similar: VersionDifference['similar']
+}
+
+/** Some runs of both versions. */
+export const compareJob: Job<CampaignOptions & RunRange, Comparison> = {
+  module: import.meta.url,
+  name: 'compareJob',
+  work: (after, { from, to, skip, ...options }, [before = after]) =>
+    compareRuns({ before, after }, options, { from, to, ...(skip === undefined ? {} : { skip }) }),
+}
+
+/** A group to explain. */
+interface GroupToExplain extends SuspectGroup {
+  readonly options: CampaignOptions
+  /** The time that is left. */
+  readonly timeMs: number | undefined
+}
+
+/** So many of the likeliest suspects are examined to the end, however busy the machine is. The others hardly matter. */
+const EXAMINED_MIN = 10
+
+/** A difference with its counterexample, and with its repair if the violation is part of the answer on the lock. */
+const foundDifference = (
+  { failing, options }: GroupToExplain,
+  { failing: algorithm, guarantee, ending: name }: Contrast,
+  { plan, minimal, similar }: VersionDifference,
+  known?: Ending,
+): FoundDifference => {
+  const examined = { algorithm, guarantee }
+  const byName = name !== undefined
+  const counterexample = counterexampleOf({ ...examined, plan, minimal, everyFault: byName })
+  const found = { failing, guarantee, counterexample, similar, byName }
+  const ending = known ?? diagnose(examined, plan)?.ending
+  const isHarmful = byName || guarantee === options.guarantee || HARMFUL.includes(guarantee)
+  if (ending === undefined || (isDefect(ending.name) && !isHarmful)) return found
+  return { ...found, ending, ...advise(examined, plan, ending) }
+}
+
+const explainGroup = (
+  after: AnyAlgorithm,
+  group: GroupToExplain,
+  [before = after]: readonly AnyAlgorithm[],
+): FoundDifference | undefined => {
+  const { options, failing, ending, own, suspects, timeMs = Infinity } = group
+  const versions = { before, after }
+  if (isOperation(after)) return explainOwnFailure(versions, group, options)
+  const nowMs = (): number => withoutTraps(() => performance.now())
+  const endsAtMs = nowMs() + timeMs
+  const { planOf } = comparedPlans(versions, options)
+  const contrastIn = (guarantee: GuaranteeName): Contrast => ({
+    guarantee,
+    failing: versions[failing],
+    other: failing === 'after' ? before : after,
+    fencing: options.fencing,
+    service: options.service,
+    ...(ending === undefined ? {} : { ending }),
+  })
+  if (group.fixed !== undefined) {
+    const { guarantee, plan, key } = group.fixed
+    const difference = { plan, minimal: false, similar: { runs: 1, violated: 1 } }
+    const byName = options.guarantee === undefined
+    const found = { ...foundDifference(group, contrastIn(guarantee), difference), key, byName }
+    const wasHidden = ending === 'not-renewed' && stopsRenewing(contrastIn(guarantee), [plan])
+    return wasHidden ? { ...found, wasHidden } : found
+  }
+  if (own !== undefined) {
+    const { guarantee, run = 0, plan = planOf(run) } = own
+    beginRun(run)
+    const contrast = contrastIn(guarantee)
+    const difference = confirmOwnEnding(contrast, plan)
+    if (difference !== undefined) {
+      const found = foundDifference(group, contrast, difference, difference.ending)
+      return difference.wasHidden ? { ...found, wasHidden: true } : found
+    }
+  }
+  for (const [examined, { run, guarantee }] of suspects.entries()) {
+    if (examined >= EXAMINED_MIN && nowMs() > endsAtMs) break
+    beginRun(run)
+    const contrast = contrastIn(guarantee)
+    const difference = confirmDifference(contrast, planOf(run))
+    const found = difference && foundDifference(group, contrast, difference)
+    // What looked like this defect may need a limit as well.
+    if (found !== undefined && (ending === undefined || found.ending?.name === ending)) return found
+  }
+  return undefined
+}
+
+/** Finds the first suspect of a group that is no coincidence. */
+export const explainJob: Job<GroupToExplain, FoundDifference | undefined> = {
+  module: import.meta.url,
+  name: 'explainJob',
+  work: (...given) => currentHost().guarded(() => explainGroup(...given)),
+}

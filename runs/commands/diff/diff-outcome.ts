@@ -1,0 +1,156 @@
+/** The outcome of a comparison: whether the new version is worse, and whether the runs say enough. */
+
+import { givesOf, isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import {
+  compareAnswers,
+  comparedName,
+  hasLostTokens,
+} from '../../explain/answer/compare-answers.ts'
+import { fencingOf } from '../../engine/plan/fencing.ts'
+import { parametersOf } from '../../engine/plan/resolve.ts'
+import type { ClassOverrides } from '../../plans/scenarios/index.ts'
+import { guaranteesOf } from '../../engine/workloads/index.ts'
+import type { Side, Versions } from './compare.ts'
+import { decides, EXIT, isDoubtful } from '../../engine/run/outcome.ts'
+import type { ExitCode } from '../../engine/run/outcome.ts'
+import { verdictOfRuns } from '../fuzz/campaign-outcome.ts'
+import type { FoundDifference } from './diff-jobs.ts'
+import type { DiffResult } from './diff-versions.ts'
+import { fencingFor } from './version-plan.ts'
+import { whyFewJudged } from '../fuzz/fuzz-outcome.ts'
+
+/** Whether a lock that documents no guarantees gives tokens. Then they should be in order. */
+const hasOwnTokens = (algorithm: AnyAlgorithm): boolean =>
+  algorithm.claims.length === 0 && givesOf(algorithm, parametersOf(algorithm, {})).token
+
+const isCompared = (algorithm: AnyAlgorithm, guarantee: GuaranteeName): boolean =>
+  decides(algorithm, guarantee) || (guarantee === 'fencing' && hasOwnTokens(algorithm))
+
+/** The guarantees to compare: those that decide for one of the versions, and fencing if it gives tokens. */
+export const comparedGuarantees = (
+  { before, after }: Versions,
+  asked?: GuaranteeName,
+): readonly GuaranteeName[] =>
+  asked === undefined
+    ? guaranteesOf(after).filter(
+        (guarantee) => isCompared(before, guarantee) || isCompared(after, guarantee),
+      )
+    : [asked]
+
+/** The differences in which this version is the one that fails. */
+export const failuresOf = ({ found }: DiffResult, side: Side): readonly FoundDifference[] =>
+  found.filter(({ failing }) => failing === side)
+
+const withoutRepeats = (some: readonly FoundDifference[]): readonly FoundDifference[] =>
+  some.filter(
+    (one) =>
+      some.find(
+        (other) =>
+          (comparedName(other) === comparedName(one) && other.key === one.key) ||
+          (!one.byName && other.guarantee === one.guarantee),
+      ) === one,
+  )
+
+/** Separates regressions and repairs from other changes, and removes duplicates. */
+export const sortedDifferences = (
+  all: readonly FoundDifference[],
+  versions: Versions,
+  options: ClassOverrides = {},
+): Pick<DiffResult, 'found' | 'changes' | 'tokens'> => {
+  if (isOperation(versions.after)) {
+    const isExcused = ({ wasHidden = false, ending }: FoundDifference): boolean =>
+      wasHidden || versions.after.accepts?.some((name) => name === ending?.name) === true
+    const changes = all.filter((one) => one.failing === 'after' && isExcused(one))
+    return { found: all.filter((one) => !changes.includes(one)), changes, tokens: undefined }
+  }
+  const answerOn = (side: Side) => {
+    const lock = versions[side]
+    const parameters = parametersOf(lock, options.parameters ?? {})
+    const checks = fencingOf(lock, parameters, fencingFor(lock, options)) !== 'off'
+    const findings = all.filter(({ failing }) => failing === side)
+    return {
+      findings,
+      accepts: lock.accepts,
+      tokens: { gives: givesOf(lock, parameters).token, checks },
+    }
+  }
+  const rules = { failsIfLimitHarmsStore: false }
+  const { worse, better, ...rest } = compareAnswers(answerOn('before'), answerOn('after'), rules)
+  const changes = rest.changes.filter((one) => !worse.map(comparedName).includes(comparedName(one)))
+  return { ...rest, found: [worse, better].flatMap(withoutRepeats), changes }
+}
+
+/** Compared guarantees that both versions violate. */
+export const violatedByBoth = ({
+  versions,
+  guarantee,
+  sums,
+  found,
+  operations,
+}: DiffResult): readonly GuaranteeName[] =>
+  comparedGuarantees(versions, guarantee).filter(
+    (name) =>
+      found.every((difference) => difference.byName || difference.guarantee !== name) &&
+      (['before', 'after'] as const).every(
+        (side) =>
+          (sums[side].guarantees[name]?.counts.violated ?? 0) > 0 ||
+          operations?.[side].failures.some((one) => one.guarantee === name) === true,
+      ),
+  )
+
+/** Compared guarantees that the runs of the new version do not tell about, each with its verdict. */
+const doubtsIn = ({ versions, sums, guarantee }: DiffResult): readonly string[] =>
+  comparedGuarantees(versions, guarantee).flatMap((name) => {
+    const counts = sums.after.guarantees[name]?.counts
+    const verdict = verdictOfRuns(counts ?? {})
+    if (!isDoubtful(versions.after, { guarantee: name, verdict }, guarantee)) return []
+    // The first four plans are prepared, and do not check every guarantee.
+    return [counts === undefined ? `${name} needs more runs` : `${name} is ${verdict}`]
+  })
+
+/** Why the runs of operations may have missed a failure. */
+const gapsIn = ({ operations, sums: { after } }: DiffResult): readonly string[] => {
+  if (operations === undefined) return []
+  return [
+    ...Object.entries({ new: operations.after, old: operations.before }).flatMap(
+      ([age, { whyIncomplete }]) =>
+        whyIncomplete === undefined
+          ? []
+          : `the sweep of the ${age} version is incomplete: ${whyIncomplete}`,
+    ),
+    ...whyFewJudged(operations.after, after.guarantees.invariant?.counts, after.runs),
+    ...after.firstErrors.slice(0, 1).map(({ message }) => `its own code failed: ${message}`),
+  ]
+}
+
+/** Whether the new version has lost its tokens, or has a worse profile. */
+export const isWorseWithoutRun = (result: DiffResult): boolean =>
+  hasLostTokens(result) || result.profileChanges.some(({ weight }) => weight === 'worse')
+
+/** The outcome of a comparison. */
+export interface DiffOutcome {
+  readonly exitCode: ExitCode
+  /** Reasons why the runs prove little, if the new version is not worse. */
+  readonly whyInconclusive: readonly string[]
+}
+
+/** 1 if the new version is worse, 2 if its own code failed, 4 if the runs prove little. */
+export const diffOutcome = (result: DiffResult): DiffOutcome => {
+  const whyInconclusive = [
+    ...(result.sums.after.runs === 0 ? ['there were no runs'] : doubtsIn(result)),
+    ...gapsIn(result),
+    ...(result.undecided.length === 0
+      ? []
+      : [`the analysis of ${result.undecided.join(', ')} was cut off`]),
+    ...(result.stopped === 'interrupted' ? ['the comparison was interrupted'] : []),
+  ]
+  if (failuresOf(result, 'after').length > 0 || isWorseWithoutRun(result))
+    return { exitCode: EXIT.broken, whyInconclusive }
+  const { before, after } = result.sums
+  // Both versions may share an error that is not about the change. Operations have different runs, so their counts say nothing.
+  const isComparable = result.operations === undefined || before.errors === 0
+  if (isComparable && after.errors > before.errors) return { exitCode: EXIT.input, whyInconclusive }
+  return { exitCode: whyInconclusive.length > 0 ? EXIT.inconclusive : EXIT.held, whyInconclusive }
+}

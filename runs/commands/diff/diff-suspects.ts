@@ -1,0 +1,149 @@
+/** What a comparison examines: the defects and limits of each version by name, and guarantees that only one version violated. */
+
+import { isOperation } from '#algorithms'
+import { ENDING_NAMES, isRegression } from '../../engine/endings/endings.ts'
+import type { EndingName } from '../../engine/endings/endings.ts'
+import type { HoldFailure } from '../../explain/diagnosis/hold-failures.ts'
+import { NO_FAULT } from '../../explain/examine/defect-keys.ts'
+import { defectsBeyond, keysOf } from '../../explain/examine/examined.ts'
+import type { Examined, ExaminedFailure } from '../../explain/examine/examined.ts'
+import { longWorkChange } from '../../plans/fixed/profile.ts'
+import { guaranteesComparedWhole, otherSide, SIDES } from './compare.ts'
+import type { Comparison, Side, Suspect, Versions } from './compare.ts'
+import type { CampaignOptions } from '../fuzz/campaign.ts'
+import { bySize } from '../fuzz/sum.ts'
+import { bestRunOf } from '../fuzz/choose-causes.ts'
+import type { Chosen } from '../fuzz/choose-causes.ts'
+import { groupsOfOperations } from './operation-differences.ts'
+
+/** Runs in which only one version had the same ending, or violated the same guarantee. */
+export interface SuspectGroup {
+  readonly failing: Side
+  /** The name of the ending, or else of the guarantee. */
+  readonly about: string
+  readonly ending?: EndingName
+  /** The run that shows the ending best, if no run of the other version has it. */
+  readonly own?: Chosen | undefined
+  /** A fixed run with a failure that the other version does not have in any. */
+  readonly fixed?: ExaminedFailure
+  /** For an operation: whether the other version has a race that may hide it. */
+  readonly wasHidden?: boolean
+  /** The likeliest first. */
+  readonly suspects: readonly Pick<Suspect, 'run' | 'guarantee'>[]
+}
+
+/** Suspects of one group that are examined. Coincidences are recognised after a few runs. */
+const SUSPECTS_MAX = 100
+
+const countBy = (suspects: readonly Suspect[]): ReadonlyMap<string, number> => {
+  const counts = new Map<string, number>()
+  for (const { signature } of suspects) counts.set(signature, (counts.get(signature) ?? 0) + 1)
+  return counts
+}
+
+/**
+ * The runs to examine. First come the combinations of faults with which this version fails more often than the other one:
+ * coincidences are about as frequent on both sides. Of each combination the simplest run comes first.
+ */
+const likelyFirst = (
+  suspects: readonly Suspect[],
+  opposite: readonly Suspect[],
+): readonly Suspect[] => {
+  const own = countBy(suspects)
+  const others = countBy(opposite)
+  const excessOf = ({ signature }: Suspect): number =>
+    (own.get(signature) ?? 0) - (others.get(signature) ?? 0)
+  const turns = new Map<string, number>()
+  return suspects
+    .toSorted(bySize)
+    .map((suspect) => {
+      const turn = turns.get(suspect.signature) ?? 0
+      turns.set(suspect.signature, turn + 1)
+      return { suspect, turn }
+    })
+    .sort((one, other) => one.turn - other.turn || excessOf(other.suspect) - excessOf(one.suspect))
+    .map(({ suspect }) => suspect)
+    .slice(0, SUSPECTS_MAX)
+}
+
+/** What the runs and the probes of both versions have shown. */
+export interface DiffEvidence extends Comparison {
+  readonly examined: Readonly<Record<Side, Examined>>
+  readonly probed: Readonly<Record<Side, readonly HoldFailure[]>>
+}
+
+const suspectsIn = (
+  { suspects }: DiffEvidence,
+  failing: Side,
+  isAbout: (one: Suspect) => boolean,
+) => {
+  const about = suspects.filter(isAbout)
+  return likelyFirst(
+    about.filter((one) => one.failing === failing),
+    about.filter((one) => one.failing !== failing),
+  ).map(({ run, guarantee }) => ({ run, guarantee }))
+}
+
+/** The long job that only the new version loses, unless a defect explains that. */
+const newLongWork = ({ before, after }: DiffEvidence['examined']): readonly ExaminedFailure[] => {
+  const lost = after.limits.find(({ ending }) => ending === 'long-work')
+  const isNew = before.profile && after.profile && longWorkChange(before.profile, after.profile)
+  return lost === undefined || isNew === undefined ? [] : [{ ...lost, key: NO_FAULT }]
+}
+
+const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
+  [
+    ...defectsBeyond(examined[failing], keysOf(examined[otherSide(failing)])),
+    ...(failing === 'after' ? newLongWork(examined) : []),
+  ].map((fixed) => ({
+    failing,
+    about: fixed.ending,
+    ending: fixed.ending,
+    fixed,
+    suspects: [],
+  }))
+
+const groupsOfEndings = (evidence: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
+  ENDING_NAMES.flatMap((ending) => {
+    const bestOf = (side: Side, fixed: readonly HoldFailure[] = []) =>
+      bestRunOf(ending, evidence.sums[side], [...evidence.probed[side], ...fixed])
+    const own = bestOf(failing)
+    const others = bestOf(otherSide(failing), evidence.examined[otherSide(failing)].defects)
+    const isShown = groupsOfFixedRuns(evidence, failing).some((one) => one.ending === ending)
+    // The profiles tell whether long work has become worse.
+    if (own === undefined || isShown || ending === 'long-work') return []
+    // Both versions may have a defect of this name, and one of them another.
+    const suspects = isRegression(ending)
+      ? suspectsIn(evidence, failing, (one) => one.ending === ending)
+      : []
+    return [
+      { failing, about: ending, ending, own: others === undefined ? own : undefined, suspects },
+    ]
+  })
+
+const groupsOfLocks = (
+  versions: Versions,
+  { guarantee: asked }: CampaignOptions,
+  evidence: DiffEvidence,
+): readonly SuspectGroup[] =>
+  SIDES.flatMap((failing) => [
+    ...(asked === undefined ? groupsOfFixedRuns(evidence, failing) : []),
+    ...groupsOfEndings(evidence, failing),
+    ...guaranteesComparedWhole(versions, asked).map((about): SuspectGroup => ({
+      failing,
+      about,
+      suspects: suspectsIn(
+        evidence,
+        failing,
+        (one) => one.ending === undefined && one.guarantee === about,
+      ),
+    })),
+    // A requested guarantee is shown once, and a run that can be shrunk shows it best.
+    ...(asked === undefined ? [] : groupsOfFixedRuns(evidence, failing)),
+  ]).filter(({ own, fixed, suspects }) => (own ?? fixed) !== undefined || suspects.length > 0)
+
+/** The groups to examine, those of the new version first. */
+export const suspectGroupsOf: typeof groupsOfLocks = (versions, options, evidence) =>
+  isOperation(versions.after)
+    ? groupsOfOperations(evidence)
+    : groupsOfLocks(versions, options, evidence)

@@ -1,0 +1,292 @@
+/** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import type { TokenChange } from '../../explain/answer/compare-answers.ts'
+import type { ProbeOptions } from '../../explain/examine/probes.ts'
+import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
+import type { ProfileChange } from '../../plans/fixed/profile.ts'
+import { partsOf } from '../fuzz/campaign.ts'
+import type { CampaignOptions, RunRange } from '../fuzz/campaign.ts'
+import { comparedProfiles, examiningOf } from './compare-profiles.ts'
+import { comparedPlans, refuseMixed, runOfBeat, SIDES } from './compare.ts'
+import type { Comparison, Side, Suspect, Versions } from './compare.ts'
+import type { DiffEvidence } from './diff-suspects.ts'
+import { preparedAmong } from './plan-order.ts'
+import { addSum, emptySum } from '../fuzz/sum.ts'
+import type { CampaignSum, LockError } from '../fuzz/sum.ts'
+import { InputError } from '../../engine/plan/errors.ts'
+import { campaignOptionsOf } from '../fuzz/campaign-options.ts'
+import { compareJob, explainJob } from './diff-jobs.ts'
+import type { FoundDifference } from './diff-jobs.ts'
+import { sortedDifferences } from './diff-outcome.ts'
+import { suspectGroupsOf } from './diff-suspects.ts'
+import { examinedBy, inOrder, LOST_MAX, probedBy, sumOfLost } from '../fuzz/schedule.ts'
+import { openWorkers } from '../fuzz/workers.ts'
+import type { Workers } from '../fuzz/workers.ts'
+import { given } from '../../engine/plan/defaults.ts'
+import type { SearchedOperation } from './job-failures.ts'
+import { searchedOperations } from './operation-differences.ts'
+
+/** The progress of a comparison. */
+interface DiffProgress {
+  /** Finished runs of each version. */
+  readonly runs: number
+  /** The finished share, by runs or by time, whichever is more. */
+  readonly share: number
+  /** False once the runs have ended, and their failures are examined. */
+  readonly isSearching: boolean
+}
+
+/** The request for a comparison. Without a time limit, the same request gives the same result. */
+export interface DiffRequest extends CampaignOptions {
+  /** Maximum number of plans. */
+  readonly runs: number
+  /** Time limit in ms of real time. The likeliest differences are examined to the end, even if that takes longer. */
+  readonly timeMs?: number
+  /** If given, the time limit ends the search only after all prepared plans and so many random ones. */
+  readonly randomRunsMin?: number
+  /** Number of threads; 1 by default. */
+  readonly workers?: number
+  /** If aborted, no further runs begin, and the result covers the finished ones. */
+  readonly signal?: AbortSignal
+  readonly progress?: (progress: DiffProgress) => void
+}
+
+/** The result of a comparison. */
+export interface DiffResult {
+  readonly versions: Versions
+  /** The only guarantee that was compared; all that decide if undefined. */
+  readonly guarantee: GuaranteeName | undefined
+  readonly seed: number
+  /** The number of plans with which both versions were run. */
+  readonly runs: number
+  /** The number of prepared plans that were not among them. */
+  readonly preparedLeftOut: number
+  /** What each version did in these runs. */
+  readonly sums: Readonly<Record<Side, CampaignSum>>
+  /** What makes the new version worse, then what only the old one has: at most one for each defect, limit and other guarantee. */
+  readonly found: readonly FoundDifference[]
+  /** What only the new version shows without being worse: a new limit, or a defect that another one hid before. */
+  readonly changes: readonly FoundDifference[]
+  /** How its fencing tokens have changed. It is worse unless they are new. */
+  readonly tokens: TokenChange | undefined
+  /** How its lease, its renewal and its hand-over have changed. */
+  readonly profileChanges: readonly ProfileChange[]
+  /** Defects, limits and guarantees that only the new version showed in some runs, and whose examination was cut off. */
+  readonly undecided: readonly string[]
+  /** Only for operations: the sweep and all failures of each version. */
+  readonly operations?: Readonly<Record<Side, SearchedOperation>>
+  readonly stopped: 'runs' | 'time' | 'interrupted' | 'mishaps'
+}
+
+/** The result of these runs and differences, if nothing was cut off. */
+export const diffResultOf = (
+  versions: Versions,
+  options: CampaignOptions,
+  {
+    runs,
+    sums,
+    prepared,
+    examined,
+  }: Pick<DiffResult, 'runs' | 'sums'> & {
+    readonly prepared: number
+    readonly examined?: DiffEvidence['examined']
+  },
+  found: readonly FoundDifference[] = [],
+): DiffResult => {
+  const { guarantee, seed } = options
+  const preparedLeftOut = prepared - preparedAmong(runs, prepared)
+  const counted = { versions, guarantee, seed, runs, preparedLeftOut, sums }
+  const operations =
+    examined && isOperation(versions.after)
+      ? searchedOperations(versions, { sums, examined })
+      : undefined
+  return {
+    ...counted,
+    ...given({ operations }),
+    ...sortedDifferences(found, versions, options),
+    profileChanges: examined === undefined ? [] : comparedProfiles(versions, examined, options),
+    undecided: operations || examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],
+    stopped: 'runs',
+  }
+}
+
+/** The share of the time for the search; the rest is for explaining what it found. */
+const SEARCH_SHARE = 0.5
+
+/** Runs of real code per part. A part that has begun is finished when the time is over. */
+const SLOW_PART_RUNS = 50
+
+/** The request for the probes of a version; undefined if one guarantee is compared, which needs no names. */
+export const probingOf = (
+  algorithm: AnyAlgorithm,
+  options: CampaignOptions,
+  { runs, endings = [] }: CampaignSum,
+): ProbeOptions | undefined =>
+  options.guarantee === undefined && runs > 0
+    ? {
+        ...examiningOf(algorithm, options),
+        runs,
+        known: endings.map(({ ending }) => ending),
+      }
+    : undefined
+
+/** A running comparison. */
+class DiffState {
+  readonly sums = { before: emptySum(), after: emptySum() }
+  readonly suspects: Suspect[] = []
+  runs = 0
+  isSearching = true
+  stopped: DiffResult['stopped'] = 'runs'
+  private readonly beganMs = performance.now()
+  private readonly request: DiffRequest
+  /** So many runs are made even if the time is over. */
+  private readonly runsMin: number
+
+  constructor(request: DiffRequest, prepared: number) {
+    this.runsMin = request.randomRunsMin === undefined ? 1 : prepared + request.randomRunsMin
+    this.request = request
+  }
+
+  get leftMs(): number | undefined {
+    const { timeMs } = this.request
+    return timeMs === undefined ? undefined : timeMs - (performance.now() - this.beganMs)
+  }
+
+  /** Whether no further part should begin. */
+  isSearchOver(): boolean {
+    const { signal, timeMs = Infinity } = this.request
+    if (signal?.aborted === true) this.stopped = 'interrupted'
+    else if (this.runs >= this.runsMin && (this.leftMs ?? Infinity) < timeMs * (1 - SEARCH_SHARE)) {
+      this.stopped = 'time'
+    }
+    return this.stopped !== 'runs'
+  }
+
+  take({ sums, suspects }: Comparison, { from, to }: RunRange): void {
+    for (const side of SIDES) addSum(this.sums[side], sums[side])
+    if (SIDES.some((side) => this.sums[side].lost >= LOST_MAX)) this.stopped = 'mishaps'
+    this.suspects.push(...suspects)
+    this.runs += to - from
+    this.report()
+  }
+
+  report(): void {
+    const { runs: of, timeMs = Infinity, progress } = this.request
+    const bySearch = (this.runs / of) * SEARCH_SHARE
+    const byTime = 1 - (this.leftMs ?? timeMs) / timeMs
+    progress?.({
+      runs: this.runs,
+      isSearching: this.isSearching,
+      share: Math.min(0.99, Math.max(bySearch, byTime || 0)),
+    })
+  }
+}
+
+/**
+ * Compares some runs. A run that crashes or hangs its thread counts as an error of the version that did it, and the
+ * others continue without it.
+ *
+ * @throws InputError if a thread is lost while it loads a version
+ */
+const comparisonOf = async (
+  workers: Workers,
+  { before, after }: Versions,
+  part: CampaignOptions & RunRange,
+): Promise<Comparison> => {
+  const lost: Record<Side, LockError[]> = { before: [], after: [] }
+  const skip: number[] = []
+  const sums = (): Comparison['sums'] => ({
+    before: sumOfLost(lost.before),
+    after: sumOfLost(lost.after),
+  })
+  while (skip.length < LOST_MAX) {
+    const ended = await workers.run(compareJob, after, { ...part, skip }, [before])
+    if ('answer' in ended) {
+      const { answer } = ended
+      for (const side of SIDES) addSum(answer.sums[side], sums()[side])
+      return answer
+    }
+    const { beat, message } = ended.lockError
+    if (beat === undefined) throw new InputError(`${after.name}: its module ${message}`)
+    const { number: run, side } = runOfBeat(beat)
+    const { seed } = comparedPlans({ before, after }, part).planOf(run)
+    lost[side].push({ run, seed, message: `its code ${message}` })
+    skip.push(run)
+  }
+  return { sums: sums(), suspects: [] }
+}
+
+/**
+ * Compares two versions of a lock. The number of threads does not affect the result.
+ *
+ * @throws InputError for an invalid request
+ */
+export const diff = async (versions: Versions, request: DiffRequest): Promise<DiffResult> => {
+  refuseMixed(versions)
+  const { before, after } = versions
+  const { runs, signal } = request
+  const options = campaignOptionsOf(request)
+  const { prepared } = comparedPlans(versions, options)
+  const isSlow = [before, after].some((one) => one.isRealCode)
+  const state = new DiffState(request, prepared)
+  const workers = openWorkers([after, before], request.workers ?? 1)
+  const found: FoundDifference[] = []
+  const undecided: string[] = []
+  const close = (): void => void workers.close()
+  const examined = { before: NOT_EXAMINED, after: NOT_EXAMINED }
+  const examineSide = async (side: Side): Promise<void> => {
+    const limited = workers.within({ interrupt: signal })
+    examined[side] = await examinedBy(limited, versions[side], examiningOf(versions[side], options))
+  }
+  try {
+    state.report()
+    await Promise.all(SIDES.map(examineSide))
+    await inOrder(
+      partsOf({ from: 0, to: runs }, isSlow ? { length: SLOW_PART_RUNS } : {}),
+      (part) => comparisonOf(workers, versions, { ...options, ...part }),
+      { lanes: workers.lanes, isOver: () => state.isSearchOver(), taken: state.take.bind(state) },
+    )
+    state.isSearching = false
+    state.report()
+    // Some explanations take long, so they are given up.
+    signal?.addEventListener('abort', close)
+    const probedIn = async (side: Side) => {
+      const isCut = signal?.aborted === true || state.stopped === 'mishaps'
+      const probing = isCut ? undefined : probingOf(versions[side], options, state.sums[side])
+      return probing === undefined
+        ? []
+        : (await probedBy(workers, versions[side], probing)).failures
+    }
+    const [ofBefore, ofAfter] = await Promise.all([probedIn('before'), probedIn('after')])
+    const { sums, suspects } = state
+    await inOrder(
+      suspectGroupsOf(versions, options, {
+        sums,
+        suspects,
+        examined,
+        probed: { before: ofBefore, after: ofAfter },
+      }),
+      (group) =>
+        workers.run(explainJob, after, { ...group, options, timeMs: state.leftMs }, [before]),
+      {
+        lanes: workers.lanes,
+        isOver: () => signal?.aborted === true,
+        taken(ended, { failing, about }) {
+          if ('lockError' in ended && failing === 'after') undecided.push(about)
+          if ('answer' in ended && ended.answer !== undefined) found.push(ended.answer)
+          state.report()
+        },
+      },
+    )
+  } finally {
+    signal?.removeEventListener('abort', close)
+    await workers.close()
+  }
+  const stopped = signal?.aborted === true ? 'interrupted' : state.stopped
+  const done = { runs: state.runs, sums: state.sums, prepared, examined }
+  const result = diffResultOf(versions, options, done, found)
+  return { ...result, undecided: [...result.undecided, ...undecided], stopped }
+}

@@ -1,0 +1,61 @@
+/** Compares the failures of two versions of an operation by guarantee and name, for `diff` and `check`. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { byNumbers } from '../../explain/answer/answer.ts'
+import { ENDING_NAMES } from '../../engine/endings/endings.ts'
+import type { EndingName } from '../../engine/endings/endings.ts'
+import type { ExaminationSummary, Examined } from '../../explain/examine/examined.ts'
+
+/** All that is compared of a failure. Its plan aims at the requests of one version, and means nothing for another. */
+export interface NamedFailure {
+  readonly guarantee: string
+  readonly ending?: EndingName | undefined
+}
+
+/** The sweep of an operation, and the failures of all its runs. */
+export interface SearchedOperation extends ExaminationSummary {
+  readonly failures: readonly NamedFailure[]
+  readonly accepts: readonly string[]
+}
+
+export const searchedOperation = (
+  { accepts = [] }: AnyAlgorithm,
+  { defects: _defects, limits: _limits, ...summary }: Examined,
+  failures: readonly NamedFailure[],
+): SearchedOperation => ({
+  ...summary,
+  accepts,
+  failures: failures.map(({ guarantee, ending }) => ({ guarantee, ending })),
+})
+
+export const hasFailure = (failures: readonly NamedFailure[], one: NamedFailure): boolean =>
+  failures.some(({ guarantee, ending }) => guarantee === one.guarantee && ending === one.ending)
+
+/** Whether a version with these failures may have this one too, behind its race. */
+export const mayHide = (failures: readonly NamedFailure[], { guarantee }: NamedFailure): boolean =>
+  hasFailure(failures, { guarantee, ending: 'race' })
+
+/** The failures that the module does not accept. */
+export const unaccepted = <One extends NamedFailure>(
+  { accepts = [] }: { readonly accepts?: readonly string[] | undefined },
+  failures: readonly One[],
+): readonly One[] => failures.filter(({ ending }) => !accepts.some((name) => name === ending))
+
+/** The mildest fault first, and wrong data before a wait. */
+export const mildestFirst = byNumbers(({ guarantee, ending }: NamedFailure) => [
+  ENDING_NAMES.findIndex((name) => name === ending),
+  Number(guarantee !== 'invariant'),
+])
+
+/** `wrong data (late, failover) and stuck jobs (race)`; empty if there are none. */
+export const failuresText = (failures: readonly NamedFailure[]): string =>
+  Object.entries({ invariant: 'wrong data', progress: 'stuck jobs' })
+    .flatMap(([guarantee, harm]) => {
+      const own = failures.filter((one) => one.guarantee === guarantee).sort(mildestFirst)
+      return own.length === 0 ? [] : `${harm} (${own.map(({ ending }) => ending).join(', ')})`
+    })
+    .join(' and ')
+
+/** A sentence on these failures, if there are any. */
+export const noteOn = (label: string, failures: readonly NamedFailure[]): readonly string[] =>
+  failures.length === 0 ? [] : [`${label}: ${failuresText(failures)}`]

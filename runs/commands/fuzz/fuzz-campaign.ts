@@ -1,0 +1,248 @@
+/** `fuzz`: runs a lock with many random plans, and returns a counterexample of each violated guarantee and the coverage. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { planDrawer } from '../../plans/random/draw.ts'
+import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
+import { PART_RUNS, partsOf, planOfRun } from './campaign.ts'
+import { explainViolation } from './smallest.ts'
+import type { Violation } from './smallest.ts'
+import { InputError } from '../../engine/plan/errors.ts'
+import { fencingOf } from '../../engine/plan/fencing.ts'
+import { isReachable, isTrusted, referenceOf } from '../../engine/plan/loaded.ts'
+import { parametersOf } from '../../engine/plan/resolve.ts'
+import { auditDeterminism } from '../../user-code/threads/audit.ts'
+import type { PlansPool } from '../../user-code/threads/plans-pool.ts'
+import { takeLoadedThread } from '../../user-code/threads/dry-run.ts'
+import { guaranteesOf } from '../../engine/workloads/index.ts'
+import { briefResult } from './brief-answer.ts'
+import type { Explain } from './brief-answer.ts'
+import { watchCode } from './code.ts'
+import type { WatchedCode } from './code.ts'
+import { until } from './deadline.ts'
+import { openFolder } from './fuzz-folder.ts'
+import type { Notice } from './fuzz-folder.ts'
+import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
+import { sourceOf } from './campaign-options.ts'
+import { FuzzState } from './fuzz-state.ts'
+import type { ShrunkViolation } from './fuzz-state.ts'
+import { StatusBoard } from './fuzz-status.ts'
+import type { FuzzStatus } from './fuzz-status.ts'
+import { examineAndRun } from './make-runs.ts'
+import type { Resources } from './make-runs.ts'
+import {
+  counterexampleOfRun,
+  examineJob,
+  inOrder,
+  partJob,
+  probedBy,
+  probeJob,
+} from './schedule.ts'
+import { startTimeLimits } from './time-limits.ts'
+import { openWorkers, thisThread, workerOf } from './workers.ts'
+
+/** Checks the request before the first run. */
+const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
+  if (request.until === 'time' && request.timeMs === undefined) {
+    throw new InputError('until "time" needs a time limit (--time)')
+  }
+  acceptedBy(algorithm, request.accept)
+  const { guarantee } = request
+  const guarantees = guaranteesOf(algorithm)
+  if (guarantee !== undefined && !guarantees.includes(guarantee)) {
+    throw new InputError(
+      `no checker covers "${guarantee}" for ${algorithm.name}; expected one of ${guarantees.join(', ')}`,
+    )
+  }
+  fencingOf(algorithm, parametersOf(algorithm, request.parameters ?? {}), request.fencing)
+  planDrawer(algorithm, sourceOf(request))
+}
+
+const campaign = async (
+  state: FuzzState,
+  algorithm: AnyAlgorithm,
+  request: FuzzRequest,
+  resources: Resources,
+  isBrief: boolean,
+): Promise<FuzzResult> => {
+  const { board, limits } = resources
+  const workers = await examineAndRun(state, algorithm, request, resources)
+  const { probes, shrinking } = limits.afterRuns()
+  const { probing } = state
+  if (probing !== undefined) {
+    board.phase = 'probes'
+    const limited = workers.within({ deadline: probes, interrupt: request.signal })
+    state.probed = await probedBy(limited, algorithm, probing)
+  }
+  const explain: Explain = async (violations) => {
+    board.expectShrinking(violations.length)
+    const made: ShrunkViolation[] = []
+    const shrink = (violation: Violation) =>
+      board.followShrinking((progress) =>
+        counterexampleOfRun(
+          workers.within({ deadline: shrinking, progress }),
+          algorithm,
+          violation,
+        ),
+      )
+    await inOrder(violations, shrink, {
+      lanes: workers.lanes,
+      isOver: () => false,
+      taken: (explained, violation) => made.push({ violation, ...explained }),
+    })
+    return made
+  }
+  return isBrief
+    ? briefResult(algorithm, state, explain)
+    : state.result(await explain(state.violations()))
+}
+
+/** The number of plans that the audit repeats during the campaign. */
+const AUDITED = 5
+
+/** Audits a module of the user: reports plans that give different runs. */
+const nondeterminismOf = async (
+  algorithm: AnyAlgorithm,
+  request: FuzzRequest,
+  loaded: PlansPool | undefined,
+): Promise<readonly string[]> => {
+  const plans = Array.from({ length: Math.min(AUDITED, request.runs) }, (_, number) =>
+    planOfRun(algorithm, sourceOf(request), number),
+  )
+  const found = await auditDeterminism(
+    { reference: referenceOf(algorithm), plans },
+    { loaded, interrupt: request.signal },
+  )
+  // Errors that ended a run are found by the campaign itself.
+  return found
+    .filter(({ kind }) => kind === 'stateful' || kind === 'fresh')
+    .map(({ message }) => message)
+}
+
+/** The threads for a campaign: more than it has parts would be useless. */
+const threadCountOf = ({ workers = 1, runs }: FuzzRequest): number =>
+  Math.min(workers, Math.ceil(runs / PART_RUNS))
+
+/** Runs a campaign and the audit. Its findings name the first event that differs, so they replace those of the campaign. */
+const auditedCampaign = async (
+  algorithm: AnyAlgorithm,
+  request: FuzzRequest,
+  { workers, ...files }: Pick<Resources, 'workers' | 'code' | 'journal'>,
+  { begun, isBrief = false }: Watcher,
+): Promise<FuzzResult> => {
+  const state = new FuzzState(algorithm, request)
+  const board = new StatusBoard(state)
+  const limits = startTimeLimits(request, { isBrief })
+  try {
+    const isSuspect = isReachable(algorithm) && !isTrusted(algorithm)
+    const loaded = isSuspect ? takeLoadedThread(referenceOf(algorithm)) : undefined
+    const audit = isSuspect ? nondeterminismOf(algorithm, request, loaded) : Promise.resolve([])
+    const guarded = loaded === undefined ? workers : workerOf(loaded)
+    const nearby = isTrusted(algorithm) ? thisThread : guarded
+    const isOneThread = loaded !== undefined && threadCountOf(request) === 1
+    // The audit needs a module that has made no other runs.
+    if (isOneThread || (loaded !== undefined && state.mayEndEarly)) board.phase = 'audit'
+    begun?.(algorithm, () => board.now())
+    if (board.phase === 'audit') await audit
+    const resources = { ...files, board, limits, nearby, workers: isOneThread ? nearby : workers }
+    const run = campaign(state, algorithm, request, resources, isBrief)
+    const [result, nondeterminism] = await Promise.all([run, audit])
+    const isKnown = nondeterminism.length > 0 && result.stopped !== 'mishaps'
+    return isKnown ? { ...result, nondeterminism } : result
+  } finally {
+    limits.close()
+  }
+}
+
+/** What the command adds to a request. */
+export interface Watcher {
+  /** Whether the results are only for a brief report, which needs few counterexamples. */
+  readonly isBrief?: boolean
+  /** Called when a lock begins, with a function that can be called at any time. */
+  readonly begun?: (algorithm: AnyAlgorithm, status: () => FuzzStatus) => void
+  /** Called when a lock is finished. */
+  readonly finished?: (result: FuzzResult) => void
+  /** Called if the code of a lock has changed since or during its campaign. */
+  readonly notice?: Notice
+}
+
+/**
+ * Runs campaigns, one lock after the other. The same request gives the same results with any number of threads. Locks
+ * that other threads cannot load run in this one.
+ *
+ * @throws InputError for an invalid request, and for a folder with other files
+ */
+export const fuzzEach = async (
+  algorithms: readonly AnyAlgorithm[],
+  request: FuzzRequest,
+  watcher: Watcher = {},
+): Promise<readonly FuzzResult[]> => {
+  for (const algorithm of algorithms) check(algorithm, request)
+  const codes = new Map<AnyAlgorithm, WatchedCode>()
+  for (const algorithm of algorithms) codes.set(algorithm, await watchCode(algorithm))
+  const folder =
+    request.folder === undefined
+      ? undefined
+      : openFolder(request.folder, codes, request, watcher.notice)
+  const workers = openWorkers(algorithms, threadCountOf(request))
+  const results: FuzzResult[] = []
+  try {
+    for (const [algorithm, code] of codes) {
+      if (request.signal?.aborted === true) break
+      const journal = folder?.journalOf(algorithm)
+      const audited = await auditedCampaign(algorithm, request, { workers, code, journal }, watcher)
+      const result = { ...audited, edited: await code.edited() }
+      if (result.edited.length > 0) {
+        folder?.forget(algorithm)
+        watcher.notice?.(
+          `edited during the campaign of ${algorithm.name}: ${result.edited.join(', ')}. Its results may come from different code; run it again`,
+        )
+      }
+      results.push(folder === undefined ? result : folder.keep(result))
+      watcher.finished?.(results.at(-1) as FuzzResult)
+    }
+  } finally {
+    await workers.close()
+  }
+  return results
+}
+
+/**
+ * Runs a campaign of one lock.
+ *
+ * @throws InputError for an invalid request, and for a folder with other files
+ */
+export const fuzz = async (algorithm: AnyAlgorithm, request: FuzzRequest): Promise<FuzzResult> => {
+  const [result] = await fuzzEach([algorithm], request)
+  return result ?? new FuzzState(algorithm, request).result([])
+}
+
+/** The same synchronously in this thread, also for a lock that is in no file. Writes no files. */
+export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzResult => {
+  check(algorithm, request)
+  const state = new FuzzState(algorithm, request)
+  const limits = startTimeLimits(request)
+  try {
+    state.takeExamined(
+      until(limits.examination, () => examineJob.work(algorithm, state.examining, [])),
+    )
+    for (const part of partsOf({ from: 0, to: request.runs }, state)) {
+      if (state.isOver()) break
+      const input = { ...part, ...state.wanted, source: state.source }
+      state.take(
+        until(limits.runs, () => partJob.work(algorithm, input, [])),
+        part,
+      )
+    }
+    const { probes, shrinking } = limits.afterRuns()
+    const { probing } = state
+    if (probing !== undefined)
+      state.probed = until(probes, () => probeJob.work(algorithm, probing, []))
+    const explain = (violation: Violation) => ({
+      violation,
+      ...explainViolation(algorithm, violation),
+    })
+    return state.result(until(shrinking, () => state.violations().map(explain)))
+  } finally {
+    limits.close()
+  }
+}

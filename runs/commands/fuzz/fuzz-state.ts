@@ -1,0 +1,307 @@
+/** The state of a running `fuzz` campaign: when it ends, and its result. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
+import { isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
+import { NOT_PROBED } from '../../explain/examine/probes.ts'
+import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'
+import { FAULT_KINDS, usualKindsOf } from '../../plans/random/kinds.ts'
+import type { EndingName } from '../../engine/endings/endings.ts'
+import type { ExamineOptions } from '../../explain/examine/examine.ts'
+import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
+import type { PlanSource, RunRange } from './campaign.ts'
+import { planOfViolation } from './smallest.ts'
+import type { Explained, Unrepeatable, Violation } from './smallest.ts'
+import { addSum, emptySum } from './sum.ts'
+import type { CampaignSum, LockError } from './sum.ts'
+import { given, omitted } from '../../engine/plan/defaults.ts'
+import { statedFor } from '../../engine/plan/service-options.ts'
+import { decides } from '../../engine/run/outcome.ts'
+import { whyNoFailover } from '../../plans/scenarios/stated-servers.ts'
+import { guaranteesOf } from '../../engine/workloads/index.ts'
+import { campaignOptionsOf, sourceOf } from './campaign-options.ts'
+import { runsOfEndings, runsOfOperation, smallestRuns, withFixedRuns } from './choose-causes.ts'
+import { byMildness, byReportOrder } from './fuzz-outcome.ts'
+import type {
+  Coverage,
+  FuzzProgress,
+  FuzzRequest,
+  FuzzResult,
+  Stopped,
+  ViolatedGuarantee,
+} from './fuzz-request.ts'
+import { isWhole, LOST_MAX } from './schedule.ts'
+import type { Part } from './schedule.ts'
+
+/** The same error with its run counted from 1. */
+const counted = (error: LockError): LockError => ({ ...error, run: error.run + 1 })
+
+/** A violation with its counterexample. */
+interface ExplainedViolation extends Explained {
+  readonly violation: Violation
+}
+
+/** The result of shrinking a violation. */
+export type ShrunkViolation = ExplainedViolation | Unrepeatable
+
+/** One counterexample for each ending. Shrinking may lead different runs to the same. */
+const distinct = (found: readonly ViolatedGuarantee[]): readonly ViolatedGuarantee[] =>
+  found.flatMap((one, index) => {
+    const { repair, ...rest } = one
+    const earlier = found.slice(0, index)
+    const isTold = earlier.some(
+      (other) => other.repair !== undefined && other.ending?.name === one.ending?.name,
+    )
+    if (repair === undefined || !isTold) return [one]
+    return earlier.some(({ guarantee }) => guarantee === one.guarantee) ? [] : [rest]
+  })
+
+/** A running campaign. Its parts are added in the order of their runs, so the number of threads does not affect the result. */
+export class FuzzState {
+  readonly source: PlanSource
+  private readonly algorithm: AnyAlgorithm
+  private readonly request: FuzzRequest
+  private readonly sum: CampaignSum = emptySum()
+  private readonly beganMs = performance.now()
+  private ended: Stopped | undefined
+  private hasBegun = false
+  /** Whether a part has ended early. The runs of a result have no gaps, so that `--runs` repeats them. */
+  private hasGap = false
+  /** What the probes have shown. */
+  probed: Probed = NOT_PROBED
+  private examined: Examined = NOT_EXAMINED
+  private readonly accepts: readonly EndingName[]
+
+  constructor(algorithm: AnyAlgorithm, request: FuzzRequest) {
+    this.algorithm = algorithm
+    this.accepts = acceptedBy(algorithm, request.accept)
+    // The first violation may be a limit that is accepted.
+    const goesOn = request.until === 'found' && this.accepts.length > 0
+    this.request = goesOn ? { ...request, until: 'defect' } : request
+    this.source = sourceOf(request)
+  }
+
+  /** Whether no further part should begin. The first part always begins, however short the time limit, because a result needs runs. */
+  isOver(): boolean {
+    if (this.request.signal?.aborted === true) this.ended ??= 'interrupted'
+    if (this.hasBegun && this.timeShare >= 1) this.ended ??= 'time'
+    this.hasBegun = true
+    return this.ended !== undefined
+  }
+
+  /** The request for the examination, which comes first. */
+  get examining(): ExamineOptions {
+    return {
+      ...campaignOptionsOf(this.request),
+      endsAtDefect: this.mayEndEarly,
+      accept: this.request.accept,
+    }
+  }
+
+  takeExamined(examined: Examined): void {
+    this.examined = examined
+    if (this.mayEndEarly && this.hasDefect([...examined.defects, ...examined.limits]))
+      this.ended = 'found'
+  }
+
+  /** Each failure of an operation counts as a defect, unless it is accepted. */
+  private hasDefect(failures: readonly { readonly ending: EndingName }[]): boolean {
+    return failures.some(({ ending }) =>
+      isOperation(this.algorithm) ? !this.accepts.includes(ending) : isDefect(ending),
+    )
+  }
+
+  /** Adds the next part. Results after the run that ends the campaign are dropped. */
+  take(part: CampaignSum, range: RunRange): void {
+    if (this.isFinal || this.hasGap) return
+    addSum(this.sum, part)
+    if (this.endsWith(part)) this.ended = 'found'
+    else if (this.sum.lost >= LOST_MAX) this.ended = 'mishaps'
+    else if (!isWhole(part, range)) {
+      this.hasGap = true
+      this.ended ??= this.request.signal?.aborted === true ? 'interrupted' : 'time'
+    }
+  }
+
+  get progress(): FuzzProgress {
+    const { runs: of } = this.request
+    const share = Math.min(1, Math.max(this.runs / of, this.timeShare))
+    return { runs: this.runs, of, share, found: this.violatedGuarantees.length }
+  }
+
+  /** What the runs and the probes have shown so far. */
+  get seen(): { readonly violated: readonly GuaranteeName[]; readonly hasDefect: boolean } {
+    const named = [...(this.sum.endings ?? []), ...this.probed.failures, ...this.examined.defects]
+    return {
+      violated: [...this.violatedGuarantees, ...named.map(({ guarantee }) => guarantee)],
+      hasDefect: this.hasDefect([...named, ...this.examined.limits]),
+    }
+  }
+
+  /** Whether a violation or a defect ends the campaign. */
+  get mayEndEarly(): boolean {
+    return this.isShort || this.request.until === 'defect'
+  }
+
+  /** Whether the campaign ends with the first violation, which usually comes soon. */
+  get isShort(): boolean {
+    return this.request.until === 'found'
+  }
+
+  /** Options for each part of the runs. */
+  get wanted(): Pick<Part, 'checked' | 'naming'> {
+    const { guarantee: asked, until } = this.request
+    return {
+      // Whether clients competed is always reported.
+      ...(asked === undefined ? {} : { checked: [asked, 'contention'] }),
+      // If only the first violation is wanted, it is named after shrinking.
+      ...(this.isShort
+        ? {}
+        : { naming: { asked, endsAtDefect: until === 'defect' && !this.accepts.some(isDefect) } }),
+    }
+  }
+
+  /** The request for the probes that follow the runs; undefined if the campaign is to end at once. */
+  get probing(): ProbeOptions | undefined {
+    const { request, sum, ended } = this
+    if (this.isShort || ended === 'interrupted' || ended === 'mishaps' || sum.runs === 0)
+      return undefined
+    const known = (sum.endings ?? []).map(({ ending }) => ending)
+    return { ...campaignOptionsOf(request), runs: this.runs, known }
+  }
+
+  /** The runs that become counterexamples. If the first violation ended the campaign, only those of guarantees that decide. */
+  violations(): readonly Violation[] {
+    const { source, sum, request } = this
+    const isFound = this.ended === 'found'
+    const named = isOperation(this.algorithm)
+      ? runsOfOperation(sum, this.examined)
+      : withFixedRuns(
+          runsOfEndings(sum, this.probed.failures),
+          isFound ? { ...this.examined, limits: [] } : this.examined,
+          {
+            isRealCode: this.algorithm.isRealCode === true,
+            wantsLongWork: (request.faults ?? request.guarantee) === undefined,
+          },
+        )
+    const others = this.violatedGuarantees.filter((name) =>
+      named.every(({ guarantee }) => guarantee !== name),
+    )
+    return [...named, ...smallestRuns(sum, others)].map((run) => ({
+      ...run,
+      source,
+      asked: request.guarantee,
+    }))
+  }
+
+  private get violatedGuarantees(): readonly GuaranteeName[] {
+    const isAnyWanted =
+      this.request.guarantee === undefined && !(this.isShort && this.ended === 'found')
+    const wanted = isAnyWanted ? guaranteesOf(this.algorithm) : this.deciding
+    return wanted.filter((guarantee) => this.sum.guarantees[guarantee]?.first !== undefined)
+  }
+
+  /** The result, with the counterexamples for the violations. */
+  result(made: readonly ShrunkViolation[]): FuzzResult {
+    const { algorithm, request, sum, runs } = this
+    return {
+      algorithm,
+      guarantee: request.guarantee,
+      seed: request.seed,
+      service: statedFor(algorithm, request.service),
+      runs,
+      examination: omitted(omitted(this.examined, 'defects'), 'limits'),
+      accepts: this.accepts,
+      found: distinct(
+        made.flatMap((one) => ('unrepeatable' in one ? [] : [this.violated(one)])),
+      ).toSorted(isOperation(algorithm) ? byMildness(this.accepts) : byReportOrder),
+      unprobed: this.probed.unprobed,
+      unfinished: this.probed.unfinished,
+      coverage: this.coverage(),
+      mishaps: sum.firstErrors.map(counted),
+      mishapCount: sum.errors,
+      neverReleased: {
+        runs: sum.neverReleased,
+        first: sum.firstNeverReleased && counted(sum.firstNeverReleased),
+      },
+      processEnded: {
+        runs: sum.processEnded,
+        first: sum.firstProcessEnded && counted(sum.firstProcessEnded),
+      },
+      cutOff: sum.cutOff,
+      nondeterminism: made.flatMap((one) => ('unrepeatable' in one ? [one.unrepeatable] : [])),
+      edited: [],
+      // If the last run ended the campaign, it was not cut short.
+      stopped: this.isFinal || runs < request.runs ? (this.ended ?? 'runs') : 'runs',
+    }
+  }
+
+  private violated({ violation, ...explained }: ExplainedViolation): ViolatedGuarantee {
+    const { algorithm, sum } = this
+    const { guarantee } = violation
+    const { first, counts = {} } = sum.guarantees[guarantee] ?? {}
+    return {
+      guarantee,
+      decides:
+        decides(algorithm, guarantee, this.request.guarantee) || isDefect(explained.ending?.name),
+      firstAtRun: (first?.run ?? -1) + 1,
+      runs: counts.violated ?? 0,
+      anyLease: isOfAnyLease(explained.ending?.name),
+      plan: planOfViolation(algorithm, violation),
+      ...explained,
+    }
+  }
+
+  private coverage(): Coverage {
+    const { contended, faults, guarantees, jobs } = this.sum
+    const hasReplicas = whyNoFailover(statedFor(this.algorithm, this.request.service)) === undefined
+    const usual = usualKindsOf(this.algorithm, this.request.service).filter(
+      (kind) => kind !== 'failover' || hasReplicas,
+    )
+    const { faults: asked = usual } = this.request
+    return {
+      runs: this.runs,
+      contended,
+      ...given({ jobs }),
+      landed: Object.fromEntries(
+        FAULT_KINDS.map((kind) => [kind, faults[kind] ?? { planned: 0, landed: 0 }]),
+      ) as unknown as Coverage['landed'],
+      neverLanded: FAULT_KINDS.filter(
+        (kind) => asked.includes(kind) && (faults[kind]?.landed ?? 0) === 0,
+      ),
+      verdicts: Object.fromEntries(
+        Object.entries(guarantees).map(([guarantee, { counts }]) => [guarantee, counts]),
+      ) as Coverage['verdicts'],
+    }
+  }
+
+  private get runs(): number {
+    return this.sum.runs + this.sum.brokenOff
+  }
+
+  private get timeShare(): number {
+    const { timeMs } = this.request
+    return timeMs === undefined ? 0 : (performance.now() - this.beganMs) / timeMs
+  }
+
+  /** Whether a certain run ended it, and not the time limit or an interruption. */
+  get isFinal(): boolean {
+    return this.ended === 'found' || this.ended === 'mishaps'
+  }
+
+  /** Whether this part has what the campaign waits for: a defect, or the violation of a guarantee that decides. */
+  endsWith({ guarantees, endings = [] }: CampaignSum): boolean {
+    if (this.request.until === 'defect') return this.hasDefect(endings)
+    return this.isShort && this.deciding.some((name) => guarantees[name]?.first !== undefined)
+  }
+
+  /** The guarantees that decide: the requested one, or those that decide for the lock. */
+  private get deciding(): readonly GuaranteeName[] {
+    const { guarantee } = this.request
+    if (guarantee !== undefined) return [guarantee]
+    return guaranteesOf(this.algorithm).filter((name) => decides(this.algorithm, name))
+  }
+}

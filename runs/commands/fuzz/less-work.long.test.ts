@@ -1,0 +1,91 @@
+/** A campaign shrinks only the counterexamples that its report shows, and `--until defect` stops at the first defect. */
+
+import { dirname, join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { answerIn } from '../../../test/answers/answer-of.ts'
+import { realModule } from '../../../test/support/helpers/real-module.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
+import { runNaming } from './name-failures.ts'
+import { explainViolation } from './smallest.ts'
+import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
+import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
+
+const correct = algorithmNamed('redis-set-px')
+const defective = algorithmNamed('redis-blind-delete')
+
+describe('a result for a brief report', () => {
+  const briefOf = async (lock: typeof correct, request: FuzzRequest) =>
+    (await fuzzEach([lock], request, { isBrief: true }))[0] as FuzzResult
+
+  it('has the smallest plan only of the first drawn limit, and does not call the others unfinished', async () => {
+    const { result, screen } = answerIn(await briefOf(correct, { runs: 100, seed: 0 }))
+    expect(result.found.map((one) => [one.ending?.name, one.counterexample.minimal])).toEqual([
+      ['long-work', false],
+      ['late', true],
+      ['forgets', false],
+      ['failover', false],
+      ['clock', false],
+    ])
+    expect(screen).toContain('appendfsync always')
+    expect(screen).not.toContain('shrunk')
+  })
+
+  it('is the whole one without a defect or a limit, because the report may then show each counterexample', async () => {
+    const lock = algorithmNamed('zk-sequential')
+    const request = { runs: 50, seed: 0, faults: ['pause'], fencing: 'all' } as const
+    const brief = await briefOf(lock, request)
+    expect(brief.found).not.toEqual([])
+    expect(brief).toEqual(fuzzHere(lock, request))
+  })
+})
+
+describe('a failure that cannot be shrunk, because the lock hangs with a smaller plan', () => {
+  it('keeps its name and gets a repair', () => {
+    const source = { seed: 0 }
+    const { endings = [] } = runNaming(defective, source, { from: 0, to: 200 })
+    expect(new Set(endings.map(({ ending }) => isDefect(ending))).size).toBe(2)
+    for (const { run, guarantee, ending } of endings) {
+      expect(
+        explainViolation(defective, { source, run, guarantee, ending, asDrawn: true }),
+      ).toMatchObject({
+        ending: { name: ending },
+        repair: { text: expect.any(String) },
+      })
+    }
+  })
+})
+
+describe('a campaign until a defect', () => {
+  // No fixed run suspends a machine, so only a random run finds its defect.
+  const racy = algorithmNamed('db-insert-sweeper')
+  const faults = ['suspend'] as const
+  const request = { runs: 1_000, seed: 0, faults, until: 'defect' } as const
+
+  it.each([2, 1, 0])(
+    'ends with the first run that shows one, and that many runs repeat its findings: seed %i',
+    (seed) => {
+      const { runs, stopped, found } = fuzzHere(racy, { ...request, seed })
+      const hasDefect = (to: number) =>
+        runNaming(racy, { seed, faults }, { from: 0, to }).endings?.some(({ ending }) =>
+          isDefect(ending),
+        ) === true
+      expect([stopped, hasDefect(runs - 1), hasDefect(runs)]).toEqual(['found', false, true])
+      expect(fuzzHere(racy, { runs, seed, faults }).found).toEqual(found)
+    },
+  )
+
+  it('ends there with any number of threads, and in a folder that has more runs', async () => {
+    const alone = fuzzHere(racy, request)
+    expect(await fuzz(racy, { ...request, workers: 3 })).toEqual(alone)
+    const folder = join(dirname(realModule({ '.keep': '' })), 'found')
+    await fuzz(racy, { runs: 200, seed: 0, faults, folder })
+    expect((await fuzz(racy, { ...request, folder })).runs).toBe(alone.runs)
+  })
+
+  it('makes all runs if the lock has only limits', async () => {
+    expect(await fuzz(correct, { ...request, runs: 450, workers: 2 })).toEqual(
+      fuzzHere(correct, { runs: 450, seed: 0, faults }),
+    )
+  })
+})

@@ -1,0 +1,91 @@
+/** Names the failures in a part of a campaign by how the hold ended. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import type { FactEvent } from '#sim'
+import { isDefect } from '../../engine/endings/endings.ts'
+import {
+  confirmFailure,
+  EXAMINED_MAX,
+  failuresIn,
+  confirmEachEnding,
+} from '../../explain/diagnosis/hold-failures.ts'
+import type { HoldFailure } from '../../explain/diagnosis/hold-failures.ts'
+import { currentHost } from '../../engine/plan/host.ts'
+import { beginRun } from '../../engine/run/heartbeat.ts'
+import { withRecall } from '../../engine/run/recall.ts'
+import type { RunResult } from '../../engine/run/run-plan.ts'
+import { runCampaign } from './campaign.ts'
+import type { PlanSource, RunRange } from './campaign.ts'
+import { addEndings, bySize, failingRunOf } from './sum.ts'
+import type { CampaignSum, FailingRun } from './sum.ts'
+
+/** A failure in a run of a campaign. */
+export type RunFailure = HoldFailure & FailingRun
+
+/** The failures of the run with this number. */
+export const failuresOfRun = (
+  run: number,
+  result: RunResult,
+  facts: readonly FactEvent[],
+  asked: GuaranteeName | undefined,
+): readonly RunFailure[] =>
+  failuresIn(result, facts, asked).map((failure) => ({ ...failure, ...failingRunOf(run, result) }))
+
+/** Adds the smallest failure of each ending to a sum. `begun` receives the number of a run before its plan is reduced. */
+export const addFailures = (
+  sum: CampaignSum,
+  algorithm: AnyAlgorithm,
+  failures: readonly RunFailure[],
+  begun: (run: number) => void,
+): void => {
+  const named = currentHost().guarded(() =>
+    withRecall(algorithm, () =>
+      confirmEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
+    ),
+  )
+  const runs = named.map(({ plan: _plan, isDefectOnly: _only, ...run }) => run)
+  addEndings(sum, runs)
+}
+
+/** Whether a part that ends with this failure reports it as a defect. `addFailures` examines only the smallest of those that look alike. */
+const showsDefect = (
+  algorithm: AnyAlgorithm,
+  failure: RunFailure,
+  all: readonly RunFailure[],
+): boolean => {
+  const { guarantee, ending } = failure
+  if (!isDefect(ending)) return false
+  const alike = all.filter((one) => one.guarantee === guarantee && one.ending === ending)
+  if (alike.sort(bySize).indexOf(failure) >= EXAMINED_MAX) return false
+  return isDefect(confirmFailure(algorithm, failure)?.ending)
+}
+
+/** How failures are named. */
+export interface Naming {
+  /** The guarantee that the user named, if any. */
+  readonly asked?: GuaranteeName | undefined
+  /** Whether the first run with a defect is the last one. */
+  readonly endsAtDefect?: boolean
+}
+
+/** Runs a part of a campaign, and names its failures. */
+export const runNaming = (
+  algorithm: AnyAlgorithm,
+  source: PlanSource,
+  runs: RunRange,
+  { asked, endsAtDefect = false }: Naming = {},
+  begun: (run: number) => void = beginRun,
+): CampaignSum =>
+  withRecall(algorithm, () => {
+    const failures: RunFailure[] = []
+    let isOver = false
+    const ended = (run: number, result: RunResult, facts: readonly FactEvent[]): void => {
+      const ofRun = failuresOfRun(run, result, facts, asked)
+      failures.push(...ofRun)
+      isOver = endsAtDefect && ofRun.some((one) => showsDefect(algorithm, one, failures))
+    }
+    const sum = runCampaign(algorithm, source, runs, begun, ended, () => isOver)
+    addFailures(sum, algorithm, failures, begun)
+    return sum
+  })

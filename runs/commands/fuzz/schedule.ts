@@ -1,0 +1,178 @@
+/** The scheduler: distributes work to workers, takes the results in order, and continues without runs that crash their worker. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { NOT_PROBED, probe } from '../../explain/examine/probes.ts'
+import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'
+import { LIMITS } from '../../engine/endings/endings.ts'
+import { examine } from '../../explain/examine/examine.ts'
+import type { ExamineOptions } from '../../explain/examine/examine.ts'
+import { ENDED_EARLY, NOT_EXAMINED } from '../../explain/examine/examined.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
+import { planOfRun, runCampaign } from './campaign.ts'
+import type { PlanSource, RunRange } from './campaign.ts'
+import { runNaming } from './name-failures.ts'
+import type { Naming } from './name-failures.ts'
+import { explainViolation, violationText } from './smallest.ts'
+import type { Explained, Unrepeatable, Violation } from './smallest.ts'
+import { addSum, emptySum } from './sum.ts'
+import type { CampaignSum, LockError } from './sum.ts'
+import { InputError } from '../../engine/plan/errors.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import type { Job, Workers } from './workers.ts'
+
+/** The input for the scheduler. */
+interface Orders<Item, Answer> {
+  readonly lanes: number
+  /** Called before each item. If it returns true, no further item begins; those that have begun are finished and taken. */
+  readonly isOver: () => boolean
+  /** Called for each result, in the order of the items. */
+  readonly taken: (answer: Answer, item: Item) => void
+}
+
+/** Processes items, several at a time. Their number does not affect the results. */
+export const inOrder = async <Item, Answer>(
+  items: Iterable<Item>,
+  run: (item: Item) => Promise<Answer>,
+  { lanes, isOver, taken }: Orders<Item, Answer>,
+): Promise<void> => {
+  const open = items[Symbol.iterator]()
+  const waiting = new Map<number, { readonly answer: Answer; readonly item: Item }>()
+  let begun = 0
+  let next = 0
+  const lane = async (): Promise<void> => {
+    while (!isOver()) {
+      const { value: item, done } = open.next()
+      if (done === true) return
+      const index = begun++
+      waiting.set(index, { answer: await run(item), item })
+      for (let first = waiting.get(next); first !== undefined; first = waiting.get(next)) {
+        waiting.delete(next++)
+        taken(first.answer, first.item)
+      }
+    }
+  }
+  await Promise.all(Array.from({ length: lanes }, lane))
+}
+
+/** Some runs of a campaign, as they are sent to a worker. */
+export type Part = RunRange & {
+  readonly source: PlanSource
+  /** If given, failures are named by how the hold ended. */
+  readonly naming?: Naming
+}
+
+/** Runs a part of a campaign. */
+export const partJob: Job<Part, CampaignSum> = {
+  module: import.meta.url,
+  name: 'partJob',
+  work: (algorithm, { source, naming, ...runs }) =>
+    naming === undefined
+      ? runCampaign(algorithm, source, runs)
+      : runNaming(algorithm, source, runs, naming),
+}
+
+/** Makes the fixed runs of a lock. */
+export const examineJob: Job<ExamineOptions, Examined> = {
+  module: import.meta.url,
+  name: 'examineJob',
+  work: examine,
+}
+
+/** What the fixed runs show. Nothing, if the lock crashes or hangs its worker. */
+export const examinedBy = async (
+  workers: Workers,
+  algorithm: AnyAlgorithm,
+  options: ExamineOptions,
+): Promise<Examined> => {
+  if (workloadOf(algorithm, options).isExamined !== true) return NOT_EXAMINED
+  const ended = await workers.run(examineJob, algorithm, options)
+  if ('answer' in ended) return ended.answer
+  const { kind, message } = ended.lockError
+  return {
+    ...NOT_EXAMINED,
+    whyIncomplete: kind === 'closed' ? ENDED_EARLY : `in a fixed run, its code ${message}`,
+  }
+}
+
+/** Looks for the limits of a lock. */
+export const probeJob: Job<ProbeOptions, Probed> = {
+  module: import.meta.url,
+  name: 'probeJob',
+  work: probe,
+}
+
+/** What the probes show. If the lock crashes or hangs its worker, none of its limits was looked for. */
+export const probedBy = async (
+  workers: Workers,
+  algorithm: AnyAlgorithm,
+  options: ProbeOptions,
+): Promise<Probed> => {
+  const ended = await workers.run(probeJob, algorithm, options)
+  if ('answer' in ended) return ended.answer
+  return { ...NOT_PROBED, [ended.lockError.kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS }
+}
+
+/** Turns a run into a counterexample. */
+export const smallestJob: Job<Violation, Explained | Unrepeatable> = {
+  module: import.meta.url,
+  name: 'smallestJob',
+  work: (algorithm, violation) => explainViolation(algorithm, violation),
+}
+
+/** The number of threads that a lock may crash or hang before it is given up. Each costs time, and the next one would fail too. */
+export const LOST_MAX = 3
+
+/** The sum of runs that ended their thread. */
+export const sumOfLost = (lost: readonly LockError[]): CampaignSum => {
+  const count = lost.length
+  return { ...emptySum(), brokenOff: count, lost: count, errors: count, firstErrors: lost }
+}
+
+/**
+ * Runs a part of a campaign. A run that crashes its worker would do so again: it counts as an error of the lock, and
+ * the other runs continue without it. After too many such runs, the rest is skipped. A part that is given up has no runs.
+ *
+ * @throws InputError if a worker is lost while it loads the module
+ */
+export const sumOfPart = async (
+  workers: Workers,
+  algorithm: AnyAlgorithm,
+  part: Part,
+): Promise<CampaignSum> => {
+  const lost: LockError[] = []
+  while (lost.length < LOST_MAX) {
+    const skip = lost.map(({ run }) => run)
+    const ended = await workers.run(partJob, algorithm, { ...part, skip })
+    if ('answer' in ended) {
+      const sum = sumOfLost(lost)
+      addSum(sum, ended.answer)
+      return sum
+    }
+    const { kind, beat: run, message } = ended.lockError
+    if (kind === 'closed') return emptySum()
+    if (run === undefined) throw new InputError(`${algorithm.name}: its module ${message}`)
+    const { seed } = planOfRun(algorithm, part.source, run)
+    lost.push({ run, seed, message: `its code ${message}` })
+  }
+  return sumOfLost(lost)
+}
+
+/** Whether a sum has all runs of its part. */
+export const isWhole = ({ runs, brokenOff }: CampaignSum, { from, to }: RunRange): boolean =>
+  runs + brokenOff === to - from
+
+/** Turns a run that violated a guarantee into a counterexample. */
+export const counterexampleOfRun = async (
+  workers: Workers,
+  algorithm: AnyAlgorithm,
+  violation: Violation,
+): Promise<Explained | Unrepeatable> => {
+  // If the lock crashes the worker during shrinking, the drawn plan is used.
+  for (const asDrawn of [false, true]) {
+    const ended = await workers.run(smallestJob, algorithm, { ...violation, asDrawn })
+    if ('answer' in ended) return ended.answer
+  }
+  return {
+    unrepeatable: `${violationText(algorithm, violation)}, and its thread ended when that run was repeated`,
+  }
+}

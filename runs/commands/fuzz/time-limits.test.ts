@@ -1,0 +1,131 @@
+/** Time limits: each search ends early with a result that is true, and the work after the runs has its own time. */
+
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { probe } from '../../explain/examine/probes.ts'
+import { runCampaign } from './campaign.ts'
+import { explainViolation } from './smallest.ts'
+import { parsePlan } from '../../engine/plan/plan.ts'
+import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { run } from '../../engine/run/run-plan.ts'
+import { untilTimeIsUp } from '../../engine/run/time-up.ts'
+import { hasPassed } from './deadline.ts'
+import type { Deadline } from './deadline.ts'
+import { FuzzState } from './fuzz-state.ts'
+import { startTimeLimits } from './time-limits.ts'
+
+const lock = algorithmNamed('redis-set-px')
+const source = { seed: 3 }
+const late = <Result>(work: () => Result): Result => untilTimeIsUp(() => true, work)
+
+describe('when the time is up', () => {
+  it('the first part ends after its first ten runs, and other parts at once', () => {
+    expect(late(() => runCampaign(lock, source, { from: 0, to: 200 }))).toEqual(
+      runCampaign(lock, source, { from: 0, to: 10 }),
+    )
+    expect(late(() => runCampaign(lock, source, { from: 200, to: 400 })).runs).toBe(0)
+  })
+
+  it('a part still makes the runs before one that has hung', () => {
+    expect(late(() => runCampaign(lock, source, { from: 200, to: 400, skip: [203] })).runs).toBe(3)
+  })
+
+  it('the runs after a part that ended early do not count, so that --runs repeats the result', () => {
+    const state = new FuzzState(lock, { ...source, runs: 40, timeMs: 1 })
+    state.take(runCampaign(lock, source, { from: 0, to: 12 }), { from: 0, to: 20 })
+    state.take(runCampaign(lock, source, { from: 20, to: 25 }), { from: 20, to: 40 })
+    expect(state.result([])).toMatchObject({ runs: 12, stopped: 'time' })
+  })
+
+  it('the probes name the limits that they have not looked for', () => {
+    const { failures, unprobed, unfinished } = late(() => probe(lock, { runs: 100 }))
+    expect([failures, unprobed]).toEqual([[], []])
+    expect(unfinished).toEqual(expect.arrayContaining(['late', 'forgets', 'clock']))
+  })
+
+  it('a counterexample is not shrunk, but violates its guarantee and has a repair that was tried', () => {
+    const guarantee = 'exclusion/effect'
+    const paused = { ...source, faults: ['pause'] } as const
+    const { first } = runCampaign(lock, paused, { from: 0, to: 30 }).guarantees[guarantee] ?? {}
+    const violation = { source: paused, run: first?.run ?? -1, guarantee, ending: 'late' } as const
+    const made = late(() => explainViolation(lock, violation))
+    if ('unrepeatable' in made) throw new Error(made.unrepeatable)
+    expect(made.counterexample.minimal).toBe(false)
+    expect(run(parsePlan(made.counterexample.plan)).verdicts).toContainEqual(
+      expect.objectContaining({ guarantee, verdict: 'violated' }),
+    )
+    expect(made.repair?.triedIn).toBeGreaterThan(0)
+  })
+})
+
+describe('the deadlines of a campaign', () => {
+  afterEach(() => {
+    vi.restoreAllMocks()
+    vi.useRealTimers()
+  })
+
+  /** The whole seconds until each has passed. */
+  const secondsUntil = (...deadlines: readonly Deadline[]): readonly number[] => {
+    let seconds = 0
+    return deadlines.map((deadline) => {
+      for (; !hasPassed(deadline) && seconds < 1_000; seconds++) vi.advanceTimersByTime(1_000)
+      return seconds
+    })
+  }
+
+  const started = (
+    request: { timeMs?: number; signal?: AbortSignal },
+    cpuShare = 1,
+    isBrief = false,
+  ) => {
+    vi.useFakeTimers()
+    vi.spyOn(process, 'cpuUsage').mockImplementation(() => ({
+      user: cpuShare * performance.now() * 1_000,
+      system: 0,
+    }))
+    return startTimeLimits({ ...source, runs: 1, ...request }, { isBrief })
+  }
+
+  it.each([
+    [5, [5, 10]],
+    [60, [15, 30]],
+  ])('after %i s of runs leave %j s for probes and shrinking', (seconds, after) => {
+    const limits = started({ timeMs: seconds * 1_000 })
+    expect(secondsUntil(limits.runs)).toEqual([seconds])
+    const { probes, shrinking } = limits.afterRuns()
+    expect(secondsUntil(probes, shrinking)).toEqual(after)
+  })
+
+  it('give the time that the runs did not need to the work after them', () => {
+    expect(secondsUntil(started({ timeMs: 60_000 }).afterRuns().shrinking)).toEqual([90])
+  })
+
+  it('count processor time after the runs, so that a busy machine does not cut the answer short', () => {
+    const limits = started({ timeMs: 5_000 }, 1 / 4)
+    expect(secondsUntil(limits.runs)).toEqual([5])
+    expect(secondsUntil(limits.afterRuns().shrinking)).toEqual([40])
+  })
+
+  it('never pass without a time limit', () => {
+    const limits = started({})
+    expect(secondsUntil(limits.runs, limits.afterRuns().probes)).toEqual([1_000, 1_000])
+  })
+
+  it('end the runs at an interruption, and leave 10 s for shrinking', () => {
+    const controller = new AbortController()
+    const limits = started({ signal: controller.signal })
+    controller.abort()
+    expect(secondsUntil(limits.runs, limits.afterRuns().shrinking)).toEqual([0, 10])
+  })
+
+  it('leave only 1 s after an interruption if the report is brief', () => {
+    const limits = started({ signal: AbortSignal.abort() }, 1, true)
+    expect(secondsUntil(limits.afterRuns().shrinking)).toEqual([1])
+  })
+
+  it('end the shrinking at an interruption that comes after the runs', () => {
+    const controller = new AbortController()
+    const { shrinking } = started({ signal: controller.signal }).afterRuns()
+    controller.abort()
+    expect(hasPassed(shrinking)).toBe(true)
+  })
+})

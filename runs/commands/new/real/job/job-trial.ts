@@ -1,0 +1,60 @@
+/** Runs a draft of an operation with one job and no fault. */
+
+import type { TraceEvent } from '#sim'
+import { relativeReference } from '../../../../files/module-path.ts'
+import { InputError } from '../../../../engine/plan/errors.ts'
+import { isClient } from '../../../../engine/plan/lock-setup.ts'
+import { runCalm } from '../../../../user-code/real/calm-run.ts'
+import { inspectModule } from '../../../../user-code/real/module.ts'
+import { refusing, unobservedLock } from '../../../../user-code/real/observe.ts'
+import {
+  ONE_JOB,
+  unobservedOperation,
+} from '../../../../user-code/real/operation/observe-operation.ts'
+import { whyFailing } from '../../../../user-code/real/operation/unfit-operation.ts'
+import { jobRequestsIn } from '../../../../engine/requests/job-requests.ts'
+import type { JobRequest } from '../../../../engine/requests/job-requests.ts'
+import { serverErrorsIn } from '../search/trial-run.ts'
+
+export interface JobTrial extends Pick<InputError, 'code'> {
+  readonly events: readonly TraceEvent[]
+  /** Those of the process of the job. */
+  readonly requests: readonly JobRequest[]
+  readonly serverErrors: readonly string[]
+  /** The addresses of the Redis servers, in their order. */
+  readonly redisEndpoints: readonly string[]
+  /** The SQL that has created the tables. */
+  readonly schema: string
+  /** Why `setup` or the job does not work. */
+  readonly problem: string | undefined
+}
+
+export const tryJob = (module: string): JobTrial => {
+  const path = relativeReference(module)
+  let events: TraceEvent[] = []
+  let schema = ''
+  // A run that ends with an error returns no events.
+  const watch = () => {
+    events = []
+    return [{ look: () => undefined, see: (event: TraceEvent) => void events.push(event) }]
+  }
+  const seen = () => ({
+    events,
+    schema,
+    requests: jobRequestsIn(events).filter(({ asked }) => isClient(asked.node)),
+    serverErrors: serverErrorsIn(events),
+  })
+  try {
+    return refusing(path, () => {
+      const { declared, form, functions, settings } = inspectModule(path, module)
+      const exported = { name: 'job', exportName: undefined, form, functions, settings }
+      const lock = unobservedOperation(unobservedLock(module, declared, exported))
+      schema = lock.tables
+      const calm = runCalm(lock, watch, { plan: ONE_JOB })
+      return { ...seen(), redisEndpoints: calm.endpoints.redis, problem: whyFailing(lock, calm) }
+    })
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error
+    return { ...seen(), redisEndpoints: [], problem: error.message, code: error.code }
+  }
+}

@@ -1,0 +1,105 @@
+/** Writes drafts into the file of the module and runs them, with the surroundings and tables that they need. */
+
+import { writeWhole } from '../../../../files/text-file.ts'
+import { importsOf } from '../../../../user-code/load/imports.ts'
+import { isPackageFile } from '../../../../user-code/node/loader/package-file.ts'
+import { theRealm } from '../../../../user-code/real/backends/index.ts'
+import { exportsOf } from '../../../../user-code/real/module.ts'
+import { heartbeat, ownWork } from '../../../../engine/run/heartbeat.ts'
+import type { ModuleDraft, Target } from '../draft/draft.ts'
+import { ModuleBuilder } from '../draft/module-builder.ts'
+import { importingText, moduleText } from '../draft/module-text.ts'
+import { writeCalls } from '../draft/write-calls.ts'
+import type { WrittenCalls } from '../draft/write-calls.ts'
+import { LockTables } from '../source/lock-tables.ts'
+import { MemberReader } from '../source/member-reader.ts'
+import { findSurroundings } from '../surroundings/find-surroundings.ts'
+import type { Surroundings } from '../surroundings/find-surroundings.ts'
+import { inLanguage, stringLiteral } from '../text.ts'
+import { candidatesIn, reachOf } from './candidates.ts'
+import { tryModule } from './trial-run.ts'
+import type { Trial, TrialOptions } from './trial-run.ts'
+
+/** A draft as text. */
+export interface WrittenDraft {
+  readonly text: string
+  readonly built: ModuleBuilder
+  readonly calls: WrittenCalls
+  readonly around: Surroundings
+}
+
+/** Whether the work of a draft writes through the lock's transaction. */
+export const usesTransaction = ({ opensTransaction, workGets }: ModuleDraft): boolean =>
+  opensTransaction === true || workGets === 'transaction'
+
+export class Workbench {
+  readonly target: Target
+  readonly tables: LockTables
+  /** The number of runs so far. */
+  runs = 0
+  private readonly trials = new Map<string, Trial>()
+  private readonly surroundings = new Map<string, Surroundings>()
+
+  constructor(target: Target) {
+    this.target = target
+    this.tables = new LockTables(target.file, target.module, target.isJob)
+  }
+
+  /** The surroundings for the lock's file and these others. */
+  around(others: readonly string[] = [], variables: readonly string[] = []): Surroundings {
+    const { file, module, isJob, chosen } = this.target
+    const files = [...new Set([file, ...others])]
+    const key = [...files, ...variables].join()
+    const job = isJob ? chosen : undefined
+    const found = this.surroundings.get(key) ?? findSurroundings({ files, module, job, variables })
+    this.surroundings.set(key, found)
+    return found
+  }
+
+  /** Loads the file, whose surroundings must have no problem, and lists its functions. */
+  load() {
+    const { what, file, module } = this.target
+    this.save(`${importingText(this.target, this.around())}export const loaded = { ...code }`)
+    const exports = exportsOf(what, module)['loaded'] as Readonly<Record<string, unknown>>
+    const reader = new MemberReader(isPackageFile(file) ? [] : ownWork(() => importsOf(file).files))
+    return { exports, reader, candidates: candidatesIn(exports, reader) }
+  }
+
+  write(draft: ModuleDraft): WrittenDraft {
+    const built = new ModuleBuilder(this.target, draft)
+    const calls = ownWork(() => writeCalls(built))
+    const around = this.around(built.files)
+    const stays = draft.form === 'pair' && draft.release === 'none' && !usesTransaction(draft)
+    const settings = [
+      ...(draft.key === undefined ? [] : [`key: ${stringLiteral(draft.key)}`]),
+      ...(usesTransaction(draft) && draft.release !== undefined
+        ? ['worksInTransaction: true']
+        : []),
+      ...(stays ? ['staysAfterRelease: true'] : []),
+      ...ownWork(() =>
+        this.tables.settingFor([...reachOf(draft.candidate)], draft.release === undefined),
+      ),
+    ]
+    return { built, calls, around, text: moduleText(built, calls, around, settings) }
+  }
+
+  /** Replaces the module. The next load reads the file again. */
+  save(text: string): void {
+    const { module, typescript } = this.target
+    writeWhole(module, inLanguage(text, typescript))
+    theRealm().modules.forget(module)
+    heartbeat()
+  }
+
+  /** Runs a draft; again if the database lacked a table. The file then has this draft. */
+  run(draft: ModuleDraft, options: TrialOptions = {}): Trial {
+    const { text } = this.write(draft)
+    const all = { ...options, skipsFirstLock: draft.skipsFirstLock === true }
+    const key = JSON.stringify([text, all])
+    this.save(text)
+    if (!this.trials.has(key)) this.runs++
+    const trial = this.trials.get(key) ?? tryModule(this.target.module, all)
+    this.trials.set(key, trial)
+    return this.tables.addMissing(trial.serverErrors) ? this.run(draft, options) : trial
+  }
+}

@@ -1,0 +1,218 @@
+/** Finds the statements that create the tables of a lock: in its source, or in the migrations of its project. */
+
+import { dirname, join } from 'node:path'
+import type { Node } from '@babel/types'
+import { readCode } from '../../../../files/read-text.ts'
+import { nameIn, nodesIn, parseFile } from '../../../../files/syntax-tree.ts'
+import { importsOf } from '../../../../user-code/load/imports.ts'
+import { isPackageFile } from '../../../../user-code/node/loader/package-file.ts'
+import { projectFolder } from '../../../../user-code/node/loader/project-view.ts'
+import { packageOf } from '../../../../user-code/node/loader/resolve-import.ts'
+import { isScript } from '../../../../engine/plan/reference.ts'
+import {
+  entriesIn,
+  isSqlFile,
+  sqlIn,
+} from '../../../../user-code/real/migrations/migration-files.ts'
+import { dottedName } from './declarations.ts'
+import { namedCodeIn } from './member-reader.ts'
+import { wholeMigrations } from './whole-migrations.ts'
+
+const MISSING = /^relation "(?:\w+\.)?(\w+)" does not exist/
+const STATEMENT = /(?:'[^']*'|\$\$[^]*?\$\$|[^;])+/g
+
+const TABLE = String.raw`(?:"?\w+"?\.)?"?(\w+)"?`
+const USES = new RegExp(
+  String.raw`\b(?:insert\s+into|delete\s+from|lock\s+table|update(?=\s+\S+\s+(?:(?:as\s+)?\w+\s+)?set\b)|from(?=\s[^;]*\bfor\s+update\b))\s+${TABLE}`,
+  'gi',
+)
+const CREATES = new RegExp(
+  String.raw`^create\s+(?:unlogged\s+)?table\s+(?:if\s+not\s+exists\s+)?${TABLE}`,
+  'i',
+)
+const INDEXES = new RegExp(String.raw`^create\s+unique\s+index\b[^(]*?\bon\s+${TABLE}`, 'i')
+const REFERS = new RegExp(String.raw`\breferences\s+${TABLE}`, 'gi')
+/** In a migration, these belong to the table as well. */
+const CHANGES = new RegExp(
+  String.raw`^(?:(?:alter|drop)\s+table\s+(?:if\s+exists\s+|only\s+)*|insert\s+into\s+)${TABLE}`,
+  'i',
+)
+
+const BUILT = /^(?:dist|build|coverage)$/i
+const FOLDERS_DEEP = 6
+
+const lastName = (node: Node): string | undefined => dottedName(node)?.split(/[.#]/).at(-1)
+
+/** The text that some code gives to a name, as a constant or as a default. */
+const constantIn = (nodes: readonly Node[], name: string | undefined): string | undefined => {
+  for (const node of name === undefined ? [] : nodes) {
+    const [target, value] =
+      node.type === 'VariableDeclarator'
+        ? [node.id, node.init]
+        : node.type === 'ClassProperty'
+          ? [node.key, node.value]
+          : 'left' in node
+            ? [node.left, node.right]
+            : []
+    if (target !== undefined && value?.type === 'StringLiteral' && lastName(target) === name)
+      return value.value
+  }
+  return undefined
+}
+
+/** The strings in some code, except in the `down` of a migration. `${table}` becomes the text of that constant. */
+const stringsIn = (root: Node | undefined): readonly string[] => {
+  const undoing = new Set(
+    namedCodeIn(root).flatMap(([name, node]) => (name === 'down' ? nodesIn(node) : [])),
+  )
+  const nodes = nodesIn(root).filter((node) => !undoing.has(node))
+  return nodes.flatMap((node) => {
+    if (node.type !== 'TemplateLiteral')
+      return (node.type === 'StringLiteral' && nameIn(node)) || []
+    const inserted = node.expressions.map((one) => constantIn(nodes, lastName(one)) ?? '${}')
+    return node.quasis.map(({ value }, index) => `${value.cooked}${inserted[index] ?? ''}`).join('')
+  })
+}
+
+const statementsIn = (sql: string): readonly string[] =>
+  [
+    ...sql
+      .replace(/'[^']*'|(--.*|\/\*[^]*?\*\/)/g, (all, comment) => (comment ? '' : all))
+      .matchAll(STATEMENT),
+  ].map(([statement]) => statement.trim())
+
+const migrationsIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =>
+  entriesIn(folder)
+    .filter(({ name }) => !BUILT.test(name))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name)
+      if (entry.isDirectory()) return depth === 0 ? [] : migrationsIn(path, depth - 1)
+      return isSqlFile(path) || (isScript(path) && /migrations?$/i.test(folder)) ? path : []
+    })
+
+const isAbout = (table: string, statement: string, pattern: RegExp): boolean =>
+  pattern.exec(statement)?.[1]?.toLowerCase() === table
+
+/** The statements about a table from the last one that creates it on; undefined if none does. */
+const definitionIn = (
+  statements: readonly string[],
+  table: string,
+  patterns: readonly RegExp[],
+): readonly string[] | undefined => {
+  const first = statements.findLastIndex((statement) => isAbout(table, statement, CREATES))
+  if (first < 0) return undefined
+  return statements
+    .slice(first)
+    .filter((statement) => patterns.some((pattern) => isAbout(table, statement, pattern)))
+}
+
+/** The statements in those of the files that name a table. */
+const statementsAbout = (table: string, files: readonly string[]): readonly string[] =>
+  files.flatMap((file) => {
+    const text = readCode(file)
+    if (!text.toLowerCase().includes(table)) return []
+    return isScript(file)
+      ? stringsIn(parseFile(file))
+          .flatMap(statementsIn)
+          .filter((statement) => !statement.includes('${'))
+      : statementsIn(sqlIn(file).sql)
+  })
+
+/** The tables of a lock: those that its statements name, and those that the database has missed in a trial run. */
+export class LockTables {
+  private readonly file: string
+  /** As the database spells them, by their names in small letters. */
+  private readonly missed = new Map<string, string>()
+  private readonly definitions = new Map<string, readonly string[] | undefined>()
+  private readonly folders = new Map<string, string | undefined>()
+  private readonly module: string
+  private readonly takesWholeSchema: boolean
+
+  constructor(file: string, module: string, takesWholeSchema: boolean) {
+    this.takesWholeSchema = takesWholeSchema
+    this.module = module
+    this.file = file
+  }
+
+  /** Takes the errors of a run, and returns whether they name a new table. */
+  addMissing(errors: readonly string[]): boolean {
+    const { size } = this.missed
+    for (const table of errors.flatMap((error) => MISSING.exec(error)?.[1] ?? []))
+      this.missed.set(table.toLowerCase(), /[A-Z]/.test(table) ? `"${table}"` : table)
+    return this.missed.size > size
+  }
+
+  /**
+   * The setting that creates the tables for this code; none if it has none.
+   *
+   * @param marksUnknown whether to leave a place for a missed table whose statement was not found
+   */
+  settingFor(code: readonly Node[], marksUnknown: boolean): readonly string[] {
+    const named = code
+      .flatMap(stringsIn)
+      .flatMap((text) => [...text.matchAll(USES)].map(([, table = '']) => table.toLowerCase()))
+    const tables = this.withParents([...named, ...this.missed.keys()])
+    const folder = tables.map((table) => this.folderOf(table)).find(Boolean)
+    const lines = tables
+      .filter((table) => folder === undefined || this.folderOf(table) !== folder)
+      .flatMap(
+        (table) =>
+          this.definitionOf(table)?.map(
+            (statement) =>
+              `${statement.replace(/\s*\n\s*/g, '\n    ').replace(/\n +\)$/, '\n  )')};`,
+          ) ??
+          (marksUnknown && this.missed.has(table)
+            ? `-- TODO: CREATE TABLE ${this.missed.get(table)} (…);`
+            : []),
+      )
+    const sql = lines.map((line) => `  ${line.replace(/[\\`]|\$\{/g, String.raw`\$&`)}\n`).join('')
+    return [
+      ...(folder === undefined
+        ? []
+        : [`migrations: '${folder.replace(/['\\]/g, String.raw`\$&`)}'`]),
+      ...(sql === '' ? [] : [`tables: \`\n${sql}\``]),
+    ]
+  }
+
+  /** Each table once, after those to which it refers. */
+  private withParents(tables: readonly string[], seen = new Set<string>()): readonly string[] {
+    return tables.flatMap((table) => {
+      if (seen.has(table)) return []
+      seen.add(table)
+      const sql = this.folderOf(table) === undefined ? this.definitionOf(table)?.join() : undefined
+      const parents = [...(sql ?? '').matchAll(REFERS)].map(([, name = '']) => name.toLowerCase())
+      return [...this.withParents(parents, seen), table]
+    })
+  }
+
+  /** The path from the module to the migrations that create a table, if all of them load. */
+  private folderOf(table: string): string | undefined {
+    const { file, module, folders } = this
+    if (!folders.has(table) && !isPackageFile(file)) {
+      const own = packageOf(dirname(file)).folder
+      const files = [...new Set([own, projectFolder(own)])].flatMap((each) => migrationsIn(each))
+      folders.set(table, wholeMigrations(table, files, module, this.takesWholeSchema))
+    }
+    return folders.get(table)
+  }
+
+  private definitionOf(table: string): readonly string[] | undefined {
+    const { file, definitions } = this
+    if (!definitions.has(table)) {
+      const own = packageOf(dirname(file)).folder
+      const migrated = (folder: string) =>
+        definitionIn(statementsAbout(table, migrationsIn(folder)), table, [
+          CREATES,
+          INDEXES,
+          CHANGES,
+        ])
+      definitions.set(
+        table,
+        definitionIn(statementsAbout(table, importsOf(file).files), table, [CREATES, INDEXES]) ??
+          migrated(own) ??
+          (isPackageFile(file) ? undefined : migrated(projectFolder(own))),
+      )
+    }
+    return definitions.get(table)
+  }
+}

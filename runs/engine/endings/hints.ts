@@ -1,0 +1,88 @@
+/** The edits that repair a broken rule. `test/answers/advice` applies each one of `HINTS` to real code. */
+
+export const HINTS = {
+  errorIsRefusal: 'count an error, a timeout or a late answer as a refusal',
+  waitUntilReady: 'while the connection is not ready, wait for it or refuse the lock',
+  passErrorOn: 'pass an error of the work on, or take the lock again',
+  compareAndDelete:
+    'compare the owner and delete in one step, with a new owner value for each acquire',
+  compareAndRenew: 'compare the owner and renew in one step',
+  expire: 'let the lock expire, or tie it to a session',
+  expireAtOnce: 'let the lock expire, by the same request that takes it',
+  renewInTime: 'renew before the lease ends',
+  renewAgain: 'each renewal must be followed by another before the lease ends',
+  renewEveryHold: 'renew the lease in every hold, before it ends',
+  renewAfterError: 'go on after a renewal that failed or got no answer',
+  moveExpiry: 'a renewal must move the expiry of the lock',
+  longerRenewal: 'a renewal must set a lease that lasts until the next one',
+  stopRenewal: 'stop the renewal, even if the release fails',
+  repeatRelease: 'repeat the release until it is answered',
+  stopRetries: 'stop its retries, and release a grant that comes late',
+  undoAttempt: 'release what a failed attempt may have got',
+  reloadScript: 'after NOSCRIPT, load the script again or send it with EVAL',
+  reloadLibrary: 'after "Function not found", load the library again',
+  awaitWork: 'await the work before the release (`return await work()`)',
+  abortWork: 'keep the lock until the work has ended, or stop the work with an AbortSignal',
+  releaseLast: 'on SIGTERM, let the work end before you release the lock',
+  closeLast: 'on SIGTERM, let the work end before you close the session',
+  heartbeatLast: 'on SIGTERM, stop the heartbeat last, and keep its connection open',
+  earlierValidity: 'count the lease from before the request',
+  unlockAsOften: 'unlock as often as you have locked',
+  unlockThere: 'unlock on the connection that has the lock, with the same key and mode',
+  rollBackFirst:
+    'roll back the failed transaction first; pg_advisory_xact_lock then needs no unlock',
+  rollBack: 'roll back if the work throws',
+  returnConnection:
+    'after failed work, give back all that the call has taken, such as its connection',
+  commitFirst: 'await the commit inside the lock, or use pg_advisory_xact_lock',
+  freshSnapshot:
+    'use READ COMMITTED, or take the lock before the transaction begins; with SERIALIZABLE, repeat the transaction after 40001',
+  ownPool: 'work on the connection that has the lock, or give the lock a pool of its own',
+  putJobBack: 'put back a queue job whose worker is gone',
+  keepAfterWork:
+    'keep the lock after the work until all clients have asked, or lock a key that names the due time and leave it there',
+  compareDueTime: 'compare and write the last due time in one step',
+  takeDueTimeOnce:
+    'compute the due time once; then check and take it in one step, against a record that outlasts the work and the next due time',
+  expireBeforeDue:
+    'let the lock expire well before the next due time, and renew it during longer work',
+  refuseCleanly:
+    'let a client that is refused leave nothing that stops another one, or ask again until the work is done',
+  refuseSomebody: 'it refuses nobody, even if clients ask one after the other',
+  raiseLimit: 'check its limit, and the number in `permits`',
+  countAndTake: 'count the holders and take the permit in one step',
+  lowerLimit: (admits: number) =>
+    `it admits ${admits} clients that ask one after the other, so check its limit` as const,
+  ownEntry: 'give each acquire an entry of its own, and let a release remove only that entry',
+  ownDeadline: 'give each permit an entry with its own deadline, and stop counting it after that',
+  reportLoss: (by: string) => `report the loss by ${by}` as const,
+  releaseInFinally: 'release the lock in `finally`',
+  stopInFinally: 'release the lock, and stop its renewal, in `finally`',
+  redisClock: 'use a TTL (PX), or read TIME in the script',
+  countInScript: 'send INCR in the same script as SET NX PX',
+  postgresClock: 'compute and compare the expiry with now() in SQL',
+  commitToken:
+    'a crash can undo a number that is not committed, even from nextval(); count the token up in a row, and commit before the work: with a lease in that row, or under pg_advisory_lock on the same direct connection',
+  noSequenceCache:
+    'each session reserves numbers of its own from a sequence with a cache, so give it CACHE 1',
+  waitForCommit: 'set synchronous_commit=on for the transactions of the lock',
+  avoidPooler:
+    'a pooler in transaction mode (PgBouncer) gives one session to several clients, so use a direct connection, or pg_advisory_xact_lock between BEGIN and COMMIT',
+  closeAfterError:
+    'after an error or a timeout, stop retrying and close that connection (in pg: client.release(true))',
+  noIdleTimeout:
+    'keep its connection out of the pool until the release; set idle_session_timeout=0 and idle_in_transaction_session_timeout=0 on it, or send SELECT 1 as a heartbeat',
+} as const
+
+/** Only models get these: for a driver that repeats requests, and for other servers. */
+export const MODEL_HINTS = {
+  unlockOnce:
+    'send each unlock only once, because it releases whatever the connection has by then; after an error, close the connection',
+  keepConnection: 'keep the connection that has the lock open, and in use',
+} as const
+
+type TextOf<Entry> = Entry extends (detail: never) => infer Text ? Text : Entry
+
+/** A rule can give no other hint, so none is left out of the tests. */
+export type Hint =
+  TextOf<(typeof HINTS)[keyof typeof HINTS]> | (typeof MODEL_HINTS)[keyof typeof MODEL_HINTS]

@@ -1,0 +1,78 @@
+/** Decides whether a new version of a lock is worse than the old one, for `diff` and `check`. */
+
+import type { GuaranteeName } from '#checkers'
+import { isDefect, isRegression } from '../../engine/endings/endings.ts'
+import type { Ending } from '../../engine/endings/endings.ts'
+import { explainedBy } from '../../engine/endings/hold-readers.ts'
+
+/** The new version gives tokens and the old one did not; the reverse; or it still gives them, and its store no longer checks. */
+export const TOKEN_CHANGES = ['new', 'lost', 'unchecked'] as const
+
+export type TokenChange = (typeof TOKEN_CHANGES)[number]
+
+/** A finding of only one version. */
+export interface OwnFinding {
+  readonly guarantee?: string
+  readonly ending?: Pick<Ending, 'name'>
+  /** Its rule, stage and trouble, if a fixed run shows it. */
+  readonly key?: string
+  /** Whether only its ending counts. A documented or requested guarantee counts as a whole. */
+  readonly byName: boolean
+  /** Whether the other version makes the same mistake, which another defect hides. */
+  readonly wasHidden?: boolean
+}
+
+/** The answer on a version, without the findings that the other one has, too. */
+export interface VersionAnswer<One extends OwnFinding> {
+  readonly findings: readonly One[]
+  /** The limits that its owner lives with. */
+  readonly accepts?: readonly string[] | undefined
+  /** Whether it gives fencing tokens, and whether its store checks anything, if that is known. */
+  readonly tokens: { readonly gives: boolean; readonly checks?: boolean }
+}
+
+/** The name by which a finding is compared. */
+export const comparedName = ({ ending, guarantee }: OwnFinding) => ending?.name ?? guarantee
+
+type Tokens = VersionAnswer<never>['tokens']
+
+const tokenChangeOf = (before: Tokens, after: Tokens): TokenChange | undefined => {
+  if (before.gives !== after.gives) return after.gives ? 'new' : 'lost'
+  return before.checks === true && after.checks === false ? 'unchecked' : undefined
+}
+
+/** Whether the new version is worse, because it has lost the protection of its tokens. */
+export const hasLostTokens = ({ tokens }: { readonly tokens: TokenChange | undefined }): boolean =>
+  tokens !== undefined && tokens !== 'new'
+
+/**
+ * What is worse in the new version, what is better, and what has only changed.
+ *
+ * The commands differ in one rule, `failsIfLimitHarmsStore`. For `check`, data that were safe must
+ * stay safe, unless a new limit is the price of a repair, such as a TTL. `diff` only names it.
+ */
+export const compareAnswers = <One extends OwnFinding>(
+  before: VersionAnswer<One>,
+  after: VersionAnswer<One>,
+  { failsIfLimitHarmsStore }: { readonly failsIfLimitHarmsStore: boolean },
+) => {
+  const isRepaired = before.findings.some(({ ending }) => isDefect(ending?.name))
+  const isWorse = ({ guarantee, ending, byName, key, wasHidden = false }: One): boolean => {
+    if (key !== undefined && !wasHidden) return true
+    if (byName && after.accepts?.includes(ending?.name ?? '') === true) return false
+    if (!byName || ending === undefined || (isRegression(ending.name) && !wasHidden)) return true
+    const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
+    return failsIfLimitHarmsStore && harmsStore && !isRepaired
+  }
+  // Both versions can have the same defect with different plans. That is no repair.
+  const isShared = (one: One): boolean =>
+    after.findings.some((other) =>
+      one.byName ? comparedName(other) === comparedName(one) : other.guarantee === one.guarantee,
+    )
+  return {
+    worse: after.findings.filter(isWorse),
+    changes: after.findings.filter((one) => !isWorse(one)),
+    better: before.findings.filter((one) => one.wasHidden !== true && !isShared(one)),
+    tokens: tokenChangeOf(before.tokens, after.tokens),
+  }
+}

@@ -1,0 +1,106 @@
+/** Chooses the repair of a limit by its server, and by what carries the lock. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { findSite } from '../../plans/fixed/lock-site.ts'
+import type { LockSite } from '../../plans/fixed/lock-site.ts'
+import type { Repair } from '../../engine/endings/endings.ts'
+import type { WayName } from '../../engine/endings/limit-ways.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { ttlOf } from '../../engine/plan/ttl-parameter.ts'
+import { REPAIRS, UNTESTED } from './repairs.ts'
+
+type Choice = (site: LockSite, lock: AnyAlgorithm, plan: Plan) => Repair
+
+/** Tokens would make the store refuse holders of a semaphore that have a permit. */
+const againstOldHolder: Choice = ({ isOfSession }, { semaphore }) => {
+  if (semaphore !== undefined) return UNTESTED.spareCapacity
+  return isOfSession ? REPAIRS.ownConnection : REPAIRS.tokens
+}
+
+/** Tokens from the same servers are lost with the lock, so they are no repair for lost data. */
+const replication = ({ server, hasManyPrimaries }: LockSite): Repair =>
+  ({
+    redis: REPAIRS.durableRedis,
+    upstash: REPAIRS.leaveUpstash,
+    postgres: REPAIRS.standby,
+    mysql: UNTESTED.semiSynchronous,
+    other: UNTESTED.consensus,
+  })[hasManyPrimaries ? 'other' : server]
+
+const againstLoss: Choice = (site, _lock, { faults }) => {
+  const losesDisk = faults.some((one) => one.kind === 'crash' && one.losesDisk === true)
+  if (site.server === 'redis' && !losesDisk) return REPAIRS.appendAlways
+  const repair = replication(site)
+  return repair === REPAIRS.standby ? REPAIRS.standbyForDisk : repair
+}
+
+const againstFailover: Choice = (site, lock, plan) => {
+  // Then no data were lost, so tokens keep their order.
+  if (site.isSynchronous) return againstOldHolder(site, lock, plan)
+  if (!site.isOfSession || lock.transaction !== undefined) return replication(site)
+  return site.server === 'postgres' ? REPAIRS.leaveSession : UNTESTED.leaveMysqlSession
+}
+
+const againstDeadClient: Choice = ({ server, isPooled }) => {
+  if (server !== 'postgres') return UNTESTED.systemKeepalive
+  return isPooled ? REPAIRS.poolerKeepalive : REPAIRS.serverKeepalive
+}
+
+/** A model does not use the client libraries of Node. */
+const againstDeadServer: Choice = ({ server }, { isRealCode }) => {
+  if (isRealCode !== true) return UNTESTED.requestTimeout
+  if (server === 'postgres') return REPAIRS.queryTimeout
+  return server === 'upstash' ? REPAIRS.upstashTimeout : REPAIRS.socketTimeout
+}
+
+/** No run can catch up while the lock of a dead leader lasts. */
+const againstMiss: Choice = (_site, lock, { parameters, workload }) => {
+  const [due, ttl] = [workload.due ?? lock.due, ttlOf(lock, parameters)]
+  if (due?.asks !== 'always' || ttl === undefined || ttl.ms < due.everyMs) return UNTESTED.catchUp
+  const text = `lower ${ttl.name} well below the period, and renew more often; then ${UNTESTED.catchUp.text}`
+  return { ...UNTESTED.catchUp, text, brief: `a lower ${ttl.name}` }
+}
+
+const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
+  repeated: UNTESTED.idempotentWork,
+  missed: againstMiss,
+  'overlaps-next': againstOldHolder,
+  'long-work': REPAIRS.renew,
+  paused: againstOldHolder,
+  delayed: againstOldHolder,
+  'waits-for-standby': againstOldHolder,
+  'slow-takeover': REPAIRS.shorterLease,
+  connection: againstOldHolder,
+  aborted: againstOldHolder,
+  'cut-off': againstOldHolder,
+  forgets: againstLoss,
+  'member-forgets': UNTESTED.newMember,
+  'unsafe-commit': REPAIRS.waitForCommit,
+  unlogged: REPAIRS.logTables,
+  evicted: ({ server }) => (server === 'upstash' ? REPAIRS.noUpstashEviction : REPAIRS.noEviction),
+  failover: againstFailover,
+  // An old primary cannot commit without its synchronous standby.
+  'two-primaries': (site) => (site.isSynchronous ? UNTESTED.stopOldPrimary : replication(site)),
+  'waits-for-old-leader': againstDeadServer,
+  clock: UNTESTED.steadyClocks,
+  'dead-connection': againstDeadClient,
+  'half-open': againstDeadClient,
+  'waits-for-dead-server': againstDeadServer,
+  'waits-for-dead-database': REPAIRS.clientKeepalive,
+  'tcp-backoff': againstDeadServer,
+  pooler: REPAIRS.avoidPooler,
+  setting: UNTESTED.defaults,
+}
+
+/** Whether real code runs on such servers, so that advice for them can be tested. */
+export const isTestable = ({ server }: LockSite): boolean =>
+  server !== 'mysql' && server !== 'other'
+
+/** The repair that can be named without trying it. */
+export const chooseRepair = (lock: AnyAlgorithm, plan: Plan, way: WayName): Repair => {
+  const site = findSite(lock, plan)
+  const choice = CHOICES[way]
+  const repair = typeof choice === 'function' ? choice(site, lock, plan) : choice
+  const isTested = isTestable(site) && Object.values<Repair>(REPAIRS).includes(repair)
+  return isTested ? { ...repair, isTested } : repair
+}

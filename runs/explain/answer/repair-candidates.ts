@@ -1,0 +1,179 @@
+/** The repairs that the simulator can apply to a plan or a lock. */
+
+import type { AnyAlgorithm, AnyGrant, AnyLock, Client, Needs } from '#algorithms'
+import { checkers } from '#checkers'
+import type { GuaranteeName } from '#checkers'
+import type { Process } from '#sim'
+import { findSite } from '../../plans/fixed/lock-site.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
+import type { Ending, EndingName, Repair } from '../../engine/endings/endings.ts'
+import { changedLock } from '../../engine/plan/changed-lock.ts'
+import { NO_EVICTION, withPolicy } from '../../engine/plan/eviction-policy.ts'
+import {
+  optionsForFencing,
+  settingsForFencing,
+  wordsOfParameter,
+} from '../../engine/plan/fencing.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { parametersOf } from '../../engine/plan/resolve.ts'
+import { ttlOf } from '../../engine/plan/ttl-parameter.ts'
+import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { onStatedServers } from '../../plans/scenarios/stated-servers.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import type { ParameterRepair } from '../../engine/workloads/workload.ts'
+import { withDurableServers, withKeepalive } from '../../plans/fixed/sturdier-plans.ts'
+import { chooseRepair } from './limit-repairs.ts'
+import { IDEMPOTENCY, REPAIRS } from './repairs.ts'
+
+/** A change that the simulator can apply. */
+export interface RepairCandidate extends Repair {
+  readonly plan: (plan: Plan) => Plan
+  /** The changed lock for one run. */
+  readonly lock?: () => AnyAlgorithm
+}
+
+/** A plan that violates a guarantee, and how its hold ends. */
+export interface FailingPlan {
+  readonly guarantee: GuaranteeName
+  readonly lock: AnyLock
+  readonly plan: Plan
+  readonly ending: Ending
+  /** The repair in words, beside which a setting is offered. */
+  readonly named: Repair
+}
+
+type Candidates = (failing: FailingPlan) => readonly RepairCandidate[]
+
+/** A grant with a token of its own. */
+interface Numbered {
+  readonly token: number
+  readonly inner: AnyGrant
+}
+
+/** Gives a lock the tokens of a counter that never fails. */
+class Counter {
+  private last = 0
+  private readonly lock: AnyLock
+
+  constructor(lock: AnyLock) {
+    this.lock = lock
+  }
+
+  *acquire(me: Client<Needs, unknown>, parameters: never): Process<Numbered | undefined> {
+    const inner = yield* this.lock.acquire(me, parameters)
+    return inner && { ...inner, token: ++this.last, inner }
+  }
+}
+
+const numbered = (lock: AnyLock): AnyLock => {
+  const counter = new Counter(lock)
+  return changedLock(lock, {
+    gives: (parameters) => ({ ...lock.gives(parameters), token: true }),
+    acquire: (me, parameters) => counter.acquire(me, parameters as never),
+    release: (me, held, parameters) => lock.release(me, (held as Numbered).inner, parameters),
+  })
+}
+
+const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined): Plan => ({
+  ...plan,
+  parameters: { ...plan.parameters, ...parameters },
+})
+
+const tokens: Candidates = ({ lock, plan, guarantee }) => {
+  // A token counter moves the requests of a lock, so a guarantee that tokens cannot protect may hold by luck.
+  const canHelp = checkers.some((one) => one.guarantee === guarantee && one.fencingHelps === true)
+  // Work of the lock's own sends no token.
+  if (!canHelp || (lock.work ?? lock.transaction ?? lock.semaphore) !== undefined) return []
+  const parameters = parametersOf(lock, plan.parameters)
+  const options = optionsForFencing(lock, parameters)
+  const checked = (one: Plan): Plan => ({
+    ...withParameters(one, settingsForFencing(lock, parameters)),
+    store: { fencing: 'all' },
+  })
+  if (options === undefined)
+    return [{ ...chooseRepair(lock, plan, 'paused'), plan: checked, lock: () => numbered(lock) }]
+  const what = plan.store.fencing === 'writes' ? 'the tokens of reads, too' : 'tokens'
+  const text = `let the store check ${what} ${IDEMPOTENCY}`
+  return [{ ...REPAIRS.tokens, brief: 'check its tokens', plan: checked, text, options }]
+}
+
+/** Only if the lock is in a Redis that can choose that: a cache beside its servers does not count. */
+const disk: Candidates = ({ lock, plan: failing }) =>
+  findSite(lock, failing).server === 'redis'
+    ? [{ ...REPAIRS.appendAlways, isTested: true, plan: (plan) => withDurableServers(lock, plan) }]
+    : []
+
+const synchronous: Candidates = ({ named }) =>
+  named.options === REPAIRS.standby.options
+    ? [{ ...named, plan: (plan) => onStatedServers(plan, { replication: 'synchronous' }) }]
+    : []
+
+const noEviction: Candidates = ({ named }) => [
+  { ...named, plan: (plan) => withPolicy(plan, NO_EVICTION) },
+]
+
+const KEEPALIVE_MS = 10_000
+
+const keepalive: Candidates = ({ named, ending: { way } }) =>
+  way === 'dead-connection' || way === 'half-open'
+    ? [{ ...named, plan: (plan) => withKeepalive(plan, KEEPALIVE_MS) }]
+    : []
+
+const withParameter = ({ name, value, others, ...repair }: ParameterRepair): RepairCandidate => {
+  const parameters = { [name]: value, ...others }
+  const options = Object.entries(parameters).map((entry) => `--set ${entry.join('=')}`)
+  return { ...repair, options: options.join(' '), plan: (plan) => withParameters(plan, parameters) }
+}
+
+const ofWorkload: Candidates = ({ lock, plan, ending }) => {
+  const setup = lockSetupWith(lock, plan.parameters)
+  return workloadOf(lock, plan.workload).repairsFor?.(ending, setup).map(withParameter) ?? []
+}
+
+/** Each other value of a parameter that is a flag or a choice. */
+export const otherSettings: Candidates = ({ lock, plan, ending, named }) => {
+  const parameters = parametersOf(lock, plan.parameters)
+  const change = isDefect(ending.name) ? `${named.text}; or change` : 'change'
+  return Object.entries(lock.parameters).flatMap(([name, definition]) =>
+    wordsOfParameter(definition)
+      .filter((value) => value !== parameters[name])
+      .map((value) => ({ name, value, text: `${change} ${name}`, brief: `${name}=${value}` }))
+      .map(withParameter),
+  )
+}
+
+const LONGER_TIMES = 10
+
+/** Only without faults: a pause can always be longer than the lease. */
+const longerLease: Candidates = ({ lock, plan, named }) => {
+  const ttl = ttlOf(lock, plan.parameters)
+  if (ttl === undefined || plan.faults.length > 0) return []
+  const { name, unitMs, ms } = ttl
+  const value = (LONGER_TIMES * ms) / unitMs
+  const brief = 'renew, or a longer TTL'
+  const text = `${named.text}; or use a TTL that is longer than the longest work`
+  return [withParameter({ name, value, text, brief })]
+}
+
+/** What to try, in this order. Other defects try the settings of the lock; for `not-renewed` a setting may only delay the next client. */
+const CANDIDATES: { readonly [Name in EndingName]?: readonly Candidates[] } = {
+  'long-work': [longerLease],
+  late: [tokens],
+  'cut-off': [tokens],
+  connection: [tokens],
+  forgets: [disk, synchronous],
+  evicted: [noEviction],
+  failover: [synchronous],
+  clock: [tokens, otherSettings],
+  stuck: [keepalive],
+  setting: [],
+  'not-renewed': [longerLease],
+  'lasts-too-long': [],
+  repeated: [],
+  missed: [],
+}
+
+export const sourcesFor = ({ name }: Ending): readonly Candidates[] => [
+  ofWorkload,
+  ...(CANDIDATES[name] ?? [otherSettings]),
+]

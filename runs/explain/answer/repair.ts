@@ -1,0 +1,150 @@
+/** The repair for an ending. What the simulator can apply is tried first, on the failing run and on similar ones. */
+
+import { isLock } from '#algorithms'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { withoutSettings } from '../../engine/plan/workload-settings.ts'
+import { isTimeUp } from '../../engine/run/time-up.ts'
+import { similarPlans } from '../shrink/similar-plans.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import { endsLike, observe } from '../diagnosis/observe-run.ts'
+import { otherSettings, sourcesFor } from './repair-candidates.ts'
+import type { FailingPlan, RepairCandidate } from './repair-candidates.ts'
+import { findSharingRepair } from './shared-state.ts'
+import type { CheckTarget } from '../diagnosis/observe-run.ts'
+import { searchDefects } from './search-defects.ts'
+import type { Ending, Repair } from '../../engine/endings/endings.ts'
+
+/** Whether a repair is only named, although the simulator can apply some to this plan. */
+export const isUntried = (
+  { algorithm: lock, guarantee }: CheckTarget,
+  plan: Plan,
+  ending: Ending,
+  named: Repair,
+): boolean =>
+  named.triedIn === undefined &&
+  isLock(lock) &&
+  sourcesFor(ending).some((source) => source({ lock, plan, ending, guarantee, named }).length > 0)
+
+/** Similar plans for a change of the surroundings. */
+const SIMILAR = { near: 7, far: 0 }
+/** For the answer on a single run, which people wait for. These differ only in the moments of their faults. */
+const FEW_SIMILAR = { near: 3, far: 0 }
+/** For a change of the lock, which may hold by luck if it only moves its requests. */
+const SIMILAR_FOR_SETTINGS = { near: 30, far: 30 }
+/** One run that holds is no repair. */
+const TRIED_MIN = 3
+/** If few similar plans fail, so many other seeds are tried as well. */
+const SEEDS = 12
+/** With more rounds or another setting, clients may poll for ever. */
+const EVENTS_MAX = 30_000
+
+const bounded = (plan: Plan): Plan => ({ ...plan, eventsMax: Math.min(plan.eventsMax, EVENTS_MAX) })
+
+/** The plan, and similar ones that end in the same way. */
+const failingLike = (target: CheckTarget, plan: Plan, counts: typeof SIMILAR): readonly Plan[] => {
+  const { ending } = observe(target, plan)
+  if (ending === undefined) return []
+  const fails = endsLike(target, ending)
+  const { near, far } = similarPlans(plan, target.algorithm, counts)
+  const failing = [plan, ...[...near, ...far].map(bounded).filter(fails)]
+  if (failing.length >= TRIED_MIN) return failing
+  const seeded = Array.from({ length: SEEDS }, (_, index) => ({
+    ...plan,
+    seed: plan.seed + index + 1,
+  }))
+  return [...failing, ...seeded.filter(fails)]
+}
+
+/**
+ * The number of these plans in which the guarantee holds with a change; 0 if one still violates it. It must hold in the first one: a
+ * change that lets nobody in is no repair.
+ */
+const heldIn = (
+  target: CheckTarget,
+  candidate: RepairCandidate,
+  plans: readonly Plan[],
+): number => {
+  let held = 0
+  for (const plan of plans) {
+    const algorithm = candidate.lock?.() ?? target.algorithm
+    const { verdict = 'violated' } = observe(
+      { ...target, algorithm },
+      bounded(candidate.plan(plan)),
+    )
+    if (verdict === 'held') held++
+    if (verdict === 'violated' || held === 0) return 0
+  }
+  return held
+}
+
+const SECOND_ASKS_DURING_WORK = { startMs: [0, 100], workMs: 500 }
+
+/** Whether two clients interfere with a setting, and not without it, if the plan has no faults. The lock may have that defect already. */
+const breaksCalmRun = ({ lock, plan }: FailingPlan, candidate: RepairCandidate): boolean => {
+  const workload = { ...plan.workload, ...SECOND_ASKS_DURING_WORK }
+  const calm = bounded({ ...plan, clients: 2, workload, faults: [], clocks: {} })
+  const isBroken = (one: Plan): boolean =>
+    observe({ algorithm: lock, guarantee: 'exclusion/effect' }, one).verdict === 'violated'
+  return isBroken(candidate.plan(calm)) && !isBroken(calm)
+}
+
+/** Whether a setting only takes away this way to the defect, or brings a defect that the lock did not have. */
+const leavesDefect = ({ lock, plan, ending }: FailingPlan, candidate: RepairCandidate): boolean => {
+  let known: readonly unknown[] | undefined
+  for (const name of searchDefects(lock, candidate.plan(plan))) {
+    if (name === ending.name) return true
+    known ??= [...searchDefects(lock, plan)]
+    if (!known.includes(name)) return true
+  }
+  return false
+}
+
+/** Whether a setting that holds in the failing runs does harm in others. */
+const isNoRepair = (failed: FailingPlan, candidate: RepairCandidate): boolean =>
+  breaksCalmRun(failed, candidate) ||
+  leavesDefect(failed, candidate) ||
+  (workloadOf(failed.lock, failed.plan.workload).needsDefaultToo === true &&
+    leavesDefect({ ...failed, plan: withoutSettings(failed.plan) }, candidate))
+
+export interface RepairOptions {
+  /** Leaves out the settings of a lock, which take some hundred runs to try. */
+  readonly isQuick?: boolean
+  /** Further plans that must not violate the guarantee with the repair. */
+  readonly alsoIn?: readonly Plan[]
+}
+
+/** The repair for the ending of a plan that violates the guarantee. The named one is only right if those that can be tried do not help. */
+export const findRepair = (
+  target: CheckTarget,
+  plan: Plan,
+  ending: Ending,
+  named: Repair,
+  { isQuick = isTimeUp(), alsoIn = [] }: RepairOptions = {},
+): Repair => {
+  const { algorithm: lock } = target
+  if (!isLock(lock)) return named
+  const ofSharing = findSharingRepair(target, plan, ending, () =>
+    failingLike(target, plan, SIMILAR),
+  )
+  if (ofSharing !== undefined) return ofSharing
+  const failed = { lock, plan, ending, guarantee: target.guarantee, named }
+  const similar = isQuick ? FEW_SIMILAR : SIMILAR
+  for (const source of sourcesFor(ending)) {
+    const candidates = source(failed)
+    if (candidates.length === 0 || (source === otherSettings && isQuick)) continue
+    const failing = failingLike(
+      target,
+      plan,
+      source === otherSettings ? SIMILAR_FOR_SETTINGS : similar,
+    )
+    for (const candidate of candidates) {
+      if (source === otherSettings && isTimeUp()) break
+      const triedIn = heldIn(target, candidate, [...failing, ...alsoIn])
+      if (triedIn < TRIED_MIN) continue
+      if (source === otherSettings && isNoRepair(failed, candidate)) continue
+      const { plan: _plan, lock: _lock, ...repair } = candidate
+      return { ...repair, triedIn }
+    }
+  }
+  return named
+}

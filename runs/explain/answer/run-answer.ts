@@ -1,0 +1,143 @@
+/** The answer on one run: its cause, ending and repair, found by running similar plans. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import type { TraceEvent } from '#sim'
+import { isDefect } from '../../engine/endings/endings.ts'
+import { HARMFUL } from '../../engine/endings/hold-readers.ts'
+import { given } from '../../engine/plan/defaults.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { sharingWords } from '../../engine/plan/shared-process.ts'
+import { isScripted } from '../../engine/plan/work.ts'
+import { mainViolation, outcomeOf } from '../../engine/run/outcome.ts'
+import type { EndedRun, Outcome } from '../../engine/run/outcome.ts'
+import type { RunSetup } from '../../engine/run/setup.ts'
+import { warningsOn } from '../../engine/run/unjudged-work.ts'
+import { causeAndHarmOf, causeSentence, findNeededFaults } from '../shrink/cause.ts'
+import type { CauseAndHarm } from '../shrink/cause.ts'
+import { runForJobFacts } from '../shrink/necessary.ts'
+import { advise } from './advise.ts'
+import { assumedWorkOf, withRemedy } from './answer.ts'
+import type { Answer, Finding } from './answer.ts'
+import { diagnose } from '../diagnosis/diagnose.ts'
+import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
+
+/** A run that has ended, or a saved trace. */
+export interface RunToAnswer extends EndedRun {
+  readonly setup: RunSetup
+  /** The lock, if the plan may be run again. Without it, the answer has no ending and no repair. */
+  readonly algorithm?: AnyAlgorithm | undefined
+  /** The guarantee that the user named, if any. */
+  readonly asked?: string | undefined
+  /** The guarantee whose violation is explained; the worst one if left out. */
+  readonly explained?: string | undefined
+}
+
+/** Only its first finding is examined. */
+export type RunAnswer = Outcome &
+  Answer<Finding & { readonly cause: CauseAndHarm; readonly sentence: string }> &
+  Pick<EndedRun, 'defective'>
+
+/** A run with its answer, as every report takes it. */
+export type WithAnswer<Run> = Run & { readonly answer: RunAnswer }
+
+export interface AnswerOptions {
+  /** What to look for: nothing, defects that change the exit code, or also cause and repair. */
+  readonly effort?: 'none' | 'defects' | 'repair'
+  /** The finding of a campaign that this run shows. Its repair is used as it is. */
+  readonly known?: Pick<Finding, 'repair' | 'evidence'> | undefined
+}
+
+const HOLDS_MAX = 100
+const FAULTS_MAX = 8
+
+/** Whether a plan is so small that the report of a single run may repeat it to find out how its hold ended. */
+const isQuickToDiagnose = ({ clients, rounds, faults, workload }: Plan): boolean =>
+  clients * rounds <= HOLDS_MAX && (faults.length <= FAULTS_MAX || isScripted({ workload }))
+
+/** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless counts only in a fixed run. */
+const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly GuaranteeName[] =>
+  runForFailures(algorithm, plan)
+    .failures.filter(
+      (one) =>
+        (one.isDefectOnly !== true || isScripted(plan)) &&
+        isDefect(confirmFailure(algorithm, one)?.ending),
+    )
+    .map(({ guarantee }) => guarantee)
+
+/** Whether only a defect would make the exit code 1, or a limit may hide that of a fixed run. */
+export const mayHideDefect = ({ broken, undocumented }: Outcome, plan: Plan): boolean =>
+  isScripted(plan)
+    ? broken.length + undocumented.length > 0
+    : broken.length === 0 &&
+      undocumented.some((one) => HARMFUL.some((name) => name === one.guarantee))
+
+const explainFinding = (algorithm: AnyAlgorithm, plan: Plan, guarantee: GuaranteeName): Finding => {
+  const found = diagnose({ algorithm, guarantee }, plan)
+  if (found === undefined) return withRemedy({ guarantee })
+  const { ending } = found
+  return {
+    guarantee,
+    ending,
+    ...advise({ algorithm, guarantee }, found.plan, ending, { isQuick: true }),
+  }
+}
+
+/** A TTL hides a release that does nothing from an ordinary run. */
+const flawWarnings = (algorithm: AnyAlgorithm | undefined): readonly string[] => {
+  const flaw = algorithm?.realCode?.flaw
+  return flaw === undefined ? [] : [`\`fuzz\` tells whether this is a defect: ${flaw.hint}`]
+}
+
+const findJobFacts = (run: RunToAnswer, effort: AnswerOptions['effort']): readonly TraceEvent[] => {
+  if (run.setup.operation === undefined) return []
+  if ('events' in run && Array.isArray(run.events)) return run.events
+  return run.algorithm && effort !== 'none' ? runForJobFacts(run.algorithm, run.plan) : []
+}
+
+export const answerRun = (
+  run: RunToAnswer,
+  { effort = 'repair', known }: AnswerOptions = {},
+): RunAnswer => {
+  const { plan, setup, verdicts, algorithm, asked, explained = asked } = run
+  const lock = effort !== 'none' && isQuickToDiagnose(plan) ? algorithm : undefined
+  const isSuspect = lock !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked), plan)
+  const defective = isSuspect ? findDefective(lock, plan) : run.defective
+  const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
+  const main = mainViolation(outcome, explained ?? (isScripted(plan) ? defective?.[0] : undefined))
+  const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
+  const findings = (main === undefined ? [] : [main, ...others]).map((verdict) => {
+    const guarantee = verdict.guarantee as GuaranteeName
+    const isDeep = verdict === main && effort === 'repair'
+    const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
+    const cause = causeAndHarmOf(run, verdict, needed, findJobFacts(run, effort))
+    const found = { guarantee, cause, sentence: causeSentence(cause) }
+    if (isDeep && known?.repair)
+      return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }
+    const needsRepair = isDeep && lock !== undefined && outcome.broken.length > 0
+    return needsRepair ? { ...found, ...explainFinding(lock, plan, guarantee) } : found
+  })
+  const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
+  const assumed = {
+    service: plan.statedOptions ?? {},
+    processes: sharingWords(plan, algorithm, setup.operation !== undefined),
+    ...assumedWorkOf(algorithm),
+  }
+  const warnings = [
+    ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
+    ...(outcome.broken.length === 0 ? flawWarnings(algorithm) : []),
+  ]
+  return {
+    ...outcome,
+    findings,
+    assumed,
+    warnings,
+    ...given({ defective, inputs: algorithm?.realCode?.inputs }),
+  }
+}
+
+/** Adds the answer to a run, unless it has one. */
+export const withAnswer = <Run extends RunToAnswer>(
+  run: Run & { readonly answer?: RunAnswer },
+  options?: AnswerOptions,
+): WithAnswer<Run> => ({ ...run, answer: run.answer ?? answerRun(run, options) })

@@ -1,0 +1,278 @@
+/** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { faults as faultKinds, RESEND_MAX_MS } from '#sim'
+import type { AnyFaultPlan } from '#sim'
+import { isForGood } from '../../plans/random/kinds.ts'
+import { demandsHandOver } from '../../engine/endings/kept-grant.ts'
+import { endingBy } from '../../engine/endings/limit-ways.ts'
+import type { WayName } from '../../engine/endings/limit-ways.ts'
+import { hasOnlyClientOffsets } from '../../engine/endings/rules/server-clock.ts'
+import { omitted } from '../../engine/plan/defaults.ts'
+import { isClient } from '../../engine/plan/lock-setup.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { isScripted } from '../../engine/plan/work.ts'
+import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { ensembleOf, nodesOf } from '../../plans/scenarios/scenario.ts'
+import { withStated } from '../../plans/scenarios/stated-servers.ts'
+import { without } from '../shrink/reduction.ts'
+import type { Fails } from '../shrink/shrink-plan.ts'
+import { withLengths } from '../shrink/simpler-faults.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
+import type { Ending } from '../../engine/endings/endings.ts'
+import { measureNature } from '../../plans/fixed/lock-nature.ts'
+import { commitsUnsafely, findSite } from '../../plans/fixed/lock-site.ts'
+import { endsLike, observe } from './observe-run.ts'
+import type { CheckTarget } from './observe-run.ts'
+import {
+  durableOptions,
+  forgettingOf,
+  withDurableServers,
+  withKeepalive,
+} from '../../plans/fixed/sturdier-plans.ts'
+
+/** How a violation is to be named. */
+export interface Diagnosis {
+  readonly ending: Ending
+  /** A plan that shows it: the given one, or one with fewer faults. */
+  readonly plan: Plan
+  /** What a run of that plan looks like. It is a defect even if the ending is a limit, when only this limit brings it about. */
+  readonly looksLike: Ending
+}
+
+const isServerCrash = (fault: AnyFaultPlan): boolean =>
+  fault.kind === 'shutdown' || (fault.kind === 'crash' && !isClient(fault.node))
+
+/** The plan without the clocks, faults and settings that it does not need to fail. */
+const reduced = (plan: Plan, landed: readonly number[], fails: Fails): Plan => {
+  let left = plan
+  const attempt = (weaker: Plan): void => {
+    if (fails(weaker)) left = weaker
+  }
+  if (landed.length < plan.faults.length) {
+    attempt({ ...plan, faults: plan.faults.filter((_fault, index) => landed.includes(index)) })
+  }
+  if (Object.keys(left.clocks).length > 0) attempt({ ...left, clocks: {} })
+  for (let index = left.faults.length - 1; index >= 0; index--) {
+    // Without its promotion, a leader that is down for good leaves no server.
+    if (left.faults[index]?.kind === 'failover' && left.faults.some(isForGood)) continue
+    attempt({ ...left, faults: without(left.faults, index) })
+  }
+  if (Object.keys(left.services).length > 0) attempt({ ...left, services: {} })
+  return left
+}
+
+/** Short enough that a dead connection ends long before a wait counts as a deadlock. */
+const KEEPALIVE_MS = 5_000
+/** Enough for a drawn plan to run for one more wait. */
+const LONGER_EVENTS = 20_000
+
+/** A client may give up after a long outage. It is a defect to do so after one of this share of a lease. */
+const SHORT_OUTAGE = 0.1
+
+/** Whether a plan fails only if its faults last long. A fault among servers that elect a leader lasts until they have one again. */
+const needsLongOutage = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boolean => {
+  if (plan.faults.length === 0) return false
+  const setup = lockSetupWith(algorithm, plan.parameters, plan.servers)
+  const isAmongServers = (fault: AnyFaultPlan): boolean =>
+    !faultKinds[fault.kind].nodes(fault).some(isClient)
+  if (ensembleOf(setup) !== undefined && plan.faults.some(isAmongServers)) return true
+  const shorter = (ms: number): number => Math.min(ms, SHORT_OUTAGE * setup.leaseMs)
+  return !fails({ ...plan, faults: plan.faults.map((fault) => withLengths(fault, shorter)) })
+}
+
+const hitsClient = (fault: AnyFaultPlan): boolean => 'node' in fault && isClient(fault.node)
+
+/** The limit that a reduced plan still needs, by its parts alone. */
+const limitIn = (algorithm: AnyAlgorithm, plan: Plan, { rule }: Ending): WayName | undefined => {
+  const kinds = plan.faults.map(({ kind }) => kind)
+  if (kinds.includes('evict')) return 'evicted'
+  const mayIgnoreClocks =
+    (rule === 'server-clock' || rule === 'tokens-grow') && hasOnlyClientOffsets(plan)
+  if (!mayIgnoreClocks && (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')))
+    return 'clock'
+  if (kinds.includes('failover')) return 'failover'
+  if (plan.services['sql']?.['pooler'] !== undefined) return 'pooler'
+  const usual = durableOptions(algorithm, plan)
+  return Object.keys(plan.services).every((name) => name in usual) ? undefined : 'setting'
+}
+
+/** The limit that a wait needs: a dead connection that seems alive, or a run that ends just before the takeover. */
+const limitOfWait = (
+  target: CheckTarget,
+  plan: Plan,
+  { rule }: Ending,
+  fails: Fails,
+): WayName | undefined => {
+  const { algorithm, guarantee } = target
+  if (guarantee !== 'deadlock-freedom' || plan.faults.length === 0) return undefined
+  if (demandsHandOver(measureNature(algorithm, plan.parameters), plan)) {
+    // A client that polls slowly also waits without the race.
+    const calm = { ...plan, faults: [], progressWithinMs: plan.progressWithinMs / 3 }
+    const isSlow = rule === 'recovers' && observe(target, calm).verdict === 'violated'
+    return isSlow ? 'slow-takeover' : undefined
+  }
+  if (!fails(withKeepalive(plan, KEEPALIVE_MS))) {
+    const hasLease = measureNature(algorithm, plan.parameters).carrier === 'lease'
+    return hasLease ? 'slow-takeover' : 'half-open'
+  }
+  const { ending } = observe(target, {
+    ...plan,
+    horizonMs: plan.horizonMs + plan.progressWithinMs,
+    eventsMax: Math.max(plan.eventsMax, LONGER_EVENTS),
+  })
+  return ending?.way === 'slow-takeover' ? 'slow-takeover' : undefined
+}
+
+/** A worker of a queue, or `pg`, waits for a reply without a timeout, and sends nothing that would show that its connection is dead. */
+const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | undefined => {
+  if (way === 'job-stuck') return 'waits-for-dead-server'
+  const { waitsForEver = false } = algorithm.realCode ?? {}
+  return waitsForEver && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
+}
+
+const withNoticedCrashes = (plan: Plan): Plan => ({
+  ...plan,
+  faults: plan.faults.map((one) => (one.kind === 'crash' ? omitted(one, 'silent') : one)),
+})
+
+/** Whether real code waits for a free lock only until TCP repeats a request to a server that had lost power. */
+const needsTcpBackoff = (target: CheckTarget, plan: Plan, { way }: Ending, fails: Fails): boolean =>
+  target.algorithm.isRealCode === true &&
+  way === 'nobody-gets-it' &&
+  plan.faults.some((one) => one.kind === 'crash' && one.silent === true && isServerCrash(one)) &&
+  !fails(withNoticedCrashes(plan)) &&
+  observe(target, {
+    ...plan,
+    progressWithinMs: plan.progressWithinMs + RESEND_MAX_MS,
+    horizonMs: plan.horizonMs + RESEND_MAX_MS,
+  }).verdict === 'held'
+
+/** Whether a plan fails only because a fault makes commits wait for a standby. */
+const needsSlowStandby = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boolean => {
+  const setup = lockSetupWith(algorithm, plan.parameters, plan.servers)
+  const standbys = nodesOf(setup, 'sql').slice(1)
+  const hit = plan.faults.flatMap((fault) => faultKinds[fault.kind].nodes(fault))
+  return (
+    hit.some((node) => standbys.includes(node)) &&
+    findSite(algorithm, plan).isSynchronous &&
+    !fails(withStated(plan, { replication: 'asynchronous' }))
+  )
+}
+
+/** Whether a plan fails only because a crash or a promotion undoes a commit that the lock did not wait for. */
+const needsUnsafeCommit = (target: CheckTarget, plan: Plan): boolean => {
+  if (findSite(target.algorithm, plan).isOfSession || !commitsUnsafely(target.algorithm, plan))
+    return false
+  const faults = plan.faults.filter((one) => one.kind !== 'failover' && !isServerCrash(one))
+  return observe(target, { ...plan, faults }).verdict !== 'violated'
+}
+
+/** Whether a plan fails only because a crash or a promotion resets an unlogged table or sequence. */
+const needsUnlogged = (target: CheckTarget, plan: Plan): boolean =>
+  target.algorithm.isRealCode === true &&
+  plan.faults.some(
+    (one) => one.kind === 'failover' || (one.kind === 'crash' && isServerCrash(one)),
+  ) &&
+  findSite(target.algorithm, plan).server === 'postgres' &&
+  (observe(target, withStated(plan, { logsEverything: true })).verdict ?? 'violated') !== 'violated'
+
+/** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
+const confirmed = (
+  target: CheckTarget,
+  drawn: Plan,
+  landed: readonly number[],
+  looksLike: Ending,
+): Diagnosis => {
+  const { algorithm } = target
+  const fails = endsLike(target, looksLike)
+  let plan = reduced(drawn, landed, fails)
+  const own = workloadOf(algorithm, drawn.workload).limitOf?.(looksLike.name, target.guarantee)
+  const limit = (way: WayName): Diagnosis => ({ ending: endingBy(own ?? way), plan, looksLike })
+  const needed = limitIn(algorithm, plan, looksLike)
+  // No data were lost: the new leader would grant the lock, if anybody asked it.
+  if (needed === 'failover' && looksLike.name === 'nobody-gets-it')
+    return limit('waits-for-old-leader')
+  if (needed !== undefined) return limit(needed)
+  if (needsSlowStandby(algorithm, plan, fails))
+    return limit(target.guarantee === 'deadlock-freedom' ? 'slow-takeover' : 'waits-for-standby')
+  // After one restart without its data, a correct lock still leaves the next hold alone.
+  const isBeyondLoss = isScripted(plan) && looksLike.rule === 'hands-off'
+  if (plan.faults.some(isServerCrash) && !isBeyondLoss) {
+    // The crash stays: an error at the wrong moment is still a defect.
+    const faults = plan.faults.map((one) =>
+      one.kind === 'crash' ? omitted(one, 'losesDisk') : one,
+    )
+    const kept = withDurableServers(algorithm, { ...plan, faults })
+    if (!fails(kept)) return limit(forgettingOf(algorithm, plan))
+    plan = kept
+    const waiting = waitForDeadServer(algorithm, looksLike)
+    if (waiting !== undefined && !fails(withNoticedCrashes(plan))) return limit(waiting)
+  }
+  if (looksLike.name === 'not-renewed' && needsLongOutage(algorithm, plan, fails)) {
+    return limit(plan.faults.every(hitsClient) ? 'paused' : 'cut-off')
+  }
+  const ofWait = limitOfWait(target, plan, looksLike, fails)
+  if (ofWait !== undefined) return limit(ofWait)
+  if (needsTcpBackoff(target, plan, looksLike, fails)) return limit('tcp-backoff')
+  return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
+}
+
+/** The failure of an operation is named by the worst fault that it needs, so each is left out or made milder. */
+const diagnoseOperation = (
+  target: CheckTarget,
+  drawn: Plan,
+  landed: readonly number[],
+  seen: Ending,
+): Diagnosis => {
+  const fails: Fails = (one) => {
+    const { ending } = observe(target, one)
+    return ending !== undefined && ending.forgetsUnknown === seen.forgetsUnknown
+  }
+  const least = reduced(drawn, landed, fails)
+  const faults = least.faults.map((one) => (one.kind === 'crash' ? omitted(one, 'losesDisk') : one))
+  const plan = fails({ ...least, faults }) ? { ...least, faults } : least
+  const ending = observe(target, plan).ending ?? seen
+  return { ending, plan, looksLike: ending }
+}
+
+/** Names the violation of a plan; undefined if there is none, or if it is not about a hold. It takes a few runs per fault. */
+export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
+  const { ending, landed } = observe(target, plan)
+  if (ending === undefined) return undefined
+  if (isOperation(target.algorithm)) return diagnoseOperation(target, plan, landed, ending)
+  if (needsUnlogged(target, plan)) return { ending: endingBy('unlogged'), plan, looksLike: ending }
+  if (ending.name === 'stops-early') {
+    // The signal is not to blame if the lock gives up its grant without it, too.
+    const faults = plan.faults.filter(({ kind }) => faultKinds[kind].isSignal !== true)
+    const anyway = observe(target, { ...plan, faults }).ending
+    if (isDefect(anyway?.name)) return diagnose(target, { ...plan, faults })
+  }
+  if (ending.name === 'evicted') {
+    // Another policy is no repair if the run also fails without the eviction.
+    const faults = plan.faults.filter(({ kind }) => kind !== 'evict')
+    const anyway = diagnose(target, { ...plan, faults })
+    if (anyway !== undefined) return anyway
+  }
+  if (ending.rule === 'server-clock') {
+    const exact = {
+      ...plan,
+      clocks: {},
+      faults: plan.faults.filter(({ kind }) => kind !== 'clock'),
+    }
+    if (observe(target, exact).ending !== undefined) return diagnose(target, exact)
+  }
+  if (isDefect(ending.name)) return confirmed(target, plan, landed, ending)
+  // The holder crashed before it could release anything.
+  if (ending.way === 'dead-connection') return { ending, plan, looksLike: ending }
+  if (target.guarantee !== 'deadlock-freedom' && needsUnsafeCommit(target, plan))
+    return { ending: endingBy('unsafe-commit'), plan, looksLike: ending }
+  // What happens without any fault is no limit, unless the work is too long.
+  const calm = { ...plan, faults: [], clocks: {}, services: {} }
+  const inCalm = observe(target, calm).ending
+  return inCalm !== undefined && isDefect(inCalm.name)
+    ? { ending: inCalm, plan: calm, looksLike: inCalm }
+    : { ending, plan, looksLike: ending }
+}

@@ -1,0 +1,31 @@
+/** Tells defects apart by rule, stage of the hold and trouble, whatever their lines and times. */
+
+import type { AnyFaultPlan } from '#sim'
+import type { Ending } from '../../engine/endings/endings.ts'
+import { isDelay } from '../../engine/endings/hindrances.ts'
+import { isClient } from '../../engine/plan/lock-setup.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+
+/** Few kinds, because a harmless further request turns a late request into a pause before it. */
+const troubleOfFault = (fault: AnyFaultPlan): string => {
+  if (fault.kind === 'stop') return 'SIGTERM'
+  if (fault.kind === 'crash' && isClient(fault.node)) return 'crash'
+  return isDelay(fault) ? 'delay' : 'error'
+}
+
+export const NO_FAULT = 'no fault'
+
+const troubleOf = ({ faults, clocks, workload }: Plan): string => {
+  const last = faults.at(-1)
+  if (last !== undefined) return troubleOfFault(last)
+  if (Object.keys(clocks).length > 0) return 'wrong clock'
+  return workload.clientsPerProcess > 1 ? 'one process' : NO_FAULT
+}
+
+/** The key of a defect in a fixed run: `hands-off, release, delay`. */
+export const defectKeyOf = ({ rule, breach }: Ending, plan: Plan): string =>
+  [rule, breach?.stage, troubleOf(plan)].join(', ')
+
+/** Whether a lock with these defects has this one. What needs no fault also shows under any. */
+export const isCovered = (key: string, known: readonly string[]): boolean =>
+  known.includes(key) || known.includes(key.replace(/[^,]*$/, ` ${NO_FAULT}`))

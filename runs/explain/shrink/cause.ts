@@ -1,0 +1,245 @@
+/** The cause of a violation in a sentence: what went wrong, and the harm that it did. */
+
+import { algorithms, isOperation, leaseMsOf } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { inMs, numeral } from '#checkers'
+import type { Verdict } from '#checkers'
+import { faults as faultKinds, listOf } from '#sim'
+import type { AnyFaultPlan, TraceEvent } from '#sim'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { longestWorkMs } from '../../engine/plan/work.ts'
+import { isClient } from '../../engine/plan/lock-setup.ts'
+import { parametersOf } from '../../engine/plan/resolve.ts'
+import { sharingWords } from '../../engine/plan/shared-process.ts'
+import { briefFaultWords, faultWords, spokenDuration } from '../../engine/plan/fault-words.ts'
+import { jobFaultWords } from '../../engine/plan/job-words.ts'
+import type { RunResult } from '../../engine/run/run-plan.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import { runForJobFacts, runForVerdict, weighFaults } from './necessary.ts'
+
+const listed = (parts: readonly string[]): string => parts.join('; ')
+
+const driftWords = (node: string, driftPpm: number): string =>
+  `the clocks of ${node} ran ${driftPpm < 0 ? 'slow' : 'fast'} by ${numeral(Math.abs(driftPpm))} ppm`
+
+const offsetWords = (node: string, offsetMs: number): string =>
+  `the wall clock of ${node} was ${inMs(Math.abs(offsetMs))} ${offsetMs < 0 ? 'behind' : 'ahead'}`
+
+export const clockWords = ({ clocks }: Plan): readonly string[] =>
+  Object.entries(clocks).flatMap(([node, { offsetMs, driftPpm }]) => [
+    ...(offsetMs === 0 ? [] : [offsetWords(node, offsetMs)]),
+    ...(driftPpm === 0 ? [] : [driftWords(node, driftPpm)]),
+  ])
+
+interface Limits {
+  /** How long a client may be absent before others get its lock. */
+  readonly leaseMs: number
+  /** How long it may work: longer than that if the lock renews its lease. */
+  readonly holdMaxMs: number
+  /** How long its own work takes, if it does not do that of the plan. */
+  readonly ownWorkMs?: number | undefined
+  /** What its workload adds to a cause. */
+  readonly ofWorkload?: readonly string[] | undefined
+}
+
+/** Work that takes longer than the lease violates guarantees without any fault. */
+const workWords = (
+  { workload }: Plan,
+  { leaseMs, holdMaxMs, ownWorkMs }: Limits,
+): readonly string[] => {
+  const workMs = ownWorkMs ?? longestWorkMs(workload)
+  return workMs < holdMaxMs || workMs === Infinity
+    ? []
+    : [
+        `the work took ${spokenDuration(workMs)}, longer than the lease of ${spokenDuration(Math.min(leaseMs, holdMaxMs))}`,
+      ]
+}
+
+const serviceWords = ({ services }: Plan): readonly string[] =>
+  Object.entries(services).flatMap(([service, options]) =>
+    Object.entries(options).map(([name, value]) => `${service} ran with ${name} = ${value}`),
+  )
+
+/** The harm: the last sentence of the proof, as a clause. */
+export const harmOf = ({ witness }: Verdict<string>): string =>
+  (witness?.proof.at(-1) ?? 'the guarantee was violated')
+    .replace(/^(?:The|No) /, (word) => word.toLowerCase())
+    .replace(/\.$/, '')
+
+/** The faults that a violation needs: those without which the guarantee holds. If any of several would be enough, all. */
+const faultsNeeded = (
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+  guarantee: string,
+): readonly AnyFaultPlan[] => {
+  const weighed = weighFaults(algorithm, plan, guarantee)
+  const needed = plan.faults.filter((_fault, index) => weighed[index]?.necessary === true)
+  if (needed.length === plan.faults.length) return needed
+  const verdict = runForVerdict(algorithm, { ...plan, faults: needed }, guarantee)
+  const suffice = !('message' in verdict) && verdict.verdict === 'violated'
+  return suffice ? needed : plan.faults
+}
+
+const limitsOf = (algorithm: AnyAlgorithm, plan: Plan): Limits => {
+  const parameters = parametersOf(algorithm, plan.parameters) as never
+  const leaseMs = leaseMsOf(algorithm, parameters)
+  return {
+    leaseMs,
+    holdMaxMs: algorithm.holdMaxMs?.(parameters) ?? leaseMs,
+    ownWorkMs: algorithm.observedWork?.ms,
+    ofWorkload: workloadOf(algorithm, plan.workload).causesIn?.(plan),
+  }
+}
+
+/** A violation in two clauses. */
+export interface CauseAndHarm {
+  /** What went wrong before, such as each fault; empty if nothing did. */
+  readonly wrong: readonly string[]
+  readonly harm: string
+}
+
+const nodesOf = (fault: AnyFaultPlan): readonly string[] => faultKinds[fault.kind].nodes(fault)
+
+/** `redis-2`, if the same fault happened with `redis-1` before. */
+const otherNodeOf = (fault: AnyFaultPlan, first: AnyFaultPlan, wordsOf: WordsOf) => {
+  const [node, ...more] = nodesOf(fault).filter((name) => !nodesOf(first).includes(name))
+  const before = nodesOf(first).find((name) => !nodesOf(fault).includes(name))
+  const isOne = node !== undefined && before !== undefined && more.length === 0
+  return isOne && wordsOf(fault).replaceAll(node, before) === wordsOf(first) ? node : undefined
+}
+
+type WordsOf = (fault: AnyFaultPlan) => string
+
+/** Names only the nodes of faults that repeat the one before: "redis-1 crashed; the same happened with redis-2". */
+const withoutRepetition = (
+  faults: readonly AnyFaultPlan[],
+  wordsOf: WordsOf,
+): readonly string[] => {
+  const groups: { readonly first: AnyFaultPlan; readonly others: string[] }[] = []
+  for (const fault of faults) {
+    const last = groups.at(-1)
+    const node = last && otherNodeOf(fault, last.first, wordsOf)
+    if (last === undefined || node === undefined) groups.push({ first: fault, others: [] })
+    else last.others.push(node)
+  }
+  return groups.flatMap(({ first, others }) => [
+    wordsOf(first),
+    ...(others.length === 0 ? [] : [`the same happened with ${listOf(others)}`]),
+  ])
+}
+
+const clausesOf = (
+  plan: Plan,
+  limits: Limits,
+  faults: readonly AnyFaultPlan[],
+  verdict: Verdict<string>,
+  facts: readonly TraceEvent[],
+  wordsOf = faultWords,
+): CauseAndHarm => ({
+  wrong: [
+    ...clockWords(plan),
+    ...(limits.ofWorkload ?? []),
+    ...serviceWords(plan),
+    ...(facts.length > 0 ? [] : workWords(plan, limits)),
+    ...withoutRepetition(faults, (fault) =>
+      jobFaultWords(wordsOf(fault, limits.leaseMs), fault, plan.faults.indexOf(fault), facts),
+    ),
+  ],
+  harm: harmOf(verdict),
+})
+
+/** Adds that clients are jobs of one process: a fault then affects all of them, and they share objects. */
+const withSharing = (
+  { wrong, harm }: CauseAndHarm,
+  plan: Plan,
+  algorithm: AnyAlgorithm | undefined,
+  isOfOperation: boolean,
+): CauseAndHarm => {
+  const sharing = sharingWords(plan, algorithm, isOfOperation)
+  const isCalm = sharing.length > 0 && wrong.length === 0
+  return { wrong: [...sharing, ...(isCalm ? ['there was no fault'] : wrong)], harm }
+}
+
+export const causeSentence = ({ wrong, harm }: CauseAndHarm): string => {
+  const last = wrong.at(-1)
+  if (last === undefined) return `without any fault, ${harm}`
+  const [subject = ''] = last.split(' ')
+  const isSame =
+    isClient(subject) &&
+    harm.startsWith(`${subject} `) &&
+    !harm.includes(`${subject} and`) &&
+    !last.startsWith(`${subject} and `)
+  return `${listed(wrong)}; then ${isSame ? harm.replace(subject, 'it') : harm}`
+}
+
+/**
+ * The cause of this violation in a sentence. If the plan does not violate the guarantee, the sentence says so. It names the faults that are
+ * necessary, or every fault of the plan.
+ */
+export const causeOf = (
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+  guarantee: string,
+  everyFault = false,
+): string => {
+  const verdict = runForVerdict(algorithm, plan, guarantee)
+  if ('message' in verdict) return `the run fails: ${verdict.message}`
+  if (verdict.verdict !== 'violated') return `this plan does not violate ${guarantee}`
+  const faults = everyFault ? plan.faults : faultsNeeded(algorithm, plan, guarantee)
+  const clauses = clausesOf(
+    plan,
+    limitsOf(algorithm, plan),
+    faults,
+    verdict,
+    runForJobFacts(algorithm, plan),
+  )
+  return causeSentence(withSharing(clauses, plan, algorithm, isOperation(algorithm)))
+}
+
+/** With more faults than this, a plan is not run again without each of them. */
+const WEIGHED_MAX = 8
+
+/** Maximum number of faults in one sentence. */
+const NAMED_MAX = 2
+
+const rankOfEffect = ({ kind }: AnyFaultPlan): number =>
+  ['harm', 'repair', 'cut'].indexOf(faultKinds[kind].effect ?? 'harm')
+
+/** The faults that a violation needs, found by running similar plans; undefined if there are too many faults for that. */
+export const findNeededFaults = (
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+  guarantee: string,
+): readonly AnyFaultPlan[] | undefined =>
+  plan.faults.length <= WEIGHED_MAX ? faultsNeeded(algorithm, plan, guarantee) : undefined
+
+/** The cause and the harm in a run. Without `needed` it names every fault that took effect. `facts` name the jobs of an operation. */
+export const causeAndHarmOf = (
+  run: Pick<RunResult, 'plan' | 'landed' | 'setup'> & {
+    readonly algorithm?: AnyAlgorithm | undefined
+  },
+  verdict: Verdict<string>,
+  needed?: readonly AnyFaultPlan[],
+  facts: readonly TraceEvent[] = [],
+): CauseAndHarm => {
+  const { plan, landed, algorithm } = run
+  const leaseMs = run.setup.lock.leaseMs ?? Infinity
+  const faults = needed ?? plan.faults.filter((_fault, index) => landed.includes(index))
+  // If there are many, name those that do harm themselves. Partitions and failovers are in the story.
+  const harmful = faults
+    .toSorted((one, other) => rankOfEffect(one) - rankOfEffect(other))
+    .slice(0, NAMED_MAX)
+  const named = faults.filter((fault) => harmful.includes(fault))
+  const lock = algorithm ?? algorithms.find(({ name }) => name === plan.algorithm)
+  const limits =
+    lock === undefined ? { leaseMs, holdMaxMs: leaseMs } : { ...limitsOf(lock, plan), leaseMs }
+  const clauses = clausesOf(
+    { ...plan, services: {} },
+    limits,
+    named,
+    verdict,
+    facts,
+    briefFaultWords,
+  )
+  return withSharing(clauses, plan, algorithm, run.setup.operation !== undefined)
+}

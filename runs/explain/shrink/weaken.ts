@@ -1,0 +1,103 @@
+/** All plans that are one step weaker than a plan: one fault less, one client less, a shorter pause, a rounder time. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { settingsIn } from '../../engine/plan/workload-settings.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import { leavesNobody } from './unrecoverable.ts'
+import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
+import { evenerWork } from './even-work.ts'
+import { hastensRival, plainerScripts, shorterWithRivals } from './job-reductions.ts'
+import { lowerNames, noLabels, rounderSeed, underOtherSeeds } from './labels.ts'
+import { fewerClients, fewerFaults, fewerRounds, fewerServers } from './members.ts'
+import { simplerMoments } from './simpler-moments.ts'
+import { simplerThan } from './order.ts'
+import type { Reduction } from './reduction.ts'
+import {
+  calmerNetwork,
+  exacterClocks,
+  fewerSettings,
+  plainerWork,
+  usualBudget,
+  usualForLonger,
+} from './surroundings.ts'
+
+const forOperations =
+  (part: Reduction): Reduction =>
+  (plan, algorithm) =>
+    isOperation(algorithm) ? part(plan, algorithm) : []
+
+const exceptOperations =
+  (part: Reduction): Reduction =>
+  (plan, algorithm) =>
+    isOperation(algorithm) ? [] : part(plan, algorithm)
+
+/** The parts of a plan that may add a second cause to its failure. */
+const roughParts: readonly Reduction[] = [
+  fewerFaults,
+  fewerClients,
+  fewerRounds,
+  forOperations(plainerScripts),
+  evenerWork,
+  fewerServers,
+  noLabels,
+  exacterClocks,
+  fewerSettings,
+]
+
+/** All parts of a plan that can be weakened, the largest steps first. */
+const parts: readonly Reduction[] = [
+  ...roughParts,
+  forOperations(shorterWithRivals),
+  calmerNetwork,
+  (plan, algorithm) =>
+    [...plainerWork(plan, algorithm)].filter((one) => !hastensRival(one, plan, algorithm)),
+  // The length of a pause tells the owner of an operation which lease has expired.
+  exceptOperations(usualForLonger),
+  calmerKinds,
+  fewerFields,
+  smallerGroups,
+  lowerNames,
+  simplerMoments,
+  smallerAmounts,
+  exceptOperations(usualBudget),
+  underOtherSeeds(fewerFaults),
+  underOtherSeeds(fewerClients),
+  underOtherSeeds(fewerRounds),
+  underOtherSeeds(fewerServers),
+  underOtherSeeds(lowerNames),
+  rounderSeed,
+]
+
+/** Without the settings of its plan, a lock would run with its own, which may be others. */
+const keepsSettings = (weaker: Plan, { workload }: Plan, algorithm: AnyAlgorithm): boolean =>
+  settingsIn(weaker.workload) !== undefined ||
+  !(settingsIn(workload) && workloadOf(algorithm).settings)
+
+/** These reductions, without plans that are not simpler than the original. So repeated weakening ends. */
+export const weakeningsByPart: readonly Reduction[] = parts.map(
+  (part) =>
+    function* (plan, algorithm) {
+      const isSimpler = simplerThan(plan, algorithm)
+      for (const weaker of part(plan, algorithm)) {
+        if (
+          isSimpler(weaker) &&
+          !leavesNobody(weaker, plan) &&
+          keepsSettings(weaker, plan, algorithm)
+        )
+          yield weaker
+      }
+    },
+)
+
+/** The first of them, which remove faults, clients, rounds, servers and settings. */
+export const roughWeakenings = weakeningsByPart.slice(0, roughParts.length)
+
+/**
+ * Plans that are one step weaker, the largest steps first: finitely many, the same for the same plan, and all of them
+ * can be run. The requirements on a run (`progressWithinMs`) do not change, and its time limit is never lowered.
+ */
+export function* weakenings(plan: Plan, algorithm: AnyAlgorithm): Generator<Plan, void, void> {
+  for (const part of weakeningsByPart) yield* part(plan, algorithm)
+}

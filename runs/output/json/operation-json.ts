@@ -1,0 +1,53 @@
+/** The fields for an operation that the JSON of `fuzz`, `check` and `diff` has in common. */
+
+import * as v from 'valibot'
+import { unaccepted } from '../../commands/diff/job-failures.ts'
+import type { SearchedOperation } from '../../commands/diff/job-failures.ts'
+import { given } from '../../engine/plan/defaults.ts'
+
+export const sweepSchema = v.object({
+  /** The jobs of all its runs. */
+  jobs: v.number(),
+  /** Those that returned. */
+  returned: v.number(),
+  /** Runs that ended before the invariant. */
+  unjudged: v.number(),
+  /** The longest pause of a job. */
+  longestPauseMs: v.number(),
+  /** How many jobs ran at once while one was held up. */
+  clients: v.number(),
+  /** The faults that it tries at each request. */
+  troubles: v.array(v.string()),
+  /** What would have taken too long, in words. */
+  leftOut: v.array(v.string()),
+  /** The warning if the invariant may be too weak. */
+  weakness: v.exactOptional(v.string()),
+})
+
+export const searchedSchema = v.object({
+  /** The number of runs of its sweep. */
+  fixedRuns: v.number(),
+  /** What they covered; left out if its code ended the thread. */
+  sweep: v.exactOptional(sweepSchema),
+  /** All its failures, new or not. A `race` hides the others of its guarantee. */
+  found: v.array(
+    v.object({
+      /** `invariant` or `progress`. */
+      guarantee: v.string(),
+      /** The worst fault that it needs, such as `late`. */
+      name: v.string(),
+      /** Whether the module accepts it. */
+      accepted: v.boolean(),
+    }),
+  ),
+})
+
+export const searchedJson = (searched: SearchedOperation) => ({
+  fixedRuns: searched.runs,
+  ...given({ sweep: searched.sweep }),
+  found: searched.failures.map((one) => ({
+    guarantee: one.guarantee,
+    name: one.ending ?? one.guarantee,
+    accepted: unaccepted(searched, [one]).length === 0,
+  })),
+})

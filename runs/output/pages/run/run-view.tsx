@@ -1,0 +1,297 @@
+/** The page of one run: the headline, the picture, the sentences that explain it, the verdicts and all events. */
+
+import type { ComponentChildren } from 'preact'
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { ClosestRun, CopyText } from '../../../commands/play/run-page.ts'
+import type { Picture } from '../../../explain/story/picture/picture.ts'
+import type { Scale } from '../../../explain/story/picture/scale.ts'
+import { Chart } from '../chart/chart.tsx'
+import type { Mark } from '../chart/chart.tsx'
+import { drawingOf } from '../chart/drawing.ts'
+import { FaultHandles } from '../chart/fault-handles.tsx'
+import type { FaultDrag } from '../chart/fault-handles.tsx'
+import { clauseOf, momentText, pageSentence } from '../words.ts'
+import { AdviceLine } from './advice-line.tsx'
+import { Captions } from './captions.tsx'
+import { CopyMenu } from './copy-menu.tsx'
+import { EventList } from './event-list.tsx'
+import { useZoomGestures } from './gestures.ts'
+import { useKeys } from './keys.ts'
+import { Selection } from './selection.tsx'
+import { choicesIn, hashOf, wholeRun, zoomed } from './state.ts'
+import type { Choices } from './state.ts'
+import { KINDS, Verdicts } from './verdicts.tsx'
+
+/** What the page shows. */
+export interface RunViewProps {
+  readonly picture: Picture
+  readonly copies: readonly CopyText[]
+  readonly closest?: ClosestRun | undefined
+  /** The command that runs it again as advised. */
+  readonly advised?: string | undefined
+  /** The address of the page of its campaign. */
+  readonly index?: string | undefined
+  /** Makes faults movable in the picture. */
+  readonly onDragFault?: (drag: FaultDrag) => void
+  /** Adds a fault where a reader double-clicks the lane of a node. */
+  readonly onAddFault?: (node: string, atMs: number) => void
+  /** Removes a fault whose sign a reader double-clicks. */
+  readonly onRemoveFault?: (fault: number) => void
+  /** Whether the address contains what is shown. Another page may use its address for something else. */
+  readonly ownsAddress?: boolean
+  /** Hides how to fix the violation, because the reader is to find that out. */
+  readonly hidesAdvice?: boolean
+  /** Changes the run as advised. */
+  readonly onTryAdvice?: (() => void) | undefined
+  /** Shown between the picture and the verdicts. */
+  readonly children?: ComponentChildren
+}
+
+/** How long the choices must stay the same before the address is changed. */
+const ADDRESS_DELAY_MS = 200
+
+/** Around a sentence that is zoomed to. */
+const NEIGHBOURHOOD_MS = 3
+
+const SIGNS = { warning: '~', unclear: '?', good: '✓' } as const
+
+const aboutText = ({ plan, setup, about }: Picture): string => {
+  const { clients, servers } = setup.nodes
+  const count = servers.reduce((sum, { nodes }) => sum + nodes.length, 0)
+  const people = about === 'commit' ? 'coordinator' : 'client'
+  const numbered = (many: number, noun: string): string => `${many} ${noun}${many === 1 ? '' : 's'}`
+  return [
+    setup.lock.name,
+    ...(plan.scenario === undefined ? [] : [plan.scenario]),
+    ...(plan.sequence === undefined ? [] : [`sequence ${plan.sequence}`]),
+    `seed ${plan.seed ?? 0}`,
+    [numbered(clients.length, people), ...(count === 0 ? [] : [numbered(count, 'server')])].join(
+      ', ',
+    ),
+  ].join(' · ')
+}
+
+/** Which part of the run is shown. */
+const windowText = (
+  { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
+  endMs: number,
+): string => {
+  const isShort = toMs - fromMs < 1_000
+  const [from, to] = [fromMs, toMs].map((ms) => momentText(ms, isShort))
+  return `${from} to ${to} of ${momentText(endMs, false)}`
+}
+
+/** The width of the picture on paper, which is in landscape. */
+const PRINTED_WIDTH = 960
+
+/** The width of an element, also after the window has changed, and for printing. */
+const useWidth = () => {
+  const element = useRef<HTMLDivElement>(null)
+  const [width, setWidth] = useState(1_000)
+  useLayoutEffect(() => {
+    const { current } = element
+    if (current === null) return undefined
+    const measure = (): void => setWidth(Math.max(280, current.clientWidth))
+    measure()
+    const observer = new ResizeObserver(measure)
+    observer.observe(current)
+    const print = (): void => setWidth(PRINTED_WIDTH)
+    addEventListener('beforeprint', print)
+    addEventListener('afterprint', measure)
+    return () => {
+      observer.disconnect()
+      removeEventListener('beforeprint', print)
+      removeEventListener('afterprint', measure)
+    }
+  }, [])
+  return { element, width }
+}
+
+export const RunView = ({
+  picture,
+  copies,
+  closest,
+  advised,
+  index: campaign,
+  onDragFault,
+  onAddFault,
+  onRemoveFault,
+  ownsAddress = false,
+  hidesAdvice = false,
+  onTryAdvice,
+  children,
+}: RunViewProps) => {
+  const { element, width } = useWidth()
+  const [choices, setChoices] = useState<Choices>(() =>
+    ownsAddress ? choicesIn(location.hash, picture) : wholeRun(),
+  )
+  const kept = useRef<Scale | undefined>(undefined)
+  const isWhole = choices.fromMs === 0 && choices.toMs >= picture.endMs
+
+  useLayoutEffect(() => {
+    if (!ownsAddress) return undefined
+    const follow = (): void => setChoices(choicesIn(location.hash, picture))
+    addEventListener('hashchange', follow)
+    return () => removeEventListener('hashchange', follow)
+  }, [ownsAddress, picture])
+  useEffect(() => {
+    if (!ownsAddress) return undefined
+    // Browsers are slow to change the address, and refuse to do it for each frame of a zoom.
+    const later = setTimeout(
+      () => history.replaceState(null, '', hashOf(choices, picture) || location.pathname),
+      ADDRESS_DELAY_MS,
+    )
+    return () => clearTimeout(later)
+  }, [choices, ownsAddress, picture])
+
+  const view = { ...choices, toMs: isWhole ? picture.endMs : choices.toMs }
+  const beside = choices.compare && closest !== undefined ? [closest.picture] : []
+  const drawing = drawingOf({ picture, view, width, id: 'run', beside, scale: kept.current })
+  const { layout } = drawing
+
+  const zoom = useCallback(
+    ({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }) =>
+      setChoices((before) => zoomed(before, fromMs, toMs, picture.endMs)),
+    [picture],
+  )
+  const toWhole = (): void => setChoices({ ...wholeRun(), compare: choices.compare })
+  const toMoment = (atMs: number): void =>
+    setChoices((before) => ({
+      ...zoomed(before, atMs - NEIGHBOURHOOD_MS, atMs + NEIGHBOURHOOD_MS, picture.endMs),
+      messages: true,
+    }))
+  const choose = (event: number): void =>
+    setChoices((before) => {
+      const atMs = picture.moments[event]?.atMs ?? 0
+      const isInView = atMs >= before.fromMs && atMs <= Math.max(before.toMs, view.toMs)
+      const shown = isInView ? before : { ...before, fromMs: 0, toMs: Infinity }
+      return { ...shown, event: before.event === event ? undefined : event }
+    })
+  const toggle = (name: 'messages' | 'clocks' | 'compare') => (): void =>
+    setChoices((before) => ({ ...before, [name]: !before[name] }))
+
+  const shown = picture.moments.flatMap((moment, index) =>
+    (moment.isKey || index === choices.event) &&
+    moment.atMs >= view.fromMs &&
+    moment.atMs <= view.toMs
+      ? [{ index, moment }]
+      : [],
+  )
+  useZoomGestures(
+    element,
+    { scale: drawing.scale, left: layout.left, right: layout.right, window: view, zoom },
+    picture.endMs,
+  )
+  useKeys({
+    element,
+    picture,
+    choices,
+    setChoices,
+    toWhole,
+    toggle,
+    zoom: (factor) => {
+      const more = (view.toMs - view.fromMs) * (factor - 1)
+      zoom({ fromMs: view.fromMs - more / 2, toMs: view.toMs + more / 2 })
+    },
+  })
+
+  const drag = (change: FaultDrag): void => {
+    // Only what is dragged should move.
+    kept.current = change.isOver ? undefined : (kept.current ?? drawing.scale)
+    onDragFault?.(change)
+  }
+  const chosenMs = choices.event === undefined ? undefined : picture.moments[choices.event]?.atMs
+  const difference =
+    closest?.firstDifferenceMs === undefined
+      ? []
+      : [{ atMs: closest.firstDifferenceMs, text: 'first difference' }]
+  const marks: readonly Mark[] = [
+    ...(chosenMs === undefined ? [] : [{ atMs: chosenMs }]),
+    ...(choices.compare ? difference : []),
+  ]
+  const { tone, text, detail, kind = 'safety', isOfGuarantee = false } = picture.headline
+  const button = (name: 'messages' | 'clocks' | 'compare', label: string) => (
+    <button type="button" aria-pressed={choices[name]} onClick={toggle(name)}>
+      {label}
+    </button>
+  )
+  return (
+    <>
+      <header>
+        <div>
+          <h1 class={tone}>
+            <span class="sign-of-tone" aria-hidden="true">
+              {tone === 'harm' || isOfGuarantee ? KINDS[kind] : SIGNS[tone]}
+            </span>{' '}
+            {pageSentence(text)}
+          </h1>
+          {detail !== undefined && <p class="detail">{pageSentence(detail)}</p>}
+          {!hidesAdvice && (picture.advice !== undefined || onDragFault !== undefined) && (
+            <AdviceLine advice={picture.advice} command={advised} onTry={onTryAdvice} />
+          )}
+          <p class="about">
+            {campaign !== undefined && (
+              <>
+                <a href={campaign}>All results</a>
+                {' · '}
+              </>
+            )}
+            {aboutText(picture)}
+            {!isWhole && ` · ${windowText(view, picture.endMs)}`}
+          </p>
+        </div>
+        <nav aria-label="View">
+          {!isWhole && (
+            <button type="button" onClick={toWhole}>
+              Whole run
+            </button>
+          )}
+          {picture.messages.length > 0 && button('messages', 'Messages')}
+          {button('clocks', 'Clocks')}
+          {closest !== undefined && button('compare', 'Compare')}
+          <CopyMenu copies={copies} />
+        </nav>
+      </header>
+      <div class="picture" ref={element}>
+        <Chart drawing={drawing} width={width} marks={marks}>
+          <Selection drawing={drawing} onSelect={zoom} onAdd={onAddFault} />
+          {onDragFault !== undefined && (
+            <FaultHandles drawing={drawing} onDrag={drag} onRemove={onRemoveFault} />
+          )}
+        </Chart>
+        {layout.clientsLeftOut > 0 && <p class="note">and {layout.clientsLeftOut} more clients</p>}
+        <Captions
+          drawing={drawing}
+          width={width}
+          shown={shown}
+          chosen={choices.event}
+          onChoose={choose}
+          onZoom={toMoment}
+        />
+      </div>
+      {choices.compare && closest !== undefined && (
+        <section class="beside" aria-label="Closest run that did not fail">
+          <h2>Closest run that did not fail: {clauseOf(closest.difference)}</h2>
+          <Chart
+            drawing={drawingOf({
+              picture: closest.picture,
+              view,
+              width,
+              id: 'closest',
+              scale: drawing.scale,
+            })}
+            width={width}
+            marks={difference}
+          />
+        </section>
+      )}
+      {children}
+      <Verdicts picture={picture} onChoose={choose} />
+      <EventList picture={picture} chosen={choices.event} onChoose={choose} />
+      <p class="note keys">
+        <kbd>←</kbd> <kbd>→</kbd> next event · <kbd>+</kbd> <kbd>−</kbd> or Ctrl and the wheel: zoom
+        · <kbd>Esc</kbd> whole run
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,67 @@
+/** The answer on a lock in words: its defects, the limits of its kind, and their repairs. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import { isLiveness } from '#checkers'
+import type { AnsweredFinding } from '../../explain/answer/answer.ts'
+import { isDefect, isOnlyNamed } from '../../engine/endings/endings.ts'
+import type { Advice } from '../../engine/endings/endings.ts'
+import { endingText } from '../../engine/endings/limit-ways.ts'
+import { hanging } from './style.ts'
+import type { Style } from './style.ts'
+import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
+
+/** The harm of a limit. */
+const harmOf = ({ semaphore }: AnyAlgorithm, guarantee: string): string => {
+  if (isLiveness(guarantee)) return 'nobody gets in'
+  return guarantee === 'ownership'
+    ? 'a client ends the hold of another'
+    : `${semaphore ? 'too many' : 'two'} clients get in`
+}
+
+/** What happens, with the harm if it is a limit: "two clients get in when a clock jumps". */
+export const answerText = (
+  algorithm: AnyAlgorithm,
+  { guarantee, ending }: Omit<AnsweredFinding, 'repair'>,
+): string => {
+  const what = endingText(algorithm, ending)
+  if (ending.forgetsUnknown === true) return FORGETS_UNKNOWN
+  if (isOperation(algorithm)) {
+    const harm = isLiveness(guarantee) ? 'your jobs get stuck' : 'your data go wrong'
+    return `${harm} ${ending.name === 'race' ? 'although' : 'when'} ${what}`
+  }
+  const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
+  return namesHarm ? what : `${harmOf(algorithm, guarantee)} when ${what}`
+}
+
+/** Where the documentation is in the project of a user. */
+export const INSTALLED_DOCS = 'node_modules/locksim/docs/'
+
+const triedText = (advice: Advice, isBrief: boolean): string => {
+  const { triedIn } = advice
+  if (triedIn === undefined) return isOnlyNamed(advice) ? ' (not tried)' : ''
+  return isBrief ? ' (tried)' : ` (tried on this run and ${triedIn - 1} similar ones)`
+}
+
+/** The advice in one line. `docs` is the folder of the documentation, e.g. `docs/`. */
+export const adviceText = (advice: Advice, docs: string, { isBrief = false } = {}): string => {
+  const { text, options, page, declaration } = advice
+  return [
+    text,
+    ...(options === undefined ? [] : [`: ${options}`]),
+    ...(page === undefined ? [] : [`, see ${docs}${page}`]),
+    triedText(advice, isBrief),
+    ...(declaration === undefined ? [] : [`.\n${declaration}`]),
+  ].join('')
+}
+
+/** The line with a repair. `docs` is the folder of the documentation. */
+export const fixLines = (
+  advice: Advice | undefined,
+  docs: string,
+  style: Style,
+  options?: { readonly isBrief: boolean },
+): readonly string[] =>
+  advice === undefined
+    ? []
+    : hanging(style.paint.dim('fix:   '), adviceText(advice, docs, options), style)

@@ -1,0 +1,228 @@
+/** The result of a check as text: a line for each lock, the differences with their stories, and what to do next. */
+
+import { countOf } from '#checkers'
+import { listOf } from '#sim'
+import type { CheckResult } from '../../commands/check/check-folder.ts'
+import { FRESH_RUNS } from '../../commands/check/differences.ts'
+import type { CheckDifference, Rechecked } from '../../commands/check/differences.ts'
+import type { LockCheck } from '../../commands/check/lock-task.ts'
+import { shardText } from '../../commands/check/shard.ts'
+import { parsePlan } from '../../engine/plan/plan.ts'
+import { commandLine } from '../../engine/plan/repeat.ts'
+import { serviceFlags, withStatedText } from '../../engine/plan/service-options.ts'
+import { sparsePlan } from '../../engine/plan/sparse.ts'
+import { isScripted } from '../../engine/plan/work.ts'
+import type { Story } from '../../explain/story/story.ts'
+import { gapBehind, signed, signOfViolated, statement } from '../verdict-signs.ts'
+import type { Sign } from '../verdict-signs.ts'
+import { highlightsOf } from '../../explain/story/highlights.ts'
+import { fixLines } from './answer-text.ts'
+import { evidenceLines } from './evidence-text.ts'
+import { storyText } from './story-text.ts'
+import { hanging, indented, pageOf, printable } from './style.ts'
+import type { Style } from './style.ts'
+import { warningsOfCheck } from '../operation-warnings.ts'
+
+/** The stories of the violations, by the difference that they explain. */
+export type Stories = ReadonlyMap<CheckDifference, Story>
+
+/** The pages that were written, by the difference that they show. */
+export type Pages = ReadonlyMap<CheckDifference, string>
+
+/** A violation has the sign of its kind. Other differences are not violations. */
+const signOfDifferences = (differences: readonly CheckDifference[]): Sign => {
+  const violated = differences.flatMap(({ kind, guarantee }) =>
+    kind === 'broken' && guarantee !== undefined ? [guarantee] : [],
+  )
+  return violated.length > 0 ? signOfViolated(violated) : 'failed'
+}
+
+/** The result for one lock in a line, and below it the changes in its code. `all` are the names of all locks. */
+export const checkLine = (check: LockCheck, all: readonly string[], style: Style): string => {
+  const { edits, update, notes } = check
+  const warnings = warningsOfCheck(check).flatMap((text) =>
+    indented(2, `WARNING: ${text}`, style, style.paint.strong),
+  )
+  const caveats = (check.caveats ?? []).flatMap((text) => indented(2, text, style, style.paint.dim))
+  const line = pageOf([resultLine(check, all, style).trimEnd(), ...warnings, ...caveats])
+  // With --update, the code is recorded as well.
+  if (update !== undefined) return line
+  const changed =
+    edits.length === 0
+      ? []
+      : [`changed since its counterexamples were recorded: ${edits.join(', ')}`]
+  return pageOf([
+    line.trimEnd(),
+    ...changed.flatMap((text) => indented(2, text, style, style.paint.dim)),
+    ...notes.flatMap((text) => indented(2, text, style)),
+  ])
+}
+
+const resultLine = (check: LockCheck, all: readonly string[], style: Style): string => {
+  const { algorithm, budget, files, verdicts, differences, notes, recorded, update, operation } =
+    check
+  const fixed = operation === undefined ? '' : `${countOf(operation.runs, 'fixed run')}, `
+  const accepted = operation?.accepts.length ? `; it accepts ${listOf(operation.accepts)}` : ''
+  const name = printable(algorithm).padEnd(Math.max(...all.map(({ length }) => length)))
+  // "0 counterexamples" would contradict the warning on a failure that is being recorded.
+  const saved =
+    operation && files.length === 0 ? '' : `${countOf(files.length, 'counterexample')}, `
+  const tested = `${saved}${fixed}${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}${accepted}`
+  const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
+  const first = check.needsUpdate === true ? 'its record needs --update; ' : ''
+  const line = (sign: Sign, told: string): string =>
+    pageOf(
+      hanging(
+        `${signed(sign, style)}${gapBehind(sign)}${name}  `,
+        `${first}${told}`,
+        style,
+        style.paint.dim,
+      ),
+    )
+  if (differences.length > 0) {
+    const count = countOf(differences.length, 'difference')
+    return line(signOfDifferences(differences), `${count} in ${tested}`)
+  }
+  const passed = warningsOfCheck(check).length === 0 ? 'good' : 'aside'
+  if (update !== undefined) return line(passed, `checked: ${tested}`)
+  if (notes.length > 0) return line('aside', `no worse than recorded: ${tested}`)
+  if (recorded !== undefined) return line(passed, `as recorded: ${tested}`)
+  return violated.length === 0 || operation !== undefined
+    ? line(passed, `held: ${tested}`)
+    : line('aside', `not documented, and violated: ${listOf(violated)}; ${tested}`)
+}
+
+/** What is shown of the differences besides their messages. */
+interface Shown {
+  readonly stories: Stories
+  readonly pages: Pages
+  /** The folder of the documentation, e.g. `docs/`. */
+  readonly docs: string
+}
+
+/** The options of `run` for a plan that violates the guarantee now, if it is not the recorded one. */
+const similarRun = ({ recheck, counterexample }: Rechecked): readonly string[] | undefined => {
+  if (recheck.outcome !== 'still broken') return undefined
+  const [now, recorded] = [recheck.plan, parsePlan(counterexample.plan)].map((plan) =>
+    JSON.stringify(sparsePlan(plan)),
+  )
+  return now === undefined || now === recorded
+    ? undefined
+    : ['--plan', now, '--guarantee', counterexample.guarantee]
+}
+
+/** The command that shows a difference again: its counterexample, a similar plan, or the fresh runs of the lock. */
+export const repeatCommand = (
+  folder: string,
+  { algorithm, files, budget: { seed, runs, service } }: LockCheck,
+  { file }: CheckDifference,
+): string => {
+  if (file === undefined) {
+    const budget = ['--seed', String(seed), '--runs', String(runs)]
+    return commandLine(['check', folder, '--only', algorithm, ...budget, ...serviceFlags(service)])
+  }
+  const repeated = files.find(({ path }) => path === file)
+  const similar = repeated === undefined ? undefined : similarRun(repeated)
+  return commandLine(similar === undefined ? ['replay', file] : ['run', algorithm, ...similar])
+}
+
+const differenceOf = (
+  folder: string,
+  lock: LockCheck,
+  difference: CheckDifference,
+  { stories, pages, docs }: Shown,
+  style: Style,
+): readonly string[] => {
+  const { message, counterexample, repair, evidence } = difference
+  const isFixed =
+    counterexample !== undefined && isScripted(counterexample.plan) && evidence !== undefined
+  const story = stories.get(difference)
+  const html = pages.get(difference)
+  return [
+    ...statement(signOfDifferences([difference]), message, style),
+    ...(counterexample === undefined || isFixed ? [] : indented(2, counterexample.sentence, style)),
+    ...(story === undefined || evidence !== undefined
+      ? []
+      : ['', storyText(highlightsOf(story), style).trimEnd()]),
+    ...(evidence === undefined ? [] : ['', ...evidenceLines(evidence, style), '']),
+    ...fixLines(repair, docs, style),
+    ...(html === undefined ? [] : [`${style.paint.dim('html:')}  ${printable(html)}`]),
+    `${style.paint.dim('again:')} ${printable(repeatCommand(folder, lock, difference))}`,
+    '',
+  ]
+}
+
+const nounFor = (checks: readonly LockCheck[]): string => {
+  const operations = checks.filter(({ operation }) => operation !== undefined)
+  if (operations.length === 0) return 'lock'
+  return operations.length === checks.length ? 'operation' : 'module'
+}
+
+const hintOf = (
+  { folder, locks, service, shard }: CheckResult,
+  style: Style,
+): readonly string[] => {
+  const kinds = new Set(locks.flatMap(({ differences }) => differences.map(({ kind }) => kind)))
+  const noun = nounFor(locks.filter(({ differences }) => differences.length > 0))
+  if (kinds.size === 1 && kinds.has('fails')) return [`Fix the code of the ${noun}.`]
+  if (noun === 'operation' && kinds.has('untested'))
+    return ['Too little was tested, so this cannot be recorded.']
+  const advice = kinds.has('broken')
+    ? `Fix the ${noun}. Or accept these results: record them, and commit the files.`
+    : 'If the change is intended, record it, and commit the files:'
+  // The next check uses these parameters only if they are recorded.
+  const asked = locks.find(
+    ({ recorded, budget }) => recorded === undefined && budget.runs !== FRESH_RUNS,
+  )
+  const runs = asked === undefined ? [] : ['--runs', String(asked.budget.runs)]
+  const part = shard === undefined ? [] : ['--shard', shardText(shard)]
+  const update = commandLine([
+    'check',
+    folder,
+    ...part,
+    ...runs,
+    ...serviceFlags(service),
+    '--update',
+  ])
+  return [...indented(0, advice, style), `  ${printable(update)}`]
+}
+
+/** Which part of the locks was checked; empty without a shard. */
+export const shardLine = ({ shard, locks }: CheckResult, style: Style): string => {
+  if (shard === undefined) return ''
+  const total = countOf(shard.totalLocks, nounFor(locks) === 'lock' ? 'lock' : 'module')
+  const what =
+    shard.index > shard.totalLocks
+      ? `nothing to check, with only ${total} for ${shard.count} shards`
+      : `checked ${locks.length} of ${total}`
+  return pageOf(indented(0, `shard ${shardText(shard)}: ${what}`, style))
+}
+
+/** The differences, and what to do about them. */
+export const checkDifferences = (result: CheckResult, shown: Shown, style: Style): string => {
+  const lines = result.locks.flatMap((lock) =>
+    lock.differences.length === 0
+      ? []
+      : [
+          style.paint.strong(printable(lock.algorithm)),
+          '',
+          ...lock.differences.flatMap((one) =>
+            differenceOf(result.folder, lock, one, shown, style),
+          ),
+        ],
+  )
+  const hasNews = lines.length > 0 || result.locks.some(({ notes }) => notes.length > 0)
+  return hasNews ? pageOf(['', ...lines, ...hintOf(result, style)]) : ''
+}
+
+/** The changes that `--update` wrote. */
+export const checkChanges = ({ changes }: CheckResult, style: Style): string =>
+  changes.length === 0
+    ? `\nnothing has changed, nothing was written\n`
+    : pageOf([
+        '',
+        ...changes.flatMap(({ what, path, why }) => [
+          `${style.paint.strong(what)} ${printable(path)}`,
+          ...indented(2, why, style, style.paint.dim),
+        ]),
+      ])

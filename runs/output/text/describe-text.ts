@@ -1,0 +1,157 @@
+/** A lock on one page: its steps, documented guarantees, requirements and costs, when to use it, and how it fails. */
+
+import { countOf, inMs } from '#checkers'
+import { cellsOf } from '../../commands/matrix/cells.ts'
+import type { CommitCosts, LockCosts } from '../../commands/matrix/costs.ts'
+import type { Description } from '../../commands/matrix/description.ts'
+import type { Requirement } from '../../commands/matrix/requirements.ts'
+import { matrixConclusions, matrixOfLock } from './matrix-text.ts'
+import { highlightsOf } from '../../explain/story/highlights.ts'
+import { storyText } from './story-text.ts'
+import { hanging, indented, pageOf } from './style.ts'
+import type { Style } from './style.ts'
+
+const NAME_COLUMNS = 20
+
+const entry = (name: string, text: string, style: Style): string[] =>
+  hanging(`  ${style.paint.dim(name.padEnd(NAME_COLUMNS))}`, text, style)
+
+const list = (items: readonly string[], style: Style): string[] =>
+  items.flatMap((item) => hanging('  - ', item, style))
+
+const requirementLine = ({ requirement, answer, because }: Requirement, style: Style): string[] => {
+  const { paint } = style
+  const tint = answer === 'yes' ? paint.good : answer === 'no' ? paint.bad : paint.dim
+  const [first = '', ...more] = entry(requirement, `${answer}: ${because}`, style)
+  return [first.replace(answer, tint(answer)), ...more]
+}
+
+const costLines = (costs: LockCosts, style: Style): string[] => {
+  const after = (ms: number | undefined): string =>
+    ms === undefined ? 'no other client gets the lock' : `the next client gets it after ${inMs(ms)}`
+  return [
+    ...entry(
+      'to acquire it',
+      `${countOf(costs.acquireRequests, 'request')} in ${countOf(costs.acquireRoundTrips, 'round trip')}${costs.peerMessages > 0 ? `; ${countOf(costs.peerMessages, 'message')} between the servers per grant` : ''}`,
+      style,
+    ),
+    ...entry(
+      'to release it',
+      `${countOf(costs.releaseRequests, 'request')} in ${countOf(costs.releaseRoundTrips, 'round trip')}`,
+      style,
+    ),
+    ...entry(
+      'with 10 clients',
+      `${countOf(costs.crowdWakeUps, 'client')} woken per release, ${countOf(costs.crowdRequests, 'request')} per grant`,
+      style,
+    ),
+    ...entry('holder crashes', after(costs.takeOverMs), style),
+    ...entry('holder loses power', after(costs.takeOverSilentMs), style),
+  ]
+}
+
+const commitCostLines = (costs: CommitCosts, style: Style): string[] => [
+  ...entry(
+    'per transaction',
+    `${countOf(costs.requests, 'request')}${costs.peerMessages > 0 ? `, ${countOf(costs.peerMessages, 'message')} between the participants` : ''}; decided after ${inMs(costs.decidedMs)}, with a latency of 1 ms`,
+    style,
+  ),
+  ...entry(
+    'coordinator crash',
+    costs.blockedMs === undefined
+      ? 'rows stay locked until it restarts'
+      : `rows stay locked for ${inMs(costs.blockedMs)}`,
+    style,
+  ),
+]
+
+/**
+ * `costs` has the measured costs. A lock also has `requirements`, each with an `answer` (`yes`,
+ * `no`, `not offered` or `not tested`) and its reason, `because`.
+ */
+const numbersOf = (measured: Description['measured']) => {
+  if ('commitCosts' in measured) {
+    const { commitCosts } = measured
+    return { costs: { ...commitCosts, blockedMs: commitCosts.blockedMs ?? null } }
+  }
+  const { requirements, costs } = measured
+  const { takeOverMs = null, takeOverSilentMs = null } = costs
+  return { requirements, costs: { ...costs, takeOverMs, takeOverSilentMs } }
+}
+
+/** The page as one JSON value. */
+export const describeJson = ({ row, measured }: Description) => {
+  const { algorithm } = row
+  const cells = cellsOf(row)
+  return {
+    format: 'locksim-describe/2',
+    /** The name of the lock. */
+    algorithm: algorithm.name,
+    /** The lock in one line. */
+    summary: algorithm.summary,
+    /** The documentation or code that it follows. */
+    sources: algorithm.sources,
+    /** How it is acquired, held and released. */
+    steps: algorithm.steps ?? [],
+    /** When to use it, or null. */
+    useWhen: algorithm.useWhen ?? null,
+    /** The guarantees that it documents. */
+    claims: algorithm.claims,
+    ...numbersOf(measured),
+    /**
+     * Each violated `guarantee` with its `fault` class, the `seed` for `run --under`, and the
+     * command of an `example`. The last two may be null.
+     */
+    breaks: cells
+      .filter(({ verdict }) => verdict === 'violated')
+      .map(({ guarantee, fault, violated, runs, failing, example }) => ({
+        guarantee,
+        fault,
+        violated,
+        runs,
+        seed: failing?.seed ?? null,
+        example: example?.command ?? null,
+      })),
+  }
+}
+
+/** The page as text. */
+export const describeReport = (description: Description, style: Style): string => {
+  const { row, measured, simplest } = description
+  const { algorithm } = row
+  const { paint } = style
+  const section = (title: string, lines: readonly string[]): string =>
+    pageOf([paint.strong(title), ...lines, ''])
+  const steps = algorithm.steps ?? ['not documented']
+  const claims = algorithm.claims.map(({ guarantee, from }) => `${guarantee}: ${from}`)
+  return [
+    section(algorithm.name, indented(2, algorithm.summary, style)),
+    section(
+      'Steps',
+      steps.flatMap((step, index) => hanging(`  ${index + 1}. `, step, style)),
+    ),
+    section('Sources', list(algorithm.sources, style)),
+    section('Documented guarantees', claims.length === 0 ? ['  none'] : list(claims, style)),
+    ...('commitCosts' in measured
+      ? [section('Costs', commitCostLines(measured.commitCosts, style))]
+      : [
+          section(
+            'Requirements',
+            measured.requirements.flatMap((one) => requirementLine(one, style)),
+          ),
+          section('Costs', costLines(measured.costs, style)),
+        ]),
+    section('When to use it', indented(2, algorithm.useWhen ?? 'Not documented.', style)),
+    `${paint.strong('How it fails')}\n${matrixConclusions([row], style)}\n`,
+    `${matrixOfLock(row, style).split('\n').slice(1).join('\n')}\n`,
+    ...(simplest === undefined ? [] : [simplestText(simplest, style)]),
+  ].join('')
+}
+
+const simplestText = (
+  { guarantee, under, story, command }: NonNullable<Description['simplest']>,
+  style: Style,
+): string => {
+  const title = `Example: ${guarantee} under ${under}`
+  return `${pageOf(indented(0, title, style, style.paint.strong))}\n${storyText(highlightsOf(story), style)}\n${style.paint.dim('again:')} ${command}\n`
+}

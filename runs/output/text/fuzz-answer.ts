@@ -1,0 +1,123 @@
+/** The answer of a campaign in words, which the brief report and the page share. */
+
+import { isOperation } from '#algorithms'
+import { countOf } from '#checkers'
+import { listOf } from '#sim'
+import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
+import { isAccepted } from '../../commands/fuzz/fuzz-outcome.ts'
+import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
+import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
+import { isDefect, LIMITS } from '../../engine/endings/endings.ts'
+import { roundedDuration } from '../../engine/plan/fault-words.ts'
+import { listed } from '../../engine/plan/wrap.ts'
+import { decides, EXIT } from '../../engine/run/outcome.ts'
+import type { Sign } from '../verdict-signs.ts'
+import { answerText } from './answer-text.ts'
+import { incompleteTexts, runsText, signOfFound } from './fuzz-text.ts'
+import { greenHeadlineOf } from './operation-text.ts'
+
+/** Whether the answer on a campaign is that it found limits and no defect. */
+export const hasOnlyLimits = ({ algorithm, answer, stopped }: AnsweredCampaign): boolean => {
+  if (isOperation(algorithm)) return false
+  const [top] = answer.findings
+  // A campaign that ends at the first violation may end before it finds a defect.
+  return top !== undefined && isAnswered(top) && !isDefectFound(top) && stopped !== 'found'
+}
+
+/** The first line for a violation. A lock without a defect never gets the sign of a broken one. */
+export const headlineOf = (
+  result: AnsweredCampaign,
+  one: ViolatedGuarantee,
+): readonly [Sign, string] => {
+  const { algorithm, answer } = result
+  const { name } = algorithm
+  const sign = signOfFound(one)
+  if (!isAnswered(one)) return [sign, `${name}: ${one.counterexample.sentence}`]
+  const what = answerText(algorithm, one)
+  if (isOperation(algorithm)) {
+    const isDoubted = one.ending.forgetsUnknown === true
+    const lead = isDefectFound(one) && !isDoubted ? `${name} has a defect` : name
+    return (
+      greenHeadlineOf(result) ?? [
+        sign,
+        `${lead}: ${what}${isDoubted ? '' : ` (${one.ending.name})`}.`,
+      ]
+    )
+  }
+  if (isDefectFound(one))
+    return [sign, `${name} has ${one === answer.findings[0] ? 'a' : 'another'} defect: ${what}.`]
+  if (!hasOnlyLimits(result)) return [sign, `${name}: ${what}. This is a limit of such locks.`]
+  return answer.exitCode === EXIT.held && isAccepted(result, one)
+    ? ['good', `${name}: no defect found, and its limits are accepted.`]
+    : ['limited', `${name}: no defect found in its code, but such locks have limits.`]
+}
+
+/** Why limits give the exit code 1, and how to accept them; nothing if that would not help. */
+export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
+  const { answer, accepts, algorithm, stopped } = result
+  const open = answer.findings.filter((one) => one.decides && !isAccepted(result, one))
+  const isLimit = ({ ending }: Finding): boolean => ending !== undefined && !isDefect(ending.name)
+  if (answer.exitCode !== EXIT.broken || stopped === 'interrupted' || !open.every(isLimit))
+    return []
+  const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))
+  const names = LIMITS.filter((name) => missing.includes(name) || accepts.includes(name))
+  const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limits' : listOf(missing)}. To accept them, add`
+  return algorithm.isRealCode === true
+    ? [
+        `${why} this to the export \`locksim\` of the module, or use --accept:`,
+        `accepts: [${names.map((name) => `'${name}'`).join(', ')}]`,
+      ]
+    : [`${why}:`, `--accept ${names.join(',')}`]
+}
+
+/** The note on long work, if it is not among the findings. */
+export const longWorkNotes = ({ examination, answer }: AnsweredCampaign): readonly string[] => {
+  const { lostAfterMs, firstLeaseMs, renewsAfterMs } = examination.profile ?? {}
+  const isTold = answer.findings.some(
+    (one) => isDefectFound(one) || one.ending?.name === 'long-work',
+  )
+  if (typeof lostAfterMs !== 'number' || lostAfterMs === 0 || isTold) return []
+  const isPlainLease = renewsAfterMs === undefined && firstLeaseMs !== 0
+  const after = roundedDuration(Math.min(lostAfterMs, (isPlainLease && firstLeaseMs) || Infinity))
+  const advice = isPlainLease ? 'renew the lease' : 'is that intended?'
+  return [
+    `note: without any fault, a job of more than ${after} loses the lock (long-work); ${advice}`,
+  ]
+}
+
+/**
+ * The first line for a lock that protected the data, although it violated guarantees that it does not document: their stories would read
+ * as the answer. Undefined for any other result.
+ */
+export const reassuranceOf = (result: AnsweredCampaign): string | undefined =>
+  result.answer.findings.length > 0 && result.answer.hasProtectedData
+    ? `${result.algorithm.name}: no defect found, and it protected your data in these runs (evidence, not proof).`
+    : undefined
+
+/** The coverage counts only random runs, but a finding can show that a fault took effect in a fixed one. */
+const untriedFaults = ({ coverage, answer }: AnsweredCampaign): readonly string[] => {
+  const causes = answer.findings
+    .filter(({ counterexample, isRough }) => counterexample.minimal || isRough === true)
+    .flatMap(({ counterexample }) => counterexample.plan.faults ?? [])
+  return coverage.neverLanded.filter((kind) => causes.every((fault) => fault.kind !== kind))
+}
+
+/** The coverage in one sentence. */
+export const coverageText = (result: AnsweredCampaign): string => {
+  // Nobody can act on a guarantee that the lock does not claim.
+  const untested = result.answer.untested.filter((name) =>
+    decides(result.algorithm, name, result.guarantee),
+  )
+  const neverLanded = untriedFaults(result)
+  const stuck = result.neverReleased.runs
+  return [
+    runsText(result),
+    ...(stuck === 0 ? [] : [`a release never returned in ${countOf(stuck, 'run')}`]),
+    ...(neverLanded.length === 0 || result.runs === 0
+      ? []
+      : [`never took effect: ${listed(neverLanded)}`]),
+    ...(untested.length === 0 ? [] : [`untested: ${listed(untested)}`]),
+    ...incompleteTexts(result),
+  ].join('; ')
+}

@@ -1,0 +1,79 @@
+/** The limits of a lock on the first screen: what can still happen, what helps, and how to accept it. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { isLiveness } from '#checkers'
+import type { GuaranteeName } from '#checkers'
+import type { AnsweredFinding } from '../../explain/answer/answer.ts'
+import { MANAGED } from '../../explain/answer/repairs.ts'
+import type { Repair } from '../../engine/endings/endings.ts'
+import { isOnlyNamed } from '../../engine/endings/endings.ts'
+import { explainedBy } from '../../engine/endings/hold-readers.ts'
+import { endingText } from '../../engine/endings/limit-ways.ts'
+import { printable } from '../../engine/plan/printable.ts'
+import { statement } from '../verdict-signs.ts'
+import { indented } from './style.ts'
+import type { Style } from './style.ts'
+
+const harmTo = ({ semaphore }: AnyAlgorithm, { guarantee, ending }: AnsweredFinding): string => {
+  if (ending.name === 'repeated' || ending.name === 'missed')
+    return 'Due work may not run exactly once:'
+  if (isLiveness(guarantee)) return 'Nobody gets the lock for a long time, if'
+  if (guarantee === 'ownership') return 'A client can end the hold of another, if'
+  if (semaphore !== undefined)
+    return `More than ${semaphore.permits} jobs can still run at once, if`
+  return explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
+    ? "Two jobs can still run at once, and overwrite each other's data, if"
+    : `It violates ${guarantee}, if`
+}
+
+const NO_TOKENS = 'Mails and payments need an idempotency key'
+
+/** What the repair with tokens means, for somebody who has not read the manual. */
+const tokensText = ({ kind, options }: Repair, docs: string): string => {
+  if (options !== undefined)
+    return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must. ${NO_TOKENS}: ${docs}fencing.md`
+  const own =
+    kind === 'own-connection' ? 'Writes on the connection that has the lock are safe. ' : ''
+  return `${own}A fencing token is a number that grows with each holder. Your database refuses writes with an old one. ${NO_TOKENS}: ${docs}fencing.md`
+}
+
+/** What the few words of the repairs leave out. */
+const notesOn = (limits: readonly AnsweredFinding[], docs: string): readonly string[] => {
+  const tokens = limits.find(({ repair }) => repair.kind !== undefined)?.repair
+  const named = limits.flatMap(({ repair }) => (isOnlyNamed(repair) ? printable(repair.brief) : []))
+  return [
+    ...(tokens === undefined ? [] : [tokensText(tokens, docs)]),
+    ...(limits.some(({ repair }) => repair.page === MANAGED)
+      ? [`Settings by provider: ${docs}${MANAGED}`]
+      : []),
+    ...(named.length === 0 ? [] : [`Not tried: ${[...new Set(named)].join('; ')}`]),
+  ]
+}
+
+/** Limits in one line each below their harm. On a narrow page a repair has its own line. */
+export const limitLines = (
+  algorithm: AnyAlgorithm,
+  limits: readonly AnsweredFinding[],
+  docs: string,
+  style: Style,
+): readonly string[] => {
+  const harmOf = (one: AnsweredFinding): string => harmTo(algorithm, one)
+  const nameColumns = Math.max(...limits.map(({ ending }) => ending.name.length)) + 1
+  const whenOf = ({ ending }: AnsweredFinding): string =>
+    `${ending.name.padEnd(nameColumns)} ${printable(endingText(algorithm, ending))}`
+  const columns = Math.max(...limits.map((one) => whenOf(one).length))
+  const linesOf = (one: AnsweredFinding): readonly string[] => {
+    const fix = `→ ${printable(one.repair.brief)}`
+    const line = `  ${whenOf(one).padEnd(columns)} ${fix}`
+    return line.length <= style.columns
+      ? [line]
+      : [...indented(2, whenOf(one), style), ...indented(nameColumns + 3, fix, style)]
+  }
+  return [
+    ...[...new Set(limits.map(harmOf))].flatMap((harm) => [
+      ...statement('limited', harm, style),
+      ...limits.filter((one) => harmOf(one) === harm).flatMap(linesOf),
+    ]),
+    ...notesOn(limits, docs).flatMap((note) => indented(2, note, style, style.paint.dim)),
+  ]
+}

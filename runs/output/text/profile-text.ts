@@ -1,0 +1,84 @@
+/** The profile of a lock in words. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { LockProfile } from '../../plans/fixed/profile.ts'
+import { roundedDuration } from '../../engine/plan/fault-words.ts'
+import { hanging, indented } from './style.ts'
+import type { Style } from './style.ts'
+
+const leaseText = ({ firstLeaseMs, renewedLeaseMs, renewsAfterMs }: LockProfile): string => {
+  if (firstLeaseMs === undefined) return 'not measured'
+  if (firstLeaseMs === null || firstLeaseMs === 0) return 'none'
+  const lease = roundedDuration(firstLeaseMs)
+  if (renewsAfterMs === undefined) return lease
+  const isOther = typeof renewedLeaseMs === 'number' && renewedLeaseMs !== firstLeaseMs
+  return `${lease}, renewed${isOther ? ` to ${roundedDuration(renewedLeaseMs)}` : ''} after ${roundedDuration(renewsAfterMs)}`
+}
+
+const longWorkTexts = ({ longWorkMs, lostAfterMs }: LockProfile): readonly string[] => {
+  if (lostAfterMs === undefined) return []
+  const job = `a job of ${roundedDuration(longWorkMs)}`
+  if (lostAfterMs === null) return [`${job} kept the lock`]
+  return [
+    `${job} lost the lock ${lostAfterMs === 0 ? 'at once' : `after ${roundedDuration(lostAfterMs)}`}`,
+  ]
+}
+
+const entryTexts = (ms: number | null | undefined, after: string): readonly string[] => {
+  if (ms === undefined) return []
+  return [`${ms === null ? 'never' : ms === 0 ? 'at once' : roundedDuration(ms)} after ${after}`]
+}
+
+/** A label and a text for each thing that was measured. */
+export const profileRows = (
+  profile: LockProfile,
+  lock?: AnyAlgorithm,
+): readonly (readonly [string, string])[] => {
+  const { afterReleaseMs, afterCrashMs, lostAfterMs, takesLost } = profile
+  const entries = [
+    ...entryTexts(afterReleaseMs, 'a release'),
+    ...entryTexts(afterCrashMs, 'a crash'),
+  ]
+  const isSafeUntold = lock?.transaction !== undefined && profile.firstLeaseMs === 0
+  const untested = [
+    'lost lock reported',
+    `not tested: ${lock?.realCode?.lossReport?.missing ?? 'acquire(name, lost) takes no `lost`'}`,
+  ] as const
+  return [
+    ['lease', [leaseText(profile), ...longWorkTexts(profile)].join('; ')],
+    ['next client gets in', entries.join(', ') || 'not measured'],
+    ...(takesLost === false && lostAfterMs === null && !isSafeUntold ? [untested] : []),
+    ...(profile.survivesMinority === false
+      ? [['a minority is down', 'nobody gets the lock'] as const]
+      : []),
+  ]
+}
+
+/** The same in one sentence. */
+export const profileSentence = (profile: LockProfile): string =>
+  `Measured: ${profileRows(profile)
+    .slice(0, 2)
+    .map((row) => row.join(' '))
+    .join('; ')
+    .replace('lease none', 'no lease')}.`
+
+/** The question above the rows. */
+export const profileTitle = ({ realCode }: AnyAlgorithm): string =>
+  `Measured on simulated ${realCode?.backend ?? 'servers'}. Is this what you meant?`
+
+const LABEL_COLUMNS = 21
+
+/** The rows below their title; nothing without a profile. */
+export const profileLines = (
+  lock: AnyAlgorithm,
+  profile: LockProfile | undefined,
+  style: Style,
+): readonly string[] =>
+  profile === undefined
+    ? []
+    : [
+        ...indented(0, profileTitle(lock), style),
+        ...profileRows(profile, lock).flatMap(([label, text]) =>
+          hanging(`  ${label.padEnd(LABEL_COLUMNS)}`, text, style),
+        ),
+      ]

@@ -1,0 +1,147 @@
+/** The full report on one run: the setup, its story, the verdicts with their proofs, measurements, and the command that repeats it. */
+
+import { countOf, numeral, withNumerals } from '#checkers'
+import type { OrphanPhantom } from '#checkers'
+import { faults } from '#sim'
+import type { WithAnswer } from '../../explain/answer/run-answer.ts'
+import { FORGETS_UNKNOWN, forgetsUnknownIn } from '../../engine/endings/job-endings.ts'
+import { faultWords } from '../../engine/plan/fault-words.ts'
+import { jobFaultWords } from '../../engine/plan/job-words.ts'
+import { withStatedText } from '../../engine/plan/service-options.ts'
+import type { RunSetup } from '../../engine/run/setup.ts'
+import { scenarios } from '../../plans/scenarios/index.ts'
+import type { PictureInput } from '../../explain/story/picture/picture.ts'
+import type { Story } from '../../explain/story/story.ts'
+import { statement } from '../verdict-signs.ts'
+import { fixLines } from './answer-text.ts'
+import { conclusion } from './conclusion.ts'
+import { evidenceLines } from './evidence-text.ts'
+import { storyText } from './story-text.ts'
+import { indented, pageOf, printable } from './style.ts'
+import type { Style } from './style.ts'
+import { proofs, verdictTable } from './verdict-lines.ts'
+
+/** The input for a report: a run, or a saved trace. */
+export interface RunReportInput extends WithAnswer<PictureInput> {
+  readonly story: Story
+  readonly measures: OrphanPhantom
+  readonly why: 'finished' | 'horizon' | 'event-budget'
+  /** The command that repeats the run. */
+  readonly repeat: string
+  /** The folder of the documentation, e.g. `docs/`. */
+  readonly docs: string
+  /** Whether it is a saved trace, which is shown without its lock. */
+  readonly isSaved?: boolean
+  /** The description of the published sequence that the plan came from, if any. */
+  readonly sequence?: string | undefined
+}
+
+const castText = ({ lock, nodes: { clients, servers: groups }, fencing }: RunSetup): string => {
+  const servers = groups.map(({ service, nodes }) =>
+    nodes.length === 1 ? service : `${nodes.length} × ${service}`,
+  )
+  const checks = {
+    off: 'a store that checks no tokens',
+    writes: 'a store that checks the tokens of writes',
+    all: 'a store that checks all tokens',
+    compare: 'a store that compares and sets',
+  }
+  return [
+    countOf(clients.length, lock.kind === 'protocol' ? 'coordinator' : 'client'),
+    ...servers,
+    ...(lock.kind === 'lock' ? [checks[fencing]] : []),
+  ].join(', ')
+}
+
+/** What comes before all else if the invariant is the likely mistake. */
+export const doubtLines = ({ verdicts }: RunReportInput, style: Style): readonly string[] =>
+  forgetsUnknownIn(verdicts) ? statement('unsure', FORGETS_UNKNOWN, style) : []
+
+/** The lock, its setup and its faults. */
+const runTitle = (input: RunReportInput, style: Style): string => {
+  const { plan, setup, landed, sequence } = input
+  const {
+    cutOff,
+    assumed: { service, processes = [], work = [] },
+  } = input.answer
+  const { paint } = style
+  const scenario = scenarios.find(({ name }) => name === plan.scenario)
+  const under = [
+    ...(plan.scenario === undefined ? [] : [` under ${plan.scenario}`]),
+    ...(plan.sequence === undefined ? [] : [`, sequence ${plan.sequence}`]),
+  ].join('')
+  const faultLines = plan.faults.map((fault, index) => {
+    const text = setup.operation
+      ? jobFaultWords(faultWords(fault), fault, index, input.events)
+      : withNumerals(`${fault.kind}: ${faults[fault.kind].text(fault)}`)
+    return landed.includes(index) ? text : `${text} (never took effect)`
+  })
+  const faultTexts = faultLines.length === 0 ? ['no faults'] : faultLines
+  const notes = [
+    castText(setup),
+    ...(Object.keys(service).length === 0 ? [] : [`servers${withStatedText(service)}`]),
+    ...processes,
+    ...[work].flat(),
+    ...(scenario === undefined ? [] : [scenario.summary]),
+    ...(sequence === undefined ? [] : [sequence]),
+    ...(scenario === undefined ? faultTexts : []),
+  ]
+  return pageOf([
+    ...doubtLines(input, style),
+    paint.strong(
+      printable(
+        `${setup.lock.name}${under}, seed ${plan.seed}${cutOff === undefined ? '' : `, ${cutOff}`}`,
+      ),
+    ),
+    ...notes.flatMap((note) => indented(2, note, style, paint.dim)),
+  ])
+}
+
+const END_TEXT = {
+  finished: 'ended',
+  horizon: 'stopped at its time limit (a client was still waiting)',
+  'event-budget': 'stopped at its limit of events',
+} as const
+
+/** Measurements besides the guarantees. */
+const measured = (input: RunReportInput, style: Style): string => {
+  const { setup, measures, endedAtMs, why, hash } = input
+  const { orphanMs, phantomMs } = measures
+  const intervals = [
+    `phantom ${numeral(phantomMs)} ms (a client believed it had the lock, but the servers had not granted it)`,
+    `orphan ${numeral(orphanMs)} ms (the lock was granted, but no client believed it had it)`,
+  ]
+  return pageOf(
+    [
+      ...(setup.lock.kind === 'lock' ? intervals : []),
+      `the run ${END_TEXT[why]} at ${numeral(endedAtMs)} ms, hash ${hash}`,
+    ].flatMap((line) => indented(0, line, style, style.paint.dim)),
+  )
+}
+
+/** The whole report. */
+export const runReport = (input: RunReportInput, style: Style): string => {
+  const { setup, verdicts, asked, answer, story, repeat } = input
+  const { lock: algorithm } = setup
+  const ofOperation = setup.operation !== undefined
+  const { broken, undocumented, defective, findings } = answer
+  const fix = fixLines(findings[0]?.repair, input.docs, style)
+    .map((line) => `${line}\n`)
+    .join('')
+  const marked = (broken.length > 0 ? broken : undocumented).map(({ guarantee }) => guarantee)
+  // The story of an operation has all that its proof would say.
+  const proof = ofOperation ? '' : proofs({ algorithm, verdicts, asked, defective }, style)
+  return [
+    runTitle(input, style),
+    storyText(story, style, marked),
+    verdictTable({ algorithm, verdicts, asked, defective, ofOperation }, style),
+    ...(answer.inputs ?? []).map((text) => pageOf(statement('aside', text, style))),
+    ...answer.warnings.map((text) => pageOf(statement('unsure', text, style))),
+    ...(proof === '' ? [] : [proof]),
+    ...(findings[0]?.evidence === undefined
+      ? []
+      : [pageOf(evidenceLines(findings[0].evidence, style))]),
+    measured(input, style),
+    `${conclusion({ name: algorithm.name, outcome: answer }, style)}${fix}${style.paint.dim('again:')} ${repeat}\n`,
+  ].join('\n')
+}

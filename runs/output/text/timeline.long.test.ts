@@ -1,0 +1,84 @@
+/** What the timeline of a run draws as true was true. */
+
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { algorithms, isProtocol } from '#algorithms'
+import type { TraceEvent } from '#sim'
+import { withAnswer } from '../../explain/answer/run-answer.ts'
+import { drawPlan } from '../../plans/random/draw.ts'
+import { planFor } from '../../plans/random/request.ts'
+import { pictureOf } from '../../commands/play/run-page.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { repeatLine } from '../../engine/plan/repeat.ts'
+import type { RunRequest } from '../../engine/plan/repeat.ts'
+import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { run } from '../../engine/run/run-plan.ts'
+import { storyOf } from '../../explain/story/story.ts'
+import { plainStyle } from './style.ts'
+import { chartOf } from './timeline/timeline-chart.ts'
+import { clientLane } from './timeline/lanes.ts'
+import { runTimeline } from './timeline.ts'
+
+const recorded = (plan: Plan) => {
+  const events: TraceEvent[] = []
+  const result = run(plan, { record: (event) => events.push(event) })
+  return { ...result, events, story: storyOf({ ...result, events }) }
+}
+
+describe('the timeline of a run', () => {
+  it('never draws a false belief as a true one', () => {
+    const locks = algorithms.filter((algorithm) => !isProtocol(algorithm))
+    let falseBeliefs = 0
+    const law = fc.property(fc.constantFrom(...locks), fc.nat(), (lock, seed) => {
+      const { story, algorithm: _algorithm, ...result } = recorded(drawPlan(lock, seed))
+      const picture = pictureOf(result)
+      const chart = chartOf(picture, story.rows.slice(0, 9), plainStyle, 70)
+      for (const { client, fromMs, toMs, truths } of chart.picture.beliefs) {
+        const lane = clientLane(chart, client).text()
+        const edges = [fromMs, ...truths.flatMap((truth) => [truth.fromMs, truth.toMs]), toMs]
+        edges.forEach((edge, index) => {
+          const atMs = (edge + (edges[index + 1] ?? edge)) / 2
+          const isFalse = !truths.some((truth) => truth.fromMs <= atMs && atMs <= truth.toMs)
+          if (!isFalse || atMs === toMs) return
+          falseBeliefs++
+          expect(lane[chart.columnOf(atMs)]).not.toBe(plainStyle.glyphs.believes)
+        })
+      }
+    })
+    fc.assert(law, { numRuns: 150 })
+    expect(falseBeliefs).toBeGreaterThan(20)
+  })
+
+  it('shows how a paused client overwrites the value of another', () => {
+    const request: RunRequest = { scenario: 'gc-pause', seed: 42 }
+    const plan = planFor(algorithmNamed('redlock'), request)
+    if ('skip' in plan) throw new Error(plan.skip)
+    const input = { ...recorded(plan), repeat: repeatLine(plan, request), docs: 'docs/' }
+    expect(runTimeline(withAnswer(input), plainStyle)).toMatchInlineSnapshot(`
+      "✗ redlock: client-1 was paused for 15 s, longer than its lease; then it
+        overwrote the value that client-2 had written
+
+      lock      █ client-1 ██████████████·········█client-2█···············
+      client-1  █ has it █║█ paused 15 s ▒ still believes it ▒▒▒▒▒▒▒▒▒▒▒║▒▒▒
+      client-2  ──────────────────────────────────█ has it █──────────────│
+      data      ─ 0 ────────────────────────────────────────▼─ 1 ─────────✗─ 1, not 2
+                1  2      3              4        5         6             7
+
+      1      2.125    client-1  gets the lock, valid until 9,898
+      2      3.125  ✗ client-1  reads 0
+      3    504.375  ▶ client-1 is paused for 15,000 ms
+      4 10,002        redis-2   the lease of client-1 expires
+      5 11,002.25     client-2  gets the lock too, valid until 20,898
+      6 12,005.875  ✗ client-2  writes 1 over 0
+      7 15,505.875  ✗ client-1  writes 1 over 1
+
+      ✓ held: exclusion/service, exclusion/validity, deadlock-freedom, ownership
+      ~ violated, but not guaranteed by redlock: exclusion/belief, lost-update
+      ✗ violated: exclusion/effect
+      fix:   let the store check tokens (mails and payments need an idempotency key):
+             --set tokenCounter=true --fencing all, see docs/fencing.md (tried)
+      again: npx locksim run redlock --scenario gc-pause --seed 42
+      "
+    `)
+  })
+})

@@ -1,0 +1,66 @@
+/** Where a lock is kept in a plan: on which kind of server, with which settings, and what carries it. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { optionsInRun } from '../../engine/plan/service-options.ts'
+import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { tryTrial } from '../../engine/run/trial.ts'
+import { measureNature } from './lock-nature.ts'
+
+export interface LockSite {
+  readonly server: 'redis' | 'upstash' | 'postgres' | 'mysql' | 'other'
+  /** Whether a session or its transaction has it, as with advisory locks and FOR UPDATE. Such a lock is on no disk and no replica. */
+  readonly isOfSession: boolean
+  /** Whether several independent servers accept its writes. */
+  readonly hasManyPrimaries: boolean
+  readonly isSynchronous: boolean
+  readonly isPooled: boolean
+}
+
+const serverOf = (lock: AnyAlgorithm, service: unknown, flavour: unknown): LockSite['server'] => {
+  if (service === 'redis') return lock.realCode?.provider ?? 'redis'
+  if (service !== 'sql') return 'other'
+  return flavour === 'innodb' ? 'mysql' : 'postgres'
+}
+
+export const findSite = (lock: AnyAlgorithm, plan: Plan): LockSite => {
+  // Not the servers of the plan: after shrinking, a replica may be a server that never gets any data.
+  const setup = lockSetupWith(lock, plan.parameters)
+  const group = setup.groups.find(({ service }) => service === lock.scales) ?? setup.groups[0]
+  const {
+    flavour,
+    replication = 'none',
+    pooler = 'none',
+  } = group ? optionsInRun(setup, plan, group) : {}
+  return {
+    server: serverOf(lock, group?.service, flavour),
+    isOfSession:
+      group?.service === 'sql' && measureNature(lock, plan.parameters).carrier === 'connection',
+    hasManyPrimaries:
+      replication === 'two-way' || (replication === 'none' && (group?.nodes.length ?? 0) > 1),
+    isSynchronous: replication === 'synchronous',
+    isPooled: pooler !== 'none',
+  }
+}
+
+const COMMIT_LEVEL = /synchronous_commit(?:\W|to)+(off|false|no|0|local)\b/i
+
+/** Whether real code on PostgreSQL asks for commits that a fault of this plan can undo. */
+export const commitsUnsafely = (lock: AnyAlgorithm, plan: Plan): boolean => {
+  const { server, isSynchronous } = findSite(lock, plan)
+  if (server !== 'postgres' || lock.isRealCode !== true) return false
+  const { servers } = lockSetupWith(lock, plan.parameters, plan.servers)
+  const promotes = plan.faults.some(({ kind }) => kind === 'failover')
+  const crashes = plan.faults.some(
+    (one) => one.kind === 'crash' && servers.includes(one.node) && one.losesDisk !== true,
+  )
+  if (promotes ? !isSynchronous : !crashes) return false
+  let level: string | undefined
+  tryTrial(lock, plan, {
+    record(event) {
+      if (event.kind === 'request-sent')
+        level ??= COMMIT_LEVEL.exec(JSON.stringify(event.body))?.[1]
+    },
+  })
+  return level !== undefined && (promotes || level.toLowerCase() !== 'local')
+}

@@ -1,0 +1,117 @@
+/** Loads real code as a lock, from the path of its module. */
+
+import { basename } from 'node:path'
+import { algorithms, isOperation } from '#algorithms'
+import type { AnyLock, RealCodeNotes } from '#algorithms'
+import { given } from '../../engine/plan/defaults.ts'
+import { checkStated } from '../../engine/plan/service-options.ts'
+import { backends, theRealm } from '../real/backends/index.ts'
+import { reactsToStop } from '../../engine/run/reacts-to-stop.ts'
+import { checkAlgorithm } from './check-shape.ts'
+import { asLockName, nameOfIndex } from './index-name.ts'
+import { inspectModule } from '../real/module.ts'
+import { observeLock } from '../real/observe.ts'
+import { undeclaredPermits } from '../real/permits/admitted-clients.ts'
+import { realLock, usedServices } from '../real/real-lock.ts'
+import { UNSEEN_HOLDER } from '../real/observe-holder.ts'
+import { secretsOf } from '../node/secrets.ts'
+import { InputError } from '../../engine/plan/errors.ts'
+import { maskedData } from '../../engine/run/masked-events.ts'
+
+const unpatchedText = (client: string): string =>
+  `locksim cannot follow the requests of ${client}, so it may blame the wrong job of a process`
+
+const IN_TRANSACTION = 'work that writes only through its transaction'
+
+const stemOf = (file: string): string => basename(file).replace(/(?:\.sim)?\.\w+$/, '')
+
+/** The default name: `my-lock` for `my-lock.sim.ts`; its package for `index.sim.ts`; `redlock.sim` if there is a built-in lock `redlock`. */
+const nameFrom = (file: string): string => {
+  const name = stemOf(file) === 'index' ? nameOfIndex(file) : asLockName(stemOf(file)) || 'lock'
+  return algorithms.some((known) => known.name === name) ? `${name}.sim` : name
+}
+
+const envFileText = (file: string): string =>
+  `it read ${basename(file)} (secrets are masked); set \`locksim.env\` to prevent that`
+
+/** A migration that was left out may be why a lock does not start. */
+const withWarnings = <Result>(warnings: readonly string[], start: () => Result): Result => {
+  try {
+    return start()
+  } catch (error) {
+    if (error instanceof InputError) error.message = [error.message, ...warnings].join('\n')
+    throw error
+  }
+}
+
+const observeModule = (path: string, file: string, exportName?: string) => {
+  const { modules, patches } = theRealm()
+  const [{ declared, takesLost, inputs, warnings, ...seen }, files] = modules.withFiles(() => {
+    const { declared, takesLost, inputs, warnings, ...exported } = inspectModule(
+      path,
+      file,
+      exportName,
+    )
+    const name = declared.name ?? nameFrom(file)
+    const lock = withWarnings(warnings, () =>
+      observeLock(path, file, declared, { name, exportName, ...exported }),
+    )
+    const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
+    return { ...lock, declared, takesLost, inputs, warnings, reactsToStop: reacts }
+  })
+  const { service: statedOptions, staysAfterRelease, accepts } = declared
+  const holdMaxMs = declared.renews === false ? () => seen.leaseMs : undefined
+  const drawnAs = declared.name === undefined && stemOf(file) === 'index' ? 'index' : undefined
+  const lock = {
+    ...realLock(seen),
+    ...seen.settings,
+    ...given({ statedOptions, drawnAs, staysAfterRelease, accepts, holdMaxMs }),
+  }
+  checkStated(`${path}: locksim.service`, [lock], statedOptions)
+  const { assumedWork = [], ...ofForm } = seen.form.notesOn?.(seen) ?? {}
+  const backend = backends[seen.place.service]
+  const { envFiles, mask } = secretsOf(file)
+  const read = [...inputs, ...[...envFiles].map(envFileText)]
+  const realCode: RealCodeNotes = {
+    ...backend.advice,
+    backend: backend.name,
+    provider: backend.providerAt?.(seen.endpoints[backend.service]),
+    takesLost,
+    ...ofForm,
+    assumedWork: [...assumedWork, ...(seen.transaction ? [IN_TRANSACTION] : [])],
+    expiresOnServer: seen.ttlMs === seen.leaseMs,
+    measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
+    flaw: seen.flaw,
+    awaitedReplicas: seen.replicas?.awaited,
+    undeclaredPermits:
+      declared.permits === undefined && !isOperation(lock) ? undeclaredPermits(seen) : undefined,
+    errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
+    envFiles,
+    ...(read.length > 0 && { inputs: read }),
+    warnings: [
+      ...warnings,
+      ...(seen.holderBy === 'told' ? [UNSEEN_HOLDER] : []),
+      ...(seen.placeWarnings ?? []),
+      ...patches.missingIn(files).map(unpatchedText),
+    ],
+  }
+  return {
+    lock: checkAlgorithm({ ...lock, realCode: maskedData(realCode, mask) }, path) as AnyLock,
+    files,
+  }
+}
+
+/**
+ * Loads a module and observes what its lock does. `files` are those that its code uses.
+ *
+ * @param exportName the export that is the lock, if the module has several
+ * @throws InputError for a module that cannot be loaded, or whose lock cannot be identified
+ */
+export const loadRealLock = (path: string, file: string, exportName?: string) => {
+  try {
+    return observeModule(path, file, exportName)
+  } catch (error) {
+    if (error instanceof InputError) error.message = secretsOf(file).mask(error.message)
+    throw error
+  }
+}

@@ -1,0 +1,141 @@
+/** The backends other than Redis and PostgreSQL that hold locks: how to recognise each, and what to tell its users. */
+
+import { algorithms } from '#algorithms'
+import type { ServiceName } from '#sim'
+import { commandLine } from '../../engine/plan/repeat.ts'
+import type { HttpRequest } from './outside.ts'
+
+/** A backend that real code cannot use yet. */
+export interface OtherBackend {
+  readonly name: string
+  /** Its client libraries, and much-used packages that bring their own. */
+  readonly packages: readonly string[]
+  readonly port?: number
+  /** Matches the host and path of its HTTP requests. */
+  readonly url?: RegExp
+  /** Matches the error for a function of Node with which programs take such a lock. */
+  readonly call?: RegExp
+  /** The service that its models run on. */
+  readonly service?: ServiceName
+  /** If backends share a service: how the names of the models begin that are only for this one. */
+  readonly prefix?: string
+}
+
+const BACKENDS: readonly OtherBackend[] = [
+  {
+    name: 'MySQL',
+    packages: ['mysql2', 'mysql', 'mariadb'],
+    port: 3306,
+    service: 'sql',
+    prefix: 'mysql-',
+  },
+  {
+    name: 'ZooKeeper',
+    packages: ['node-zookeeper-client', 'zookeeper'],
+    port: 2181,
+    service: 'zookeeper',
+  },
+  {
+    name: 'etcd',
+    packages: ['etcd3'],
+    port: 2379,
+    url: /\/v3\/(?:kv|lease|lock)\//,
+    service: 'etcd',
+    prefix: 'etcd-',
+  },
+  { name: 'MongoDB', packages: ['mongodb', 'mongoose', 'agenda'], port: 27_017 },
+  { name: 'memcached', packages: ['memcached', 'memjs'], port: 11_211, service: 'memcached' },
+  {
+    name: 'DynamoDB',
+    packages: ['@aws-sdk/client-dynamodb', '@aws-sdk/lib-dynamodb', 'dynamodb-lock-client'],
+    url: /^[^/]*\bdynamodb\b/,
+    service: 'dynamodb',
+  },
+  {
+    name: 'Consul',
+    packages: ['consul'],
+    port: 8500,
+    url: /\/v1\/(?:kv\/|session\/create)/,
+    service: 'consul',
+  },
+  { name: 'Hazelcast', packages: ['hazelcast-client'], port: 5701, service: 'hazelcast' },
+  {
+    name: 'Kubernetes',
+    packages: ['@kubernetes/client-node'],
+    url: /\/apis\/coordination\.k8s\.io\//,
+    service: 'etcd',
+    prefix: 'kubernetes-',
+  },
+  {
+    name: 'the file system',
+    packages: ['proper-lockfile', 'lockfile'],
+    call: /called fs(?:\/promises)?\.(?:mkdir|open|writeFile|link|symlink)(?:Sync)?\(.*?\)/,
+  },
+]
+
+/** The backend of which this package is a client. */
+export const backendOfPackage = (name: string): OtherBackend | undefined =>
+  BACKENDS.find(({ packages }) => packages.includes(name))
+
+/** The backend that usually listens at an endpoint such as `db:5432`. */
+export const backendAt = (endpoint: string): OtherBackend | undefined =>
+  BACKENDS.find(({ port }) => port !== undefined && endpoint.endsWith(`:${port}`))
+
+/** The backend for which an HTTP request is meant. */
+export const backendOfRequest = ({ host, path }: HttpRequest): OtherBackend | undefined =>
+  BACKENDS.find(({ url }) => url?.test(host + path))
+
+/** The backend that the refused call in a message may be for, and the words that name the call. */
+export const backendOfCall = (
+  message: string,
+): readonly [backend: OtherBackend, call: string] | undefined => {
+  for (const backend of BACKENDS) {
+    const [call] = backend.call?.exec(message) ?? []
+    if (call !== undefined) return [backend, call]
+  }
+  return undefined
+}
+
+/** How the names of models begin that are only for one backend. */
+const PREFIXES = ['postgres-', ...BACKENDS.flatMap(({ prefix }) => prefix ?? [])]
+
+const isNamedAfter = (model: string, { prefix }: OtherBackend): boolean =>
+  prefix !== undefined && model.startsWith(prefix)
+
+/** The names of the built-in locks on a backend; those that are only for this backend come first. */
+const modelsOf = (backend: OtherBackend): readonly string[] => {
+  const { service } = backend
+  if (service === undefined) return []
+  const names = algorithms
+    .filter(({ needs, canary }) => service in needs && canary !== true)
+    .map(({ name }) => name)
+  return [
+    ...names.filter((name) => isNamedAfter(name, backend)),
+    ...names.filter((name) => !PREFIXES.some((prefix) => name.startsWith(prefix))),
+  ]
+}
+
+const MODELS_MAX = 4
+
+/** Says that real code cannot use this backend, and what to try instead. */
+export const backendAdvice = (backend: OtherBackend): string => {
+  const limit = `Locks on ${backend.name} are not simulated for real code yet`
+  const models = modelsOf(backend)
+  const [first] = models
+  if (first === undefined) {
+    return `${limit}, and there is no built-in model of one. To write a model: ${commandLine(['new', 'my-lock'])}`
+  }
+  const more = models.length > MODELS_MAX ? ` and ${models.length - MODELS_MAX} more` : ''
+  const named = `${models.length === 1 ? 'model' : 'models'}: ${models.slice(0, MODELS_MAX).join(', ')}${more}`
+  return `${limit}. Built-in ${named}. Try: ${commandLine(['run', first, '--scenario', 'gc-pause'])}`
+}
+
+/** The message for a refused call, if the client of a backend made it. `packages` are those on the stack. */
+export const backendRefusal = (call: string, packages: readonly string[]): string | undefined => {
+  for (const name of packages) {
+    const backend = backendOfPackage(name)
+    if (backend !== undefined)
+      return `its package ${name} called ${call}. ${backendAdvice(backend)}`
+  }
+  return undefined
+}

@@ -1,0 +1,163 @@
+/** Finds the line of the user's code that sends a request, for the story of a run. */
+
+import { basename, isAbsolute, relative, sep } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { isOwnCode } from '../../files/version.ts'
+import { lockLineOf } from './lock-lines.ts'
+import { isPackageFile, packageWith } from './loader/package-file.ts'
+import { wrapperLinesOf } from './wrapper-lines.ts'
+
+type Frames = readonly NodeJS.CallSite[]
+
+const asTheyAre = (_: Error, frames: NodeJS.CallSite[]): Frames => frames
+
+/** The stack, innermost frame first. Formatting it as text would be several times slower. */
+const framesNow = (limit = Infinity): Frames => {
+  // Changes only the host's `Error`, not that of the simulated processes.
+  const { prepareStackTrace, stackTraceLimit } = Error
+  Error.prepareStackTrace = asTheyAre
+  Error.stackTraceLimit = limit
+  const { stack } = new Error('here') as { readonly stack: unknown }
+  Error.stackTraceLimit = stackTraceLimit
+  Error.prepareStackTrace = prepareStackTrace
+  return stack as Frames
+}
+
+/** Paths by URL, because a traced run looks at the stack for each promise. */
+const paths = new Map<string, string>()
+
+const pathOfUrl = (url: string): string => {
+  const path = paths.get(url) ?? fileURLToPath(url)
+  paths.set(url, path)
+  return path
+}
+
+const fileOf = (frame: NodeJS.CallSite): string | undefined => {
+  const name = frame.getFileName()
+  if (name === null || name === undefined) return undefined
+  return name.startsWith('file:') ? pathOfUrl(name) : isAbsolute(name) ? name : undefined
+}
+
+/** A line of the user's code on the current stack. */
+export interface SourceLine {
+  /** E.g. `my-lock.ts:12`. */
+  readonly text: string
+  /** Whether that line called a library, which continues on its own. */
+  readonly calls: boolean
+}
+
+export interface CodePlace {
+  readonly file: string
+  readonly line: number
+}
+
+export const shownPath = (root: string, file: string): string =>
+  relative(root, file).replaceAll(sep, '/')
+
+const cached = <Value>(valueOf: (file: string) => Value) => {
+  const values = new Map<string, Value>()
+  return (file: string): Value => {
+    const value = values.get(file) ?? valueOf(file)
+    values.set(file, value)
+    return value
+  }
+}
+
+/** Each frame takes time, and the user's line is nearly always among the innermost. */
+const FRAME_LIMITS = [16, Infinity]
+
+/**
+ * Returns a function that finds the innermost line of the user's code. It returns undefined if a client library acts on its own.
+ *
+ * @param outermost the function of locksim that calls the code. Its callers may be the user's program, too, such as a test
+ * @param skipsWrappers whether the caller of a function that only passes a request on is named instead of it
+ */
+export const followCode = (
+  root: string,
+  outermost: { readonly name: string },
+  skipsWrappers = false,
+): (() => SourceLine | undefined) => {
+  const shown = cached((file) => shownPath(root, file))
+  const wrapperLines = cached(wrapperLinesOf)
+  return () => {
+    let found: SourceLine | undefined
+    for (const limit of FRAME_LIMITS) {
+      let calls = false
+      let isOutside = false
+      for (const frame of framesNow(limit)) {
+        const file = fileOf(frame)
+        // The functions that await a wrapper follow all those that are running.
+        if (file === undefined || (isOutside && !frame.isAsync())) continue
+        if (isOwnCode(file)) {
+          isOutside ||= frame.getFunctionName() === outermost.name
+          if (isOutside && found === undefined) return undefined
+        } else if (isPackageFile(file)) calls = true
+        else {
+          const line = frame.getLineNumber() ?? 0
+          found = { text: `${shown(file)}:${line}`, calls }
+          if (!skipsWrappers || !wrapperLines(file).includes(line)) return found
+        }
+      }
+    }
+    return found
+  }
+}
+
+const framesOfErrors = new WeakMap<object, Frames>()
+
+/** A format for stacks that prints no frames, and keeps them for `placeOfError`. */
+export const withHiddenFrames = (error: Error, frames: Frames): string => {
+  framesOfErrors.set(error, frames)
+  return Error.prototype.toString.call(error)
+}
+
+/** The innermost line of the user's code when an error was made. To be called while its process runs. */
+export const placeOfError = (
+  error: unknown,
+  isOfProgram: (file: string) => boolean,
+): CodePlace | undefined => {
+  // The engine formats a stack when it is first read.
+  if ((error as Error | null | undefined)?.stack === undefined) return undefined
+  for (const frame of framesOfErrors.get(error as Error) ?? []) {
+    const file = fileOf(frame)
+    if (file !== undefined && isOfProgram(file) && !isPackageFile(file))
+      return { file, line: frame.getLineNumber() ?? 0 }
+  }
+  return undefined
+}
+
+/** The innermost line of a program on the current stack: of the user's own code, or else of a package. */
+export const lineOfProgram = (isOfProgram: (file: string) => boolean): string | undefined => {
+  const lines = framesNow().flatMap((frame) => {
+    const file = fileOf(frame)
+    return file !== undefined && isOfProgram(file) ? [{ file, line: frame.getLineNumber() }] : []
+  })
+  const found = lines.find(({ file }) => !isPackageFile(file)) ?? lines[0]
+  return found && `${found.file}, line ${found.line}`
+}
+
+/** The packages of a program on the current stack, the innermost first. */
+export const packagesOnStack = (isOfProgram: (file: string) => boolean): readonly string[] =>
+  framesNow().flatMap((frame) => {
+    const file = fileOf(frame)
+    return file !== undefined && isOfProgram(file) ? (packageWith(file) ?? []) : []
+  })
+
+const builtInLine = (frames: Frames): string | undefined => {
+  for (const frame of frames) {
+    const file = fileOf(frame)
+    const line = file && lockLineOf(file, frame.getLineNumber() ?? 0, frame.getColumnNumber() ?? 0)
+    if (line !== undefined) return line
+  }
+  return undefined
+}
+
+/** Between the line that sends a request and the innermost frame there are only a few functions of the client library. */
+const FRAMES_MAX = 20
+
+/** The innermost line of this module on the current stack, or of a built-in lock. */
+export const lineIn = (module: string | undefined): string | undefined => {
+  if (module === undefined) return builtInLine(framesNow(FRAMES_MAX))
+  const frame = framesNow(FRAMES_MAX).find((one) => fileOf(one) === module)
+  return frame && `${basename(module)}:${frame.getLineNumber()}`
+}

@@ -1,0 +1,33 @@
+/** The form of a scheduler: a lock that also exports `due`. */
+
+import { dueSchema } from '../../../engine/plan/plan.ts'
+import { checkedExport } from '../module-exports.ts'
+import type { ModuleForm } from '../real-lock.ts'
+import { observeShared } from './lock-form.ts'
+
+/** Later than the next due time of a job that is due at least once a month, and at another time of the day. */
+const LATER_MS = 32 * 86_400_000 + 3_661_000
+
+const PER_DUE_TIME = 'It is taken for one due time, and stays after the work.'
+
+/**
+ * A lock or a wrapper that also exports `due`. It needs no `release`, because it may leave its key
+ * until that expires. See docs/schedulers.md.
+ */
+export const schedulerForm = (ofLock: ModuleForm): ModuleForm => ({
+  ...ofLock,
+  loadsBroken: false,
+  needed: ofLock.needed.filter(([name]) => name !== 'release'),
+  settingsIn: (path, { due }) => ({ due: checkedExport(path, 'due', dueSchema, due) }),
+  // A release that does not wait gets its second look first.
+  mayStay: ({ freesLate, functions }) =>
+    freesLate === true || !(functions.has('release') || functions.has('withLock')),
+  // Each client is a process. Its key may have another name at each due time.
+  observe(lock, { sharesProcess = false }, stays) {
+    const isRenamed = !observeShared(lock, { clients: 1, rounds: 1, startMs: LATER_MS }).isSeen
+    const place = (isRenamed && lock.place.widened?.()) || lock.place
+    const perDueTime = isRenamed || (stays && lock.leaseMs === Infinity)
+    const ofForm = { gives: { perDueTime }, steps: perDueTime ? [PER_DUE_TIME] : [] }
+    return { ...lock, place, sharesProcess, ofForm, ...(stays && { freesLate: false }) }
+  },
+})

@@ -1,0 +1,54 @@
+/** Chooses the repair for a failed run of an operation: that of the first mistake which its requests show. */
+
+import type { OperationFailure } from '#algorithms'
+import type { Repair } from '../../../../engine/endings/endings.ts'
+import { failedJobsOf } from './failed-jobs.ts'
+import type { FailedJobs, Finder } from './failed-jobs.ts'
+import { GENERAL_REPAIRS, JOB_REPAIRS } from './job-repairs.ts'
+import { abortedByDeadlock, misusedLock } from './misused-locks.ts'
+import { STUCK } from './stuck-jobs.ts'
+import { overlapAtHost, overtakenWrite, unguardedWrite } from './unguarded-writes.ts'
+import {
+  halfDone,
+  ignoredResult,
+  repeatedByNextJob,
+  repeatedInJob,
+  unawaited,
+  wronglyUndone,
+} from './unusual-writes.ts'
+
+function* noOverlap({ jobs, ending }: FailedJobs) {
+  const isSerial = jobs.every(({ ended, requests }, index) => {
+    const nextMs = jobs[index + 1]?.began.atMs ?? Infinity
+    return ended && ended.atMs <= nextMs && requests.every(({ doneMs }) => doneMs <= nextMs)
+  })
+  if (ending === 'race' && isSerial) yield JOB_REPAIRS.noOverlap()
+}
+
+/** A cause comes before what follows from it: work that is not awaited also runs outside of its lock, and then relies on an old read. */
+const WRONG_DATA: readonly Finder[] = [
+  noOverlap,
+  unawaited,
+  abortedByDeadlock,
+  misusedLock,
+  repeatedInJob,
+  wronglyUndone,
+  repeatedByNextJob,
+  ignoredResult,
+  overtakenWrite,
+  unguardedWrite,
+  halfDone,
+  overlapAtHost,
+]
+
+export const chooseJobRepair = (failure: OperationFailure): Repair => {
+  const { isStuck, forgetsUnknown, ending } = failure
+  if (forgetsUnknown) return JOB_REPAIRS.allowUnknown()
+  const failed = failedJobsOf(failure)
+  for (const find of isStuck ? STUCK : WRONG_DATA) {
+    const [repair] = find(failed)
+    if (repair !== undefined) return repair
+  }
+  if (isStuck) return GENERAL_REPAIRS.stuck
+  return GENERAL_REPAIRS[ending === 'race' || ending === 'interrupted' ? ending : 'lockLost']
+}

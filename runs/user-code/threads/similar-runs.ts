@@ -1,0 +1,57 @@
+/** Runs plans that are similar to one that violated a guarantee. A lock may hang in these runs only. */
+
+import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
+import type { GuaranteeName } from '#checkers'
+import { answerRun } from '../../explain/answer/run-answer.ts'
+import type { AnswerOptions, RunToAnswer } from '../../explain/answer/run-answer.ts'
+import { diagnose } from '../../explain/diagnosis/diagnose.ts'
+import { endsLike } from '../../explain/diagnosis/observe-run.ts'
+import { planFor } from '../../plans/random/request.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { withRecall } from '../../engine/run/recall.ts'
+import { causeOf } from '../../explain/shrink/cause.ts'
+import { closestHeld } from '../../explain/shrink/closest.ts'
+import { breaks, failsWhere, shrink } from '../../explain/shrink/shrink-plan.ts'
+import type { ShrinkOptions } from '../../explain/shrink/shrink-plan.ts'
+import { loadPredicate } from '../load/question.ts'
+
+/** The guarantee that must stay violated, or the module whose condition must stay true. */
+export type ShrinkGoal = { readonly guarantee: string } | { readonly predicate: string }
+
+/** The searches, by name. Their arguments and results are plain data. */
+export const SEARCHES = {
+  answer: (algorithm: AnyAlgorithm, run: RunToAnswer, options: AnswerOptions) =>
+    withRecall(algorithm, () => answerRun({ ...run, algorithm }, options)),
+  closest: closestHeld,
+  plan: planFor,
+  async smallest(algorithm: AnyAlgorithm, plan: Plan, goal: ShrinkGoal, options: ShrinkOptions) {
+    if ('predicate' in goal)
+      return shrink(
+        algorithm,
+        plan,
+        failsWhere(algorithm, await loadPredicate(goal.predicate)),
+        options,
+      )
+    const target = { algorithm, guarantee: goal.guarantee as GuaranteeName }
+    // An operation has one invariant for all that can go wrong, so its failure must keep its name.
+    const named = isOperation(algorithm) ? diagnose(target, plan) : undefined
+    const fails = named ? endsLike(target, named.ending) : breaks(algorithm, goal.guarantee)
+    const smallest = shrink(algorithm, named?.plan ?? plan, fails, options)
+    // The report on the smallest plan runs it again without each fault.
+    causeOf(algorithm, smallest.plan, goal.guarantee)
+    return smallest
+  },
+}
+
+export type SearchName = keyof typeof SEARCHES
+
+/** The arguments of a search after the lock. */
+export type SearchInput<Name extends SearchName> =
+  Parameters<(typeof SEARCHES)[Name]> extends [unknown, ...infer Rest] ? Rest : never
+
+/** A search with its arguments. */
+export type SimilarSearch = readonly [SearchName, ...unknown[]]
+
+export const runSimilar = (algorithm: AnyAlgorithm, [name, ...input]: SimilarSearch): unknown =>
+  Reflect.apply(SEARCHES[name], undefined, [algorithm, ...input])

@@ -1,0 +1,248 @@
+/** Mutants of the Redis server: expiry, lists, disk and replicas. */
+
+import type { AnyMutant } from './mutant.ts'
+
+/** First of single commands, then of persistence and replication. */
+export const redisServiceMutants: readonly AnyMutant[] = [
+  {
+    fault: 'NX overwrites an existing key',
+    file: 'sim/services/redis/strings.ts',
+    find: "(condition === 'NX') === (old === undefined)",
+    replace: 'true',
+    probe: { sequence: 'B1.1' },
+  },
+  {
+    fault: 'keys expire two seconds early',
+    file: 'sim/services/redis/keys.ts',
+    find: 'entry.expiresAtMs < state.nowMs ? undefined : entry',
+    replace: 'entry.expiresAtMs < state.nowMs + 2_000 ? undefined : entry',
+    probe: { lock: 'redlock', scenario: 'slow-holder', guarantee: 'exclusion/validity' },
+  },
+  {
+    fault: 'expired keys are not deleted',
+    file: 'sim/services/redis/keys.ts',
+    find: 'if (entry.expiresAtMs < state.nowMs)',
+    replace: 'if (false)',
+    equivalent:
+      'who looks a key up sees for itself that its time is over; the sweep only makes room',
+  },
+  {
+    fault: 'the log is not synced before the reply, even if it should be',
+    file: 'sim/services/redis/persistence.ts',
+    find: "state.options.persistence === 'always'",
+    replace: 'false',
+    probe: { sequence: 'B1.7/repaired' },
+  },
+  {
+    fault: 'a restart finds an empty disk',
+    file: 'sim/services/redis/persistence.ts',
+    find: 'state.keys = KeySpace.of(state.disk)',
+    replace: 'state.keys = new KeySpace()',
+    probe: { sequence: 'B1.7/repaired' },
+  },
+  {
+    fault: 'WAIT counts replicas that have not acknowledged',
+    file: 'sim/services/redis/replicas.ts',
+    find: 'acknowledged >= offset',
+    replace: 'true',
+    probe: { sequence: 'A13.4/repaired' },
+  },
+  {
+    fault: 'a master without its replicas continues to accept writes',
+    file: 'sim/services/redis/replicas.ts',
+    find: 'good >= minReplicasToWrite',
+    replace: 'true',
+    probe: {
+      lock: 'redis-set-px',
+      guarantee: 'exclusion/service',
+      plan: {
+        clients: 2,
+        services: {
+          redis: { replication: 'asynchronous', minReplicasToWrite: 1, minReplicasMaxLagMs: 1000 },
+        },
+        servers: 3,
+        workload: { startMs: [5000, 8000], workMs: 6000 },
+        faults: [
+          {
+            kind: 'partition',
+            groups: [
+              ['client-1', 'redis-1'],
+              ['client-2', 'redis-2', 'redis-3'],
+            ],
+            at: 1000,
+          },
+          { kind: 'failover', to: 'redis-2', at: 3000, clients: ['client-2'], demote: false },
+        ],
+      },
+    },
+  },
+  {
+    fault: 'the last client to wait is served first',
+    file: 'sim/services/redis/blocking.ts',
+    find: 'state.blocked.push({ ...blocked, body })',
+    replace: 'state.blocked.unshift({ ...blocked, body })',
+    probe: { sequence: 'A18.4' },
+  },
+  {
+    fault: 'RPUSH pushes twice',
+    file: 'sim/services/redis/lists.ts',
+    find: '[...list, ...elements]',
+    replace: '[...list, ...elements, ...elements]',
+    probe: { sequence: 'A18.1b/repaired' },
+  },
+  {
+    fault: 'clients blocked in BLPOP are not woken',
+    file: 'sim/services/redis/lists.ts',
+    find: 'state.ready.push(key)',
+    replace: 'void key',
+    probe: { sequence: 'A18.1/repaired' },
+  },
+  {
+    fault: 'a token is pushed twice, even if it should not be',
+    file: 'algorithms/redis/redis-token-list.ts',
+    find: 'if (!retryRelease || attempt === 3)',
+    replace: 'if (attempt === 3)',
+    probe: { lock: 'redis-token-list', under: 'lost-reply', guarantee: 'exclusion/service' },
+  },
+  {
+    fault: 'deletes without comparing',
+    file: 'algorithms/redis/redis-set-px.ts',
+    find: 'const deleted = yield* me.services.redis.primary.deleteIfEquals(me.lock, value)',
+    replace: 'const deleted = yield* me.services.redis.primary.del(me.lock)',
+    probe: { lock: 'redis-set-px', scenario: 'slow-holder', guarantee: 'ownership' },
+  },
+  {
+    fault: 'treats any value that it reads back as its own',
+    file: 'algorithms/redis/redis-set-px.ts',
+    find: 'found.ok && found.value === value',
+    replace: 'found.ok',
+    probe: {
+      lock: 'redis-set-px',
+      guarantee: 'exclusion/belief',
+      plan: {
+        clients: 2,
+        parameters: { onUnknown: 'read-back' },
+        workload: { startMs: [0, 100], workMs: 5000 },
+        faults: [
+          {
+            kind: 'message',
+            from: 'client-2',
+            to: 'redis',
+            operation: 'set',
+            at: 50,
+            action: 'lose',
+          },
+        ],
+      },
+    },
+  },
+  {
+    fault: 'takes over a timestamp in the future',
+    file: 'algorithms/redis/redis-lock-util.ts',
+    find: 'Number(old) >= nowMs',
+    replace: 'false',
+    probe: { lock: 'redis-setnx-getset', scenario: 'calm', guarantee: 'exclusion/belief' },
+  },
+  {
+    fault: 'treats a refused SET as a grant',
+    file: 'algorithms/redis/redis-blind-delete.ts',
+    find: 'stored.ok && stored.value',
+    replace: 'stored.ok',
+    probe: { lock: 'redis-blind-delete', scenario: 'calm', guarantee: 'exclusion/belief' },
+  },
+  {
+    fault: 'the first scheme always stores a constant',
+    file: 'algorithms/redis/redis-setnx-published.ts',
+    find: "firstValue === 'constant' ? '1'",
+    replace: "true ? '1'",
+    probe: { sequence: 'A11.R21' },
+  },
+  {
+    fault: 'treats the time as ms, even if it is not',
+    file: 'algorithms/redis/redis-setnx-getset-published.ts',
+    find: 'const leaseMs = expire * unitMs',
+    replace: 'const leaseMs = expire',
+    probe: {
+      lock: 'redis-setnx-getset-published',
+      scenario: 'calm',
+      guarantee: 'exclusion/belief',
+      parameters: { unitMs: 1000 },
+    },
+  },
+  {
+    fault: 'a refresh sets the key again, even if another client owns it',
+    file: 'algorithms/redis/redis-semaphore.ts',
+    find: 'server.expireIfEquals(me.lock, identifier, ttlMs)',
+    replace: 'server.set(me.lock, identifier, { pxMs: ttlMs })',
+    probe: { lock: 'redis-semaphore', under: 'client-pause', guarantee: 'ownership' },
+  },
+  {
+    fault: 'Mutex deletes without comparing',
+    file: 'algorithms/redis/redis-semaphore.ts',
+    find: 'server.deleteIfEquals(me.lock, identifier)',
+    replace: 'server.del(me.lock)',
+    probe: { lock: 'redis-semaphore', scenario: 'clock-jump', guarantee: 'ownership' },
+  },
+  {
+    fault: 'the inner release releases the lock',
+    file: 'algorithms/redis/spring-redis-lock.ts',
+    find: 'if (session.depth > 1)',
+    replace: 'if (false)',
+    probe: { lock: 'spring-redis-lock', under: 'none', guarantee: 'reentrancy' },
+  },
+  {
+    fault: 'unlock deletes the key of another registry',
+    file: 'algorithms/redis/spring-redis-lock.ts',
+    find: 'primary.deleteIfEquals(me.lock, id)',
+    replace: 'primary.del(me.lock)',
+    probe: { sequence: 'B14.2/repaired' },
+  },
+  {
+    fault: 'the local lock stays locked, even if it should not',
+    file: 'algorithms/redis/spring-redis-lock.ts',
+    find: "deleted !== 1 && values.localRelease === 'if-unlocked'",
+    replace: 'deleted !== 1',
+    probe: { sequence: 'B14.2/repaired' },
+  },
+  {
+    fault: 'the renewal task is not started',
+    file: 'algorithms/redis/spring-redis-lock.ts',
+    find: 'values.renews && session.depth === 1',
+    replace: 'false',
+    probe: {
+      lock: 'spring-redis-lock',
+      guarantee: 'exclusion/belief',
+      plan: { clients: 2, parameters: { renews: true }, workload: { workMs: 90000 } },
+    },
+  },
+  {
+    fault: 'acquires the key of another registry',
+    file: 'sim/services/redis/scripts.ts',
+    find: 'holder !== null && holder !== value',
+    replace: 'false',
+    probe: { lock: 'spring-redis-lock', scenario: 'calm', guarantee: 'exclusion/belief' },
+  },
+  {
+    fault: 'every item expires within a second',
+    file: 'sim/services/memcached/memcached.ts',
+    find: 'secondOf(nowMs) + exptimeSeconds',
+    replace: 'secondOf(nowMs) + 1',
+    probe: {
+      lock: 'memcached-add',
+      guarantee: 'exclusion/belief',
+      plan: { clients: 2, workload: { startMs: [0, 3000], workMs: 5000 } },
+    },
+  },
+  {
+    fault: 'deletes the item of another client',
+    file: 'algorithms/memcached/memcached-add.ts',
+    find: 'found.value?.value !== value',
+    replace: 'false',
+    probe: {
+      lock: 'memcached-add',
+      scenario: 'slow-holder',
+      guarantee: 'ownership',
+      parameters: { release: 'get-then-delete' },
+    },
+  },
+]

@@ -1,0 +1,61 @@
+/** `diff` on every pair of versions of the applications. Each version is searched once. */
+
+import { join } from 'node:path'
+import { loadAlgorithms } from 'locksim'
+import { expect, it } from 'vitest'
+import { examiningOf } from '../../../runs/commands/diff/compare-profiles.ts'
+import { explainJob } from '../../../runs/commands/diff/diff-jobs.ts'
+import { diffOutcome } from '../../../runs/commands/diff/diff-outcome.ts'
+import { diffResultOf } from '../../../runs/commands/diff/diff-versions.ts'
+import { groupsOfOperations } from '../../../runs/commands/diff/operation-differences.ts'
+import { examine } from '../../../runs/explain/examine/examine.ts'
+import { runNaming } from '../../../runs/commands/fuzz/name-failures.ts'
+
+const RUNS = 10
+const options = { seed: 0 }
+
+/** For each version, those that are worse than it. */
+const WORSE: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  balance: { faulty: [], half: ['faulty'], repaired: ['faulty', 'half'] },
+  signup: { faulty: [], half: ['faulty'], repaired: ['faulty', 'half'] },
+  charge: { faulty: [], repaired: ['faulty'] },
+  transfer: { faulty: ['half'], half: ['faulty'], repaired: ['faulty', 'half'] },
+  semaphore: { faulty: [], half: ['faulty'], repaired: ['faulty'] },
+  'late-commit': { faulty: [], repaired: ['faulty'] },
+}
+
+it.each(Object.entries(WORSE))('diff tells which versions of %s are worse', async (app, worse) => {
+  const names = Object.keys(worse)
+  const loaded = await loadAlgorithms(
+    names.map((name) => join(import.meta.dirname, `apps/${app}.sim.mjs#${name}`)),
+  )
+  const all = loaded.map((operation, index) => ({
+    name: names[index] as string,
+    operation,
+    examined: examine(operation, examiningOf(operation, options)),
+    sum: runNaming(operation, options, { from: 0, to: RUNS }),
+  }))
+  for (const old of all) {
+    for (const now of all.filter((one) => one !== old)) {
+      const versions = { before: old.operation, after: now.operation }
+      const done = {
+        runs: RUNS,
+        prepared: 0,
+        sums: { before: old.sum, after: now.sum },
+        examined: { before: old.examined, after: now.examined },
+      }
+      const found = groupsOfOperations(done)
+        .filter(({ failing }) => failing === 'after')
+        .flatMap(
+          (group) =>
+            explainJob.work(now.operation, { ...group, options, timeMs: undefined }, [
+              old.operation,
+            ]) ?? [],
+        )
+      const { exitCode } = diffOutcome(diffResultOf(versions, options, done, found))
+      expect
+        .soft(exitCode, `${old.name} to ${now.name}`)
+        .toBe(Number(worse[old.name]?.includes(now.name)))
+    }
+  }
+})

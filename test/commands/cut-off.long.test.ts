@@ -1,0 +1,159 @@
+/** A run that reached its limit of events before it was over is never shown as a success, by no command and no part of the library. */
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { outcomeOf, parsePlan, run } from 'locksim'
+import 'locksim/vitest'
+import type { matrixJson } from '../../runs/output/json/matrix-json.ts'
+import type { RunJson } from '../../runs/output/json/run-json.ts'
+import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { lockSource } from '../support/helpers/lock-source.ts'
+import { locksim } from '../support/helpers/on-a-page.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'locksim-cut-off-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+writeFileSync(join(folder, 'package.json'), '{}')
+const at = (name: string): string => join(folder, name)
+
+const PLAN = {
+  format: 'locksim-plan/1',
+  algorithm: 'redis-set-px',
+  clients: 20,
+  eventsMax: 500,
+} as const
+const FIRST_LINE = /^\? redis-set-px, cut off at [\d,.]+ ms: no violation, but this run is/
+
+describe('a run that was cut off at its limit of events', () => {
+  writeFileSync(at('plan.json'), JSON.stringify(PLAN))
+
+  it.each([[['run', '--plan', at('plan.json')]], [['replay', at('plan.json')]]])(
+    '%j says so in its first line, shows no guarantee as held, and exits with 4',
+    async (words) => {
+      const { code, out } = await locksim(words)
+      expect(code).toBe(4)
+      expect(out).toMatch(FIRST_LINE)
+      expect(out.replaceAll(/\s+/g, ' ')).toContain(
+        'the limit of 500 events was reached (eventsMax in the plan)',
+      )
+      expect(out).not.toContain('✓')
+      const full = await locksim([...words, '--full'])
+      expect(full.out).toMatch(/^redis-set-px, seed 0, cut off at [\d,.]+ ms\n/)
+      expect(full.out).not.toMatch(/^✓ (?!contention)/m)
+    },
+  )
+
+  it('is recognised in JSON by its end, its verdicts and its exit code', async () => {
+    const { code, out } = await locksim(['run', '--plan', at('plan.json'), '--json'])
+    const { why, endedAtMs, exitCode, verdicts } = JSON.parse(out) as RunJson
+    expect([code, exitCode, why]).toEqual([4, 4, 'event-budget'])
+    expect(endedAtMs).toBeGreaterThan(0)
+    const held = verdicts.filter(({ verdict }) => verdict === 'held')
+    expect(held.map(({ guarantee }) => guarantee)).toEqual(['contention'])
+  })
+
+  it('is shown in the same way from its trace, and on its page', async () => {
+    const words = ['--trace', at('trace.jsonl'), '--html', at('run.html')]
+    await locksim(['run', '--plan', at('plan.json'), ...words])
+    expect((await locksim(['show', at('trace.jsonl')])).out).toMatch(FIRST_LINE)
+    expect(readFileSync(at('run.html'), 'utf8')).toMatch(
+      /"tone":"unclear","text":"No violation, but this run was cut off at [\d,.]+ ms"/,
+    )
+  })
+
+  it('is inconclusive for programs, also for those that look only at verdicts', () => {
+    const result = run(parsePlan(PLAN))
+    const { algorithm, plan, verdicts, landed } = result
+    expect(outcomeOf(algorithm, result)).toMatchObject({
+      exitCode: 4,
+      cutOff: expect.stringMatching(/^cut off at [\d,.]+ ms$/) as string,
+    })
+    expect(outcomeOf(algorithm, { plan, verdicts, landed }).exitCode).toBe(4)
+    expect(() => expect(result).toHaveHeld('exclusion/effect')).toThrow(/ended too early/)
+    expect(() => expect(result).not.toHaveHeld('exclusion/effect')).toThrow(/ended too early/)
+  })
+
+  it('is still a violation if it violated a guarantee before, and says both', async () => {
+    const plan = JSON.stringify({ ...PLAN, algorithm: 'no-lock', rounds: 9 })
+    const { code, out } = await locksim(['run', '--plan', plan])
+    expect(code).toBe(1)
+    expect(out).toMatch(/^✗ no-lock, cut off at [\d,.]+ ms: /)
+  })
+})
+
+describe('a lock that uses up the events of every run', () => {
+  const path = at('busy.mjs')
+  const jobs = `[{ name: 'janitor', *run() { for (;;) yield* sleep(0.125) } }]`
+  const parameters = `{ ttlMs: duration(20_000, 'how long the key lives') }`
+  writeFileSync(path, lockSource({ name: `'busy'`, jobs, parameters }))
+
+  it('holds no guarantee in a campaign', async () => {
+    const { code, out } = await locksim([
+      'matrix',
+      path,
+      '--under',
+      'none',
+      '--seeds',
+      '20',
+      '--json',
+    ])
+    const { cells } = JSON.parse(out) as ReturnType<typeof matrixJson>
+    const verdicts = cells.map(({ verdict }) => verdict)
+    expect(code).toBe(4)
+    expect(verdicts).toContain('inconclusive')
+    expect(verdicts).not.toContain('held')
+  })
+})
+
+describe('a run with more clients or rounds than its plan was drawn for', () => {
+  /** Whether a run with these options finishes, and its clients get the lock so often. */
+  const finishes = async (options: string, grants: number): Promise<boolean> => {
+    const { code, out } = await locksim(`run redis-set-px ${options} --json`)
+    const { why, tally } = JSON.parse(out) as RunJson
+    return code === 0 && why === 'finished' && tally.grants >= grants
+  }
+
+  it.each([
+    ['--clients 100', 100],
+    ['--rounds 300', 300],
+  ])('%s: has the time and the events to finish', async (options, grants) => {
+    expect(await finishes(options, grants)).toBe(true)
+  })
+
+  it('has them also with many of both', async () => {
+    expect(await finishes('--scenario calm --clients 40 --rounds 30', 40 * 30)).toBe(true)
+  })
+
+  it('has the limits that were drawn if it has fewer', async () => {
+    const limitsOf = async (line: string) => {
+      const { plan } = JSON.parse((await locksim(line)).out) as RunJson
+      return [plan.horizonMs, plan.eventsMax]
+    }
+    const drawn = await limitsOf('run redis-set-px --json')
+    expect(await limitsOf('run redis-set-px --clients 1 --rounds 1 --json')).toEqual(drawn)
+  })
+})
+
+describe('a written plan without a time limit', () => {
+  const ended = (rounds: number, horizonMs?: number) => {
+    const plan = parsePlan({
+      ...PLAN,
+      clients: 2,
+      rounds,
+      eventsMax: 1_000_000,
+      ...(horizonMs === undefined ? {} : { horizonMs }),
+    })
+    return outcomeOf(algorithmNamed(plan.algorithm), run(plan)).whyInconclusive
+  }
+
+  it('is inconclusive if its rounds take longer than the default', () => {
+    const reason = '180,000 ms are too short for 5,000 rounds of 2 clients (horizonMs in the plan)'
+    expect(ended(5_000)).toContain(reason)
+    expect(ended(50)).toEqual([])
+  })
+
+  it('may end in the middle of its rounds if it has one', () => {
+    expect(ended(5_000, 20_000).join()).not.toContain('too short')
+  })
+})

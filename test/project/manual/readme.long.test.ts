@@ -1,0 +1,112 @@
+/** Follows the README in a separate project with the packed product, and asks the questions of docs/real-code.md there. */
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { unwrapped } from '../../answers/answer-of.ts'
+import { expectToWork, readersProject } from '../../support/helpers/follow-page.ts'
+import { blocksOf } from '../../support/helpers/markdown.ts'
+import { beyondScreen } from '../../support/helpers/on-a-page.ts'
+import type { Ended, OutsideProject } from '../../support/helpers/outside-project.ts'
+
+const read = (...path: readonly string[]): string => readFileSync(join(...path), 'utf8')
+
+/** The commands of docs/real-code.md by their questions, for the file of the README. */
+const COMMANDS = new Map(
+  blocksOf(read(import.meta.dirname, '../../../docs/real-code.md'))
+    .filter(({ marks }) => marks.has('questions'))
+    .flatMap(({ text }) => text.replaceAll('my-lock', 'lock').trimEnd().split('\n'))
+    .map((line) => line.split(/\s+# /).toReversed() as [string, string]),
+)
+
+const DEFECTIVE = read(import.meta.dirname, '../../examples/shop/src/lock.ts')
+const DIFF_FLAGS = '--runs 50 --faults message --workers 1'
+
+describe('somebody who has followed the README', () => {
+  let project: OutsideProject
+  let followed: ReadonlyMap<string, Ended>
+  let repaired: string
+  beforeAll(() => {
+    project = readersProject(['ioredis'])
+    project.write('lock.ts', DEFECTIVE)
+    followed = expectToWork(project, 'README.md', 'Test your own lock')
+    repaired = read(project.folder, 'lock.ts')
+  })
+  afterAll(() => project.remove())
+
+  /** The answer, which must fit on one screen. A command of the README is not run again. */
+  const ask = (question: string, flags = '') => {
+    expect([...COMMANDS.keys()]).toContain(question)
+    const command = `${COMMANDS.get(question)} ${flags}`.trim()
+    const { status, out, err } = followed.get(command) ?? project.shell(command)
+    expect([err, beyondScreen(out)]).toEqual(['', []])
+    return { status, text: unwrapped(out) }
+  }
+
+  const commitAndEdit = (before: string, after: string): void => {
+    project.write('lock.ts', before)
+    project.exec('git', 'add', 'lock.ts', 'lock.sim.ts', 'package.json')
+    project.exec('git', 'commit', '-m', 'change')
+    project.write('lock.ts', after)
+  }
+
+  it('has seen what to change', () => {
+    expect(ask('what do I change?').text).toMatch(/^✗ lock has a defect: .* fix: /)
+  })
+
+  it('has seen the profile of the repaired lock, and the line that accepts its limits', () => {
+    const { text } = ask('is it safe?', '--runs 20')
+    expect(text).toContain('lease 10 s, renewed after 2.5 s; a job of 35 s kept the lock')
+    expect(text).toContain('next client gets in at once after a release, 10 s after a crash')
+    expect(text).toContain("accepts: ['late', 'cut-off', 'forgets', 'failover', 'clock']")
+  })
+
+  it('has recorded the lock without a warning', () => {
+    const { text } = ask('how do I keep it?')
+    expect(text).toMatch(/^\.\/lock\.sim\.ts is recorded: .* ✓ held in 200 runs: .*ownership/)
+    expect(text).not.toContain('better fix')
+  })
+
+  it('cannot accept a defect by a second new --ci', () => {
+    project.write('lock.ts', DEFECTIVE)
+    expect(project.shell(COMMANDS.get('how do I keep it?') ?? '')).toMatchObject({
+      status: 2,
+      err: expect.stringContaining('is recorded in counterexamples already; nothing was written'),
+    })
+  })
+
+  it('has a workflow that passes, and fails when the defect is back', () => {
+    const workflow = read(project.folder, '.github/workflows/locks.yml')
+    const [check = 'false'] = /npx --no locksim check .*/.exec(workflow) ?? []
+    project.write('lock.ts', repaired)
+    expect(project.shell(`${check} --runs 20`).status).toBe(0)
+    project.write('lock.ts', DEFECTIVE)
+    const line = DEFECTIVE.split('\n').findIndex((text) => text.includes('redis.set(')) + 1
+    expect(project.shell(`${check} --runs 20`)).toMatchObject({
+      status: 1,
+      out: expect.stringContaining(`::error file=lock.ts,line=${line},`),
+    })
+  })
+
+  it('learns that the repair has helped', () => {
+    commitAndEdit(DEFECTIVE, repaired)
+    const { status, text } = ask('did it help?', DIFF_FLAGS)
+    expect(text).toMatch(/^✓ lock is no worse than HEAD .* no longer has the defect ends-other/)
+    expect(status).toBe(0)
+  })
+
+  it('learns that undoing it makes the lock worse', () => {
+    commitAndEdit(repaired, DEFECTIVE)
+    const { status, text } = ask('did it help?', DIFF_FLAGS)
+    expect(text).toMatch(/^✗ lock is worse than HEAD: it has the defect ends-other/)
+    expect(status).toBe(1)
+  })
+
+  it('gets a page to show the team', () => {
+    project.write('lock.ts', repaired)
+    const { text } = ask('what do I show my team?', '--runs 20 --out found --workers 1')
+    const answer = 'lock: no defect found in its code, but such locks have limits.'
+    expect(text).toMatch(new RegExp(`^! ${answer} .* html: report/index.html `))
+    expect(read(project.folder, 'report/index.html')).toContain(answer)
+  })
+})

@@ -1,0 +1,46 @@
+/** Generates the section about the Redis commands of real code, from the tables of the server. */
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { code } from '../../../docs/generate/markdown.ts'
+import { FORMS } from '../../../sim/services/redis/forms.ts'
+import { knownName } from '../../../sim/services/redis/known-commands.ts'
+import { DIRECT } from '../../../sim/services/redis/wire/commands.ts'
+import { OWN } from '../../../sim/services/redis/wire/conversation.ts'
+import { CONFIGURATION, SESSION_COMMANDS } from '../../../sim/services/redis/wire/session.ts'
+import { list, ROOT } from './fields.ts'
+
+const FOLDER = join(ROOT, 'sim/services/redis')
+
+const commandList = (names: readonly string[]): string =>
+  names
+    .map((name) => name.toUpperCase().replace('|', ' '))
+    .sort()
+    .map(code)
+    .join(', ')
+
+/** The uses of a command that the server refuses with a fixed message. */
+const unsupportedUses = (): readonly string[] =>
+  readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /(?<!\.test)\.ts$/.test(path))
+    .flatMap((path) => [
+      ...readFileSync(join(FOLDER, path), 'utf8').matchAll(/notModelled\('([A-Z][^']+)'\)/g),
+    ])
+    .map(([, use = '']) => use.replaceAll(/[A-Z]{3,}(?: [A-Z]+)*/g, code))
+    .sort()
+
+export const redisCommandsSection = (): string => {
+  const inScripts = Object.keys(FORMS).filter((name) => knownName([name]) !== undefined)
+  const ofClients = [...DIRECT.keys(), ...OWN, ...Object.keys(SESSION_COMMANDS)]
+  return [
+    '## Commands of real code',
+    `[Real code](../../redis.md) and its Lua scripts can send these commands, also with newer options such as \`IFEQ\`, \`IFNE\`, \`IFDEQ\` and
+\`IFDNE\` of \`SET\` and \`DELEX\`. A script may begin with \`#!lua\` and flags.`,
+    commandList(inScripts),
+    'These run only outside of scripts:',
+    commandList(ofClients.filter((name) => !inScripts.includes(name))),
+    `\`CONFIG GET\` reads ${Object.keys(CONFIGURATION).map(code).join(', ')}. The settings for persistence, eviction and replicas follow \`--service\`.`,
+    'A command or option that is not supported ends the run with a message that names it. Among them are most subcommands of `CLIENT` and `CONFIG`, and:',
+    list(unsupportedUses()),
+  ].join('\n\n')
+}

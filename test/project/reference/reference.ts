@@ -1,0 +1,267 @@
+/** Generates the pages of docs/reference from the registries. */
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { checkers } from '#checkers'
+import { services } from '#sim'
+import { lockPages } from '../../../docs/generate/lock-pages.ts'
+import { cell, code, page, sentence, table } from '../../../docs/generate/markdown.ts'
+import { unicodeGlyphs } from '../../../runs/output/text/style.ts'
+import { scenarios } from '../../../runs/plans/scenarios/index.ts'
+import { sections } from '../../../runs/plans/published/index.ts'
+import type { Sequence, Shows } from '../../../runs/plans/published/sequence.ts'
+import { conformancePage } from '../../fidelity/conformance/page.ts'
+import { commentsIn } from '../../support/helpers/comments.ts'
+import { commandsPage } from './commands-page.ts'
+import { exportsPage } from './exports-page.ts'
+import { faultsPage } from './faults-page.ts'
+import { modelPage } from './model-page.ts'
+import { modulePage } from './module-page.ts'
+import { outputPage } from './output-page.ts'
+import { planPage } from './plan-page.ts'
+import { rulesPage } from './rules-page.ts'
+import { contents, ROOT, sourceLink } from './fields.ts'
+import { neededServices, servicePages } from './service-pages.ts'
+
+const sourceOf = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
+
+const scenarioFile = (name: string): string => {
+  const files = readdirSync(join(ROOT, 'runs/plans/scenarios')).filter((file) =>
+    /^[^.]+\.ts$/.test(file),
+  )
+  const found = files.find((file) =>
+    sourceOf(`runs/plans/scenarios/${file}`).includes(`name: '${name}'`),
+  )
+  if (found === undefined) throw new Error(`no file defines the scenario ${name}`)
+  return `runs/plans/scenarios/${found}`
+}
+
+const scenariosPage = (): string =>
+  page(
+    'Scenarios',
+    `${contents(scenarios)}
+
+A scenario makes a [plan](../plans.md) for a lock: its times are fractions of the lock’s own lease, so that one timeline fits all.
+\`locksim run redlock --scenario gc-pause --save plan.json\` writes that plan to a file. The page of a [lock](locks.md) names the
+scenarios that do not apply to it.`,
+    scenarios.map(({ name, summary, source, about }) =>
+      [
+        `## ${name}`,
+        sentence(summary),
+        [
+          `- For: ${about === 'commits' ? 'commit protocols' : (about ?? 'locks')}`,
+          `- Source: ${source}`,
+          `- Plan: ${sourceLink(scenarioFile(name))}`,
+        ].join('\n'),
+      ].join('\n\n'),
+    ),
+  )
+
+const KINDS = {
+  safety: 'a violation means that two clients were in at once, or similar harm',
+  liveness: 'a violation means that a client waits too long',
+  coverage: 'says whether the run tested anything',
+} as const
+
+const VERDICTS = [
+  [
+    '`held`',
+    unicodeGlyphs.good,
+    'The guarantee was tested and not violated. That is evidence for these runs, not a proof.',
+  ],
+  [
+    '`violated`',
+    unicodeGlyphs.unsafe,
+    'Two clients were in at once, or did similar harm. `--full` shows the events and a proof.',
+  ],
+  ['', unicodeGlyphs.stuck, 'Nobody got in, or too late.'],
+  [
+    '',
+    unicodeGlyphs.aside,
+    'In a summary: either of these, for a guarantee that is not required for the exit code 0.',
+  ],
+  [
+    '`untested`',
+    unicodeGlyphs.unsure,
+    'Nothing could have violated it, for example because no clients competed.',
+  ],
+  ['`inconclusive`', unicodeGlyphs.unsure, 'The run ended too early for a verdict.'],
+  [
+    '`not offered`',
+    unicodeGlyphs.none,
+    'The lock lacks what the guarantee is about, such as tokens or a queue.',
+  ],
+]
+
+const checkersPage = (): string =>
+  page(
+    'Guarantees and verdicts',
+    `${contents(checkers.map(({ guarantee }) => ({ name: guarantee })))}
+
+Each guarantee has a checker, which reads only the facts of a run, never the lock, and gives one of these verdicts. The page of a
+[lock](locks.md) lists the guarantees that it documents, and [the exit code](../json.md#exit-codes) follows from their verdicts.
+
+${table(['verdict', 'sign', 'meaning'], VERDICTS)}`,
+    checkers.map(({ guarantee, about, summary, source, kind, sees }) =>
+      [
+        `## ${guarantee}`,
+        sentence(summary),
+        [
+          `- For: ${about === 'commits' ? 'commit protocols' : 'locks'}`,
+          `- Kind: ${kind} (${KINDS[kind]})`,
+          `- Defined by: ${source}`,
+          ...(sees.length === 0 ? [] : [`- Reads: ${[...sees].map(code).join(', ')}`]),
+          `- Source: ${sourceLink(`checkers/${guarantee.replace('/', '-')}.ts`)}`,
+        ].join('\n'),
+      ].join('\n\n'),
+    ),
+  )
+
+/** The folder or file of a service. */
+const serviceSources = (name: string): { readonly path: string; readonly text: string } => {
+  const entries = readdirSync(join(ROOT, 'sim/services'), { withFileTypes: true })
+  if (!entries.some((entry) => entry.isDirectory() && entry.name === name)) {
+    return { path: `sim/services/${name}.ts`, text: sourceOf(`sim/services/${name}.ts`) }
+  }
+  const folder = `sim/services/${name}`
+  const files = readdirSync(join(ROOT, folder)).filter((file) => /(?<!\.test)\.ts$/.test(file))
+  return {
+    path: folder,
+    text: files
+      .sort()
+      .map((file) => sourceOf(join(folder, file)))
+      .join('\n'),
+  }
+}
+
+/** The body of `interface XOptions { … }` or `type XOptions = { … }` of service `x`. */
+const optionsDeclaration = (text: string, service: string): string =>
+  new RegExp(`(?:interface|type) ${service}Options (?:= )?\\{\\n([^]*?)\\n\\}`, 'i').exec(
+    text,
+  )?.[1] ?? ''
+
+const OTHER_OPTIONS: Readonly<Record<string, string>> = {
+  'store.fencing': 'what it checks; set by `store` in a plan',
+  'sql.flavour': 'the server whose locking rules it follows',
+  'sql.maxConnections': 'the maximum number of connections; more are refused',
+  'etcd.heartbeatMs': 'how often the leader sends heartbeats',
+  'etcd.electionTimeoutMs':
+    'how long a member waits for a heartbeat before it becomes a candidate; up to as much again is added at random',
+  'hazelcast.sessionTtlMs': 'how long a session lives without a heartbeat',
+  'hazelcast.sessionHeartbeatMs': 'how often a client sends a heartbeat',
+  'hazelcast.leaderHeartbeatMs': 'how often the leader sends heartbeats',
+  'hazelcast.missedHeartbeatsMax': 'how many missed heartbeats start an election',
+  'hazelcast.leaderElectionMs': 'how long an election may take before it is restarted',
+  'sql.replication':
+    '`asynchronous`: server 1 starts as the primary and the others as its replicas',
+}
+
+/** The declared type of an option. Names of union types are replaced by their members. */
+const typeOfOption = (text: string, declaration: string, name: string): string => {
+  const written = new RegExp(`readonly ${name}: (.+)$`, 'm').exec(declaration)?.[1] ?? ''
+  const parts = written
+    .split(' | ')
+    .map((part) => new RegExp(`type ${part} = ('.+)$`, 'm').exec(text)?.[1] ?? part)
+  return parts.join(' | ').replaceAll("'", '`')
+}
+
+/** The description of an option of a service. */
+export const aboutOption = (service: string, option: string): string => {
+  const { path, text } = serviceSources(service)
+  const comments = commentsIn(optionsDeclaration(text, service))
+  const said = comments.get(option) ?? OTHER_OPTIONS[`${service}.${option}`]
+  if (said === undefined) throw new Error(`${path} says nothing about ${option}`)
+  return sentence(said)
+}
+
+const servicesPage = (): string =>
+  page(
+    'Services',
+    `${contents(Object.values(services))}
+
+An option is set with [\`--service persistence=always\`](../fuzzing.md#your-servers), or in a [plan](../plans.md), under \`services\`:
+\`{ "redis": { "persistence": "always" } }\`. Most services are
+[compared with the real server](conformance.md). A lock can also bring [a service of its own](../own-service.md).`,
+    Object.values(services).map(({ name, summary, sources, nodeName, clock, options }) => {
+      const { path, text } = serviceSources(name)
+      const declaration = optionsDeclaration(text, name)
+      const rows = Object.entries(options).map(([option, byDefault]) => [
+        code(option),
+        cell(typeOfOption(text, declaration, option)),
+        code(byDefault),
+        cell(aboutOption(name, option)),
+      ])
+      return [
+        `## ${name}`,
+        sentence(summary),
+        [
+          `- Nodes: ${name === 'store' ? 'always the one node `store`' : `\`${nodeName}\`, or \`${nodeName}-1\`, \`${nodeName}-2\` … if there are several`}`,
+          `- Clock: its own ${clock} clock${name === 'redis' ? ', unless an option changes it' : ''}`,
+          `- Based on: ${sources.join('; ')}`,
+          `- Source: \`${path}\``,
+          ...(neededServices.some((each) => each.name === name)
+            ? [`- Client: [what a lock can ask of it](services/${name}.md)`]
+            : []),
+        ].join('\n'),
+        table(['option', 'type', 'default', 'meaning'], rows),
+      ].join('\n\n')
+    }),
+  )
+
+const showsText = (shows: Shows): string =>
+  Object.entries(shows)
+    .map(([guarantee, verdict]) => `${guarantee} ${verdict}`)
+    .join(', ')
+
+const sequenceLine = (sequence: Sequence): readonly string[] => {
+  const { row, tells, lock, shows, repaired, note } = sequence
+  const repair =
+    repaired === undefined
+      ? []
+      : [
+          `Repaired: ${repaired.how}${repaired.lock === undefined ? '' : ` (${code(repaired.lock)})`}: ${showsText(repaired.shows)} (${code(`--sequence ${row}/repaired`)})`,
+        ]
+  const said = [
+    `${showsText(shows)} (${code(`--sequence ${row}`)})`,
+    ...repair,
+    ...(note === undefined ? [] : [sentence(note)]),
+  ]
+  return [row, cell(tells), `[\`${lock}\`](locks/${lock}.md)`, cell(said.join('<br>'))]
+}
+
+const sequencesPage = (): string =>
+  page(
+    'Published fault sequences',
+    `Sequences of faults from articles, manuals and bug reports, with the verdicts of their runs.
+\`npx locksim run --sequence A9.1\` shows the story of a row, \`--sequence A9.1/repaired\` that of the repaired lock. A test runs
+each of them with three seeds.
+
+Published failures are missing if they need what locksim does not simulate: the memory model and the interrupts of the JVM, a query planner,
+a semaphore, several locks or protected rows in one run, or a client that releases twice or repeats a write whose reply was lost.`,
+    sections.map(({ section, title, sequences }) =>
+      [
+        `## ${section}: ${title}`,
+        table(['row', 'what happens', 'lock', 'what the run shows'], sequences.map(sequenceLine)),
+      ].join('\n\n'),
+    ),
+  )
+
+/** Every page of docs/reference, by its file name. */
+export const referencePages = (): ReadonlyMap<string, string> =>
+  new Map([
+    ...lockPages(),
+    ['commands.md', commandsPage()],
+    ['module.md', modulePage()],
+    ['plan.md', planPage()],
+    ['model.md', modelPage()],
+    ['rules.md', rulesPage()],
+    ['scenarios.md', scenariosPage()],
+    ['faults.md', faultsPage()],
+    ['checkers.md', checkersPage()],
+    ['services.md', servicesPage()],
+    ...servicePages(),
+    ['sequences.md', sequencesPage()],
+    ['conformance.md', conformancePage()],
+    ['exports.md', exportsPage()],
+    ['output.md', outputPage()],
+  ])

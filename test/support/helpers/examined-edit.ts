@@ -1,0 +1,33 @@
+/** What `check` makes of an edit by its fixed runs, without a folder or a random run. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import {
+  compareExamination,
+  examinationToRecord,
+} from '../../../runs/commands/check/examined-differences.ts'
+import type { LockTask } from '../../../runs/commands/check/lock-task.ts'
+import { examine } from '../../../runs/explain/examine/examine.ts'
+import type { Examined } from '../../../runs/explain/examine/examined.ts'
+import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
+import { untilTimeIsUp } from '../../../runs/engine/run/time-up.ts'
+import { realModule } from './real-module.ts'
+
+const lockOf = async (source: string) =>
+  (await loadAlgorithms([realModule({ 'my.sim.mjs': source })]))[0] as AnyAlgorithm
+
+const records = new Map<string, ReturnType<typeof examinationToRecord>>()
+
+/** The differences and notes for an edit of correct real code, up to a change of its profile or its first defect. */
+export const examineEdit = async (before: string, after: string) => {
+  if (!records.has(before)) {
+    const original = await lockOf(before)
+    records.set(before, examinationToRecord(original, examine(original, {})))
+  }
+  const lock = await lockOf(after)
+  const examineLock = () => examine(lock, { endsAtDefect: true })
+  const compare = (now: Examined) =>
+    compareExamination(lock, { record: records.get(before) } as LockTask, now)
+  // Without any time, an examination only measures the profile.
+  const byProfile = compare(untilTimeIsUp(() => true, examineLock))
+  return byProfile.differences.length > 0 ? byProfile : compare(examineLock())
+}

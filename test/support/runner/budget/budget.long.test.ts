@@ -1,0 +1,62 @@
+/** The budget counts what a test starts, and fails a run that is above it. */
+
+import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { describe, expect, it } from 'vitest'
+import { parsePlan } from '../../../../runs/engine/plan/plan.ts'
+import { run } from '../../../../runs/engine/run/run-plan.ts'
+import { execute } from '../../helpers/outside-project.ts'
+import { realModule } from '../../helpers/real-module.ts'
+import { COUNTER } from './costs.ts'
+
+const ROOT = join(import.meta.dirname, '../../../..')
+const quoted = (path: string): string => JSON.stringify(join(ROOT, path))
+const PLAN = { format: 'locksim-plan/1', algorithm: 'redlock' }
+
+/** Runs vitest on a test that makes the same run itself, in a thread and in a process. */
+const vitestWithin = (budget: object) => {
+  const file = realModule({
+    'run.mjs': `import { parsePlan, run } from '${pathToFileURL(join(ROOT, 'dist/bundle/core.js')).href}'
+run(parsePlan(${JSON.stringify(PLAN)}))`,
+    'one.test.mjs': `import { fork } from 'node:child_process'
+import { once } from 'node:events'
+import { Worker } from 'node:worker_threads'
+import './run.mjs'
+it('starts both', () => Promise.all([fork('run.mjs'), new Worker('./run.mjs')].map((one) => once(one, 'exit'))), 0)`,
+    'vitest.config.mjs': `import { budgetReporter } from ${quoted('test/support/runner/budget/budget.ts')}
+delete process.env.RECORD_COSTS
+delete process.env.NODE_OPTIONS
+export default { test: {
+  name: 'one', globals: true, cache: false, server: { deps: { external: [/core.js/] } },
+  execArgv: ['--require', ${JSON.stringify(COUNTER)}],
+  globalSetup: [${quoted('test/support/runner/temporary-folder.ts')}],
+  setupFiles: [${quoted('test/support/runner/budget/count-costs.ts')}],
+  reporters: ['default', budgetReporter([${JSON.stringify({ projects: ['one'], ...budget })}])],
+} }`,
+  })
+  return execute(
+    dirname(file),
+    process.execPath,
+    [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run'],
+    false,
+  )
+}
+
+describe('a test run', () => {
+  const events = 3 * run(parsePlan(PLAN)).events
+
+  it('passes at its budget', () => {
+    expect(vitestWithin({ events, processes: 2, threads: 1 })).toMatchObject({ status: 0, err: '' })
+  })
+
+  it('fails above it, and names each total and the file that has grown', () => {
+    const { status, err } = vitestWithin({ events: events - 1, processes: 1, threads: 0 })
+    expect(err.match(/(?<=^Over budget: )[^;]*/gm)).toEqual([
+      `${events} events`,
+      '2 processes',
+      '1 threads',
+    ])
+    expect(err).toContain(`+${events}  one.test.mjs`)
+    expect(status).toBe(1)
+  })
+})

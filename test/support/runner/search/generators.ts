@@ -1,0 +1,52 @@
+/** The test files that `test:release` goes through: one line per generator. */
+
+export interface CaseGenerator {
+  readonly file: string
+  /** Whether another seed gives other runs. Otherwise one lap through its cases is all. */
+  readonly isSeeded: boolean
+}
+
+/** Whole campaigns whose answers are known for one seed. */
+const CAMPAIGNS = [
+  'test/answers/known-locks.search',
+  'test/answers/advice/advice.search',
+  'test/answers/brief-answers.search',
+  'test/answers/repairs.search',
+  'test/answers/causes.long',
+  'test/answers/deploys.long',
+  'test/answers/edits.long',
+  'test/answers/published-repairs.long',
+  'test/answers/questions.long',
+  'test/answers/schedulers.long',
+  'test/answers/service.long',
+  'test/answers/lock-mutants/lock-mutants.search',
+  'test/packages/clients/sharing.long',
+  'test/commands/searches/busy.long',
+  'test/commands/searches/same-hash.long',
+  'runs/commands/new/real/applications.long',
+]
+
+const SEEDED = [
+  'test/answers/correct-locks.long',
+  'test/answers/same-repair.long',
+  'test/answers/operations/answers.long',
+  'test/commands/searches/determinism.long',
+  'test/commands/searches/harmless-request.long',
+  'test/commands/searches/headlines.search',
+  'test/commands/searches/hostile-files.long',
+  'test/commands/searches/hostile-traces.long',
+  'test/commands/searches/hostile-words.long',
+  'test/commands/searches/models-and-packages.long',
+  'test/commands/searches/resume.long',
+  'test/commands/searches/shorter-pauses.long',
+  'test/commands/searches/shrinking.long',
+  'test/commands/searches/view/hostile-addresses.long',
+  'test/commands/searches/view/hostile-pages.long',
+  'runs/commands/fuzz/fuzz-folder.long',
+  'runs/commands/check/check-folder.long',
+]
+
+export const GENERATORS: readonly CaseGenerator[] = [...SEEDED, ...CAMPAIGNS].map((name) => ({
+  file: `${name}.test.ts`,
+  isSeeded: SEEDED.includes(name),
+}))
