@@ -5,11 +5,11 @@ import { oneOfWords } from '../../runs/plans/random/request.ts'
 import type { DiffRequest } from '../../runs/commands/diff/diff-versions.ts'
 import type { Versions } from '../../runs/commands/diff/compare.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
+import { refuseMixed } from '../../runs/engine/plan/only-locks.ts'
 import { guaranteesOf } from '../../runs/engine/workloads/index.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
 import { RUNS_MAX } from './fuzz-budget.ts'
-import { refuseMixed } from '../../runs/commands/diff/compare.ts'
 
 export interface DiffOptions extends CampaignFlags {
   readonly markdown?: string

@@ -3,8 +3,9 @@
 import type { FoundDifference } from '../commands/diff/diff-jobs.ts'
 import { failuresOf } from '../commands/diff/diff-outcome.ts'
 import type { DiffResult } from '../commands/diff/diff-versions.ts'
-import { hasFailure, noteOn, unaccepted } from '../commands/diff/job-failures.ts'
+import { noteOn, unaccepted } from '../commands/diff/job-failures.ts'
 import type { NamedFailure } from '../commands/diff/job-failures.ts'
+import { hasFailure } from '../explain/answer/compare-answers.ts'
 
 export const namesIn = (differences: readonly FoundDifference[]): readonly NamedFailure[] =>
   differences.map(({ guarantee, ending }) => ({ guarantee, ending: ending?.name }))

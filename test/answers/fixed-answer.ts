@@ -5,19 +5,23 @@ import type { GuaranteeName } from '#checkers'
 import { advise, nameAdvice } from '../../runs/explain/answer/advise.ts'
 import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { FuzzState } from '../../runs/commands/fuzz/fuzz-state.ts'
-import { partJob } from '../../runs/commands/fuzz/schedule.ts'
 import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
 import { probe } from '../../runs/explain/examine/probes.ts'
 import type { Probed, ProbeOptions } from '../../runs/explain/examine/probes.ts'
 import { isDefect, LIMITS } from '../../runs/engine/endings/endings.ts'
 import type { EndingName } from '../../runs/engine/endings/endings.ts'
-import { examine } from '../../runs/explain/examine/examine.ts'
 import { RUNS_MIN } from '../../runs/commands/fuzz/campaign.ts'
+import { phasesWith } from '../../runs/commands/fuzz/phases.ts'
+import { runPhasesHere } from '../../runs/commands/fuzz/run-phases.ts'
+import type { Part, ShrinkTask } from '../../runs/commands/fuzz/schedule.ts'
 import { explainViolation } from '../../runs/commands/fuzz/smallest.ts'
-import type { Violation } from '../../runs/commands/fuzz/smallest.ts'
+import type { Unrepeatable } from '../../runs/commands/fuzz/smallest.ts'
+import { startTimeLimits } from '../../runs/commands/fuzz/time-limits.ts'
 import { currentHost } from '../../runs/engine/plan/host.ts'
 import { isScripted } from '../../runs/engine/plan/work.ts'
 import { withRecall } from '../../runs/engine/run/recall.ts'
+import type { Finding } from '../../runs/explain/answer/answer.ts'
+import type { FailingRun } from '../../runs/explain/diagnosis/failing-run.ts'
 import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 import { seeds } from '../support/helpers/seeds.ts'
 import { answerIn } from './answer-of.ts'
@@ -53,21 +57,26 @@ export const ONLY_DEFECTS: FixedRuns = { repairedLimits: 0, onlyNamesDefects: tr
 const explainedBy = (
   saved: readonly SavedRun[],
   algorithm: AnyAlgorithm,
-  violation: Violation,
-  triesRepair: boolean,
-) => {
-  const { guarantee } = violation
+  { failure, ...wanted }: ShrinkTask,
+  isTried: boolean,
+): Finding | Unrepeatable => {
+  const { guarantee } = failure
   const { smallest } =
-    saved.find((one) => one.guarantee === guarantee && one.ending === violation.ending) ?? {}
-  const isNamed = violation.ending !== undefined
-  if (smallest === undefined || isScripted(violation.plan ?? {}))
-    return explainViolation(algorithm, { ...violation, asDrawn: !isNamed || !triesRepair })
+    saved.find((one) => one.guarantee === guarantee && one.ending === failure.ending) ?? {}
+  const isNamed = failure.ending !== undefined
+  if (smallest === undefined || isScripted(failure.plan))
+    return explainViolation(algorithm, failure, { ...wanted, asDrawn: !isNamed || !isTried })
   const target = { algorithm, guarantee }
   const plan = restoredPlan(smallest, algorithm)
   const counterexample = counterexampleOf({ ...target, plan, minimal: true, everyFault: isNamed })
   const ending = isNamed ? diagnose(target, plan)?.ending : undefined
-  if (ending === undefined) return { counterexample }
-  return { counterexample, ending, ...(triesRepair ? advise : nameAdvice)(target, plan, ending) }
+  if (ending === undefined) return { guarantee, counterexample }
+  return {
+    guarantee,
+    counterexample,
+    ending,
+    ...(isTried ? advise : nameAdvice)(target, plan, ending),
+  }
 }
 
 /** The aimed runs of all probes. Their random runs follow only if a saved ending needs them. */
@@ -84,42 +93,46 @@ const probeAsSaved = (
   return saved.some(isMissed) ? probe(algorithm, options) : aimed
 }
 
-/** The examination, the saved runs and the probes. With `until: 'defect'`, they stop at the first defect. */
-const makeFixedRuns = (
-  algorithm: AnyAlgorithm,
-  request: FuzzRequest,
-  saved: FixedRuns['saved'],
-): FuzzState => {
-  const state = new FuzzState(algorithm, request)
-  state.takeExamined(examine(algorithm, state.examining))
-  if (state.isFinal) return state
-  const first = seeds(saved === undefined ? 1 : Math.min(RUNS_MIN, request.runs))
-  for (const from of new Set([...first, ...(saved ?? []).flatMap(({ run }) => run ?? [])])) {
-    const part = { from, to: from + 1, ...state.wanted, source: state.source }
-    state.take(partJob.work(algorithm, part, []), part)
-  }
-  state.probed = probeAsSaved(algorithm, { ...state.probing, runs: request.runs }, saved)
-  return state
+/** The first few random runs, and the saved ones. */
+const savedParts = (state: FuzzState, saved: FixedRuns['saved']): readonly Part[] => {
+  const first = seeds(saved === undefined ? 1 : Math.min(RUNS_MIN, state.request.runs))
+  const numbers = new Set([...first, ...(saved ?? []).flatMap(({ run }) => run ?? [])])
+  return [...numbers].flatMap((run) => [...state.parts(run, run + 1)])
 }
 
+const triesRepair = (
+  { ending }: FailingRun,
+  all: readonly FailingRun[],
+  { repairedLimits = Infinity, onlyNamesDefects = false }: FixedRuns,
+): boolean =>
+  isDefect(ending)
+    ? !onlyNamesDefects
+    : LIMITS.filter((name) => all.some((one) => one.ending === name))
+        .toSorted((one, other) => Number(one === 'long-work') - Number(other === 'long-work'))
+        .slice(repairedLimits)
+        .every((name) => name !== ending)
+
+/** Runs the phases of the command, with the saved runs and plans in place of the searches. */
 export const fixedAnswerOf = (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
   fixed: FixedRuns,
 ): Answer => {
-  const { saved = [], repairedLimits = Infinity, onlyNamesDefects = false } = fixed
-  const state = makeFixedRuns(algorithm, request, fixed.saved)
-  const violations = state.violations()
-  const onlyNamed = LIMITS.filter((name) => violations.some(({ ending }) => ending === name))
-    .toSorted((one, other) => Number(one === 'long-work') - Number(other === 'long-work'))
-    .slice(repairedLimits)
-  const triesRepair = ({ ending }: Violation): boolean =>
-    isDefect(ending) ? !onlyNamesDefects : onlyNamed.every((name) => name !== ending)
-  const explain = (violation: Violation) => ({
-    violation,
-    ...explainedBy(saved, algorithm, violation, triesRepair(violation)),
+  const { saved = [] } = fixed
+  const state = new FuzzState(algorithm, request)
+  const phases = phasesWith({
+    runs: { batches: () => [{ tasks: savedParts(state, fixed.saved), isSmall: true }] },
+    probes: {
+      work: (lock, options: ProbeOptions) =>
+        probeAsSaved(lock, { ...options, runs: request.runs }, saved),
+    },
+    shrinking: {
+      work(lock, task: ShrinkTask) {
+        const isTried = triesRepair(task.failure, [...state.findings.keys()], fixed)
+        return currentHost().guarded(() => explainedBy(saved, lock, task, isTried))
+      },
+    },
   })
-  return answerIn(
-    state.result(currentHost().guarded(() => withRecall(algorithm, () => violations.map(explain)))),
-  )
+  const limits = startTimeLimits(request)
+  return answerIn(withRecall(algorithm, () => runPhasesHere(phases, { state, limits })))
 }

@@ -34,7 +34,7 @@ const falseAccusations = (
   drawn.forEach((plan, run) => {
     for (const failure of runForFailures(algorithm, plan, asked).failures) {
       const { guarantee, ending: looksLike } = failure
-      if (!isDefect(looksLike) || isFound(looksLike)) continue
+      if (looksLike === undefined || !isDefect(looksLike) || isFound(looksLike)) continue
       const ending = confirmFailure(algorithm, failure)?.ending
       const way = `${looksLike} ${ending}`
       if (ending === undefined || !isFound(ending) || first.has(way)) continue

@@ -14,7 +14,6 @@ import type {
   FuzzResult,
   ViolatedGuarantee,
 } from '../../commands/fuzz/fuzz-request.ts'
-import type { Explained } from '../../commands/fuzz/smallest.ts'
 import type { LockError } from '../../commands/fuzz/sum.ts'
 import { repeatPlan } from '../../user-code/load/defined-at.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
@@ -110,7 +109,7 @@ const repairText = (algorithm: AnyAlgorithm, found: AnsweredFinding): string => 
 }
 
 /** The smallest run that violates a guarantee: its cause, its events, its faults, and how to repeat it. */
-const counterexampleText = (algorithm: AnyAlgorithm, found: Explained & Finding & ShownRun) => {
+const counterexampleText = (algorithm: AnyAlgorithm, found: Finding & ShownRun) => {
   const { counterexample } = found
   const repair = isAnswered(found) ? repairText(algorithm, found) : ''
   return page(

@@ -3,8 +3,7 @@
 import { env } from 'node:process'
 import type { AnyAlgorithm } from '#algorithms'
 import type { TraceEvent } from '#sim'
-import type { Finding } from '../../explain/answer/answer.ts'
-import type { Explained } from '../../commands/fuzz/smallest.ts'
+import type { Explanation, Finding } from '../../explain/answer/answer.ts'
 import { fileNamesOf } from '../../files/counterexample-file.ts'
 import { writeHtmlReport } from '../html-report.ts'
 import { repeatPlan } from '../../user-code/load/defined-at.ts'
@@ -29,7 +28,11 @@ export interface ShownRun {
   readonly repeat: string
 }
 
-const tryPage = (result: RunResult<string>, events: readonly TraceEvent[], finding: Finding) => {
+const tryPage = (
+  result: RunResult<string>,
+  events: readonly TraceEvent[],
+  finding: Explanation,
+) => {
   const { [FOLDER]: folder = '' } = env
   if (folder === '') return undefined
   const { guarantee } = finding
@@ -43,7 +46,7 @@ const tryPage = (result: RunResult<string>, events: readonly TraceEvent[], findi
   }
 }
 
-export const rerunToShow = (result: RunResult<string>, finding: Finding): ShownRun => {
+export const rerunToShow = (result: RunResult<string>, finding: Explanation): ShownRun => {
   const events = runForEvents(result)
   const verdicts = result.verdicts.filter(({ guarantee }) => guarantee === finding.guarantee)
   const story = events && storyOf({ ...result, events, verdicts })
@@ -51,7 +54,7 @@ export const rerunToShow = (result: RunResult<string>, finding: Finding): ShownR
 }
 
 /** Adds that to a finding of a campaign. */
-export const runCounterexample = <One extends Finding & Explained>(
+export const runCounterexample = <One extends Finding>(
   algorithm: AnyAlgorithm,
   one: One,
 ): One & ShownRun => ({

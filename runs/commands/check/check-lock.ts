@@ -25,7 +25,7 @@ import {
   lacksDigests,
   withFixedViolation,
 } from './examined-differences.ts'
-import type { LockCheck, LockTask } from './lock-task.ts'
+import type { CheckRuns, LockCheck, LockTask } from './lock-task.ts'
 import { compareWithRecord, differenceOfAdded } from './named-differences.ts'
 import { isBroken, updateOf } from './new-record.ts'
 import type { LockResults } from './new-record.ts'
@@ -34,22 +34,21 @@ import { recheck } from './recheck.ts'
 import { searchedOperation } from '../diff/job-failures.ts'
 import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
 import { verdictOfRuns } from '../fuzz/campaign-outcome.ts'
+import { planOfRun } from '../fuzz/campaign.ts'
+import { smallestRunIn } from '../fuzz/choose-causes.ts'
 import { OperationCheck } from './check-operation.ts'
-import type { CheckRuns } from './check-operation.ts'
 import { withLimitViolations } from './limit-verdicts.ts'
 import { isOnlyRarer, rarerNote } from './other-runs.ts'
 
 const casesOf = (
   algorithm: AnyAlgorithm,
-  files: readonly Rechecked[],
-  { record, budget: { seed, parameters, service } }: LockTask,
-  { guarantees }: CampaignSum,
-  begun: (run: number) => void,
+  { record }: LockTask,
+  { files, sum, planOf, explain }: CheckRuns,
 ): readonly Case[] =>
   checkersOf(algorithm).map(({ guarantee }) => {
     const own = files.filter(({ counterexample }) => counterexample.guarantee === guarantee)
-    const { counts = {}, smallest } = guarantees[guarantee] ?? {}
-    const source = { seed, parameters, service }
+    const { counts = {} } = sum.guarantees[guarantee] ?? {}
+    const smallest = smallestRunIn(sum, guarantee, planOf)
     const now = own.some(isBroken) ? 'violated' : verdictOfRuns(counts)
     return {
       guarantee,
@@ -60,9 +59,7 @@ const casesOf = (
       isClaimed: isClaimed(algorithm, guarantee),
       isDoubtful: isDoubtful(algorithm, { guarantee, verdict: now }),
       violated: counts.violated ?? 0,
-      smallest:
-        smallest &&
-        (() => explainViolation(algorithm, { source, run: smallest.run, guarantee }, begun)),
+      smallest: smallest && (() => explain(smallest)),
     }
   })
 
@@ -190,20 +187,14 @@ type Judged = Omit<
 >
 
 /** Compares the runs of a lock with its record, or makes a new record of them. */
-export const judgeLock = (
-  algorithm: AnyAlgorithm,
-  task: LockTask,
-  { files, sum, examined, begun }: CheckRuns,
-): Judged => {
+export const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns): Judged => {
+  const { files, sum, examined } = runs
   const { record, budget, update } = task
-  const seen = casesOf(algorithm, files, task, sum, begun).map((one) =>
+  const seen = casesOf(algorithm, task, runs).map((one) =>
     withFixedViolation(algorithm, task, one, examined),
   )
   const cases = withLimitViolations(algorithm, task, seen)
-  const endings =
-    record === undefined && !update
-      ? []
-      : findEndingCases(algorithm, budget, { files, sum, examined }, begun)
+  const endings = record === undefined && !update ? [] : findEndingCases(algorithm, budget, runs)
   const results = { cases, endings, examined }
   const failures = ownFailure(
     sum,
@@ -258,7 +249,12 @@ export const makeFreshRuns = (
   const source = { seed, parameters, service }
   const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
   begun(runs)
-  return { sum, begun, examined: examine(algorithm, { parameters, service, isCompared: true }) }
+  return {
+    sum,
+    planOf: (run) => planOfRun(algorithm, source, run),
+    explain: (failing) => explainViolation(algorithm, failing, { source }, begun),
+    examined: examine(algorithm, { parameters, service, isCompared: true }),
+  }
 }
 
 const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {

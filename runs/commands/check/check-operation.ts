@@ -2,46 +2,29 @@
 
 import type { Operation } from '#algorithms'
 import type { GuaranteeName, VerdictName } from '#checkers'
-import { runsOfOperation } from '../fuzz/choose-causes.ts'
-import type { Chosen } from '../fuzz/choose-causes.ts'
 import { whyFewJudged } from '../fuzz/fuzz-outcome.ts'
 import { diagnose } from '../../explain/diagnosis/diagnose.ts'
-import {
-  failuresText,
-  hasFailure,
-  mayHide,
-  mildestFirst,
-  noteOn,
-  unaccepted,
-} from '../diff/job-failures.ts'
+import { failuresText, mildestFirst, noteOn, unaccepted } from '../diff/job-failures.ts'
 import type { NamedFailure } from '../diff/job-failures.ts'
 import { newlyAccepted } from '../../engine/endings/accepted-limits.ts'
-import { FORGETS_UNKNOWN, withoutShadowed } from '../../engine/endings/job-endings.ts'
-import type { Examined } from '../../explain/examine/examined.ts'
-import { explainViolation } from '../fuzz/smallest.ts'
-import type { CampaignSum } from '../fuzz/sum.ts'
+import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
+import { compareFailures, hasFailure } from '../../explain/answer/compare-answers.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { difference } from './differences.ts'
 import type { CheckDifference, Rechecked } from './differences.ts'
 import { examinationToRecord } from './examined-differences.ts'
-import type { LockTask } from './lock-task.ts'
+import type { CheckRuns, LockTask } from './lock-task.ts'
 import { budgetToRecord, counterexampleIn, updatedFiles } from './new-record.ts'
 import type { LockUpdate } from './new-record.ts'
 import { lostReleases } from '../diff/lost-release.ts'
 import { verdictOfRuns } from '../fuzz/campaign-outcome.ts'
+import { failingRunsIn, firstOfEachName } from '../fuzz/choose-causes.ts'
 
-/** The runs of a check. */
-export interface CheckRuns {
-  readonly files: readonly Rechecked[]
-  readonly sum: CampaignSum
-  readonly examined: Examined
-  readonly begun: (run: number) => void
-}
-
-type SavedFailure = Chosen & { readonly file: string }
+type SavedFailure = FailingRun & { readonly file: string }
 
 const diagnoseFiles = (
   algorithm: Operation,
@@ -57,7 +40,7 @@ const diagnoseFiles = (
 export class OperationCheck {
   readonly verdicts: Readonly<Record<string, VerdictName>>
   /** One for each guarantee and name, the mildest first. */
-  readonly failures: readonly Chosen[]
+  readonly failures: readonly FailingRun[]
   private readonly saved: readonly SavedFailure[]
   private readonly recorded: readonly NamedFailure[]
   private readonly operation: Operation
@@ -70,9 +53,8 @@ export class OperationCheck {
     this.runs = runs
     this.recorded = (task.record?.failures ?? []) as readonly NamedFailure[]
     this.saved = diagnoseFiles(operation, runs.files)
-    this.failures = withoutShadowed([...runsOfOperation(runs.sum, runs.examined), ...this.saved])
-      .filter((one, index, all) => !hasFailure(all.slice(0, index), one))
-      .sort(mildestFirst)
+    const others = [...failingRunsIn(runs.sum, runs.planOf), ...this.saved]
+    this.failures = firstOfEachName(runs.examined, others).toSorted(mildestFirst)
     this.verdicts = Object.fromEntries(
       guaranteesOf(operation).map((name) => [
         name,
@@ -97,23 +79,17 @@ export class OperationCheck {
   compare(): { differences: readonly CheckDifference[]; notes: readonly string[] } {
     const { operation, failures, recorded } = this
     const { record } = this.task
-    const added = failures.filter((one) => !hasFailure(recorded, one))
-    const hidden = added.filter((one) => mayHide(recorded, one))
+    const { added, hidden, gone } = compareFailures(recorded, failures)
     const visible = added.filter((one) => !hidden.includes(one))
     const open = unaccepted(operation, visible)
-    const worse = open.filter((one) => !this.mayBeLuck(one))
-    const gone = recorded.filter((one) => !hasFailure(failures, one) && !mayHide(failures, one))
+    const accepted = visible.filter((one) => !open.includes(one))
+    const lucky = open.filter((one) => this.mayBeLuck(one))
+    const worse = open.filter((one) => !lucky.includes(one))
     const notes = [
       ...noteOn('no longer found', gone),
       ...noteOn('hidden by the recorded race, so not counted as new', hidden),
-      ...noteOn(
-        'new, but accepted',
-        visible.filter((one) => !open.includes(one)),
-      ),
-      ...noteOn(
-        'not in the sweep, so perhaps not new',
-        open.filter((one) => !worse.includes(one)),
-      ),
+      ...noteOn('new, but accepted', accepted),
+      ...noteOn('not in the sweep, so perhaps not new', lucky),
       ...newlyAccepted(record?.accepts, operation.accepts),
     ]
     return {
@@ -149,18 +125,18 @@ export class OperationCheck {
         counterexampleOf({ algorithm, guarantee, plan, minimal: false, everyFault: true }),
       ),
       added: failures.flatMap((one) =>
-        hasFailure(saved, one) ? [] : counterexampleIn(this.explain(one)),
+        hasFailure(saved, one) ? [] : counterexampleIn(this.runs.explain(one)),
       ),
     }
   }
 
-  private isInSweep(failure: Chosen): boolean {
+  private isInSweep(failure: FailingRun): boolean {
     const { defects, limits } = this.runs.examined
     return hasFailure([...defects, ...limits], failure)
   }
 
   /** A recorded mistake also shows under worse faults, and any edit changes which of them the random runs meet. */
-  private mayBeLuck(failure: Chosen): boolean {
+  private mayBeLuck(failure: FailingRun): boolean {
     return (
       !this.isInSweep(failure) &&
       unaccepted(this.operation, this.recorded).some(
@@ -172,19 +148,13 @@ export class OperationCheck {
     )
   }
 
-  private explain(failure: Chosen) {
-    const { seed, parameters, service } = this.task.budget
-    const source = { seed, parameters, service }
-    return explainViolation(this.operation, { ...failure, source }, this.runs.begun)
-  }
-
   /** One difference for the new failures of a guarantee, with the story of the mildest. */
-  private explainWorse(worse: readonly Chosen[]): readonly CheckDifference[] {
+  private explainWorse(worse: readonly FailingRun[]): readonly CheckDifference[] {
     const [first] = worse
     if (first === undefined) return []
     const { guarantee } = first
     const saved = this.saved.find((one) => hasFailure([one], first))
-    const made = this.explain(saved ?? first)
+    const made = this.runs.explain(saved ?? first)
     if ('unrepeatable' in made) return [difference('fails', undefined, made.unrepeatable)]
     const isRecorded = this.task.record !== undefined
     const message = [

@@ -8,7 +8,8 @@ import type { StatedOptions } from '../../engine/plan/service-options.ts'
 import type { Evidence } from '../../engine/requests/evidence.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import type { EndingName, Repair } from '../../engine/endings/endings.ts'
-import type { Explained, Unrepeatable } from '../fuzz/smallest.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
+import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { Recheck } from './recheck.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 
@@ -85,7 +86,7 @@ export interface Case {
   /** The number of fresh runs that violated it. */
   readonly violated: number
   /** The first fresh run that violates it, after shrinking. Undefined if none does. */
-  readonly smallest: (() => Explained | Unrepeatable) | undefined
+  readonly smallest: (() => Finding | Unrepeatable) | undefined
 }
 
 /** The recorded results of the lock, if any, and the fresh runs to compare with. */
@@ -115,7 +116,7 @@ export const difference = (
     repair,
     evidence,
     ending,
-  }: Partial<Omit<CheckDifference, 'ending'> & Pick<Explained, 'ending'>> = {},
+  }: Partial<Omit<CheckDifference, 'ending'> & Pick<Finding, 'ending'>> = {},
 ): CheckDifference => ({
   kind,
   guarantee,

@@ -4,22 +4,20 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { ENDING_NAMES, isRegression, LIMITS } from '../../engine/endings/endings.ts'
 import { confirmEachEnding } from '../../explain/diagnosis/hold-failures.ts'
-import type { HoldFailure } from '../../explain/diagnosis/hold-failures.ts'
 import { observe } from '../../explain/diagnosis/observe-run.ts'
 import { probe } from '../../explain/examine/probes.ts'
-import { bestRunOf } from '../fuzz/choose-causes.ts'
+import { bestRunOf, failingRunsIn } from '../fuzz/choose-causes.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
-import type { Examined } from '../../explain/examine/examined.ts'
-import { explainViolation } from '../fuzz/smallest.ts'
-import type { CampaignSum } from '../fuzz/sum.ts'
 import { currentHost } from '../../engine/plan/host.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import type { Budget, Rechecked } from './differences.ts'
+import type { CheckRuns } from './lock-task.ts'
 import type { EndingCase } from './named-differences.ts'
 
 const endingsOfFiles = (
   algorithm: AnyAlgorithm,
   files: readonly Rechecked[],
-): readonly HoldFailure[] =>
+): readonly FailingRun[] =>
   currentHost().guarded(() => {
     const failures = files.flatMap(({ counterexample, recheck }) => {
       const guarantee = counterexample.guarantee as GuaranteeName
@@ -34,20 +32,12 @@ const endingsOfFiles = (
 /** One case for each name. */
 export const findEndingCases = (
   algorithm: AnyAlgorithm,
-  { seed, parameters, service, runs }: Budget,
-  {
-    files,
-    sum,
-    examined,
-  }: {
-    readonly examined: Examined
-    readonly files: readonly Rechecked[]
-    readonly sum: CampaignSum
-  },
-  begun: (run: number) => void,
+  { parameters, service, runs }: Budget,
+  { files, sum, examined, planOf, explain }: CheckRuns,
 ): readonly EndingCase[] => {
   const inFiles = endingsOfFiles(algorithm, files)
-  const met = [...inFiles, ...(sum.endings ?? [])]
+  const drawn = failingRunsIn(sum, planOf)
+  const met = [...inFiles, ...drawn]
   const only = LIMITS.filter(
     (name) => isRegression(name) && met.every(({ ending }) => ending !== name),
   )
@@ -60,19 +50,9 @@ export const findEndingCases = (
       one.ending === name ? [one.guarantee] : [],
     )
     if (guarantees.length === 0) return []
-    const best = bestRunOf(name, sum, failures)
-    const smallest =
-      best &&
-      (() => explainViolation(algorithm, { ...best, source: { seed, parameters, service } }, begun))
+    const best = bestRunOf(name, drawn, failures)
     const isExamined = examined.defects.some(({ ending }) => ending === name)
-    return [
-      {
-        name,
-        guarantees,
-        isExamined,
-        smallest,
-        hasFile: inFiles.some(({ ending }) => ending === name),
-      },
-    ]
+    const hasFile = inFiles.some(({ ending }) => ending === name)
+    return { name, guarantees, isExamined, hasFile, smallest: best && (() => explain(best)) }
   })
 }

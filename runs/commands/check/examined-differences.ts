@@ -1,13 +1,12 @@
 /** Compares the examination of a lock with its record: the profile, and the rules that it breaks. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { HoldFailure } from '../../explain/diagnosis/hold-failures.ts'
 import { newlyAccepted } from '../../engine/endings/accepted-limits.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
 import { isCovered } from '../../explain/examine/defect-keys.ts'
 import { defectsBeyond, EXAMINATION_EDITION, keysOf } from '../../explain/examine/examined.ts'
-import type { Examined, ExaminedFailure } from '../../explain/examine/examined.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
 import { profileChanges } from '../../plans/fixed/profile.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import { given } from '../../engine/plan/defaults.ts'
@@ -16,6 +15,7 @@ import type { Case, CheckDifference } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
 import { hasOlderExamination } from './since-record.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import type { EndingCase } from './named-differences.ts'
 
 /** What a record keeps of an examination. */
@@ -74,12 +74,12 @@ export const guessNote = (
 const NEEDS_UPDATE =
   'the record has no digests of the code, so a broken rule is only a note until --update'
 
-const explainFixedRun = (algorithm: AnyAlgorithm, failure: HoldFailure) =>
-  explainViolation(algorithm, { ...failure, source: { seed: 0 } }, () => undefined)
+const explainFixedRun = (algorithm: AnyAlgorithm, failure: FailingRun) =>
+  explainViolation(algorithm, failure, { source: { seed: 0 } }, () => undefined)
 
 const differenceOfDefect = (
   algorithm: AnyAlgorithm,
-  { key, ...failure }: ExaminedFailure,
+  { key, ...failure }: FailingRun,
 ): CheckDifference => {
   const made = explainFixedRun(algorithm, failure)
   if ('unrepeatable' in made) return difference('fails', undefined, made.unrepeatable)
@@ -126,7 +126,9 @@ export const compareExamination = (
   // An older record has only the names of its defects.
   const known =
     brokenRules ??
-    examined.defects.flatMap(({ key, ending }) => (endings.includes(ending) ? key : []))
+    examined.defects.flatMap(({ key = [], ending }) =>
+      ending && endings.includes(ending) ? key : [],
+    )
   // While nobody could take over the lock, a lease that was not renewed did no harm.
   const added = defectsBeyond(examined, known).filter(
     ({ ending }) => ending !== 'not-renewed' || profile?.afterCrashMs !== null,

@@ -1,12 +1,18 @@
 /** The task of checking one lock, and its result. */
 
 import type { VerdictName } from '#checkers'
+import type { Plan } from '../../engine/plan/plan.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import type { Budget, CheckDifference, Rechecked } from './differences.ts'
 import type { RecordedLock } from './folder.ts'
 import type { LockUpdate } from './new-record.ts'
 import type { SinceRecord } from './since-record.ts'
 import type { SearchedOperation } from '../diff/job-failures.ts'
+import type { Unrepeatable } from '../fuzz/smallest.ts'
+import type { CampaignSum } from '../fuzz/sum.ts'
 
 /** One lock to check. */
 export interface LockTask extends RecordedLock {
@@ -19,6 +25,16 @@ export interface LockTask extends RecordedLock {
   readonly hasOnlyOtherRuns: boolean
   /** Whether to collect new results for recording, instead of differences. */
   readonly update: boolean
+}
+
+/** The runs of a check. */
+export interface CheckRuns {
+  readonly files: readonly Rechecked[]
+  readonly sum: CampaignSum
+  readonly examined: Examined
+  /** The plan of a fresh run. */
+  readonly planOf: (run: number) => Plan
+  readonly explain: (failure: FailingRun) => Finding | Unrepeatable
 }
 
 /** The result for one lock. */

@@ -1,14 +1,19 @@
 /** Compares the answer on a lock with the recorded one. */
 
 import type { GuaranteeName } from '#checkers'
-import { compareAnswers, comparedName } from '../../explain/answer/compare-answers.ts'
+import {
+  compareAnswers,
+  comparedName,
+  compareFailures,
+} from '../../explain/answer/compare-answers.ts'
 import type { OwnFinding } from '../../explain/answer/compare-answers.ts'
 import type { AnyAlgorithm } from '#algorithms'
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import { explainedBy, HARMFUL } from '../../engine/endings/hold-readers.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
-import type { Explained, Unrepeatable } from '../fuzz/smallest.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
+import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import { difference } from './differences.ts'
 import type { Case, CheckDifference } from './differences.ts'
@@ -23,7 +28,7 @@ export interface EndingCase {
   /** The guarantees that it violates. */
   readonly guarantees: readonly string[]
   /** Its smallest counterexample in the fresh runs or the probes; undefined if only a recorded one shows it. */
-  readonly smallest: (() => Explained | Unrepeatable) | undefined
+  readonly smallest: (() => Finding | Unrepeatable) | undefined
 }
 
 /** The names that are recorded: those that make a lock worse. Whether a few runs meet another limit is a matter of luck. */
@@ -66,17 +71,17 @@ export const compareWithRecord = (
   const now = namesToRecord(endings)
   // Records of earlier versions of locksim have no names, so nothing differs from them.
   const recorded = (record?.endings ?? now) as readonly EndingName[]
-  const gone = recorded.filter((name) => isDefect(name) && !now.includes(name))
-  const added = now.filter((name) => !recorded.includes(name))
-  // While nobody could take over the lock, a lease that was not renewed did no harm.
-  const hidden = added.filter((name) => name === 'not-renewed' && gone.includes('never-expires'))
+  const asFailures = (names: readonly EndingName[]) => names.map((ending) => ({ ending }))
+  const compared = compareFailures(asFailures(recorded), asFailures(now))
+  const gone = compared.gone.map(({ ending }) => ending).filter(isDefect)
+  const hidden = compared.hidden.map(({ ending }) => ending)
   // It is luck whether few runs show a recorded limit under a further guarantee.
   const known = [
     ...hidden,
     ...(record?.endings === undefined ? [] : recorded.filter((name) => !isDefect(name))),
   ]
   const findings = [
-    ...added.map(named),
+    ...compared.added.map(({ ending }) => named(ending)),
     ...cases.flatMap((one) => newViolations(one, endings)),
   ].map((one): OwnFinding => ({
     ...one,

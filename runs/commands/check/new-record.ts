@@ -5,9 +5,10 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { VerdictName } from '#checkers'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
-import type { Explained, Unrepeatable } from '../fuzz/smallest.ts'
+import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
 import { breaks, shrink } from '../../explain/shrink/shrink-plan.ts'
@@ -36,7 +37,7 @@ const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counter
 }
 
 export const counterexampleIn = (
-  made: Explained | Unrepeatable | undefined,
+  made: Finding | Unrepeatable | undefined,
 ): readonly Counterexample[] =>
   made === undefined || 'unrepeatable' in made ? [] : [made.counterexample]
 

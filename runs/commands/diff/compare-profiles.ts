@@ -1,6 +1,5 @@
 /** What the examinations of two versions add to a comparison. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
@@ -10,6 +9,7 @@ import { profileChanges } from '../../plans/fixed/profile.ts'
 import type { ProfileChange } from '../../plans/fixed/profile.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Side, Versions } from './compare.ts'
 import { fencingFor } from './version-plan.ts'
 import { lostReleases } from './lost-release.ts'
@@ -22,13 +22,11 @@ export const examiningOf = (algorithm: AnyAlgorithm, options: CampaignOptions): 
 })
 
 const releaseChanges = ({ before, after }: Versions): readonly ProfileChange[] =>
-  isOperation(before) && isOperation(after)
-    ? lostReleases(before.observed, after.observed).map((text) => ({
-        text,
-        guarantee: 'progress',
-        weight: 'worse',
-      }))
-    : []
+  lostReleases(workloadOf(before).keyTimes, workloadOf(after).keyTimes).map((text) => ({
+    text,
+    guarantee: 'progress',
+    weight: 'worse',
+  }))
 
 /** The changes of the profile. One that is outside of the requested guarantee or faults is a note. */
 export const comparedProfiles = (
@@ -39,7 +37,7 @@ export const comparedProfiles = (
   [...profileChanges(before.profile, after.profile), ...releaseChanges(versions)].map((change) => {
     const isAsked = asked === undefined || explainedBy(asked) === change.guarantee
     const isAllowed =
-      isOperation(versions.after) ||
+      change.guarantee === 'progress' ||
       !isLiveness(change.guarantee) ||
       faults?.includes('crash') !== false
     return isAsked && isAllowed ? change : { ...change, weight: 'note' }

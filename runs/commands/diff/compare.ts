@@ -1,6 +1,5 @@
 /** Runs two versions of a lock with the same plans, and collects those with which only one of them violates a guarantee. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { faults as faultKinds, seedOfRun, SimulationError } from '#sim'
@@ -25,17 +24,16 @@ import { runWithFacts } from '../../engine/run/recall.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { signatureOf } from '../../explain/shrink/signature.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { comparedGuarantees } from './diff-outcome.ts'
 import { planIndexOf } from './plan-order.ts'
 import { preparedPlans } from './prepared.ts'
 import { fencingFor, planForVersion } from './version-plan.ts'
 import { addFailures, failuresOfRun, runNaming } from '../fuzz/name-failures.ts'
-import type { RunFailure } from '../fuzz/name-failures.ts'
 import { PLAN_SEEDS, planOfRun } from '../fuzz/campaign.ts'
 import type { CampaignOptions, RunRange } from '../fuzz/campaign.ts'
-import { addBrokenOff, addRun, emptySum, failingRunOf } from '../fuzz/sum.ts'
-import type { CampaignSum, FailingRun } from '../fuzz/sum.ts'
-import { InputError } from '../../engine/plan/errors.ts'
+import { addBrokenOff, addRun, emptySum, runEntryOf } from '../fuzz/sum.ts'
+import type { CampaignSum, RunEntry } from '../fuzz/sum.ts'
 
 /** The two versions of a lock. */
 export interface Versions {
@@ -47,16 +45,16 @@ export type Side = keyof Versions
 /** Both, the new one first, because its defects matter more. */
 export const SIDES = ['after', 'before'] as const
 
+export const bySide = <Value>(valueOf: (side: Side) => Value): Record<Side, Value> => ({
+  before: valueOf('before'),
+  after: valueOf('after'),
+})
+
 export const otherSide = (side: Side): Side => (side === 'after' ? 'before' : 'after')
 
-/** @throws InputError if only one version is an operation */
-export const refuseMixed = ({ before, after }: Versions): void => {
-  if (isOperation(before) === isOperation(after)) return
-  const [operation, other] = isOperation(after) ? ['new', 'old'] : ['old', 'new']
-  throw new InputError(
-    `the ${operation} version is an operation, judged by its own \`invariant\`, and the ${other} one is not, so they have no guarantee in common; compare two operations, or two locks`,
-  )
-}
+/** Whether the plans of each version aim at its own requests, so that they cannot share any. */
+export const hasOwnPlans = ({ after }: Versions): boolean =>
+  workloadOf(after).ownDrawer !== undefined
 
 /**
  * Those of them for which any violation by only one version counts. The others are compared by the names of defects and limits: a lock that
@@ -86,7 +84,7 @@ export const comparedPlans = (
   if (fencingFor(versions.before, { parameters, ...given({ fencing }) }) !== fencing) {
     fencingOf(versions.after, parametersOf(versions.after, parameters), fencing)
   }
-  if (isOperation(versions.after))
+  if (hasOwnPlans(versions))
     return { planOf: (run) => planOfRun(versions.after, { ...options, seed }, run), prepared: 0 }
   const draws = both.map((algorithm) => planDrawer(algorithm, options) as (seed: number) => Plan)
   // The numbers of all later plans depend on these, so locks that do not react to a signal get none by default.
@@ -124,11 +122,11 @@ export const comparedPlans = (
 }
 
 /** A run with which only one version violates a guarantee or has an ending, perhaps by chance. */
-export interface Suspect extends FailingRun {
+export interface Suspect extends RunEntry {
   readonly failing: Side
   readonly guarantee: GuaranteeName
   /** The name of the ending, if that is what differs. */
-  readonly ending?: EndingName
+  readonly ending?: EndingName | undefined
   /** Kinds of the faults that took effect, as text. */
   readonly signature: string
 }
@@ -152,7 +150,7 @@ export const runOfBeat = (beat: number): { readonly number: number; readonly sid
 /** What one version did with one plan. */
 interface VersionRun {
   readonly result: RunResult
-  readonly failures: readonly RunFailure[]
+  readonly failures: readonly (FailingRun & RunEntry)[]
 }
 
 /** A guarantee that one version does not offer is no difference. */
@@ -179,7 +177,7 @@ const suspectsOf = (
       ...violated.map(({ guarantee }) => ({ guarantee })),
       ...named.map(({ guarantee, ending }) => ({ guarantee, ending })),
     ].map((about) => ({
-      ...failingRunOf(number, result),
+      ...runEntryOf(number, result),
       ...about,
       failing,
       signature: signatureOf(result.plan, result.landed).join(' '),
@@ -203,7 +201,7 @@ export const compareRuns = (
   options: CampaignOptions,
   { from, to, skip = [] }: RunRange,
 ): Comparison => {
-  if (isOperation(versions.after)) return runApart(versions, options, { from, to, skip })
+  if (hasOwnPlans(versions)) return runApart(versions, options, { from, to, skip })
   const { guarantee: asked } = options
   const { planOf } = comparedPlans(versions, options)
   const whole = guaranteesComparedWhole(versions, asked)
@@ -215,7 +213,7 @@ export const compareRuns = (
     ({ guarantee }) => guarantee !== 'deadlock-freedom' || whole.includes(guarantee),
   )
   const sums = { before: emptySum(), after: emptySum() }
-  const failures: Record<Side, RunFailure[]> = { before: [], after: [] }
+  const failures: Record<Side, (FailingRun & RunEntry)[]> = { before: [], after: [] }
   const suspects: Suspect[] = []
   const runOne = (side: Side, number: number, common: Plan): VersionRun | undefined => {
     const algorithm = versions[side]

@@ -1,12 +1,11 @@
 /** Compares two versions of a lock in this thread, also if they are in no file. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { probe } from '../../explain/examine/probes.ts'
 import { examine } from '../../explain/examine/examine.ts'
 import { examiningOf } from './compare-profiles.ts'
-import { comparedPlans, compareRuns, refuseMixed } from './compare.ts'
+import { bySide, comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
-import type { Side, Versions } from './compare.ts'
+import type { Versions } from './compare.ts'
 import { explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
@@ -14,6 +13,7 @@ import type { SuspectGroup } from './diff-suspects.ts'
 import { diffResultOf, probingOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
 import { isRegression } from '../../engine/endings/endings.ts'
+import { refuseMixed } from '../../engine/plan/only-locks.ts'
 
 type CountedOptions = CampaignOptions & { readonly runs: number }
 
@@ -21,15 +21,13 @@ type CountedOptions = CampaignOptions & { readonly runs: number }
 export const compareHere = (versions: Versions, { runs, ...options }: CountedOptions) => {
   refuseMixed(versions)
   const { before, after } = versions
-  const examinedIn = (lock: AnyAlgorithm) => examine(lock, examiningOf(lock, options))
-  const examined = { before: examinedIn(before), after: examinedIn(after) }
+  const examined = bySide((side) => examine(versions[side], examiningOf(versions[side], options)))
   const comparison = compareRuns(versions, options, { from: 0, to: runs })
   const { sums } = comparison
-  const probedIn = (side: Side) => {
+  const probed = bySide((side) => {
     const probing = probingOf(versions[side], options, sums[side])
     return probing === undefined ? [] : probe(versions[side], probing).failures
-  }
-  const probed = { before: probedIn('before'), after: probedIn('after') }
+  })
   const done = { runs, sums, examined, prepared: comparedPlans(versions, options).prepared }
   return {
     groups: suspectGroupsOf(versions, options, { ...comparison, examined, probed }),

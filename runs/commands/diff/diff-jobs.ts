@@ -1,6 +1,5 @@
 /** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { advise } from '../../explain/answer/advise.ts'
@@ -9,16 +8,17 @@ import { diagnose } from '../../explain/diagnosis/diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
+import { given } from '../../engine/plan/defaults.ts'
 import type { CampaignOptions, RunRange } from '../fuzz/campaign.ts'
-import { comparedPlans, compareRuns } from './compare.ts'
+import { comparedPlans, compareRuns, hasOwnPlans } from './compare.ts'
 import type { Comparison, Side } from './compare.ts'
 import type { Contrast } from './contrast.ts'
 import { confirmDifference } from './difference.ts'
 import type { VersionDifference } from './difference.ts'
 import { confirmOwnEnding, stopsRenewing } from './own-ending.ts'
-import type { Explained } from '../fuzz/smallest.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
@@ -26,11 +26,9 @@ import type { Job } from '../fuzz/workers.ts'
 import { explainOwnFailure } from './operation-differences.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
-export interface FoundDifference
-  extends Explained, Pick<OwnFinding, 'byName' | 'wasHidden' | 'key'> {
+export interface FoundDifference extends Finding, Pick<OwnFinding, 'byName' | 'wasHidden' | 'key'> {
   /** The version that has it. */
   readonly failing: Side
-  readonly guarantee: GuaranteeName
   readonly similar: VersionDifference['similar']
 }
 
@@ -76,7 +74,7 @@ const explainGroup = (
 ): FoundDifference | undefined => {
   const { options, failing, ending, own, suspects, timeMs = Infinity } = group
   const versions = { before, after }
-  if (isOperation(after)) return explainOwnFailure(versions, group, options)
+  if (hasOwnPlans(versions)) return explainOwnFailure(versions, group, options)
   const nowMs = (): number => withoutTraps(() => performance.now())
   const endsAtMs = nowMs() + timeMs
   const { planOf } = comparedPlans(versions, options)
@@ -92,12 +90,16 @@ const explainGroup = (
     const { guarantee, plan, key } = group.fixed
     const difference = { plan, minimal: false, similar: { runs: 1, violated: 1 } }
     const byName = options.guarantee === undefined
-    const found = { ...foundDifference(group, contrastIn(guarantee), difference), key, byName }
+    const found = {
+      ...foundDifference(group, contrastIn(guarantee), difference),
+      ...given({ key }),
+      byName,
+    }
     const wasHidden = ending === 'not-renewed' && stopsRenewing(contrastIn(guarantee), [plan])
     return wasHidden ? { ...found, wasHidden } : found
   }
   if (own !== undefined) {
-    const { guarantee, run = 0, plan = planOf(run) } = own
+    const { guarantee, run = 0, plan } = own
     beginRun(run)
     const contrast = contrastIn(guarantee)
     const difference = confirmOwnEnding(contrast, plan)

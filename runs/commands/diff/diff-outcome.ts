@@ -1,17 +1,13 @@
 /** The outcome of a comparison: whether the new version is worse, and whether the runs say enough. */
 
-import { givesOf, isOperation } from '#algorithms'
+import { givesOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import {
-  compareAnswers,
-  comparedName,
-  hasLostTokens,
-} from '../../explain/answer/compare-answers.ts'
+import { compareAnswers, hasLostTokens, isAlike } from '../../explain/answer/compare-answers.ts'
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import type { ClassOverrides } from '../../plans/scenarios/index.ts'
-import { guaranteesOf } from '../../engine/workloads/index.ts'
+import { guaranteesOf, workloadOf } from '../../engine/workloads/index.ts'
 import type { Side, Versions } from './compare.ts'
 import { decides, EXIT, isDoubtful } from '../../engine/run/outcome.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
@@ -43,28 +39,12 @@ export const comparedGuarantees = (
 export const failuresOf = ({ found }: DiffResult, side: Side): readonly FoundDifference[] =>
   found.filter(({ failing }) => failing === side)
 
-const withoutRepeats = (some: readonly FoundDifference[]): readonly FoundDifference[] =>
-  some.filter(
-    (one) =>
-      some.find(
-        (other) =>
-          (comparedName(other) === comparedName(one) && other.key === one.key) ||
-          (!one.byName && other.guarantee === one.guarantee),
-      ) === one,
-  )
-
 /** Separates regressions and repairs from other changes, and removes duplicates. */
 export const sortedDifferences = (
   all: readonly FoundDifference[],
   versions: Versions,
   options: ClassOverrides = {},
 ): Pick<DiffResult, 'found' | 'changes' | 'tokens'> => {
-  if (isOperation(versions.after)) {
-    const isExcused = ({ wasHidden = false, ending }: FoundDifference): boolean =>
-      wasHidden || versions.after.accepts?.some((name) => name === ending?.name) === true
-    const changes = all.filter((one) => one.failing === 'after' && isExcused(one))
-    return { found: all.filter((one) => !changes.includes(one)), changes, tokens: undefined }
-  }
   const answerOn = (side: Side) => {
     const lock = versions[side]
     const parameters = parametersOf(lock, options.parameters ?? {})
@@ -76,10 +56,22 @@ export const sortedDifferences = (
       tokens: { gives: givesOf(lock, parameters).token, checks },
     }
   }
-  const rules = { failsIfLimitHarmsStore: false }
-  const { worse, better, ...rest } = compareAnswers(answerOn('before'), answerOn('after'), rules)
-  const changes = rest.changes.filter((one) => !worse.map(comparedName).includes(comparedName(one)))
-  return { ...rest, found: [worse, better].flatMap(withoutRepeats), changes }
+  const rules = workloadOf(versions.after)
+  const { worse, better, changes, tokens } = compareAnswers(
+    answerOn('before'),
+    answerOn('after'),
+    rules,
+  )
+  const repeats = (one: FoundDifference, other: FoundDifference): boolean =>
+    (isAlike(one, other, rules.namesByFault) && other.key === one.key) ||
+    (!one.byName && other.guarantee === one.guarantee)
+  return {
+    changes: changes.filter((one) => !worse.some((its) => isAlike(one, its, rules.namesByFault))),
+    tokens,
+    found: [worse, better].flatMap((some) =>
+      some.filter((one) => some.find((other) => repeats(one, other)) === one),
+    ),
+  }
 }
 
 /** Compared guarantees that both versions violate. */

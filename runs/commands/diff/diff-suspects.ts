@@ -1,19 +1,24 @@
 /** What a comparison examines: the defects and limits of each version by name, and guarantees that only one version violated. */
 
-import { isOperation } from '#algorithms'
 import { ENDING_NAMES, isRegression } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
-import type { HoldFailure } from '../../explain/diagnosis/hold-failures.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { NO_FAULT } from '../../explain/examine/defect-keys.ts'
 import { defectsBeyond, keysOf } from '../../explain/examine/examined.ts'
-import type { Examined, ExaminedFailure } from '../../explain/examine/examined.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
 import { longWorkChange } from '../../plans/fixed/profile.ts'
-import { guaranteesComparedWhole, otherSide, SIDES } from './compare.ts'
+import {
+  bySide,
+  comparedPlans,
+  guaranteesComparedWhole,
+  hasOwnPlans,
+  otherSide,
+  SIDES,
+} from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { bySize } from '../fuzz/sum.ts'
-import { bestRunOf } from '../fuzz/choose-causes.ts'
-import type { Chosen } from '../fuzz/choose-causes.ts'
+import { bestRunOf, failingRunsIn } from '../fuzz/choose-causes.ts'
 import { groupsOfOperations } from './operation-differences.ts'
 
 /** Runs in which only one version had the same ending, or violated the same guarantee. */
@@ -21,11 +26,11 @@ export interface SuspectGroup {
   readonly failing: Side
   /** The name of the ending, or else of the guarantee. */
   readonly about: string
-  readonly ending?: EndingName
+  readonly ending?: EndingName | undefined
   /** The run that shows the ending best, if no run of the other version has it. */
-  readonly own?: Chosen | undefined
+  readonly own?: FailingRun | undefined
   /** A fixed run with a failure that the other version does not have in any. */
-  readonly fixed?: ExaminedFailure
+  readonly fixed?: FailingRun
   /** For an operation: whether the other version has a race that may hide it. */
   readonly wasHidden?: boolean
   /** The likeliest first. */
@@ -69,7 +74,7 @@ const likelyFirst = (
 /** What the runs and the probes of both versions have shown. */
 export interface DiffEvidence extends Comparison {
   readonly examined: Readonly<Record<Side, Examined>>
-  readonly probed: Readonly<Record<Side, readonly HoldFailure[]>>
+  readonly probed: Readonly<Record<Side, readonly FailingRun[]>>
 }
 
 const suspectsIn = (
@@ -85,7 +90,7 @@ const suspectsIn = (
 }
 
 /** The long job that only the new version loses, unless a defect explains that. */
-const newLongWork = ({ before, after }: DiffEvidence['examined']): readonly ExaminedFailure[] => {
+const newLongWork = ({ before, after }: DiffEvidence['examined']): readonly FailingRun[] => {
   const lost = after.limits.find(({ ending }) => ending === 'long-work')
   const isNew = before.profile && after.profile && longWorkChange(before.profile, after.profile)
   return lost === undefined || isNew === undefined ? [] : [{ ...lost, key: NO_FAULT }]
@@ -97,16 +102,20 @@ const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly 
     ...(failing === 'after' ? newLongWork(examined) : []),
   ].map((fixed) => ({
     failing,
-    about: fixed.ending,
+    about: fixed.ending ?? fixed.guarantee,
     ending: fixed.ending,
     fixed,
     suspects: [],
   }))
 
-const groupsOfEndings = (evidence: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
+const groupsOfEndings = (
+  evidence: DiffEvidence,
+  drawn: DiffEvidence['probed'],
+  failing: Side,
+): readonly SuspectGroup[] =>
   ENDING_NAMES.flatMap((ending) => {
-    const bestOf = (side: Side, fixed: readonly HoldFailure[] = []) =>
-      bestRunOf(ending, evidence.sums[side], [...evidence.probed[side], ...fixed])
+    const bestOf = (side: Side, fixed: readonly FailingRun[] = []) =>
+      bestRunOf(ending, drawn[side], [...evidence.probed[side], ...fixed])
     const own = bestOf(failing)
     const others = bestOf(otherSide(failing), evidence.examined[otherSide(failing)].defects)
     const isShown = groupsOfFixedRuns(evidence, failing).some((one) => one.ending === ending)
@@ -125,10 +134,11 @@ const groupsOfLocks = (
   versions: Versions,
   { guarantee: asked }: CampaignOptions,
   evidence: DiffEvidence,
+  drawn: DiffEvidence['probed'],
 ): readonly SuspectGroup[] =>
   SIDES.flatMap((failing) => [
     ...(asked === undefined ? groupsOfFixedRuns(evidence, failing) : []),
-    ...groupsOfEndings(evidence, failing),
+    ...groupsOfEndings(evidence, drawn, failing),
     ...guaranteesComparedWhole(versions, asked).map((about): SuspectGroup => ({
       failing,
       about,
@@ -143,7 +153,13 @@ const groupsOfLocks = (
   ]).filter(({ own, fixed, suspects }) => (own ?? fixed) !== undefined || suspects.length > 0)
 
 /** The groups to examine, those of the new version first. */
-export const suspectGroupsOf: typeof groupsOfLocks = (versions, options, evidence) =>
-  isOperation(versions.after)
-    ? groupsOfOperations(evidence)
-    : groupsOfLocks(versions, options, evidence)
+export const suspectGroupsOf = (
+  versions: Versions,
+  options: CampaignOptions,
+  evidence: DiffEvidence,
+): readonly SuspectGroup[] => {
+  if (hasOwnPlans(versions)) return groupsOfOperations(versions, options, evidence)
+  const { planOf } = comparedPlans(versions, options)
+  const drawn = bySide((side) => failingRunsIn(evidence.sums[side], planOf))
+  return groupsOfLocks(versions, options, evidence, drawn)
+}

@@ -1,6 +1,5 @@
 /** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TokenChange } from '../../explain/answer/compare-answers.ts'
@@ -10,7 +9,7 @@ import type { ProfileChange } from '../../plans/fixed/profile.ts'
 import { partsOf } from '../fuzz/campaign.ts'
 import type { CampaignOptions, RunRange } from '../fuzz/campaign.ts'
 import { comparedProfiles, examiningOf } from './compare-profiles.ts'
-import { comparedPlans, refuseMixed, runOfBeat, SIDES } from './compare.ts'
+import { bySide, comparedPlans, hasOwnPlans, runOfBeat, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { DiffEvidence } from './diff-suspects.ts'
 import { preparedAmong } from './plan-order.ts'
@@ -26,6 +25,7 @@ import { examinedBy, inOrder, LOST_MAX, probedBy, sumOfLost } from '../fuzz/sche
 import { openWorkers } from '../fuzz/workers.ts'
 import type { Workers } from '../fuzz/workers.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import { refuseMixed } from '../../engine/plan/only-locks.ts'
 import type { SearchedOperation } from './job-failures.ts'
 import { searchedOperations } from './operation-differences.ts'
 
@@ -100,8 +100,8 @@ export const diffResultOf = (
   const preparedLeftOut = prepared - preparedAmong(runs, prepared)
   const counted = { versions, guarantee, seed, runs, preparedLeftOut, sums }
   const operations =
-    examined && isOperation(versions.after)
-      ? searchedOperations(versions, { sums, examined })
+    examined && hasOwnPlans(versions)
+      ? searchedOperations(versions, options, { sums, examined })
       : undefined
   return {
     ...counted,
@@ -198,10 +198,7 @@ const comparisonOf = async (
 ): Promise<Comparison> => {
   const lost: Record<Side, LockError[]> = { before: [], after: [] }
   const skip: number[] = []
-  const sums = (): Comparison['sums'] => ({
-    before: sumOfLost(lost.before),
-    after: sumOfLost(lost.after),
-  })
+  const sums = () => bySide((side) => sumOfLost(lost[side]))
   while (skip.length < LOST_MAX) {
     const ended = await workers.run(compareJob, after, { ...part, skip }, [before])
     if ('answer' in ended) {

@@ -1,16 +1,12 @@
-/** Compares the failures of two versions of an operation by guarantee and name, for `diff` and `check`. */
+/** The failures of an operation in order and in words, for `diff` and `check`. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { byNumbers } from '../../explain/answer/answer.ts'
 import { ENDING_NAMES } from '../../engine/endings/endings.ts'
-import type { EndingName } from '../../engine/endings/endings.ts'
+import type { FailureName } from '../../explain/answer/compare-answers.ts'
 import type { ExaminationSummary, Examined } from '../../explain/examine/examined.ts'
 
-/** All that is compared of a failure. Its plan aims at the requests of one version, and means nothing for another. */
-export interface NamedFailure {
-  readonly guarantee: string
-  readonly ending?: EndingName | undefined
-}
+export type NamedFailure = FailureName & { readonly guarantee: string }
 
 /** The sweep of an operation, and the failures of all its runs. */
 export interface SearchedOperation extends ExaminationSummary {
@@ -27,13 +23,6 @@ export const searchedOperation = (
   accepts,
   failures: failures.map(({ guarantee, ending }) => ({ guarantee, ending })),
 })
-
-export const hasFailure = (failures: readonly NamedFailure[], one: NamedFailure): boolean =>
-  failures.some(({ guarantee, ending }) => guarantee === one.guarantee && ending === one.ending)
-
-/** Whether a version with these failures may have this one too, behind its race. */
-export const mayHide = (failures: readonly NamedFailure[], { guarantee }: NamedFailure): boolean =>
-  hasFailure(failures, { guarantee, ending: 'race' })
 
 /** The failures that the module does not accept. */
 export const unaccepted = <One extends NamedFailure>(

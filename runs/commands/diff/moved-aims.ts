@@ -3,10 +3,10 @@
 import type { Operation } from '#algorithms'
 import { pickMs, pickOne, randomChoice } from '#sim'
 import { diagnose } from '../../explain/diagnosis/diagnose.ts'
-import type { HoldFailure } from '../../explain/diagnosis/hold-failures.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { shapeOfText } from '../../engine/requests/job-requests.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 
 /** The other version has had the same sweep, but not the same luck in its random runs. */
 const TRIES = { fixed: 8, drawn: 200 }
@@ -58,7 +58,7 @@ function* movedPlans(plan: Plan, from: Operation, to: Operation): Generator<Plan
 
 /** Whether a run of the other version shows this failure, or a race that would hide it. */
 export const seekInOther = (
-  { guarantee, ending, plan }: HoldFailure,
+  { guarantee, ending, plan }: FailingRun,
   failing: Operation,
   other: Operation,
 ): boolean => {

@@ -1,19 +1,18 @@
 /** Makes only the counterexamples that a brief report needs: it tells one or two stories, and has a line for each other limit. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
-import type { Violation } from './smallest.ts'
 import { decides } from '../../engine/run/outcome.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { campaignAnswer } from './fuzz-outcome.ts'
 import type { FuzzResult } from './fuzz-request.ts'
-import type { FuzzState, ShrunkViolation } from './fuzz-state.ts'
-
-/** Turns violations into counterexamples, in the same order. */
-export type Explain = (violations: readonly Violation[]) => Promise<readonly ShrunkViolation[]>
+import type { FuzzState } from './fuzz-state.ts'
+import type { ShrinkTask } from './schedule.ts'
 
 /** A violation that gets no repair and cannot decide the exit code, however it is shrunk. The coverage still counts it. */
-const isAside = (algorithm: AnyAlgorithm, { ending, guarantee, asked }: Violation): boolean =>
-  ending === undefined && !HARMFUL.includes(guarantee) && !decides(algorithm, guarantee, asked)
+const isAside = ({ algorithm, request }: FuzzState, { ending, guarantee }: FailingRun): boolean =>
+  ending === undefined &&
+  !HARMFUL.includes(guarantee) &&
+  !decides(algorithm, guarantee, request.guarantee)
 
 /** Whether a brief report of this result shows only counterexamples that are shrunk to the end. */
 const isEnough = (result: FuzzResult): boolean => {
@@ -25,32 +24,16 @@ const isEnough = (result: FuzzResult): boolean => {
 }
 
 /**
- * The result of a campaign for a brief report. It has the defects, the limits and the exit code of the whole result: what may get another
- * name by shrinking is always shrunk to the end.
+ * The tasks for a brief report, and then the rest if that is not enough. It has the defects, the limits and the exit code of the whole
+ * result: what may get another name by shrinking is always shrunk to the end.
  */
-export const briefResult = async (
-  algorithm: AnyAlgorithm,
-  state: FuzzState,
-  explain: Explain,
-): Promise<FuzzResult> => {
-  const all = state.violations()
-  const made = new Map<Violation, ShrunkViolation | undefined>()
-  const resultWith = async (some: readonly Violation[], isBrief: boolean): Promise<FuzzResult> => {
-    // The first one is the likely top of the report.
-    const asked = some.map((one, index) => ({ ...one, mayBeRough: isBrief && index > 0 }))
-    const explained = await explain(asked)
-    for (const [index, one] of some.entries()) made.set(one, explained[index])
-    return state.result(all.flatMap((one) => made.get(one) ?? []))
-  }
-  const brief = await resultWith(
-    all.filter((one) => !isAside(algorithm, one)),
-    true,
-  )
-  if (isEnough(brief)) return brief
-  const isOpen = (one: ShrunkViolation | undefined): boolean =>
-    one === undefined || 'isRough' in one
-  return resultWith(
-    all.filter((one) => isOpen(made.get(one))),
-    false,
-  )
+export function* briefBatches(state: FuzzState, all: readonly ShrinkTask[]) {
+  const needed = all.filter(({ failure }) => !isAside(state, failure))
+  // The first one is the likely top of the report.
+  yield needed.map((task, index) => ({ ...task, mayBeRough: index > 0 }))
+  if (isEnough(state.result())) return
+  yield all.filter(({ failure }) => {
+    const made = state.findings.get(failure)
+    return made === undefined || 'isRough' in made
+  })
 }

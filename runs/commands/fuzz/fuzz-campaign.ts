@@ -3,9 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { planDrawer } from '../../plans/random/draw.ts'
 import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
-import { PART_RUNS, partsOf, planOfRun } from './campaign.ts'
-import { explainViolation } from './smallest.ts'
-import type { Violation } from './smallest.ts'
+import { PART_RUNS, planOfRun } from './campaign.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { isReachable, isTrusted, referenceOf } from '../../engine/plan/loaded.ts'
@@ -14,31 +12,22 @@ import { auditDeterminism } from '../../user-code/threads/audit.ts'
 import type { PlansPool } from '../../user-code/threads/plans-pool.ts'
 import { takeLoadedThread } from '../../user-code/threads/dry-run.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
-import { briefResult } from './brief-answer.ts'
-import type { Explain } from './brief-answer.ts'
 import { watchCode } from './code.ts'
 import type { WatchedCode } from './code.ts'
-import { until } from './deadline.ts'
 import { openFolder } from './fuzz-folder.ts'
 import type { Notice } from './fuzz-folder.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
 import { sourceOf } from './campaign-options.ts'
 import { FuzzState } from './fuzz-state.ts'
-import type { ShrunkViolation } from './fuzz-state.ts'
 import { StatusBoard } from './fuzz-status.ts'
 import type { FuzzStatus } from './fuzz-status.ts'
-import { examineAndRun } from './make-runs.ts'
-import type { Resources } from './make-runs.ts'
-import {
-  counterexampleOfRun,
-  examineJob,
-  inOrder,
-  partJob,
-  probedBy,
-  probeJob,
-} from './schedule.ts'
+import type { Journal } from './journal.ts'
+import { PHASES, phasesWith } from './phases.ts'
+import { runPhases, runPhasesHere } from './run-phases.ts'
+import { isWhole, LOST_MAX, sumOfPart } from './schedule.ts'
 import { startTimeLimits } from './time-limits.ts'
 import { openWorkers, thisThread, workerOf } from './workers.ts'
+import type { Workers } from './workers.ts'
 
 /** Checks the request before the first run. */
 const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
@@ -57,43 +46,19 @@ const check = (algorithm: AnyAlgorithm, request: FuzzRequest): void => {
   planDrawer(algorithm, sourceOf(request))
 }
 
-const campaign = async (
-  state: FuzzState,
-  algorithm: AnyAlgorithm,
-  request: FuzzRequest,
-  resources: Resources,
-  isBrief: boolean,
-): Promise<FuzzResult> => {
-  const { board, limits } = resources
-  const workers = await examineAndRun(state, algorithm, request, resources)
-  const { probes, shrinking } = limits.afterRuns()
-  const { probing } = state
-  if (probing !== undefined) {
-    board.phase = 'probes'
-    const limited = workers.within({ deadline: probes, interrupt: request.signal })
-    state.probed = await probedBy(limited, algorithm, probing)
+/** The phases of a campaign that can be resumed: random runs are read from its journal, or added to it. */
+const resumingFrom = (journal: Journal, code: WatchedCode, state: FuzzState) => {
+  const send: typeof sumOfPart = async (workers, algorithm, part) => {
+    const range = { from: part.from, to: part.to }
+    const known = journal.known(range)
+    // The sum of a whole part does not say at which run a campaign would have ended.
+    if (known !== undefined && (state.isShort || !state.endsWith(known))) return known
+    const sum = await sumOfPart(workers, algorithm, part)
+    const isFinal = isWhole(sum, range) || sum.lost >= LOST_MAX
+    if (isFinal && (await code.edited()).length === 0) journal.add(range, sum)
+    return sum
   }
-  const explain: Explain = async (violations) => {
-    board.expectShrinking(violations.length)
-    const made: ShrunkViolation[] = []
-    const shrink = (violation: Violation) =>
-      board.followShrinking((progress) =>
-        counterexampleOfRun(
-          workers.within({ deadline: shrinking, progress }),
-          algorithm,
-          violation,
-        ),
-      )
-    await inOrder(violations, shrink, {
-      lanes: workers.lanes,
-      isOver: () => false,
-      taken: (explained, violation) => made.push({ violation, ...explained }),
-    })
-    return made
-  }
-  return isBrief
-    ? briefResult(algorithm, state, explain)
-    : state.result(await explain(state.violations()))
+  return phasesWith({ runs: { send } })
 }
 
 /** The number of plans that the audit repeats during the campaign. */
@@ -126,7 +91,7 @@ const threadCountOf = ({ workers = 1, runs }: FuzzRequest): number =>
 const auditedCampaign = async (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  { workers, ...files }: Pick<Resources, 'workers' | 'code' | 'journal'>,
+  { workers, code, journal }: { workers: Workers; code: WatchedCode; journal: Journal | undefined },
   { begun, isBrief = false }: Watcher,
 ): Promise<FuzzResult> => {
   const state = new FuzzState(algorithm, request)
@@ -143,12 +108,14 @@ const auditedCampaign = async (
     if (isOneThread || (loaded !== undefined && state.mayEndEarly)) board.phase = 'audit'
     begun?.(algorithm, () => board.now())
     if (board.phase === 'audit') await audit
-    const resources = { ...files, board, limits, nearby, workers: isOneThread ? nearby : workers }
-    const run = campaign(state, algorithm, request, resources, isBrief)
+    const resources = { board, nearby, workers: isOneThread ? nearby : workers }
+    const phases = journal === undefined ? PHASES : resumingFrom(journal, code, state)
+    const run = runPhases(phases, { state, limits, isBrief }, resources)
     const [result, nondeterminism] = await Promise.all([run, audit])
     const isKnown = nondeterminism.length > 0 && result.stopped !== 'mishaps'
     return isKnown ? { ...result, nondeterminism } : result
   } finally {
+    journal?.close()
     limits.close()
   }
 }
@@ -213,35 +180,15 @@ export const fuzzEach = async (
  */
 export const fuzz = async (algorithm: AnyAlgorithm, request: FuzzRequest): Promise<FuzzResult> => {
   const [result] = await fuzzEach([algorithm], request)
-  return result ?? new FuzzState(algorithm, request).result([])
+  return result ?? new FuzzState(algorithm, request).result()
 }
 
 /** The same synchronously in this thread, also for a lock that is in no file. Writes no files. */
 export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzResult => {
   check(algorithm, request)
-  const state = new FuzzState(algorithm, request)
   const limits = startTimeLimits(request)
   try {
-    state.takeExamined(
-      until(limits.examination, () => examineJob.work(algorithm, state.examining, [])),
-    )
-    for (const part of partsOf({ from: 0, to: request.runs }, state)) {
-      if (state.isOver()) break
-      const input = { ...part, ...state.wanted, source: state.source }
-      state.take(
-        until(limits.runs, () => partJob.work(algorithm, input, [])),
-        part,
-      )
-    }
-    const { probes, shrinking } = limits.afterRuns()
-    const { probing } = state
-    if (probing !== undefined)
-      state.probed = until(probes, () => probeJob.work(algorithm, probing, []))
-    const explain = (violation: Violation) => ({
-      violation,
-      ...explainViolation(algorithm, violation),
-    })
-    return state.result(until(shrinking, () => state.violations().map(explain)))
+    return runPhasesHere(PHASES, { state: new FuzzState(algorithm, request), limits })
   } finally {
     limits.close()
   }

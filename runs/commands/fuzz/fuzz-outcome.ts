@@ -8,7 +8,7 @@ import {
   assumedWorkOf,
   withRemedy,
 } from '../../explain/answer/answer.ts'
-import type { Answer, Finding } from '../../explain/answer/answer.ts'
+import type { Answer, Explanation } from '../../explain/answer/answer.ts'
 import { ENDING_NAMES, isDefect } from '../../engine/endings/endings.ts'
 import { explainedBy, HARMFUL } from '../../engine/endings/hold-readers.ts'
 import { campaignOutcome } from './campaign-outcome.ts'
@@ -31,7 +31,7 @@ const untestedIn = ({ coverage }: FuzzResult): readonly GuaranteeName[] =>
 /** Whether a finding is a limit that the owner lives with. */
 export const isAccepted = (
   { accepts }: Pick<FuzzResult, 'accepts'>,
-  { ending }: Finding,
+  { ending }: Explanation,
 ): boolean => accepts.some((name) => name === ending?.name)
 
 /** The guarantees that only accepted limits violate. */

@@ -2,12 +2,11 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import type { Finding } from '../../explain/answer/answer.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import type { ExaminationSummary } from '../../explain/examine/examined.ts'
-import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
 import type { FaultKindName } from '../../plans/random/kinds.ts'
 import type { CampaignOptions } from './campaign.ts'
 import type { CampaignSum, LockError, Strikes, VerdictCounts } from './sum.ts'
@@ -52,7 +51,6 @@ export interface FuzzRequest extends CampaignOptions {
 
 /** A violated guarantee, with a counterexample of one cause. */
 export interface ViolatedGuarantee extends Finding {
-  readonly guarantee: GuaranteeName
   /** Whether it decides the exit code. */
   readonly decides: boolean
   /** The first run that violated it, counted from 1; 0 if only a fixed run or a probe did. */
@@ -63,10 +61,6 @@ export interface ViolatedGuarantee extends Finding {
   readonly anyLease: boolean
   /** The smallest drawn plan with this cause, or the plan of a probe. */
   readonly plan: Plan
-  /** The counterexample that it was shrunk to. */
-  readonly counterexample: Counterexample
-  /** Set if it was shrunk only far enough to try the repair. Only the brief report of the command asks for that. */
-  readonly isRough?: true
   /** The file of the counterexample, if a folder was given. */
   readonly file?: string
   /** The file that shows it as a page, if one was written. */

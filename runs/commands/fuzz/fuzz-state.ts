@@ -1,10 +1,9 @@
 /** The state of a running `fuzz` campaign: when it ends, and its result. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
-import { isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
+import { ENDING_NAMES, isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
 import { NOT_PROBED } from '../../explain/examine/probes.ts'
 import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'
 import { FAULT_KINDS, usualKindsOf } from '../../plans/random/kinds.ts'
@@ -13,17 +12,26 @@ import type { ExamineOptions } from '../../explain/examine/examine.ts'
 import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { PlanSource, RunRange } from './campaign.ts'
-import { planOfViolation } from './smallest.ts'
-import type { Explained, Unrepeatable, Violation } from './smallest.ts'
+import type { Unrepeatable } from './smallest.ts'
 import { addSum, emptySum } from './sum.ts'
 import type { CampaignSum, LockError } from './sum.ts'
 import { given, omitted } from '../../engine/plan/defaults.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { decides } from '../../engine/run/outcome.ts'
 import { whyNoFailover } from '../../plans/scenarios/stated-servers.ts'
-import { guaranteesOf } from '../../engine/workloads/index.ts'
+import { guaranteesOf, workloadOf } from '../../engine/workloads/index.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { campaignOptionsOf, sourceOf } from './campaign-options.ts'
-import { runsOfEndings, runsOfOperation, smallestRuns, withFixedRuns } from './choose-causes.ts'
+import { PART_RUNS, partsOf, planOfRun } from './campaign.ts'
+import {
+  bestRunOf,
+  failingRunsIn,
+  firstOfEachName,
+  smallestRunIn,
+  withFixedRuns,
+} from './choose-causes.ts'
 import { byMildness, byReportOrder } from './fuzz-outcome.ts'
 import type {
   Coverage,
@@ -38,14 +46,6 @@ import type { Part } from './schedule.ts'
 
 /** The same error with its run counted from 1. */
 const counted = (error: LockError): LockError => ({ ...error, run: error.run + 1 })
-
-/** A violation with its counterexample. */
-interface ExplainedViolation extends Explained {
-  readonly violation: Violation
-}
-
-/** The result of shrinking a violation. */
-export type ShrunkViolation = ExplainedViolation | Unrepeatable
 
 /** One counterexample for each ending. Shrinking may lead different runs to the same. */
 const distinct = (found: readonly ViolatedGuarantee[]): readonly ViolatedGuarantee[] =>
@@ -62,8 +62,8 @@ const distinct = (found: readonly ViolatedGuarantee[]): readonly ViolatedGuarant
 /** A running campaign. Its parts are added in the order of their runs, so the number of threads does not affect the result. */
 export class FuzzState {
   readonly source: PlanSource
-  private readonly algorithm: AnyAlgorithm
-  private readonly request: FuzzRequest
+  readonly algorithm: AnyAlgorithm
+  readonly request: FuzzRequest
   private readonly sum: CampaignSum = emptySum()
   private readonly beganMs = performance.now()
   private ended: Stopped | undefined
@@ -72,6 +72,10 @@ export class FuzzState {
   private hasGap = false
   /** What the probes have shown. */
   probed: Probed = NOT_PROBED
+  /** What shrinking has made of each chosen run so far. */
+  readonly findings = new Map<FailingRun, Finding | Unrepeatable | undefined>()
+  /** The number of tasks that shrinking has got so far. */
+  toShrink = 0
   private examined: Examined = NOT_EXAMINED
   private readonly accepts: readonly EndingName[]
 
@@ -107,10 +111,10 @@ export class FuzzState {
       this.ended = 'found'
   }
 
-  /** Each failure of an operation counts as a defect, unless it is accepted. */
-  private hasDefect(failures: readonly { readonly ending: EndingName }[]): boolean {
+  private hasDefect(failures: readonly Pick<FailingRun, 'ending'>[]): boolean {
+    const { failsByLimits = false } = workloadOf(this.algorithm)
     return failures.some(({ ending }) =>
-      isOperation(this.algorithm) ? !this.accepts.includes(ending) : isDefect(ending),
+      failsByLimits ? this.accepts.every((name) => name !== ending) : isDefect(ending),
     )
   }
 
@@ -151,8 +155,18 @@ export class FuzzState {
     return this.request.until === 'found'
   }
 
-  /** Options for each part of the runs. */
-  get wanted(): Pick<Part, 'checked' | 'naming'> {
+  /** Whether the work after the runs is too little for further threads. */
+  get isSmall(): boolean {
+    return this.isShort || (this.mayEndEarly && this.runs <= PART_RUNS)
+  }
+
+  /** The parts for these runs. */
+  *parts(from: number, to: number): Generator<Part> {
+    for (const range of partsOf({ from, to }, this))
+      yield { ...range, ...this.wanted, source: this.source }
+  }
+
+  private get wanted(): Pick<Part, 'checked' | 'naming'> {
     const { guarantee: asked, until } = this.request
     return {
       // Whether clients competed is always reported.
@@ -174,13 +188,15 @@ export class FuzzState {
   }
 
   /** The runs that become counterexamples. If the first violation ended the campaign, only those of guarantees that decide. */
-  violations(): readonly Violation[] {
-    const { source, sum, request } = this
+  chooseRuns(): readonly FailingRun[] {
+    const { algorithm, source, sum, request } = this
+    const planOf = (run: number) => planOfRun(algorithm, source, run)
+    const drawn = failingRunsIn(sum, planOf)
     const isFound = this.ended === 'found'
-    const named = isOperation(this.algorithm)
-      ? runsOfOperation(sum, this.examined)
+    const named = workloadOf(algorithm).namesByFault
+      ? firstOfEachName(this.examined, drawn)
       : withFixedRuns(
-          runsOfEndings(sum, this.probed.failures),
+          ENDING_NAMES.flatMap((name) => bestRunOf(name, drawn, this.probed.failures) ?? []),
           isFound ? { ...this.examined, limits: [] } : this.examined,
           {
             isRealCode: this.algorithm.isRealCode === true,
@@ -190,11 +206,9 @@ export class FuzzState {
     const others = this.violatedGuarantees.filter((name) =>
       named.every(({ guarantee }) => guarantee !== name),
     )
-    return [...named, ...smallestRuns(sum, others)].map((run) => ({
-      ...run,
-      source,
-      asked: request.guarantee,
-    }))
+    const chosen = [...named, ...others.flatMap((name) => smallestRunIn(sum, name, planOf) ?? [])]
+    for (const one of chosen) this.findings.set(one, undefined)
+    return chosen
   }
 
   private get violatedGuarantees(): readonly GuaranteeName[] {
@@ -204,9 +218,16 @@ export class FuzzState {
     return wanted.filter((guarantee) => this.sum.guarantees[guarantee]?.first !== undefined)
   }
 
-  /** The result, with the counterexamples for the violations. */
-  result(made: readonly ShrunkViolation[]): FuzzResult {
+  /** The result, with the findings so far. */
+  result(): FuzzResult {
     const { algorithm, request, sum, runs } = this
+    const found: ViolatedGuarantee[] = []
+    const nondeterminism: string[] = []
+    for (const [{ plan }, made] of this.findings) {
+      if (made && 'unrepeatable' in made) nondeterminism.push(made.unrepeatable)
+      else if (made) found.push(this.withCounts(made, plan))
+    }
+    const order = workloadOf(algorithm).namesByFault ? byMildness(this.accepts) : byReportOrder
     return {
       algorithm,
       guarantee: request.guarantee,
@@ -215,9 +236,7 @@ export class FuzzState {
       runs,
       examination: omitted(omitted(this.examined, 'defects'), 'limits'),
       accepts: this.accepts,
-      found: distinct(
-        made.flatMap((one) => ('unrepeatable' in one ? [] : [this.violated(one)])),
-      ).toSorted(isOperation(algorithm) ? byMildness(this.accepts) : byReportOrder),
+      found: distinct(found).toSorted(order),
       unprobed: this.probed.unprobed,
       unfinished: this.probed.unfinished,
       coverage: this.coverage(),
@@ -232,16 +251,15 @@ export class FuzzState {
         first: sum.firstProcessEnded && counted(sum.firstProcessEnded),
       },
       cutOff: sum.cutOff,
-      nondeterminism: made.flatMap((one) => ('unrepeatable' in one ? [one.unrepeatable] : [])),
+      nondeterminism,
       edited: [],
       // If the last run ended the campaign, it was not cut short.
       stopped: this.isFinal || runs < request.runs ? (this.ended ?? 'runs') : 'runs',
     }
   }
 
-  private violated({ violation, ...explained }: ExplainedViolation): ViolatedGuarantee {
+  private withCounts({ guarantee, ...explained }: Finding, plan: Plan): ViolatedGuarantee {
     const { algorithm, sum } = this
-    const { guarantee } = violation
     const { first, counts = {} } = sum.guarantees[guarantee] ?? {}
     return {
       guarantee,
@@ -250,7 +268,7 @@ export class FuzzState {
       firstAtRun: (first?.run ?? -1) + 1,
       runs: counts.violated ?? 0,
       anyLease: isOfAnyLease(explained.ending?.name),
-      plan: planOfViolation(algorithm, violation),
+      plan,
       ...explained,
     }
   }

@@ -5,9 +5,10 @@ import type { GuaranteeName } from '#checkers'
 import { makeProgress, readProgress } from '../../engine/run/job-progress.ts'
 import type { JobProgress } from '../../engine/run/job-progress.ts'
 import type { FuzzState } from './fuzz-state.ts'
+import type { Phase } from './phases.ts'
 
-/** The phases of a campaign, in their order. The last two alternate. */
-export type FuzzPhase = 'audit' | 'examination' | 'runs' | 'probes' | 'shrinking' | 'repair'
+/** The audit comes before the phases, and repairs alternate with shrinking. */
+export type FuzzPhase = 'audit' | Phase['name'] | 'repair'
 
 /** A campaign at one moment. */
 export interface FuzzStatus {
@@ -20,53 +21,41 @@ export interface FuzzStatus {
   readonly hasDefect: boolean
 }
 
-/** Follows the jobs of a campaign. */
+/** Follows the tasks of a campaign. */
 export class StatusBoard {
-  phase: Exclude<FuzzPhase, 'repair'> = 'runs'
-  /** The sweep of an operation counts its runs here. */
-  readonly examination = makeProgress()
+  /** The phase that has begun last. */
+  phase: FuzzPhase = 'runs'
   private readonly state: FuzzState
-  /** The parts whose sums the campaign has not taken yet, in the order of their runs. */
-  private readonly parts: JobProgress[] = []
-  private readonly shrinking = new Set<JobProgress>()
+  /** The tasks whose results the campaign has not taken yet, the oldest first. */
+  private readonly open = new Map<unknown, { phase: FuzzPhase; progress: JobProgress }>()
   private shrunk = 0
-  private toShrink = 0
 
   constructor(state: FuzzState) {
     this.state = state
   }
 
-  beginPart(): JobProgress {
+  begin(phase: FuzzPhase, task: unknown): JobProgress {
     const progress = makeProgress()
-    this.parts.push(progress)
+    this.phase = phase
+    this.open.set(task, { phase, progress })
     return progress
   }
 
-  /** The campaign has taken the sum of the oldest part. */
-  endPart(): void {
-    this.parts.shift()
+  end(task: unknown): void {
+    this.open.delete(task)
+    if (this.phase === 'shrinking') this.shrunk++
   }
 
-  /** So many further counterexamples are made next. */
-  expectShrinking(count: number): void {
-    this.toShrink += count
-    if (count > 0) this.phase = 'shrinking'
-  }
-
-  /** Follows the job that makes one counterexample. */
-  async followShrinking<Made>(job: (progress: JobProgress) => Promise<Made>): Promise<Made> {
-    const progress = makeProgress()
-    this.shrinking.add(progress)
-    const made = await job(progress)
-    this.shrinking.delete(progress)
-    this.shrunk++
-    return made
+  private progressIn(wanted: FuzzPhase): readonly JobProgress[] {
+    return [...this.open.values()].flatMap(({ phase, progress }) =>
+      phase === wanted ? [progress] : [],
+    )
   }
 
   now(): FuzzStatus {
     const { violated, hasDefect } = this.state.seen
     // An interruption drops the parts after the oldest.
-    const [oldest] = this.parts
+    const [oldest] = this.progressIn('runs')
     const bits = oldest === undefined ? 0 : readProgress(oldest, 'violated')
     const { phase, done, of } = this.step()
     return {
@@ -81,18 +70,13 @@ export class StatusBoard {
   }
 
   private step(): { readonly phase: FuzzPhase; readonly done: number; readonly of: number } {
-    const { phase, parts, shrinking, shrunk } = this
-    if (phase === 'examination')
-      return { phase, done: readProgress(this.examination, 'runs'), of: Infinity }
-    if (phase !== 'shrinking') {
-      const { runs, of } = this.state.progress
-      return {
-        phase,
-        done: parts.reduce((sum, part) => sum + readProgress(part, 'runs'), runs),
-        of,
-      }
-    }
-    const isRepair = [...shrinking].some((job) => readProgress(job, 'isTryingFix') === 1)
-    return { phase: isRepair ? 'repair' : phase, done: shrunk, of: this.toShrink }
+    const { phase } = this.open.values().next().value ?? this
+    const sumOf = (name: FuzzPhase, field: 'runs' | 'isTryingFix'): number =>
+      this.progressIn(name).reduce((sum, one) => sum + readProgress(one, field), 0)
+    const { runs, of } = this.state.progress
+    if (phase === 'examination') return { phase, done: sumOf(phase, 'runs'), of: Infinity }
+    if (phase !== 'shrinking') return { phase, done: runs + sumOf('runs', 'runs'), of }
+    const isRepair = sumOf(phase, 'isTryingFix') > 0
+    return { phase: isRepair ? 'repair' : phase, done: this.shrunk, of: this.state.toShrink }
   }
 }

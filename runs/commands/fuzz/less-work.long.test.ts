@@ -8,6 +8,7 @@ import { isDefect } from '../../engine/endings/endings.ts'
 import { runNaming } from './name-failures.ts'
 import { explainViolation } from './smallest.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { planOfRun } from './campaign.ts'
 import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
 
@@ -47,7 +48,11 @@ describe('a failure that cannot be shrunk, because the lock hangs with a smaller
     expect(new Set(endings.map(({ ending }) => isDefect(ending))).size).toBe(2)
     for (const { run, guarantee, ending } of endings) {
       expect(
-        explainViolation(defective, { source, run, guarantee, ending, asDrawn: true }),
+        explainViolation(
+          defective,
+          { plan: planOfRun(defective, source, run), guarantee, ending },
+          { source, asDrawn: true },
+        ),
       ).toMatchObject({
         ending: { name: ending },
         repair: { text: expect.any(String) },

@@ -10,18 +10,15 @@ import {
   failuresIn,
   confirmEachEnding,
 } from '../../explain/diagnosis/hold-failures.ts'
-import type { HoldFailure } from '../../explain/diagnosis/hold-failures.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { withRecall } from '../../engine/run/recall.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { runCampaign } from './campaign.ts'
 import type { PlanSource, RunRange } from './campaign.ts'
-import { addEndings, bySize, failingRunOf } from './sum.ts'
-import type { CampaignSum, FailingRun } from './sum.ts'
-
-/** A failure in a run of a campaign. */
-export type RunFailure = HoldFailure & FailingRun
+import { addEndings, bySize, runEntryOf } from './sum.ts'
+import type { CampaignSum, RunEntry } from './sum.ts'
 
 /** The failures of the run with this number. */
 export const failuresOfRun = (
@@ -29,14 +26,14 @@ export const failuresOfRun = (
   result: RunResult,
   facts: readonly FactEvent[],
   asked: GuaranteeName | undefined,
-): readonly RunFailure[] =>
-  failuresIn(result, facts, asked).map((failure) => ({ ...failure, ...failingRunOf(run, result) }))
+): readonly (FailingRun & RunEntry)[] =>
+  failuresIn(result, facts, asked).map((failure) => ({ ...failure, ...runEntryOf(run, result) }))
 
 /** Adds the smallest failure of each ending to a sum. `begun` receives the number of a run before its plan is reduced. */
 export const addFailures = (
   sum: CampaignSum,
   algorithm: AnyAlgorithm,
-  failures: readonly RunFailure[],
+  failures: readonly (FailingRun & RunEntry)[],
   begun: (run: number) => void,
 ): void => {
   const named = currentHost().guarded(() =>
@@ -44,15 +41,17 @@ export const addFailures = (
       confirmEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
     ),
   )
-  const runs = named.map(({ plan: _plan, isDefectOnly: _only, ...run }) => run)
+  const runs = named.flatMap(({ guarantee, ending, run, seed, hash, size }) =>
+    ending ? { guarantee, ending, run, seed, hash, size } : [],
+  )
   addEndings(sum, runs)
 }
 
 /** Whether a part that ends with this failure reports it as a defect. `addFailures` examines only the smallest of those that look alike. */
 const showsDefect = (
   algorithm: AnyAlgorithm,
-  failure: RunFailure,
-  all: readonly RunFailure[],
+  failure: FailingRun & RunEntry,
+  all: readonly (FailingRun & RunEntry)[],
 ): boolean => {
   const { guarantee, ending } = failure
   if (!isDefect(ending)) return false
@@ -78,7 +77,7 @@ export const runNaming = (
   begun: (run: number) => void = beginRun,
 ): CampaignSum =>
   withRecall(algorithm, () => {
-    const failures: RunFailure[] = []
+    const failures: (FailingRun & RunEntry)[] = []
     let isOver = false
     const ended = (run: number, result: RunResult, facts: readonly FactEvent[]): void => {
       const ofRun = failuresOfRun(run, result, facts, asked)

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { checkJob } from '../check/check-lock.ts'
-import { runCampaign } from './campaign.ts'
+import { planOfRun, runCampaign } from './campaign.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import type { TaskEnd } from '../../user-code/threads/pool.ts'
@@ -99,8 +99,13 @@ describe('a part of a campaign', () => {
   })
 
   it('has no counterexample if the thread ends each time that the run is repeated', async () => {
-    const violation = { source: part.source, run: 4, guarantee: 'exclusion/effect' } as const
-    expect(await counterexampleOfRun(lostIn([4]), lock, violation)).toEqual({
+    const { source } = part
+    const failure = {
+      plan: planOfRun(lock, source, 4),
+      run: 4,
+      guarantee: 'exclusion/effect',
+    } as const
+    expect(await counterexampleOfRun(lostIn([4]), lock, { failure, source })).toEqual({
       unrepeatable: expect.stringMatching(
         /^redis-set-px, seed \d+: violated exclusion\/effect in run 5, and its thread ended/,
       ) as string,

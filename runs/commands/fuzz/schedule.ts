@@ -12,12 +12,14 @@ import { planOfRun, runCampaign } from './campaign.ts'
 import type { PlanSource, RunRange } from './campaign.ts'
 import { runNaming } from './name-failures.ts'
 import type { Naming } from './name-failures.ts'
-import { explainViolation, violationText } from './smallest.ts'
-import type { Explained, Unrepeatable, Violation } from './smallest.ts'
+import { explainViolation, failingRunText } from './smallest.ts'
+import type { ExplainOptions, Unrepeatable } from './smallest.ts'
 import { addSum, emptySum } from './sum.ts'
 import type { CampaignSum, LockError } from './sum.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import type { Job, Workers } from './workers.ts'
 
 /** The input for the scheduler. */
@@ -112,11 +114,13 @@ export const probedBy = async (
   return { ...NOT_PROBED, [ended.lockError.kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS }
 }
 
-/** Turns a run into a counterexample. */
-export const smallestJob: Job<Violation, Explained | Unrepeatable> = {
+export type ShrinkTask = ExplainOptions & { readonly failure: FailingRun }
+
+/** Turns a failing run into a finding. */
+export const smallestJob: Job<ShrinkTask, Finding | Unrepeatable> = {
   module: import.meta.url,
   name: 'smallestJob',
-  work: (algorithm, violation) => explainViolation(algorithm, violation),
+  work: (algorithm, task) => explainViolation(algorithm, task.failure, task),
 }
 
 /** The number of threads that a lock may crash or hang before it is given up. Each costs time, and the next one would fail too. */
@@ -165,14 +169,14 @@ export const isWhole = ({ runs, brokenOff }: CampaignSum, { from, to }: RunRange
 export const counterexampleOfRun = async (
   workers: Workers,
   algorithm: AnyAlgorithm,
-  violation: Violation,
-): Promise<Explained | Unrepeatable> => {
+  task: ShrinkTask,
+): Promise<Finding | Unrepeatable> => {
   // If the lock crashes the worker during shrinking, the drawn plan is used.
   for (const asDrawn of [false, true]) {
-    const ended = await workers.run(smallestJob, algorithm, { ...violation, asDrawn })
+    const ended = await workers.run(smallestJob, algorithm, { ...task, asDrawn })
     if ('answer' in ended) return ended.answer
   }
   return {
-    unrepeatable: `${violationText(algorithm, violation)}, and its thread ended when that run was repeated`,
+    unrepeatable: `${failingRunText(algorithm, task.failure)}, and its thread ended when that run was repeated`,
   }
 }

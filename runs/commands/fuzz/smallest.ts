@@ -5,10 +5,9 @@ import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { advise, nameAdvice } from '../../explain/answer/advise.ts'
 import type { Advised } from '../../explain/answer/advise.ts'
-import type { Finding } from '../../explain/answer/answer.ts'
 import { diagnose } from '../../explain/diagnosis/diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
-import type { Ending, EndingName } from '../../engine/endings/endings.ts'
+import type { Ending } from '../../engine/endings/endings.ts'
 import { endsLike, observe } from '../../explain/diagnosis/observe-run.ts'
 import type { CheckTarget } from '../../explain/diagnosis/observe-run.ts'
 import { isUntried } from '../../explain/answer/repair.ts'
@@ -24,24 +23,18 @@ import { settingsIn } from '../../engine/plan/workload-settings.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { reportProgress } from '../../engine/run/job-progress.ts'
 import { withRecall } from '../../engine/run/recall.ts'
+import type { Finding } from '../../explain/answer/answer.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
-import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import { failsAsSoonAs } from '../../explain/shrink/short-tries.ts'
 import { breaks, shrink, shrinkRoughly } from '../../explain/shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions } from '../../explain/shrink/shrink-plan.ts'
-import { planOfRun } from './campaign.ts'
 import type { PlanSource } from './campaign.ts'
 import { STATEFUL_CAUSE } from '../../user-code/threads/rerun-check.ts'
 
-/** A run of a campaign or of a probe, and the guarantee that it violated. */
-export interface Violation {
+export interface ExplainOptions {
+  /** The options of its campaign, which shrinking keeps to. */
   readonly source: PlanSource
-  /** Its number in the campaign, counted from 0. A run of a probe has its plan instead. */
-  readonly run?: number
-  readonly plan?: Plan
-  readonly guarantee: GuaranteeName
-  /** How its hold ended, if it was chosen for that. Shrinking then preserves this. */
-  readonly ending?: EndingName
   /** The guarantee that the user named, if any. */
   readonly asked?: GuaranteeName | undefined
   /** Do not shrink the plan: a smaller one has hung or crashed a thread. */
@@ -50,29 +43,16 @@ export interface Violation {
   readonly mayBeRough?: boolean
 }
 
-/** The plan of such a run. */
-export const planOfViolation = (
-  algorithm: AnyAlgorithm,
-  { source, run = 0, plan }: Violation,
-): Plan => plan ?? planOfRun(algorithm, source, run)
-
-/** A violation in words, for messages about a run that cannot be repeated. */
-export const violationText = (algorithm: AnyAlgorithm, violation: Violation): string => {
-  const { run, guarantee } = violation
-  const { seed } = planOfViolation(algorithm, violation)
-  return `${algorithm.name}, seed ${seed}: violated ${guarantee} in ${run === undefined ? 'a fixed run' : `run ${run + 1}`}`
-}
+/** A failing run in words, for messages about one that cannot be repeated. */
+export const failingRunText = (
+  { name }: AnyAlgorithm,
+  { run, guarantee, plan }: FailingRun,
+): string =>
+  `${name}, seed ${plan.seed}: violated ${guarantee} in ${run === undefined ? 'a fixed run' : `run ${run + 1}`}`
 
 /** The reason why a run has no counterexample: it did not violate the guarantee again. */
 export interface Unrepeatable {
   readonly unrepeatable: string
-}
-
-/** A counterexample, and how its hold ended if the violation is about a hold. */
-export interface Explained extends Omit<Finding, 'guarantee'> {
-  readonly counterexample: Counterexample
-  /** Set if its plan was shrunk only far enough to try the repair. */
-  readonly isRough?: true
 }
 
 /** Settings that the user asked for are not shrunk away. */
@@ -81,11 +61,10 @@ const askedFor = ({ parameters, fencing }: PlanSource): readonly (keyof Plan)[] 
   ...(fencing === undefined ? [] : (['store'] as const)),
 ]
 
-/** A violation, with all that is needed to shrink it. */
-interface Shrinking {
-  readonly violation: Violation
+/** A failing run, with all that is needed to shrink it. */
+interface Shrinking extends ExplainOptions {
+  readonly failure: FailingRun
   readonly target: CheckTarget
-  readonly drawn: Plan
   /** Whether a weaker plan may be tried. */
   readonly isAllowed: Fails
   readonly options: ShrinkOptions
@@ -94,10 +73,15 @@ interface Shrinking {
 /** Receives the number of the run before each try. */
 type Begun = (run: number) => void
 
-const beginShrinking = (algorithm: AnyAlgorithm, violation: Violation, begun: Begun): Shrinking => {
-  const { source, run = 0, guarantee } = violation
+const beginShrinking = (
+  algorithm: AnyAlgorithm,
+  failure: FailingRun,
+  wanted: ExplainOptions,
+  begun: Begun,
+): Shrinking => {
+  const { run = 0, guarantee, plan: drawn } = failure
+  const { source } = wanted
   begun(run)
-  const drawn = planOfViolation(algorithm, violation)
   const kinds = ('faults' in source ? source.faults : undefined) ?? [
     ...usualKindsOf(algorithm),
     ...drawn.faults.map(({ kind }) => kind),
@@ -110,18 +94,28 @@ const beginShrinking = (algorithm: AnyAlgorithm, violation: Violation, begun: Be
     return plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
   }
   const options = { keep: askedFor(source) }
-  return { violation, target: { algorithm, guarantee }, drawn, isAllowed, options }
+  return { ...wanted, failure, target: { algorithm, guarantee }, isAllowed, options }
 }
 
-const shrinkFully = ({ violation, target, drawn, isAllowed, options }: Shrinking): Explained => {
+const shrinkFully = ({
+  failure,
+  target,
+  isAllowed,
+  options,
+}: Shrinking): Omit<Finding, 'guarantee'> => {
   const { algorithm, guarantee } = target
-  const diagnosis = violation.ending && diagnose(target, drawn)
+  const diagnosis = failure.ending && diagnose(target, failure.plan)
   if (diagnosis !== undefined) {
     const { ending, ...shrunk } = shrinkEnding(target, diagnosis, isAllowed, options)
     return { ending, counterexample: counterexampleOf({ ...target, ...shrunk, everyFault: true }) }
   }
   const violates = breaks(algorithm, guarantee)
-  const shrunk = shrink(algorithm, drawn, (plan) => isAllowed(plan) && violates(plan), options)
+  const shrunk = shrink(
+    algorithm,
+    failure.plan,
+    (plan) => isAllowed(plan) && violates(plan),
+    options,
+  )
   return { counterexample: counterexampleOf({ ...target, ...shrunk }) }
 }
 
@@ -133,8 +127,8 @@ const tryRepair: typeof advise = (...input) => {
 }
 
 /** A limit with a plan that is shrunk only roughly; undefined if further shrinking may change its name. */
-const shrinkLimit = ({ violation, target, drawn, isAllowed, options }: Shrinking) => {
-  const diagnosis = violation.ending && diagnose(target, drawn)
+const shrinkLimit = ({ failure, target, isAllowed, options }: Shrinking) => {
+  const diagnosis = failure.ending && diagnose(target, failure.plan)
   // A limit that looks like a defect may turn out to be one. `shrinkEnding` renames no other.
   if (diagnosis === undefined || isDefect(diagnosis.looksLike.name)) return undefined
   const { ending } = diagnosis
@@ -145,11 +139,10 @@ const shrinkLimit = ({ violation, target, drawn, isAllowed, options }: Shrinking
 
 /** The smallest plan may be too small to test a repair. It is then tried with the rough one as well, as for a brief report. */
 const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Advised => {
-  const { target, violation } = shrinking
+  const { target, mayBeRough = false } = shrinking
   const advised = tryRepair(target, plan, ending)
   // With `mayBeRough`, the rough plan has been tried already.
-  if (violation.mayBeRough === true || !isUntried(target, plan, ending, advised.repair))
-    return advised
+  if (mayBeRough || !isUntried(target, plan, ending, advised.repair)) return advised
   const rough = shrinkLimit(shrinking)
   if (rough === undefined) return advised
   const other = tryRepair(target, rough.plan, ending, { alsoIn: [plan] })
@@ -157,9 +150,9 @@ const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Advis
   return isUntried(target, rough.plan, ending, other.repair) ? advised : other
 }
 
-const explainFully = (shrinking: Shrinking): Explained => {
-  const { target, violation } = shrinking
-  const { guarantee, asked } = violation
+const explainFully = (shrinking: Shrinking): Omit<Finding, 'guarantee'> => {
+  const { target, asked } = shrinking
+  const { guarantee } = target
   const { counterexample, ending: kept } = shrinkFully(shrinking)
   const plan = parsePlan(counterexample.plan)
   const ending = kept ?? diagnose(target, plan)?.ending
@@ -171,7 +164,7 @@ const explainFully = (shrinking: Shrinking): Explained => {
 }
 
 /** A limit with its repair; undefined if its name or its repair needs the smallest plan. */
-const explainRoughly = (shrinking: Shrinking): Explained | undefined => {
+const explainRoughly = (shrinking: Shrinking): Omit<Finding, 'guarantee'> | undefined => {
   const { target } = shrinking
   const rough = shrinkLimit(shrinking)
   if (rough === undefined) return undefined
@@ -184,35 +177,37 @@ const explainRoughly = (shrinking: Shrinking): Explained | undefined => {
 }
 
 /** Keeps the name that the campaign has found. It takes only runs that the campaign has made for that, so none of them hangs. */
-const explainAsDrawn = ({ violation, target, drawn }: Shrinking): Explained => {
-  const counterexample = counterexampleOf({ ...target, plan: drawn, minimal: false })
-  const seen = violation.ending && observe(target, drawn).ending
-  const ending = seen?.name === violation.ending ? seen : diagnose(target, drawn)?.ending
-  return { counterexample, ...(ending && { ending, ...nameAdvice(target, drawn, ending) }) }
+const explainAsDrawn = ({ failure, target }: Shrinking): Omit<Finding, 'guarantee'> => {
+  const counterexample = counterexampleOf({ ...target, plan: failure.plan, minimal: false })
+  const seen = failure.ending && observe(target, failure.plan).ending
+  const ending = seen?.name === failure.ending ? seen : diagnose(target, failure.plan)?.ending
+  return { counterexample, ...(ending && { ending, ...nameAdvice(target, failure.plan, ending) }) }
 }
 
 /** A fixed run has only the faults that it needs, so it is not shrunk. */
-const explainFixed = ({ target, drawn: plan }: Shrinking): Explained => {
+const explainFixed = ({ target, failure: { plan } }: Shrinking): Omit<Finding, 'guarantee'> => {
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
   const { ending } = observe(target, plan)
   return { counterexample, ...(ending && { ending, ...tryRepair(target, plan, ending) }) }
 }
 
 const explainingBy =
-  (explain: (shrinking: Shrinking) => Explained) =>
+  (explain: typeof shrinkFully) =>
   (
     algorithm: AnyAlgorithm,
-    violation: Violation,
+    failure: FailingRun,
+    wanted: ExplainOptions,
     begun: Begun = beginRun,
-  ): Explained | Unrepeatable => {
+  ): Finding | Unrepeatable => {
     try {
-      return currentHost().guarded(() =>
-        withRecall(algorithm, () => explain(beginShrinking(algorithm, violation, begun))),
+      const made = currentHost().guarded(() =>
+        withRecall(algorithm, () => explain(beginShrinking(algorithm, failure, wanted, begun))),
       )
+      return { guarantee: failure.guarantee, ...made }
     } catch (error) {
       if (!(error instanceof InputError || error instanceof SimulationError)) throw error
       // Both plans violated the guarantee before, so the plan is not the reason.
-      const what = `${violationText(algorithm, violation)}, but not every time the same plan was run`
+      const what = `${failingRunText(algorithm, failure)}, but not every time the same plan was run`
       return { unrepeatable: `${what}\n${STATEFUL_CAUSE}` }
     }
   }
@@ -222,8 +217,8 @@ export const shrinkViolation = explainingBy(shrinkFully)
 
 /** The same with the ending of the smallest plan, and with its repair. */
 export const explainViolation = explainingBy((shrinking) => {
-  const { asDrawn = false, mayBeRough = false } = shrinking.violation
+  const { asDrawn = false, mayBeRough = false } = shrinking
   if (asDrawn) return explainAsDrawn(shrinking)
-  if (isScripted(shrinking.drawn)) return explainFixed(shrinking)
+  if (isScripted(shrinking.failure.plan)) return explainFixed(shrinking)
   return (mayBeRough ? explainRoughly(shrinking) : undefined) ?? explainFully(shrinking)
 })

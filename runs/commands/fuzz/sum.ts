@@ -9,20 +9,14 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import type { Remark } from '../../engine/run/warnings.ts'
 
-/** A run that violated a guarantee, with its plan as it was drawn. */
-export interface FailingRun {
+/** A run as a sum keeps it. Its plan follows from its number. */
+export interface RunEntry {
   /** Its number in the campaign, counted from 0. */
   readonly run: number
   readonly seed: number
   readonly hash: string
   /** Faults that took effect, clients, rounds, events. Smaller is better; the first difference decides. */
   readonly size: readonly number[]
-}
-
-/** A failing run, with the name of the way in which its hold ended. */
-export interface NamedRun extends FailingRun {
-  readonly guarantee: GuaranteeName
-  readonly ending: EndingName
 }
 
 /** A run in which the lock's own code failed. */
@@ -40,8 +34,8 @@ export type VerdictCounts = { [Verdict in VerdictName]?: number }
 interface GuaranteeSum {
   counts: VerdictCounts
   /** The first run that violated it, and the smallest. */
-  first: FailingRun | undefined
-  smallest: FailingRun | undefined
+  first: RunEntry | undefined
+  smallest: RunEntry | undefined
 }
 
 /** Faults of one kind: how many were planned, and how many took effect. */
@@ -75,7 +69,10 @@ export interface CampaignSum {
   faults: { [Kind in FaultKindName]?: Strikes }
   guarantees: { [Guarantee in GuaranteeName]?: GuaranteeSum }
   /** The smallest run for each guarantee and ending; left out if there is none, or if the failures were not named. */
-  endings?: readonly NamedRun[]
+  endings?: readonly (RunEntry & {
+    readonly guarantee: GuaranteeName
+    readonly ending: EndingName
+  })[]
   /** Attempts that returned with the lock, and without it. */
   grants: number
   denials: number
@@ -128,7 +125,7 @@ const byRun = (one: { readonly run: number }, other: { readonly run: number }): 
   one.run - other.run
 
 /** Compares two failing runs by size, for sorting. */
-export const bySize = (one: FailingRun, other: FailingRun): number => {
+export const bySize = (one: RunEntry, other: RunEntry): number => {
   const place = one.size.findIndex((value, index) => value !== other.size[index])
   return place < 0 ? byRun(one, other) : (one.size[place] ?? 0) - (other.size[place] ?? 0)
 }
@@ -164,8 +161,8 @@ const guaranteeIn = ({ guarantees }: CampaignSum, guarantee: GuaranteeName): Gua
   (guarantees[guarantee] ??= { counts: {}, first: undefined, smallest: undefined })
 
 /** Adds named runs. Which ones stay does not depend on the order in which they are added. */
-export const addEndings = (sum: CampaignSum, runs: readonly NamedRun[]): void => {
-  const smallest = new Map<string, NamedRun>()
+export const addEndings = (sum: CampaignSum, runs: CampaignSum['endings'] = []): void => {
+  const smallest = new Map<string, (typeof runs)[number]>()
   for (const one of [...(sum.endings ?? []), ...runs].sort(bySize)) {
     const key = `${one.guarantee} ${one.ending}`
     if (!smallest.has(key)) smallest.set(key, one)
@@ -195,7 +192,7 @@ export const addSum = (whole: CampaignSum, part: CampaignSum): void => {
     known.first = least(known.first, first, byRun)
     known.smallest = least(known.smallest, smallest, bySize)
   }
-  addEndings(whole, part.endings ?? [])
+  addEndings(whole, part.endings)
   whole.firstErrors = firstOf([...whole.firstErrors, ...part.firstErrors])
   whole.firstNeverReleased = least(whole.firstNeverReleased, part.firstNeverReleased, byRun)
   whole.firstProcessEnded = least(whole.firstProcessEnded, part.firstProcessEnded, byRun)
@@ -231,7 +228,7 @@ const countEffects = ({ plan, landed }: RunResult): number =>
   landed.length + Object.keys(plan.clocks).length
 
 /** The entry for a failing run. */
-export const failingRunOf = (run: number, result: RunResult): FailingRun => {
+export const runEntryOf = (run: number, result: RunResult): RunEntry => {
   const { hash, events, plan } = result
   const { seed, clients, rounds } = plan
   return { run, seed, hash, size: [countEffects(result), clients, rounds, events] }
@@ -263,14 +260,14 @@ export const addRun = (sum: CampaignSum, run: number, plan: Plan, result: RunRes
       ...given({ reason: ended.reason }),
     }
   }
-  let failing: FailingRun | undefined
+  let failing: RunEntry | undefined
   for (const { guarantee, verdict, measures } of verdicts) {
     if (guarantee === 'invariant') addJobs(sum, measures['jobs'], measures['returned'])
     const known = guaranteeIn(sum, guarantee)
     known.counts[verdict] = (known.counts[verdict] ?? 0) + 1
     if (guarantee === 'contention' && verdict === 'held') sum.contended++
     if (verdict !== 'violated') continue
-    failing ??= failingRunOf(run, result)
+    failing ??= runEntryOf(run, result)
     known.first ??= failing
     known.smallest = least(known.smallest, failing, bySize)
   }

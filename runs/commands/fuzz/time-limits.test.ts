@@ -2,7 +2,7 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { probe } from '../../explain/examine/probes.ts'
-import { runCampaign } from './campaign.ts'
+import { planOfRun, runCampaign } from './campaign.ts'
 import { explainViolation } from './smallest.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
@@ -33,7 +33,7 @@ describe('when the time is up', () => {
     const state = new FuzzState(lock, { ...source, runs: 40, timeMs: 1 })
     state.take(runCampaign(lock, source, { from: 0, to: 12 }), { from: 0, to: 20 })
     state.take(runCampaign(lock, source, { from: 20, to: 25 }), { from: 20, to: 40 })
-    expect(state.result([])).toMatchObject({ runs: 12, stopped: 'time' })
+    expect(state.result()).toMatchObject({ runs: 12, stopped: 'time' })
   })
 
   it('the probes name the limits that they have not looked for', () => {
@@ -46,8 +46,10 @@ describe('when the time is up', () => {
     const guarantee = 'exclusion/effect'
     const paused = { ...source, faults: ['pause'] } as const
     const { first } = runCampaign(lock, paused, { from: 0, to: 30 }).guarantees[guarantee] ?? {}
-    const violation = { source: paused, run: first?.run ?? -1, guarantee, ending: 'late' } as const
-    const made = late(() => explainViolation(lock, violation))
+    const plan = planOfRun(lock, paused, first?.run ?? -1)
+    const made = late(() =>
+      explainViolation(lock, { plan, guarantee, ending: 'late' }, { source: paused }),
+    )
     if ('unrepeatable' in made) throw new Error(made.unrepeatable)
     expect(made.counterexample.minimal).toBe(false)
     expect(run(parsePlan(made.counterexample.plan)).verdicts).toContainEqual(

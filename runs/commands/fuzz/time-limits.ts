@@ -23,7 +23,7 @@ interface LaterDeadlines {
 export interface TimeLimits {
   readonly examination: Deadline
   readonly runs: Deadline
-  /** Called once, when the runs have ended. */
+  /** Their time begins with the first call, when the runs have ended. */
   afterRuns(): LaterDeadlines
   /** Stops listening to the signal. */
   close(): void
@@ -38,12 +38,14 @@ export const startTimeLimits = (
   const runs = deadlineIn(timeMs)
   const examination = deadlineIn(timeMs, AFTER_MIN_MS)
   let current = [examination, runs]
+  let later: LaterDeadlines | undefined
   const interrupt = (): void => current.forEach(expire)
   signal?.addEventListener('abort', interrupt)
   return {
     examination,
     runs,
     afterRuns() {
+      if (later !== undefined) return later
       const isInterrupted = signal?.aborted === true
       const limitMs = isInterrupted ? 0 : timeMs
       const leftMs = Math.max(0, limitMs - (performance.now() - beganMs))
@@ -54,7 +56,7 @@ export const startTimeLimits = (
       const probes = deadlineIn(leftMs + extraMs / 2, extraMs / 2)
       const shrinking = deadlineIn(leftMs + extraMs, extraMs)
       current = [probes, shrinking]
-      return { probes, shrinking }
+      return (later = { probes, shrinking })
     },
     close: () => signal?.removeEventListener('abort', interrupt),
   }

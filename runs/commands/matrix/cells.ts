@@ -8,7 +8,7 @@ import { campaignOutcome, matrixGuarantees, verdictOfRuns } from '../fuzz/campai
 import type { CampaignOutcome } from '../fuzz/campaign-outcome.ts'
 import { addSum, emptySum } from '../fuzz/sum.ts'
 import type { Example } from './examples.ts'
-import type { CampaignSum, FailingRun } from '../fuzz/sum.ts'
+import type { CampaignSum, RunEntry } from '../fuzz/sum.ts'
 
 /** One lock under one fault class. */
 export interface Campaign {
@@ -43,7 +43,7 @@ export interface Cell {
   /** Whether a violation fails a run: the lock documents the guarantee, or every user needs it. */
   readonly decides: boolean
   /** The smallest run that violated it. */
-  readonly failing: FailingRun | undefined
+  readonly failing: RunEntry | undefined
   /** Whether only a seed from the recorded table violated it. The numbers above leave such runs out. */
   readonly byRecordedSeed: boolean
   /** A scenario or a sequence that violates it by faults of this class, if one was run. */

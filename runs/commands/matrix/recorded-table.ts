@@ -8,7 +8,7 @@ import { faultClassNamed } from '../../plans/random/classes/index.ts'
 import type { FaultClass } from '../../plans/random/classes/index.ts'
 import type { Campaign, MatrixRow } from './cells.ts'
 import { emptySum } from '../fuzz/sum.ts'
-import type { CampaignSum, FailingRun, VerdictCounts } from '../fuzz/sum.ts'
+import type { CampaignSum, RunEntry, VerdictCounts } from '../fuzz/sum.ts'
 import type { Skip } from '../../engine/plan/plan.ts'
 import { outlined } from '../../files/record-file.ts'
 import { writeWhole } from '../../files/text-file.ts'
@@ -21,7 +21,7 @@ const TABLE_FOLDER = 'docs/table'
 /** Results for one guarantee. The number of a run is its seed. */
 interface RecordedGuarantee {
   readonly counts: VerdictCounts
-  readonly smallest?: Omit<FailingRun, 'run'> | undefined
+  readonly smallest?: Omit<RunEntry, 'run'> | undefined
 }
 
 /** The sums of a campaign, or the reason why its fault class does not apply to the lock. */

@@ -7,10 +7,10 @@ import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { decides, NEEDED_BY_ALL } from '../../engine/run/outcome.ts'
 import { overridesIn } from '../../plans/scenarios/index.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
-import { runCampaign } from '../fuzz/campaign.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import { planOfRun, runCampaign } from '../fuzz/campaign.ts'
 import type { PlanSource } from '../fuzz/campaign.ts'
 import { shrinkViolation } from '../fuzz/smallest.ts'
-import type { Violation } from '../fuzz/smallest.ts'
 import type { CampaignSum } from '../fuzz/sum.ts'
 
 /** How far a search is. */
@@ -62,11 +62,12 @@ const worstIn = (algorithm: AnyAlgorithm, { guarantees }: CampaignSum) => {
 
 const smallestPlan = (
   algorithm: AnyAlgorithm,
-  violation: Violation,
+  source: PlanSource,
+  failure: FailingRun,
   tried: (tries: number) => void,
 ): Pick<Found, 'counterexample' | 'error'> => {
   let tries = 0
-  const smallest = shrinkViolation(algorithm, violation, () => {
+  const smallest = shrinkViolation(algorithm, failure, { source }, () => {
     if (tries++ % STEP_TRIES === 0) tried(tries)
   })
   if ('unrepeatable' in smallest) return { error: smallest.unrepeatable }
@@ -98,12 +99,11 @@ export const findCounterexample = (
     error ??= sum.firstErrors[0]?.message
     const worst = worstIn(algorithm, sum)
     if (worst === undefined) continue
+    const failure = { ...worst, plan: planOfRun(algorithm, source, worst.run) }
     const tried = worst.run + 1
     return {
       runs: tried,
-      ...smallestPlan(algorithm, { source, ...worst }, (tries) =>
-        report({ runs: tried, of, tries }),
-      ),
+      ...smallestPlan(algorithm, source, failure, (tries) => report({ runs: tried, of, tries })),
     }
   }
   return { runs: of, ...(error === undefined ? {} : { error }) }

@@ -141,7 +141,7 @@ export const isOfAnyLease = (name: EndingName | undefined): boolean =>
   name === 'late' || name === 'cut-off' || name === 'long-work'
 
 /** Whether a version of a lock is worse if only it has this ending. Other limits are the price of repairs, such as a TTL. */
-export const isRegression = (name: EndingName): boolean =>
+export const isRegression = (name: EndingName | undefined): boolean =>
   isDefect(name) || name === 'forgets' || name === 'failover'
 
 /** A repair as pages show it. */

@@ -34,3 +34,15 @@ export const refuseOperations = (
     `${command} does not apply to the operation ${operation.name}: ${why}\nuse: ${commandLine([other, referenceOf(operation), ...flags])}`,
   )
 }
+
+/** @throws InputError if only one version is an operation */
+export const refuseMixed = ({
+  before,
+  after,
+}: Readonly<Record<'before' | 'after', AnyAlgorithm>>): void => {
+  if (isOperation(before) === isOperation(after)) return
+  const [operation, other] = isOperation(after) ? ['new', 'old'] : ['old', 'new']
+  throw new InputError(
+    `the ${operation} version is an operation, judged by its own \`invariant\`, and the ${other} one is not, so they have no guarantee in common; compare two operations, or two locks`,
+  )
+}

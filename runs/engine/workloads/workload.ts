@@ -1,6 +1,6 @@
 /** The contract of a workload: its clients, its plans, and how its failures are read. */
 
-import type { AnyAlgorithm } from '#algorithms'
+import type { AnyAlgorithm, ObservedOperation } from '#algorithms'
 import type { Checker, GuaranteeName, Witness } from '#checkers'
 import type { Aim, Choice, FactKind, Stream } from '#sim'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
@@ -117,6 +117,12 @@ export interface Workload {
     guarantee: GuaranteeName,
     witness: Witness,
   ) => Ending | undefined
+  /** Whether a failure is named by the worst fault that it needs. Its name is then certain only in a reduced plan, and shrinking must keep it. */
+  readonly namesByFault?: boolean
+  /** Whether a limit counts like a defect, unless it is accepted. */
+  readonly failsByLimits?: boolean
+  /** The TTLs of the keys that its code removes, and of those that it leaves to expire. */
+  readonly keyTimes?: Pick<ObservedOperation, 'leasesMs' | 'keptKeysMs'>
   /** The limit that a defect turns out to be, whichever fault it needs. */
   readonly limitOf?: (defect: EndingName, guarantee: GuaranteeName) => WayName | undefined
   /** What its clients did in a plan that belongs to the cause of a violation, in words. */

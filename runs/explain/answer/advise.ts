@@ -18,7 +18,7 @@ import { evidenceOf } from '../../engine/requests/evidence-steps.ts'
 import { traceRequests } from '../../engine/requests/traced-requests.ts'
 import { clockWords } from '../shrink/cause.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
-import type { Finding } from './answer.ts'
+import type { Explanation } from './answer.ts'
 import type { CheckTarget } from '../diagnosis/observe-run.ts'
 import { chooseRepair, isTestable } from './limit-repairs.ts'
 import { findRepair } from './repair.ts'
@@ -86,7 +86,7 @@ export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Adv
 }
 
 /** A repair, with the evidence if it is that of a defect. */
-export type Advised = Required<Pick<Finding, 'repair'>> & Pick<Finding, 'evidence'>
+export type Advised = Required<Pick<Explanation, 'repair'>> & Pick<Explanation, 'evidence'>
 
 /** The same with a repair that the simulator has tried, if one holds. */
 export const advise = (

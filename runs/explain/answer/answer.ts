@@ -1,15 +1,17 @@
 /** The answer on a run or a campaign, as plain data that every output prints. */
 
 import { checkers } from '#checkers'
+import type { GuaranteeName } from '#checkers'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending, Repair } from '../../engine/endings/endings.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
 import type { Evidence } from '../../engine/requests/evidence.ts'
 import type { ExitCode, WeighedVerdicts } from '../../engine/run/outcome.ts'
 import type { AnyAlgorithm } from '#algorithms'
+import type { Counterexample } from '../shrink/counterexample.ts'
 
-/** A violated guarantee. Its evidence is its cause in a run, or a counterexample. */
-export interface Finding {
+/** What an answer says about a violated guarantee, for one run or for many. */
+export interface Explanation {
   readonly guarantee: string
   /** How the hold ended, if it is about one: a defect of this lock, or a limit of its kind. */
   readonly ending?: Ending
@@ -19,10 +21,19 @@ export interface Finding {
   readonly evidence?: Evidence
 }
 
-/** A defect or a limit, with its repair. */
-export type AnsweredFinding = Finding & Required<Pick<Finding, 'ending' | 'repair'>>
+/** What becomes of a `FailingRun`: its counterexample, with the explanation. */
+export interface Finding extends Explanation {
+  readonly guarantee: GuaranteeName
+  /** The counterexample that it was shrunk to. */
+  readonly counterexample: Counterexample
+  /** Set if it was shrunk only far enough to try the repair. Only the brief report of the command asks for that. */
+  readonly isRough?: true
+}
 
-export interface Answer<One extends Finding> extends WeighedVerdicts {
+/** A defect or a limit, with its repair. */
+export type AnsweredFinding = Explanation & Required<Pick<Explanation, 'ending' | 'repair'>>
+
+export interface Answer<One extends Explanation> extends WeighedVerdicts {
   /** The most important first. */
   readonly findings: readonly One[]
   /** The answer holds only for such servers, for clients that share these processes, and for such work. */
@@ -45,7 +56,7 @@ export const assumedWorkOf = (lock: AnyAlgorithm | undefined): { readonly work?:
 }
 
 /** Gives a finding that is not about a hold the repair that its checker names. */
-export const withRemedy = <One extends Finding>(one: One): One => {
+export const withRemedy = <One extends Explanation>(one: One): One => {
   const text = checkers.find(({ guarantee }) => guarantee === one.guarantee)?.remedy
   return text === undefined || one.ending !== undefined
     ? one
@@ -53,11 +64,12 @@ export const withRemedy = <One extends Finding>(one: One): One => {
 }
 
 /** Whether a finding is a defect or a limit, with its repair. */
-export const isAnswered = <One extends Finding>(one: One): one is One & AnsweredFinding =>
+export const isAnswered = <One extends Explanation>(one: One): one is One & AnsweredFinding =>
   one.ending !== undefined && one.repair !== undefined
 
 /** Whether it is a defect of this lock. */
-export const isDefectFound = (one: Finding): boolean => isAnswered(one) && isDefect(one.ending.name)
+export const isDefectFound = (one: Explanation): boolean =>
+  isAnswered(one) && isDefect(one.ending.name)
 
 /** An order of findings by lists of numbers, the most important criterion first. */
 export const byNumbers =

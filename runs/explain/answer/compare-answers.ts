@@ -1,14 +1,43 @@
-/** Decides whether a new version of a lock is worse than the old one, for `diff` and `check`. */
+/** Decides whether a new version of a lock or an operation is worse than the old one, for `diff` and `check`. */
 
 import type { GuaranteeName } from '#checkers'
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
-import type { Ending } from '../../engine/endings/endings.ts'
+import type { Ending, EndingName } from '../../engine/endings/endings.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
+import type { Workload } from '../../engine/workloads/workload.ts'
 
 /** The new version gives tokens and the old one did not; the reverse; or it still gives them, and its store no longer checks. */
 export const TOKEN_CHANGES = ['new', 'lost', 'unchecked'] as const
 
 export type TokenChange = (typeof TOKEN_CHANGES)[number]
+
+/** All that is compared of a failure. Its plan aims at the requests of one version, and means nothing for another. */
+export interface FailureName {
+  /** Left out for the defects of a lock, where luck decides which guarantee shows one. */
+  readonly guarantee?: string
+  readonly ending?: EndingName | undefined
+}
+
+export const hasFailure = (failures: readonly FailureName[], one: FailureName): boolean =>
+  failures.some(({ guarantee, ending }) => guarantee === one.guarantee && ending === one.ending)
+
+/** A race shows under most other faults, too. While nobody can take over a lock, a lease that is not renewed does no harm. */
+const mayHide = (failures: readonly FailureName[], one: FailureName): boolean =>
+  hasFailure(failures, { ...one, ending: one.ending === 'not-renewed' ? 'never-expires' : 'race' })
+
+/** The failures of only one version. What a new one may hide is not gone. */
+export const compareFailures = <Old extends FailureName, New extends FailureName>(
+  before: readonly Old[],
+  after: readonly New[],
+) => {
+  const added = after.filter((one) => !hasFailure(before, one))
+  const gone = before.filter((one) => !hasFailure(after, one))
+  return {
+    added,
+    hidden: added.filter((one) => mayHide(gone, one)),
+    gone: gone.filter((one) => !mayHide(added, one)),
+  }
+}
 
 /** A finding of only one version. */
 export interface OwnFinding {
@@ -28,15 +57,20 @@ export interface VersionAnswer<One extends OwnFinding> {
   /** The limits that its owner lives with. */
   readonly accepts?: readonly string[] | undefined
   /** Whether it gives fencing tokens, and whether its store checks anything, if that is known. */
-  readonly tokens: { readonly gives: boolean; readonly checks?: boolean }
+  readonly tokens?: { readonly gives: boolean; readonly checks?: boolean }
 }
 
 /** The name by which a finding is compared. */
 export const comparedName = ({ ending, guarantee }: OwnFinding) => ending?.name ?? guarantee
 
+/** Whether two findings have one name. A fault alone does not tell wrong data from stuck jobs. */
+export const isAlike = (one: OwnFinding, other: OwnFinding, namesByFault = false): boolean =>
+  comparedName(one) === comparedName(other) && (!namesByFault || one.guarantee === other.guarantee)
+
 type Tokens = VersionAnswer<never>['tokens']
 
 const tokenChangeOf = (before: Tokens, after: Tokens): TokenChange | undefined => {
+  if (before === undefined || after === undefined) return undefined
   if (before.gives !== after.gives) return after.gives ? 'new' : 'lost'
   return before.checks === true && after.checks === false ? 'unchecked' : undefined
 }
@@ -45,29 +79,30 @@ const tokenChangeOf = (before: Tokens, after: Tokens): TokenChange | undefined =
 export const hasLostTokens = ({ tokens }: { readonly tokens: TokenChange | undefined }): boolean =>
   tokens !== undefined && tokens !== 'new'
 
-/**
- * What is worse in the new version, what is better, and what has only changed.
- *
- * The commands differ in one rule, `failsIfLimitHarmsStore`. For `check`, data that were safe must
- * stay safe, unless a new limit is the price of a repair, such as a TTL. `diff` only names it.
- */
+interface ComparisonRules extends Pick<Workload, 'failsByLimits' | 'namesByFault'> {
+  /** For `check`, data that were safe must stay safe, unless a new limit is the price of a repair, such as a TTL. `diff` only names it. */
+  readonly failsIfLimitHarmsStore?: boolean
+}
+
+/** What is worse in the new version, what is better, and what has only changed. */
 export const compareAnswers = <One extends OwnFinding>(
   before: VersionAnswer<One>,
   after: VersionAnswer<One>,
-  { failsIfLimitHarmsStore }: { readonly failsIfLimitHarmsStore: boolean },
+  { failsIfLimitHarmsStore = false, failsByLimits = false, namesByFault = false }: ComparisonRules,
 ) => {
   const isRepaired = before.findings.some(({ ending }) => isDefect(ending?.name))
   const isWorse = ({ guarantee, ending, byName, key, wasHidden = false }: One): boolean => {
     if (key !== undefined && !wasHidden) return true
     if (byName && after.accepts?.includes(ending?.name ?? '') === true) return false
-    if (!byName || ending === undefined || (isRegression(ending.name) && !wasHidden)) return true
+    if (!byName || ending === undefined) return true
+    if ((failsByLimits || isRegression(ending.name)) && !wasHidden) return true
     const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
     return failsIfLimitHarmsStore && harmsStore && !isRepaired
   }
   // Both versions can have the same defect with different plans. That is no repair.
   const isShared = (one: One): boolean =>
     after.findings.some((other) =>
-      one.byName ? comparedName(other) === comparedName(one) : other.guarantee === one.guarantee,
+      one.byName ? isAlike(one, other, namesByFault) : other.guarantee === one.guarantee,
     )
   return {
     worse: after.findings.filter(isWorse),

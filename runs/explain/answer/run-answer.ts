@@ -18,7 +18,7 @@ import type { CauseAndHarm } from '../shrink/cause.ts'
 import { runForJobFacts } from '../shrink/necessary.ts'
 import { advise } from './advise.ts'
 import { assumedWorkOf, withRemedy } from './answer.ts'
-import type { Answer, Finding } from './answer.ts'
+import type { Answer, Explanation } from './answer.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
 
@@ -35,7 +35,7 @@ export interface RunToAnswer extends EndedRun {
 
 /** Only its first finding is examined. */
 export type RunAnswer = Outcome &
-  Answer<Finding & { readonly cause: CauseAndHarm; readonly sentence: string }> &
+  Answer<Explanation & { readonly cause: CauseAndHarm; readonly sentence: string }> &
   Pick<EndedRun, 'defective'>
 
 /** A run with its answer, as every report takes it. */
@@ -45,7 +45,7 @@ export interface AnswerOptions {
   /** What to look for: nothing, defects that change the exit code, or also cause and repair. */
   readonly effort?: 'none' | 'defects' | 'repair'
   /** The finding of a campaign that this run shows. Its repair is used as it is. */
-  readonly known?: Pick<Finding, 'repair' | 'evidence'> | undefined
+  readonly known?: Pick<Explanation, 'repair' | 'evidence'> | undefined
 }
 
 const HOLDS_MAX = 100
@@ -72,7 +72,11 @@ export const mayHideDefect = ({ broken, undocumented }: Outcome, plan: Plan): bo
     : broken.length === 0 &&
       undocumented.some((one) => HARMFUL.some((name) => name === one.guarantee))
 
-const explainFinding = (algorithm: AnyAlgorithm, plan: Plan, guarantee: GuaranteeName): Finding => {
+const explainFinding = (
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+  guarantee: GuaranteeName,
+): Explanation => {
   const found = diagnose({ algorithm, guarantee }, plan)
   if (found === undefined) return withRemedy({ guarantee })
   const { ending } = found

@@ -13,9 +13,9 @@ import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
 import { diagnose } from './diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
-import type { EndingName } from '../../engine/endings/endings.ts'
 import { endingOf } from './how-it-ended.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
+import type { FailingRun } from './failing-run.ts'
 
 /** Guarantees whose violation does no harm by itself. In a fixed run they show a broken rule. */
 const TELLING: readonly GuaranteeName[] = ['exclusion/belief', 'fencing', 'exclusion/validity']
@@ -34,15 +34,6 @@ export const answeringGuarantees = (
 /** The checkers for those guarantees. */
 export const answeringCheckers = (...asked: Parameters<typeof answeringGuarantees>) =>
   checkersFor(asked[0], ...answeringGuarantees(...asked).flatMap((one) => [one, explainedBy(one)]))
-
-/** A violation in a run, with what its ending looks like. */
-export interface HoldFailure {
-  readonly guarantee: GuaranteeName
-  readonly ending: EndingName
-  readonly plan: Plan
-  /** Whether it did no harm, so that it counts only if it is a defect. */
-  readonly isDefectOnly?: boolean
-}
 
 /** Work in the transaction that has the lock cannot write once it has lost the lock. */
 const endsWithItsLock = ({ algorithm, plan }: RunResult): boolean =>
@@ -64,7 +55,7 @@ export const failuresIn = (
   result: RunResult,
   facts: readonly FactEvent[],
   asked?: GuaranteeName,
-): readonly HoldFailure[] => {
+): readonly FailingRun[] => {
   const { algorithm, plan, landed } = result
   if (isUnrecoverable(plan, landed)) return []
   return answeringGuarantees(algorithm, asked, plan).flatMap((guarantee) => {
@@ -88,7 +79,7 @@ export const runForFailures = (algorithm: AnyAlgorithm, plan: Plan, asked?: Guar
 }
 
 /** A failure with the name that it has after its plan was reduced; undefined if it does not count then. */
-export const confirmFailure = <One extends HoldFailure>(
+export const confirmFailure = <One extends FailingRun>(
   algorithm: AnyAlgorithm,
   failure: One,
 ): One | undefined => {
@@ -103,14 +94,14 @@ export const confirmFailure = <One extends HoldFailure>(
 export const EXAMINED_MAX = 6
 
 /** The first of these failures for each guarantee and ending, with the name that it has after reducing its plan. */
-export const confirmEachEnding = <One extends HoldFailure>(
+export const confirmEachEnding = <One extends FailingRun>(
   algorithm: AnyAlgorithm,
   failures: Iterable<One>,
   begun: (failure: One) => void = () => undefined,
 ): readonly One[] => {
   const first = new Map<string, One>()
   const examined = new Map<string, number>()
-  const keyOf = ({ guarantee, ending }: HoldFailure): string => `${guarantee} ${ending}`
+  const keyOf = ({ guarantee, ending }: FailingRun): string => `${guarantee} ${ending}`
   for (const failure of failures) {
     const key = keyOf(failure)
     const tries = examined.get(key) ?? 0

@@ -5,7 +5,6 @@ import { SimulationError } from '#sim'
 import type { FactEvent, TraceEvent } from '#sim'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { failuresIn } from '../diagnosis/hold-failures.ts'
-import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { JOB_ENDINGS, withoutShadowed } from '../../engine/endings/job-endings.ts'
@@ -25,11 +24,12 @@ import type { Examined } from './examined.ts'
 import { planJobScene } from '../../plans/fixed/operation/job-scenes.ts'
 import { JobSweep } from '../../plans/fixed/operation/job-sweep.ts'
 import type { JobScenes } from '../../plans/fixed/operation/job-scenes.ts'
+import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { watchWeakness } from './weak-invariant.ts'
 
 /** Runs scenes, and collects what they show. */
 class OperationExaminer {
-  readonly failures: HoldFailure[] = []
+  readonly failures: FailingRun[] = []
   readonly counts = { runs: 0, cutOff: 0, jobs: 0, returned: 0, unjudged: 0, longestPauseMs: 0 }
   weakness: string | undefined
   whyIncomplete: string | undefined
@@ -59,7 +59,7 @@ class OperationExaminer {
     return this.failures.some(
       ({ guarantee, ending }) =>
         (guarantee === wanted && (ending === name || ending === 'race')) ||
-        (endsAtDefect && !this.accepts.includes(ending)),
+        (endsAtDefect && this.accepts.every((accepted) => accepted !== ending)),
     )
   }
 
@@ -110,8 +110,8 @@ class OperationExaminer {
     return jobs
   }
 
-  private confirm({ guarantee, ending, plan }: HoldFailure): void {
-    const isKnown = (name: string): boolean =>
+  private confirm({ guarantee, ending, plan }: FailingRun): void {
+    const isKnown = (name: string | undefined): boolean =>
       this.failures.some((one) => one.guarantee === guarantee && one.ending === name)
     const found = isKnown(ending)
       ? undefined

@@ -8,7 +8,6 @@ import { SimulationError } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { answeringCheckers, failuresIn } from '../diagnosis/hold-failures.ts'
-import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { endingOf } from '../diagnosis/how-it-ended.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
 import type { PlanOptions } from '../../plans/random/draw.ts'
@@ -29,8 +28,8 @@ import { isTimeUp } from '../../engine/run/time-up.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { votersIn } from '../../plans/fixed/call-requests.ts'
 import { defectKeyOf, isCovered } from './defect-keys.ts'
-import { ENDED_EARLY, NOT_EXAMINED } from './examined.ts'
-import type { Examined, ExaminedFailure } from './examined.ts'
+import { ENDED_EARLY, keysOf, NOT_EXAMINED } from './examined.ts'
+import type { Examined } from './examined.ts'
 import {
   calmScenes,
   commitScenes,
@@ -48,6 +47,7 @@ import { refusalScenes } from '../../plans/fixed/refusals.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { STORE } from '../../engine/plan/lock-setup.ts'
+import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { examineOperation } from './examine-operation.ts'
 
 /** The request for an examination. It does not depend on a seed. */
@@ -81,8 +81,8 @@ const isErrorOfWork = ({ result, facts }: RunWithFacts): boolean => {
 
 /** Runs scenes, and collects what they show. */
 class Examiner {
-  readonly defects: ExaminedFailure[] = []
-  readonly limits: HoldFailure[] = []
+  readonly defects: FailingRun[] = []
+  readonly limits: FailingRun[] = []
   runs = 0
   cutOff = 0
   endsProcess: string | null = null
@@ -145,20 +145,17 @@ class Examiner {
       if (isDefect(failure.ending)) this.confirm(failure, strict)
   }
 
-  private addLimit(failure: HoldFailure): void {
+  private addLimit(failure: FailingRun): void {
     const { ending, guarantee } = failure
     if (!this.limits.some((one) => one.ending === ending && one.guarantee === guarantee))
       this.limits.push(failure)
   }
 
   private isKnown(ending: Ending, plan: Plan): boolean {
-    return isCovered(
-      defectKeyOf(ending, plan),
-      this.defects.map(({ key }) => key),
-    )
+    return isCovered(defectKeyOf(ending, plan), keysOf(this))
   }
 
-  private confirm({ guarantee, plan }: HoldFailure, { result, facts }: RunWithFacts): void {
+  private confirm({ guarantee, plan }: FailingRun, { result, facts }: RunWithFacts): void {
     const seen = endingOf(result, facts, guarantee)
     if (this.isOver || seen === undefined || this.isKnown(seen, plan)) return
     const found = diagnose({ algorithm: this.lock, guarantee }, plan)

@@ -1,15 +1,9 @@
 /** The result of an examination, as plain data. */
 
-import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { isCovered } from './defect-keys.ts'
 import type { LockProfile } from '../../plans/fixed/profile.ts'
 import type { JobTroubleName } from '../../engine/workloads/operation/job-troubles.ts'
-
-/** A defect or a limit that a fixed run shows. */
-export interface ExaminedFailure extends HoldFailure {
-  /** For a defect: its rule, stage and trouble. */
-  readonly key: string
-}
+import type { FailingRun } from '../diagnosis/failing-run.ts'
 
 /** What the sweep of an operation has covered. */
 export interface SweepSummary {
@@ -43,9 +37,9 @@ export interface ExaminationSummary {
 
 export interface Examined extends ExaminationSummary {
   /** One for each key, the simplest scene first. */
-  readonly defects: readonly ExaminedFailure[]
+  readonly defects: readonly FailingRun[]
   /** One for each guarantee and limit. */
-  readonly limits: readonly HoldFailure[]
+  readonly limits: readonly FailingRun[]
 }
 
 /** Raised when the fixed runs or the rules can find more, so that an older record stays valid. */
@@ -57,13 +51,13 @@ export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits:
 export const defectsBeyond = (
   { defects }: Examined,
   known: readonly string[],
-): readonly ExaminedFailure[] => {
-  const added = defects.filter(({ key }) => !isCovered(key, known))
-  const placeOf = ({ key }: ExaminedFailure): string => key.split(',', 2).join()
+): readonly FailingRun[] => {
+  const added = defects.filter(({ key = '' }) => !isCovered(key, known))
+  const placeOf = ({ key = '' }: FailingRun): string => key.split(',', 2).join()
   return added.filter((one) => added.find((other) => placeOf(other) === placeOf(one)) === one)
 }
 
-export const keysOf = ({ defects }: Examined): readonly string[] =>
-  defects.map(({ key }) => key).sort()
+export const keysOf = ({ defects }: Pick<Examined, 'defects'>): readonly string[] =>
+  defects.flatMap(({ key }) => key ?? []).sort()
 
 export const ENDED_EARLY = 'not all fixed runs were made'

@@ -19,9 +19,9 @@ import type { ClassOverrides } from '../../plans/scenarios/index.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Probe } from '../../engine/workloads/workload.ts'
 import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
-import type { HoldFailure } from '../diagnosis/hold-failures.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
 import { pausedAtRequests } from '../../plans/fixed/paused-requests.ts'
+import type { FailingRun } from '../diagnosis/failing-run.ts'
 
 /** The request for probes. */
 export interface ProbeOptions extends PlanOptions {
@@ -38,7 +38,7 @@ export interface ProbeOptions extends PlanOptions {
 /** What the probes have shown. */
 export interface Probed {
   /** At most one for each guarantee and ending. */
-  readonly failures: readonly HoldFailure[]
+  readonly failures: readonly FailingRun[]
   /** Limits that could not be looked for, because the lock's own code failed. */
   readonly unprobed: readonly EndingName[]
   /** Limits that were not looked for to the end, because the time was up. */
@@ -103,11 +103,11 @@ const probeLock = (lock: AnyAlgorithm, options: ProbeOptions): Probed => {
   } = options
   const nature = measureNature(lock, parameters)
   const stated = statedFor(lock, options.service)
-  const failures: HoldFailure[] = []
+  const failures: FailingRun[] = []
   const failed = new Set<EndingName>()
   const late = new Set<EndingName>()
   const isShown = (limit: EndingName): boolean => failures.some(({ ending }) => ending === limit)
-  const isNew = (one: HoldFailure): boolean =>
+  const isNew = (one: FailingRun): boolean =>
     !failures.some(({ ending, guarantee: name }) => ending === one.ending && name === one.guarantee)
   for (const probe of workloadOf(lock, options).probes) {
     const { finds, under, affects } = probe

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import type { AnyAlgorithm } from '#algorithms'
-import type { Finding } from '../../explain/answer/answer.ts'
+import type { Explanation } from '../../explain/answer/answer.ts'
 import { ENDING_NAMES, HOLD_STAGES, isDefect } from '../../engine/endings/endings.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
 import { given } from '../../engine/plan/defaults.ts'
@@ -49,7 +49,7 @@ export const ANSWER_FIELDS = {
 }
 
 /** The fields for one violation. */
-export const answerJson = (algorithm: AnyAlgorithm, { ending, repair, evidence }: Finding) => ({
+export const answerJson = (algorithm: AnyAlgorithm, { ending, repair, evidence }: Explanation) => ({
   ...given({ evidence }),
   ending:
     ending === undefined

@@ -4,7 +4,7 @@ import { isOperation } from '#algorithms'
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
 import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
-import type { Finding } from '../../explain/answer/answer.ts'
+import type { Explanation } from '../../explain/answer/answer.ts'
 import { isAccepted } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
@@ -57,7 +57,8 @@ export const headlineOf = (
 export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
   const { answer, accepts, algorithm, stopped } = result
   const open = answer.findings.filter((one) => one.decides && !isAccepted(result, one))
-  const isLimit = ({ ending }: Finding): boolean => ending !== undefined && !isDefect(ending.name)
+  const isLimit = ({ ending }: Explanation): boolean =>
+    ending !== undefined && !isDefect(ending.name)
   if (answer.exitCode !== EXIT.broken || stopped === 'interrupted' || !open.every(isLimit))
     return []
   const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))

@@ -4,7 +4,7 @@ import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import { isAnswered } from '../../explain/answer/answer.ts'
-import type { Finding } from '../../explain/answer/answer.ts'
+import type { Explanation } from '../../explain/answer/answer.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import { isDefect, isMiss } from '../../engine/endings/endings.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
@@ -45,7 +45,7 @@ export interface FuzzReportInput {
   /** Options of the command that affect the runs, e.g. `['--faults', 'pause']`. */
   readonly options: readonly string[]
   /** The story of the first finding. */
-  readonly stories: ReadonlyMap<Finding, Story>
+  readonly stories: ReadonlyMap<Explanation, Story>
   /** The folder of the documentation, e.g. `docs/`. */
   readonly docs: string
   /** The plans of the first run in which the code of the lock failed, and of the first whose release never returned. */

@@ -21,9 +21,9 @@ import { FLAW_CASES, HINT_CASES } from './hint-cases.ts'
 import { REPAIR_CASES } from './repair-cases.ts'
 import type { AdviceCase, CasesOf, Edit, Version } from './versions.ts'
 
-type FailingRun = NonNullable<AdviceCase['run']>
+type CaseRun = NonNullable<AdviceCase['run']>
 
-export const saved = savedFile<FailingRun>('advice', 'test/answers/advice')
+export const saved = savedFile<CaseRun>('advice', 'test/answers/advice')
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-advice-'))
 symlinkSync(
@@ -59,7 +59,7 @@ export const load = async ({ module, edits }: Version): Promise<AnyAlgorithm> =>
 export const planFor = (
   lock: AnyAlgorithm,
   { service, fencing }: Version,
-  plan: FailingRun['plan'],
+  plan: CaseRun['plan'],
 ): Plan => {
   const fields = { ...omitted(plan, 'statedOptions'), ...(fencing && { store: { fencing } }) }
   return onStatedServers(
@@ -71,7 +71,7 @@ export const planFor = (
 /** What locksim says about the failing run, and the version that follows it. */
 export const follow = async (
   { before, after }: AdviceCase,
-  { guarantee, plan: fields }: FailingRun,
+  { guarantee, plan: fields }: CaseRun,
 ) => {
   const algorithm = await load(before)
   const [target, plan] = [{ algorithm, guarantee }, planFor(algorithm, before, fields)]
@@ -119,7 +119,7 @@ export const ADVICE_CASES = KINDS.flatMap(([kind, texts, cases]) =>
   texts.flatMap(([name, words]) =>
     (cases[name] ?? []).map((one, index) => {
       const title = `${kind} ${name} ${index + 1}`
-      const failingRun = (): FailingRun => one.run ?? (saved.read(title)[0] as FailingRun)
+      const failingRun = (): CaseRun => one.run ?? (saved.read(title)[0] as CaseRun)
       return [title, { words, one, failingRun }] as const
     }),
   ),

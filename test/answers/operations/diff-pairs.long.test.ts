@@ -44,7 +44,7 @@ it.each(Object.entries(WORSE))('diff tells which versions of %s are worse', asyn
         sums: { before: old.sum, after: now.sum },
         examined: { before: old.examined, after: now.examined },
       }
-      const found = groupsOfOperations(done)
+      const found = groupsOfOperations(versions, options, done)
         .filter(({ failing }) => failing === 'after')
         .flatMap(
           (group) =>

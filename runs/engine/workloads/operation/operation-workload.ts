@@ -49,7 +49,9 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
     ownDrawer: (limits) => jobPlanDrawer(operation, limits),
     isExamined: true,
     probes: [],
-    // A failure is named by the worst fault that took effect.
+    namesByFault: true,
+    failsByLimits: true,
+    keyTimes: operation.observed,
     readEnding({ plan, spans }, _guarantee, { events }) {
       const names = spans.map(({ fault }) => nameOfFault(operation, plan, fault))
       if (Object.keys(plan.clocks).length > 0) names.push('clock')

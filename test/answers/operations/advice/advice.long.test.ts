@@ -5,13 +5,13 @@ import { describe, expect, it } from 'vitest'
 import type { Operation } from '#algorithms'
 import { nameAdvice } from '../../../../runs/explain/answer/advise.ts'
 import { runForFailures } from '../../../../runs/explain/diagnosis/hold-failures.ts'
-import type { HoldFailure } from '../../../../runs/explain/diagnosis/hold-failures.ts'
 import { observe } from '../../../../runs/explain/diagnosis/observe-run.ts'
 import { acceptedBy } from '../../../../runs/engine/endings/accepted-limits.ts'
 import { examine } from '../../../../runs/explain/examine/examine.ts'
 import { planJobScene } from '../../../../runs/plans/fixed/operation/job-scenes.ts'
 import { loadAlgorithms } from '../../../../runs/user-code/load/load-locks.ts'
 import type { ScenarioPlan } from '../../../../runs/engine/plan/plan.ts'
+import type { FailingRun } from '../../../../runs/explain/diagnosis/failing-run.ts'
 import { CASES, LOOKALIKES } from './cases.ts'
 import type { AdvisedRun } from './cases.ts'
 
@@ -20,19 +20,19 @@ const load = async (name: string): Promise<Operation> =>
     await loadAlgorithms([join(import.meta.dirname, '..', name.replace('#', '.sim.mjs#'))])
   )[0] as Operation
 
-const unaccepted = (operation: Operation, failures: readonly HoldFailure[]) =>
+const unaccepted = (operation: Operation, failures: readonly FailingRun[]) =>
   failures.filter(({ ending }) => acceptedBy(operation).every((name) => name !== ending))
 
 const failuresIn = (operation: Operation, scene: ScenarioPlan) =>
   unaccepted(operation, runForFailures(operation, planJobScene(operation, scene, {})).failures)
 
 /** The mildest failure of the sweep. */
-const sweep = (operation: Operation): HoldFailure | undefined => {
+const sweep = (operation: Operation): FailingRun | undefined => {
   const { defects, limits } = examine(operation, { endsAtDefect: true })
   return unaccepted(operation, [...defects, ...limits])[0]
 }
 
-const adviceOn = (algorithm: Operation, failure: HoldFailure | undefined) => {
+const adviceOn = (algorithm: Operation, failure: FailingRun | undefined) => {
   const { guarantee, plan } = failure ?? expect.fail('nothing fails')
   const ending = observe({ algorithm, guarantee }, plan).ending ?? expect.fail('it has no ending')
   return { ...nameAdvice({ algorithm, guarantee }, plan, ending).repair, ending: ending.name }

@@ -1,0 +1,129 @@
+/** The phases of a campaign. The command, the library and the tests all run this list. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import type { Finding } from '../../explain/answer/answer.ts'
+import type { ExamineOptions } from '../../explain/examine/examine.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
+import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'
+import { briefBatches } from './brief-answer.ts'
+import { PART_RUNS } from './campaign.ts'
+import { expire } from './deadline.ts'
+import type { Deadline } from './deadline.ts'
+import type { FuzzState } from './fuzz-state.ts'
+import {
+  counterexampleOfRun,
+  examinedBy,
+  examineJob,
+  partJob,
+  probedBy,
+  probeJob,
+  smallestJob,
+  sumOfPart,
+} from './schedule.ts'
+import type { Part, ShrinkTask } from './schedule.ts'
+import type { Unrepeatable } from './smallest.ts'
+import type { CampaignSum } from './sum.ts'
+import type { TimeLimits } from './time-limits.ts'
+import type { Workers } from './workers.ts'
+
+/** What the phases share. */
+export interface PhaseContext {
+  readonly state: FuzzState
+  readonly limits: TimeLimits
+  /** Whether the result is only for a brief report, which needs few counterexamples. */
+  readonly isBrief?: boolean
+}
+
+/** Tasks that may run at once. */
+interface Batch<Task> {
+  readonly tasks: Iterable<Task>
+  /** Whether it may end so soon that starting threads would take longer. */
+  readonly isSmall: boolean
+}
+
+export interface Phase<Task = unknown, Result = unknown> {
+  readonly name: 'examination' | 'runs' | 'probes' | 'shrinking'
+  /** Each batch is made after the results of the one before were taken. */
+  batches(context: PhaseContext): Iterable<Batch<Task>>
+  /** Whether no further task should begin. */
+  isOver?(state: FuzzState): boolean
+  /** Whether further threads may begin the next phase before this one has ended. */
+  mayOverlap?(state: FuzzState): boolean
+  /** From then on, its tasks end with what they have found. */
+  deadline(limits: TimeLimits): Deadline
+  /** Whether a task that hangs is still waited for after Ctrl-C. */
+  readonly outlastsInterrupt?: boolean
+  /** Does a task in this thread. */
+  work(algorithm: AnyAlgorithm, task: Task, others: readonly AnyAlgorithm[]): Result
+  /** The same by workers, which the lock may crash or hang. */
+  send(workers: Workers, algorithm: AnyAlgorithm, task: Task): Promise<Result>
+  /** Results come in the order of their tasks, so the number of threads has no effect. */
+  take(context: PhaseContext, result: Result, task: Task): void
+}
+
+/** The fixed runs, which find most defects. */
+const examination: Phase<ExamineOptions, Examined> = {
+  name: 'examination',
+  batches: ({ state }) => [{ tasks: [state.examining], isSmall: state.mayEndEarly }],
+  mayOverlap: (state) => !state.mayEndEarly,
+  deadline: (limits) => limits.examination,
+  work: examineJob.work,
+  send: examinedBy,
+  take: ({ state }, examined) => state.takeExamined(examined),
+}
+
+/** The random runs, in parts. */
+const runs: Phase<Part, CampaignSum> = {
+  name: 'runs',
+  *batches({ state }) {
+    const { request, mayEndEarly } = state
+    const first = mayEndEarly ? Math.min(request.runs, PART_RUNS) : 0
+    request.progress?.(state.progress)
+    if (mayEndEarly) yield { tasks: state.parts(0, first), isSmall: true }
+    yield { tasks: state.parts(first, request.runs), isSmall: false }
+  },
+  isOver: (state) => state.isOver(),
+  deadline: (limits) => limits.runs,
+  work: partJob.work,
+  send: sumOfPart,
+  take({ state, limits }, sum, part) {
+    state.take(sum, part)
+    // Other threads may have begun later parts.
+    if (state.isFinal) expire(limits.runs)
+    state.request.progress?.(state.progress)
+  },
+}
+
+/** Aimed runs for the limits of the lock, so that those do not depend on luck. */
+const probes: Phase<ProbeOptions, Probed> = {
+  name: 'probes',
+  batches: ({ state: { probing, isSmall } }) => (probing ? [{ tasks: [probing], isSmall }] : []),
+  deadline: (limits) => limits.afterRuns().probes,
+  work: probeJob.work,
+  send: probedBy,
+  take: ({ state }, probed) => void (state.probed = probed),
+}
+
+/** One failing run for each cause becomes a finding: it is shrunk, and a repair is tried. */
+const shrinking: Phase<ShrinkTask, Finding | Unrepeatable> = {
+  name: 'shrinking',
+  *batches({ state, isBrief = false }) {
+    const { source, request, isSmall } = state
+    const all = state.chooseRuns().map((failure) => ({ failure, source, asked: request.guarantee }))
+    for (const tasks of isBrief ? briefBatches(state, all) : [all]) {
+      state.toShrink += tasks.length
+      yield { tasks, isSmall }
+    }
+  },
+  deadline: (limits) => limits.afterRuns().shrinking,
+  outlastsInterrupt: true,
+  work: smallestJob.work,
+  send: counterexampleOfRun,
+  take: ({ state }, finding, { failure }) => void state.findings.set(failure, finding),
+}
+
+export const PHASES: readonly Phase[] = [examination, runs, probes, shrinking]
+
+/** The same list with some functions replaced, by the name of their phase. */
+export const phasesWith = (changes: Partial<Record<Phase['name'], Partial<Phase>>>) =>
+  PHASES.map((phase): Phase => ({ ...phase, ...changes[phase.name] }))

@@ -1,0 +1,18 @@
+/** A failing run, as every search returns it. Shrinking and advice turn it into a `Finding`. */
+
+import type { GuaranteeName } from '#checkers'
+import type { EndingName } from '../../engine/endings/endings.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+
+export interface FailingRun {
+  readonly guarantee: GuaranteeName
+  readonly plan: Plan
+  /** Its defect or limit, which shrinking preserves. Left out if only the guarantee counts. */
+  readonly ending?: EndingName
+  /** For a random run: its number in the campaign, counted from 0. */
+  readonly run?: number
+  /** For a defect in a fixed run: its rule, stage and trouble. */
+  readonly key?: string
+  /** Whether it did no harm, so that it counts only if it is a defect. */
+  readonly isDefectOnly?: boolean
+}
