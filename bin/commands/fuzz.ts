@@ -6,17 +6,12 @@ import { fuzzEach } from '../../runs/commands/fuzz/fuzz-campaign.ts'
 import { isTrusted } from '../../runs/engine/plan/loaded.ts'
 import { fuzzLine } from '../../runs/output/text/fuzz-text.ts'
 import { printable } from '../../runs/engine/plan/printable.ts'
+import { RUNS_OF_OPERATION } from '../../runs/engine/workloads/operation/operation-workload.ts'
 import { askFuzz } from '../options/ask-fuzz.ts'
 import type { FuzzOptions } from '../options/ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
 import { fuzzActivity } from '../terminal/fuzz-activity.ts'
-import {
-  RUNS_MAX,
-  RUNS_OF_EACH,
-  RUNS_OF_ONE,
-  RUNS_OF_OPERATION,
-  RUNS_OF_REAL_CODE,
-} from '../options/fuzz-budget.ts'
+import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../options/fuzz-budget.ts'
 import { delayOptimizer } from '../late-optimizer.ts'
 import {
   DUE_FLAG,

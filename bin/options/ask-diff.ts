@@ -1,12 +1,11 @@
 /** Turns the options of `locksim diff` into a request. */
 
-import { isOperation } from '#algorithms'
 import { oneOfWords } from '../../runs/plans/random/request.ts'
 import type { DiffRequest } from '../../runs/commands/diff/diff-versions.ts'
 import type { Versions } from '../../runs/commands/diff/compare.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
 import { refuseMixed } from '../../runs/engine/plan/only-locks.ts'
-import { guaranteesOf } from '../../runs/engine/workloads/index.ts'
+import { guaranteesOf, workloadOf } from '../../runs/engine/workloads/index.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
 import { RUNS_MAX } from './fuzz-budget.ts'
@@ -18,8 +17,6 @@ export interface DiffOptions extends CampaignFlags {
 
 /** Without `--runs` and `--time`. A slow machine takes longer, so that it does not test too little. */
 const USUAL_BUDGET = { timeMs: 30_000, randomRunsMin: 150 }
-/** The sweep finds most failures of an operation. */
-const BUDGET_OF_OPERATION = { runs: 200 }
 
 /**
  * The request, without what does not affect the result.
@@ -28,7 +25,8 @@ const BUDGET_OF_OPERATION = { runs: 200 }
  */
 export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest => {
   refuseMixed(versions)
-  const usual = isOperation(versions.after) ? BUDGET_OF_OPERATION : USUAL_BUDGET
+  const { randomRuns } = workloadOf(versions.after)
+  const usual = randomRuns === undefined ? USUAL_BUDGET : { runs: randomRuns }
   const { guarantee, runs, time: timeMs } = options
   const guarantees = guaranteesOf(versions.after)
   return {

@@ -1,7 +1,7 @@
 /** Turns the options of `locksim fuzz` into a request. In a folder with a campaign, the earlier options apply. */
 
 import { availableParallelism } from 'node:os'
-import { algorithms, isOperation } from '#algorithms'
+import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
 import { readHead } from '../../runs/commands/fuzz/fuzz-folder.ts'
@@ -10,16 +10,11 @@ import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { oneOfWords } from '../../runs/plans/random/request.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
 import { InputError } from '../../runs/engine/plan/errors.ts'
+import { workloadOf } from '../../runs/engine/workloads/index.ts'
 import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
-import {
-  RUNS_MAX,
-  RUNS_OF_EACH,
-  RUNS_OF_ONE,
-  RUNS_OF_OPERATION,
-  RUNS_OF_REAL_CODE,
-} from './fuzz-budget.ts'
+import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from './fuzz-budget.ts'
 import { withTokens } from './with-tokens.ts'
 
 export interface FuzzOptions extends CampaignFlags {
@@ -47,7 +42,8 @@ export interface AskedFuzz {
 
 const runsFor = (locks: readonly AnyAlgorithm[]): number => {
   const [lock] = locks
-  if (locks.every(isOperation)) return RUNS_OF_OPERATION
+  const own = locks.map((one) => workloadOf(one).randomRuns)
+  if (own.every((runs) => runs !== undefined)) return Math.max(1, ...own)
   if (locks.length !== 1 || lock === undefined) return RUNS_OF_EACH
   return lock.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS_OF_ONE
 }

@@ -4,8 +4,6 @@
 export const RUNS_OF_ONE = 10_000
 /** For real code, where a run takes ten times as long as with a model. */
 export const RUNS_OF_REAL_CODE = 500
-/** For an operation, whose sweep has made a few hundred runs before. */
-export const RUNS_OF_OPERATION = 200
 /** For each of several locks. */
 export const RUNS_OF_EACH = 1_000
 /** With only a time limit; never reached. */

@@ -1,6 +1,5 @@
 /** The messages of failed matchers: the result, its story, and how to repeat it. Text of 80 columns, without colours. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { GuaranteeName, Verdict } from '#checkers'
@@ -31,6 +30,7 @@ import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import type { ShownRun } from './shown-run.ts'
 import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
 import { wrap } from '../../engine/plan/wrap.ts'
+import { wordsFor, workloadOf } from '../../engine/workloads/index.ts'
 
 /** The test runner puts "Error: " before the first line. */
 const HEAD_COLUMNS = plainStyle.columns - 7
@@ -99,7 +99,7 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
 const repairText = (algorithm: AnyAlgorithm, found: AnsweredFinding): string => {
   const { name } = found.ending
   const ofLock = isDefect(name) ? 'A defect of this lock' : 'A limit of such locks'
-  const kind = isOperation(algorithm) ? `The failure \`${name}\`` : ofLock
+  const kind = workloadOf(algorithm).failsByLimits ? `The failure \`${name}\`` : ofLock
   const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
   return [
     said,
@@ -176,7 +176,7 @@ export const untestedText = (
     neverLanded.length === 0
       ? ''
       : paragraph(
-          `Never took effect: ${neverLanded.join(', ')}. Perhaps they cannot affect this ${isOperation(algorithm) ? 'operation' : 'lock'}.`,
+          `Never took effect: ${neverLanded.join(', ')}. Perhaps they cannot affect this ${wordsFor(algorithm).noun}.`,
         ),
     paragraph(coverageText(result)),
     paragraph(
@@ -209,7 +209,7 @@ export const worseText = (
   const { guarantee, similar, byName, ending } = worse
   const often = isScripted(worse.counterexample.plan)
     ? 'a fixed run'
-    : isOperation(after)
+    : similar.runs === 1
       ? 'a random run'
       : `${numeral(similar.violated)} of ${countOf(similar.runs, 'similar run')}`
   const what = byName ? `violates ${guarantee} (${ending?.name})` : `violates ${guarantee}`

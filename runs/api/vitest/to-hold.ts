@@ -1,6 +1,6 @@
 /** `toHold`: a lock holds a guarantee in many runs with faults. */
 
-import { isLock, isOperation, isProtocol } from '#algorithms'
+import { isLock, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { fuzzHere } from '../../commands/fuzz/fuzz-campaign.ts'
@@ -20,7 +20,7 @@ import { parametersOf } from '../../engine/plan/resolve.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
 import { run } from '../../engine/run/run-plan.ts'
-import { guaranteesOf } from '../../engine/workloads/index.ts'
+import { guaranteesOf, workloadOf } from '../../engine/workloads/index.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
 import { runCounterexample } from './shown-run.ts'
 import { isAccepted, whyFewJudged } from '../../commands/fuzz/fuzz-outcome.ts'
@@ -107,7 +107,7 @@ const isObject = (received: unknown): received is object =>
 export const lockIn = (matcher: string, received: unknown): AnyAlgorithm => {
   if (isObject(received)) {
     const algorithm = received as AnyAlgorithm
-    if (isLock(algorithm) || isOperation(algorithm) || isProtocol(algorithm)) return algorithm
+    if (algorithm.isRealCode || isLock(algorithm) || isProtocol(algorithm)) return algorithm
     if ('job' in received) {
       throw new InputError(
         `${matcher} cannot simulate a module that you have imported; load it with \`await loadAlgorithms(['./my-job.sim.ts'])\``,
@@ -151,11 +151,9 @@ export const toHold = (
   const guarantees = guaranteesOf(algorithm)
   const asked: GuaranteeName = oneOfWords('toHold', guarantee, guarantees)
   const request = { ...requestOf('toHold', algorithm, options), guarantee: asked }
-  // The first failure of an operation that is not accepted is its answer.
-  const result = fuzzHere(
-    algorithm,
-    isOperation(algorithm) ? { ...request, until: 'defect' } : request,
-  )
+  const { failsByLimits = false } = workloadOf(algorithm)
+  // If limits count, the first failure that is not accepted is the answer.
+  const result = fuzzHere(algorithm, failsByLimits ? { ...request, until: 'defect' } : request)
   const { found, mishaps, nondeterminism, coverage } = result
   const [error] = mishaps
   if (error !== undefined) {
@@ -165,7 +163,7 @@ export const toHold = (
   const [unrepeatable] = nondeterminism
   if (unrepeatable !== undefined)
     throw new Error(unrepeatable.split('\n').map(printable).join('\n'))
-  const violated = found.find((one) => !isOperation(algorithm) || !isAccepted(result, one))
+  const violated = found.find((one) => !failsByLimits || !isAccepted(result, one))
   if (violated !== undefined) {
     const message = () => brokenText(request, result, runCounterexample(algorithm, violated))
     return { pass: false, message }

@@ -1,7 +1,7 @@
 /** Compares the examination of a lock with its record: the profile, and the rules that it breaks. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { newlyAccepted } from '../../engine/endings/accepted-limits.ts'
+import { newlyAccepted } from '../../engine/run/accepted-limits.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
 import { isCovered } from '../../explain/examine/defect-keys.ts'

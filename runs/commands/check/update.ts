@@ -4,7 +4,7 @@ import { existsSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { countOf } from '#checkers'
-import { newlyAccepted } from '../../engine/endings/accepted-limits.ts'
+import { newlyAccepted } from '../../engine/run/accepted-limits.ts'
 import { slashed } from '../../files/module-path.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import {

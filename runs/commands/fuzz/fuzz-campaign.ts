@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { planDrawer } from '../../plans/random/draw.ts'
-import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
+import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { PART_RUNS, planOfRun } from './campaign.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { fencingOf } from '../../engine/plan/fencing.ts'

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
+import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { ENDING_NAMES, isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
 import { NOT_PROBED } from '../../explain/examine/probes.ts'
 import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'

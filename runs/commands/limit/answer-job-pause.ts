@@ -2,7 +2,7 @@
 
 import type { Operation } from '#algorithms'
 import { countOf, numeral } from '#checkers'
-import { acceptedBy } from '../../engine/endings/accepted-limits.ts'
+import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { spokenDuration } from '../../engine/plan/fault-words.ts'
 import { referenceOf } from '../../engine/plan/loaded.ts'

@@ -4,6 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { drawPlan } from '../../plans/random/draw.ts'
 import { usualClassesOf } from '../../plans/random/kinds.ts'
 import { referenceOf } from '../../engine/plan/loaded.ts'
+import type { RunKind } from '../../engine/plan/run-kinds.ts'
 import { planScenario, scenarios } from '../../plans/scenarios/index.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 
@@ -15,7 +16,7 @@ export interface Choice {
 
 /** A lock to choose. */
 export interface LockChoice extends Choice {
-  readonly kind: 'lock' | 'protocol' | 'operation'
+  readonly kind: RunKind
   readonly scenarios: readonly Choice[]
   /** Classes of random faults. */
   readonly classes: readonly Choice[]

@@ -1,8 +1,9 @@
 /** What the protected store checks. If it checked tokens of a lock that gives none, it would refuse every write. */
 
-import { algorithms, givesOf, isOperation, isProtocol } from '#algorithms'
+import { algorithms, givesOf } from '#algorithms'
 import type { AnyAlgorithm, Fencing, ParameterDefinition } from '#algorithms'
 import { InputError } from './errors.ts'
+import { whyNoStore } from './only-locks.ts'
 import { parametersOf } from './resolve.ts'
 
 /** Values of a lock's parameters. */
@@ -89,11 +90,8 @@ export const whyNoFencing = (
 ): string | undefined => {
   const fencing = wanted(algorithm, parameters, asked)
   if (fencing === 'off') return undefined
-  if (isOperation(algorithm))
-    return `${algorithm.name} is an operation, whose own statements check its tokens; leave the field out`
-  if (isProtocol(algorithm)) {
-    return `${algorithm.name} is a commit protocol, which has no store; leave the field out`
-  }
+  const noStore = whyNoStore(algorithm)
+  if (noStore !== undefined) return `${algorithm.name} is ${noStore}; leave the field out`
   if (fencing === 'compare' || givesToken(algorithm, parameters)) return undefined
   return `${algorithm.name} gives no fencing tokens, so the store would reject every write; ${howToGetOne(algorithm, parameters)}`
 }

@@ -1,6 +1,6 @@
-/** Refuses an operation in the commands that are only for locks. */
+/** Refuses an operation in the commands and options that are only for locks. */
 
-import { isOperation } from '#algorithms'
+import { isOperation, isProtocol } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { InputError } from './errors.ts'
 import { referenceOf } from './loaded.ts'
@@ -45,4 +45,10 @@ export const refuseMixed = ({
   throw new InputError(
     `the ${operation} version is an operation, judged by its own \`invariant\`, and the ${other} one is not, so they have no guarantee in common; compare two operations, or two locks`,
   )
+}
+
+/** What it is, if it has no store that could check tokens. */
+export const whyNoStore = (algorithm: AnyAlgorithm): string | undefined => {
+  if (isOperation(algorithm)) return 'an operation, whose own statements check its tokens'
+  return isProtocol(algorithm) ? 'a commit protocol, which has no store' : undefined
 }

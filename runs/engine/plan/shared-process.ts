@@ -4,6 +4,8 @@ import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { listOf, numberedNames } from '#sim'
 import type { Plan } from './plan.ts'
+import { KIND_WORDS } from './run-kinds.ts'
+import type { RunKind } from './run-kinds.ts'
 
 /** More clients than this are not named. */
 const NAMED_MAX = 3
@@ -19,11 +21,12 @@ export const isProcessShared = (plan: Plan, algorithm: AnyAlgorithm | undefined)
 export const sharingWords = (
   plan: Plan,
   algorithm: AnyAlgorithm | undefined,
-  isOfOperation = false,
+  kind: RunKind = 'lock',
 ): readonly string[] => {
   if (!isProcessShared(plan, algorithm)) return []
   const jobs = Math.min(plan.clients, plan.workload.clientsPerProcess)
-  if (isOfOperation) return [`up to ${jobs} jobs ran in one process`]
+  const { sharing } = KIND_WORDS[kind]
+  if (sharing !== undefined) return [sharing(jobs)]
   const first =
     jobs > NAMED_MAX ? `client-1 to client-${jobs}` : listOf(numberedNames('client', jobs))
   const rest = plan.clients - jobs

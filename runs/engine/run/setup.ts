@@ -1,6 +1,6 @@
 /** The setup of a run: everything that a checker or a report needs to know about the lock, without its code. A trace begins with it. */
 
-import { givesOf, isOperation, leaseMsOf } from '#algorithms'
+import { givesOf, leaseMsOf } from '#algorithms'
 import type { DueTimes, FaultReach, RunHeader } from '#checkers'
 import { faults } from '#sim'
 import * as v from 'valibot'
@@ -10,7 +10,6 @@ import { dueSchema, FENCING, setting } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { workloadOf } from '../workloads/index.ts'
 import type { ResolvedPlan } from '../workloads/run-context.ts'
-import { timesOf } from '../workloads/operation/operation-times.ts'
 
 const names = v.array(v.string())
 
@@ -86,13 +85,14 @@ export const setupIn = (whole: RunSetup): RunSetup => v.parse(schema, whole)
 export const setupOf = (resolved: ResolvedPlan): RunSetup => {
   const { algorithm, parameters, clients, groups, jobs, stores, fencing, settings } = resolved
   const { name, claims } = algorithm
+  const { kind, jobTimes } = workloadOf(algorithm)
   const { token, validity, reentry = false, perDueTime = false } = givesOf(algorithm, parameters)
   // A job that runs periodically removes a lease later than it is allowed to.
   const leaseMs = Math.min(leaseMsOf(algorithm, parameters), resolved.holdMaxMs)
   return {
     lock: {
       name,
-      kind: workloadOf(algorithm).kind,
+      kind,
       claims: claims.map(({ guarantee, from }) => ({ guarantee, from })),
       parameters,
       gives: { token, validity, reentry },
@@ -109,7 +109,7 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
     },
     fencing,
     ...(settings?.due && { due: { ...settings.due, perDueTime } }),
-    ...(isOperation(algorithm) && { operation: timesOf(algorithm) }),
+    ...(jobTimes && { operation: jobTimes() }),
   }
 }
 

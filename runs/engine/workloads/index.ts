@@ -2,6 +2,8 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { InputError } from '../plan/errors.ts'
+import { KIND_WORDS } from '../plan/run-kinds.ts'
+import type { KindWords } from '../plan/run-kinds.ts'
 import type { WithSettings } from '../plan/workload-settings.ts'
 import { commitWorkload } from './commit/commit-workload.ts'
 import { lockWorkload } from './lock/lock-workload.ts'
@@ -40,3 +42,6 @@ export const checkersFor = (algorithm: AnyAlgorithm, ...wanted: readonly string[
 /** The guarantees that the checkers of an algorithm cover. */
 export const guaranteesOf = (algorithm: AnyAlgorithm) =>
   checkersOf(algorithm).map(({ guarantee }) => guarantee)
+
+export const wordsFor = (algorithm: AnyAlgorithm): KindWords =>
+  KIND_WORDS[workloadOf(algorithm).kind]

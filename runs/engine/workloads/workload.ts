@@ -1,7 +1,7 @@
 /** The contract of a workload: its clients, its plans, and how its failures are read. */
 
 import type { AnyAlgorithm, ObservedOperation } from '#algorithms'
-import type { Checker, GuaranteeName, Witness } from '#checkers'
+import type { Checker, GuaranteeName, OperationTimes, Witness } from '#checkers'
 import type { Aim, Choice, FactKind, Stream } from '#sim'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
 import type { FailedRun, LockNature } from '../endings/failed-run.ts'
@@ -9,6 +9,7 @@ import type { WayName } from '../endings/limit-ways.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
 import type { Plan, PlanInput, ScenarioPlan, Skip } from '../plan/plan.ts'
+import type { RunKind } from '../plan/run-kinds.ts'
 import type { WithSettings, WorkloadSettings } from '../plan/workload-settings.ts'
 import type { RunContext, RunningWorkload } from './run-context.ts'
 import type { TroubleLimits } from './operation/job-troubles.ts'
@@ -62,10 +63,14 @@ export interface ParameterRepair extends Repair {
   readonly others?: Readonly<Record<string, number>>
 }
 
+type RunSizes = {
+  readonly [Size in 'servers' | 'clients' | 'rounds' | 'perProcess']?: number | undefined
+} & { readonly plan?: Plan | undefined; readonly scenario?: string | undefined }
+
 /** The workload of one algorithm. General code asks it, and never tests which one it is. */
 export interface Workload {
   /** How traces, stories and pages show its runs, and which scenarios apply. */
-  readonly kind: 'lock' | 'protocol' | 'operation'
+  readonly kind: RunKind
   /** The settings of its runs: those of the user, or else those that the algorithm needs. */
   readonly settings?: WorkloadSettings
   /** Why it cannot have the settings of the user; undefined if it can. */
@@ -75,6 +80,10 @@ export interface Workload {
   readonly stores: readonly string[]
   /** Whether a run goes on after its last client, because servers may still wait. */
   readonly outlivesClients?: boolean
+  /** The times by which its jobs are judged. */
+  readonly jobTimes?: () => OperationTimes
+  /** The servers that keep its data, and never lose them. */
+  readonly dataServers?: () => readonly string[]
   /** Sets up its clients. */
   readonly start: (context: RunContext) => RunningWorkload
 
@@ -98,6 +107,10 @@ export interface Workload {
   /** The setup for which a scenario is written, and its plan for this workload. */
   readonly scaleScenario?: (setup: LockSetup) => LockSetup
   readonly fitScenario?: (plan: Plan, written: ScenarioPlan) => Plan
+  /** Whether a scenario is aimed at it by trial runs, in which its code may hang. */
+  readonly aimsByTrial?: boolean
+  /** Refuses options of `run` that would have no effect, and adds those that it needs. */
+  readonly fitRequest?: <Request extends RunSizes>(request: Request) => Request
   /** Puts its settings into a plan that was made without them. */
   readonly applySettings?: (plan: Plan) => Plan
   /** Why no request of a client asks for the lock, if the servers hand it out by themselves. */
@@ -107,9 +120,15 @@ export interface Workload {
   readonly limitEventsMax?: number
   /** The fewest servers to which a plan is shrunk, if it does not need a majority of them. */
   readonly serversMin?: number
+  /** Whether shrinking may change the scripts of its clients. Otherwise they are a fixed run, and stay. */
+  readonly shrinksScripts?: boolean
+  /** Whether its own code decides how long its work and its runs take, so that the usual times mean nothing. */
+  readonly hasOwnTimes?: boolean
 
   /** Whether its clients can follow scripts, so that the fixed runs of the examination apply. */
   readonly isExamined?: boolean
+  /** The default number of random runs, if its fixed runs find most failures. */
+  readonly randomRuns?: number
   readonly probes: readonly Probe[]
   /** How the hold ended that violated a guarantee. Left out if it has no holds. */
   readonly readEnding?: (
@@ -121,6 +140,10 @@ export interface Workload {
   readonly namesByFault?: boolean
   /** Whether a limit counts like a defect, unless it is accepted. */
   readonly failsByLimits?: boolean
+  /** The defects that its owner may accept like limits. */
+  readonly acceptableDefects?: readonly EndingName[]
+  /** The words before the cause of a failure, if not those for a lock. */
+  readonly harmWords?: (guarantee: string, ending: EndingName) => string
   /** The TTLs of the keys that its code removes, and of those that it leaves to expire. */
   readonly keyTimes?: Pick<ObservedOperation, 'leasesMs' | 'keptKeysMs'>
   /** The limit that a defect turns out to be, whichever fault it needs. */

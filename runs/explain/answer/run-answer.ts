@@ -7,6 +7,7 @@ import { isDefect } from '../../engine/endings/endings.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
 import { sharingWords } from '../../engine/plan/shared-process.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { mainViolation, outcomeOf } from '../../engine/run/outcome.ts'
@@ -94,7 +95,7 @@ const flawWarnings = (algorithm: AnyAlgorithm | undefined): readonly string[] =>
 }
 
 const findJobFacts = (run: RunToAnswer, effort: AnswerOptions['effort']): readonly TraceEvent[] => {
-  if (run.setup.operation === undefined) return []
+  if (!KIND_WORDS[run.setup.lock.kind].namesRequests) return []
   if ('events' in run && Array.isArray(run.events)) return run.events
   return run.algorithm && effort !== 'none' ? runForJobFacts(run.algorithm, run.plan) : []
 }
@@ -124,7 +125,7 @@ export const answerRun = (
   const effect = verdicts.find(({ guarantee }) => guarantee === 'exclusion/effect')
   const assumed = {
     service: plan.statedOptions ?? {},
-    processes: sharingWords(plan, algorithm, setup.operation !== undefined),
+    processes: sharingWords(plan, algorithm, setup.lock.kind),
     ...assumedWorkOf(algorithm),
   }
   const warnings = [

@@ -1,6 +1,5 @@
 /** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds, RESEND_MAX_MS } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -220,8 +219,8 @@ const confirmed = (
   return { ending: observe(target, plan).ending ?? looksLike, plan, looksLike }
 }
 
-/** The failure of an operation is named by the worst fault that it needs, so each is left out or made milder. */
-const diagnoseOperation = (
+/** Names a failure by the worst fault that it needs: each is left out or made milder. */
+const nameByFault = (
   target: CheckTarget,
   drawn: Plan,
   landed: readonly number[],
@@ -242,7 +241,7 @@ const diagnoseOperation = (
 export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
   const { ending, landed } = observe(target, plan)
   if (ending === undefined) return undefined
-  if (isOperation(target.algorithm)) return diagnoseOperation(target, plan, landed, ending)
+  if (workloadOf(target.algorithm).namesByFault) return nameByFault(target, plan, landed, ending)
   if (needsUnlogged(target, plan)) return { ending: endingBy('unlogged'), plan, looksLike: ending }
   if (ending.name === 'stops-early') {
     // The signal is not to blame if the lock gives up its grant without it, too.

@@ -1,6 +1,5 @@
 /** The failures that make the answer on a lock: which guarantees show them, and which of many failing runs get a certain name. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
@@ -108,7 +107,7 @@ export const confirmEachEnding = <One extends FailingRun>(
     if (first.has(key) || tries === EXAMINED_MAX) continue
     examined.set(key, tries + 1)
     // The limit of a lock is confirmed when its plan is shrunk.
-    const isUnsure = isDefect(failure.ending) || isOperation(algorithm)
+    const isUnsure = isDefect(failure.ending) || workloadOf(algorithm).namesByFault
     if (isUnsure) begun(failure)
     const named = isUnsure ? confirmFailure(algorithm, failure) : failure
     if (named !== undefined && !first.has(keyOf(named))) first.set(keyOf(named), named)

@@ -1,6 +1,6 @@
 /** The cause of a violation in a sentence: what went wrong, and the harm that it did. */
 
-import { algorithms, isOperation, leaseMsOf } from '#algorithms'
+import { algorithms, leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { inMs, numeral } from '#checkers'
 import type { Verdict } from '#checkers'
@@ -13,6 +13,7 @@ import { parametersOf } from '../../engine/plan/resolve.ts'
 import { sharingWords } from '../../engine/plan/shared-process.ts'
 import { briefFaultWords, faultWords, spokenDuration } from '../../engine/plan/fault-words.ts'
 import { jobFaultWords } from '../../engine/plan/job-words.ts'
+import type { RunKind } from '../../engine/plan/run-kinds.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { runForJobFacts, runForVerdict, weighFaults } from './necessary.ts'
@@ -153,9 +154,9 @@ const withSharing = (
   { wrong, harm }: CauseAndHarm,
   plan: Plan,
   algorithm: AnyAlgorithm | undefined,
-  isOfOperation: boolean,
+  kind: RunKind,
 ): CauseAndHarm => {
-  const sharing = sharingWords(plan, algorithm, isOfOperation)
+  const sharing = sharingWords(plan, algorithm, kind)
   const isCalm = sharing.length > 0 && wrong.length === 0
   return { wrong: [...sharing, ...(isCalm ? ['there was no fault'] : wrong)], harm }
 }
@@ -193,7 +194,7 @@ export const causeOf = (
     verdict,
     runForJobFacts(algorithm, plan),
   )
-  return causeSentence(withSharing(clauses, plan, algorithm, isOperation(algorithm)))
+  return causeSentence(withSharing(clauses, plan, algorithm, workloadOf(algorithm).kind))
 }
 
 /** With more faults than this, a plan is not run again without each of them. */
@@ -241,5 +242,5 @@ export const causeAndHarmOf = (
     facts,
     briefFaultWords,
   )
-  return withSharing(clauses, plan, algorithm, run.setup.operation !== undefined)
+  return withSharing(clauses, plan, algorithm, run.setup.lock.kind)
 }

@@ -1,19 +1,19 @@
 /** Weaker plans of an operation: plainer scripts, and shorter faults with earlier rivals. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { omitted } from '../../engine/plan/defaults.ts'
 import type { Plan, ScriptTurn } from '../../engine/plan/plan.ts'
-import { lengthOfFault, timesOf } from '../../engine/workloads/operation/operation-times.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import { lengthOfFault } from '../../engine/workloads/operation/operation-times.ts'
 import { replaced, without } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 import { withLengths } from './simpler-faults.ts'
 import { simplerNumbers } from './simpler-numbers.ts'
-import { startsOf, withScripts, withStarts } from './starts.ts'
+import { scriptsToShrink, startsOf, withScripts, withStarts } from './starts.ts'
 
 /** No scripts, the time of each first job as the start of its client, a job less, or a rounder time. */
-export const plainerScripts: Reduction = function* (plan) {
-  const { scripts } = plan.workload
+export const plainerScripts: Reduction = function* (plan, algorithm) {
+  const scripts = scriptsToShrink(plan, algorithm)
   if (scripts === undefined) return
   const starts = startsOf(plan).map((ms, client) => Math.max(ms, scripts[client]?.[0]?.atMs ?? 0))
   const started = withStarts(plan, starts)
@@ -34,7 +34,8 @@ export const plainerScripts: Reduction = function* (plan) {
 }
 
 /** A rival comes just before a long fault ends, so the fault can only be shorter if the rival is earlier by as much. */
-export const shorterWithRivals: Reduction = function* (plan) {
+export const shorterWithRivals: Reduction = function* (plan, algorithm) {
+  if (!workloadOf(algorithm).shrinksScripts) return
   for (const lengthMs of new Set(plan.faults.map(lengthOfFault))) {
     for (const shorterMs of simplerNumbers(lengthMs, { least: 1 })) {
       const moved = (ms: number): number =>
@@ -54,8 +55,9 @@ export const shorterWithRivals: Reduction = function* (plan) {
 
 /** Whether a client that comes late in a long fault would come earlier. It would only poll, which makes the story longer. */
 export const hastensRival = (weaker: Plan, plan: Plan, algorithm: AnyAlgorithm): boolean => {
-  if (!isOperation(algorithm)) return false
-  const isLong = (ms: number): boolean => ms > timesOf(algorithm).raceMs
+  const { raceMs } = workloadOf(algorithm).jobTimes?.() ?? {}
+  if (raceMs === undefined) return false
+  const isLong = (ms: number): boolean => ms > raceMs
   const starts = startsOf(weaker)
   return (
     plan.faults.map(lengthOfFault).some(isLong) &&

@@ -1,11 +1,10 @@
 /** Finds out which faults of a plan a violation needs: each is removed alone, with everything else unchanged. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Verdict } from '#checkers'
 import { SimulationError } from '#sim'
 import type { AnyFaultPlan, FactEvent } from '#sim'
-import { checkersFor } from '../../engine/workloads/index.ts'
+import { checkersFor, wordsFor } from '../../engine/workloads/index.ts'
 import type { NecessaryFault } from './counterexample.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { runOrRecall } from '../../engine/run/recall.ts'
@@ -68,7 +67,7 @@ export const weighFaults = (
 
 /** The facts by which the faults of an operation are put into words; none for a lock. */
 export const runForJobFacts = (algorithm: AnyAlgorithm, plan: Plan): readonly FactEvent[] =>
-  isOperation(algorithm) ? runOrRecall(plan, { algorithm }).facts : []
+  wordsFor(algorithm).namesRequests ? runOrRecall(plan, { algorithm }).facts : []
 
 /** Every fault of a plan, with the verdict on the guarantee if only this fault is removed. */
 export const necessaryFaults = (

@@ -1,10 +1,10 @@
 /** The start times and scripts of clients, when clients are removed or exchanged. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isClient, numberOfNode } from '../../engine/plan/lock-setup.ts'
 import type { Plan, ScriptTurn } from '../../engine/plan/plan.ts'
 import { startOf } from '../../engine/plan/work.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 import { renamed } from './node-names.ts'
 
 /** The start times without the repetition at the end, which a plan need not contain. */
@@ -24,9 +24,9 @@ export const withStarts = (plan: Plan, starts: readonly number[]): Plan => ({
   workload: { ...plan.workload, startMs: trimmedStarts(starts) },
 })
 
-/** The scripts that shrinking may change. Those of a lock are a fixed run of its examination, and stay as they are. */
+/** The scripts that shrinking may change. */
 export const scriptsToShrink = ({ workload }: Plan, algorithm: AnyAlgorithm) =>
-  isOperation(algorithm) ? workload.scripts : undefined
+  workloadOf(algorithm).shrinksScripts ? workload.scripts : undefined
 
 /** The plan with these scripts, if there are any. */
 export const withScripts = (plan: Plan, scripts: ScriptTurn[][] | undefined): Plan =>

@@ -1,6 +1,5 @@
 /** All plans that are one step weaker than a plan: one fault less, one client less, a shorter pause, a rounder time. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { settingsIn } from '../../engine/plan/workload-settings.ts'
@@ -23,22 +22,17 @@ import {
   usualForLonger,
 } from './surroundings.ts'
 
-const forOperations =
+const withUsualTimes =
   (part: Reduction): Reduction =>
   (plan, algorithm) =>
-    isOperation(algorithm) ? part(plan, algorithm) : []
-
-const exceptOperations =
-  (part: Reduction): Reduction =>
-  (plan, algorithm) =>
-    isOperation(algorithm) ? [] : part(plan, algorithm)
+    workloadOf(algorithm).hasOwnTimes ? [] : part(plan, algorithm)
 
 /** The parts of a plan that may add a second cause to its failure. */
 const roughParts: readonly Reduction[] = [
   fewerFaults,
   fewerClients,
   fewerRounds,
-  forOperations(plainerScripts),
+  plainerScripts,
   evenerWork,
   fewerServers,
   noLabels,
@@ -49,19 +43,19 @@ const roughParts: readonly Reduction[] = [
 /** All parts of a plan that can be weakened, the largest steps first. */
 const parts: readonly Reduction[] = [
   ...roughParts,
-  forOperations(shorterWithRivals),
+  shorterWithRivals,
   calmerNetwork,
   (plan, algorithm) =>
     [...plainerWork(plan, algorithm)].filter((one) => !hastensRival(one, plan, algorithm)),
   // The length of a pause tells the owner of an operation which lease has expired.
-  exceptOperations(usualForLonger),
+  withUsualTimes(usualForLonger),
   calmerKinds,
   fewerFields,
   smallerGroups,
   lowerNames,
   simplerMoments,
   smallerAmounts,
-  exceptOperations(usualBudget),
+  withUsualTimes(usualBudget),
   underOtherSeeds(fewerFaults),
   underOtherSeeds(fewerClients),
   underOtherSeeds(fewerRounds),

@@ -2,12 +2,12 @@
 
 import { isLiveness } from '#checkers'
 import { faults } from '#sim'
-import { rankForData, rankForProgress } from './jobs/job-rank.ts'
 import type { Row } from './rows.ts'
+import { storyStyleOf } from './story-styles.ts'
 import type { Clash, Story } from './story.ts'
 
 /** How important a row is: the lowest number is kept first. Undefined for rows that explain nothing. */
-type Rank = (row: Row, index: number) => number | undefined
+export type Rank = (row: Row, index: number) => number | undefined
 
 const isOneOf = (kinds: readonly Row['kind'][], { kind, tone }: Row): boolean =>
   kinds.includes(kind) && tone !== 'quiet'
@@ -134,12 +134,12 @@ const rankOfTurns: Rank = (row) => {
   return isOneOf(TURNS, row) ? 2 : undefined
 }
 
-const rankIn = ({ about, rows }: Story, clash: Clash | undefined): Rank => {
-  if (about !== 'operation')
+const rankIn = ({ setup, rows }: Story, clash: Clash | undefined): Rank => {
+  const { rankOf } = storyStyleOf(setup)
+  if (rankOf === undefined)
     return clash === undefined ? rankOfTurns : withRequests(rows, rankFor(rows, clash))
-  return clash !== undefined && isLiveness(clash.guarantee)
-    ? rankForProgress(rows, clashingRows(rows, clash).at(-1) ?? rows.length)
-    : rankForData
+  const isWait = clash !== undefined && isLiveness(clash.guarantee)
+  return rankOf(rows, isWait ? (clashingRows(rows, clash).at(-1) ?? rows.length) : undefined)
 }
 
 /** So many rows leave room for the rest of a report on one screen. */
@@ -173,6 +173,6 @@ export const highlightsOf = (
       .filter((_row, index) => kept.includes(index))
       .map(({ wallMs: _wallMs, ...row }) => row),
     clashes: clash === undefined ? [] : [clash],
-    ...(story.about === 'operation' && { leftOut: rows.length - kept.length }),
+    ...(storyStyleOf(story.setup).countsLeftOut && { leftOut: rows.length - kept.length }),
   }
 }

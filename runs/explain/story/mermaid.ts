@@ -3,6 +3,7 @@
 import { numeral } from '#checkers'
 import { highlightsOf } from './highlights.ts'
 import type { Row } from './rows.ts'
+import { storyStyleOf } from './story-styles.ts'
 import type { Story } from './story.ts'
 
 /**
@@ -59,10 +60,7 @@ const textOf = ({ atMs, text, times }: Row, isClashing: boolean): string => {
  */
 export const mermaidOf = (story: Story, guarantee?: string): string => {
   const { nodes, rows, clashes, setup } = highlightsOf(story, guarantee)
-  const actors = rows.flatMap(({ actor }) => actor || [])
-  const names = setup.operation
-    ? [...new Set([...actors, 'invariant'])]
-    : nodes.map(({ name }) => name)
+  const names = storyStyleOf(setup).participantsOf?.(rows) ?? nodes.map(({ name }) => name)
   const store = nodes.find(({ role }) => role === 'store')?.name
   const clashing = new Set(clashes.flatMap(({ events }) => events))
   const drawn = rows.map((row) => {

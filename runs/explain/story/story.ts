@@ -5,11 +5,10 @@ import type { TraceEvent } from '#sim'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
 import { explainingRequestsOf } from './explaining-requests.ts'
-import { jobRowsOf } from './jobs/job-rows.ts'
-import { nearMissOf } from './near-miss.ts'
 import type { NearMiss } from './near-miss.ts'
 import { rowsOf } from './rows.ts'
 import type { Row } from './rows.ts'
+import { storyStyleOf } from './story-styles.ts'
 
 /** A node of a run. */
 export interface StoryNode {
@@ -97,8 +96,8 @@ const clashOf = ({ guarantee, witness }: Verdict<string>, events: readonly Trace
 export const storyOf = ({ plan, setup, events, verdicts }: StoryInput): Story => {
   const violated = verdicts.filter(({ verdict }) => verdict === 'violated')
   const { kind } = setup.lock
-  const nearMiss =
-    violated.length > 0 || kind === 'operation' ? undefined : nearMissOf(setup, events)
+  const style = storyStyleOf(setup)
+  const nearMiss = violated.length > 0 ? undefined : style.nearMissOf?.(setup, events)
   const clashes = violated.map((verdict) => clashOf(verdict, events))
   const clashing = (name: string): readonly number[] =>
     clashes.find(({ guarantee }) => guarantee === name)?.events ?? []
@@ -107,7 +106,7 @@ export const storyOf = ({ plan, setup, events, verdicts }: StoryInput): Story =>
     setup,
     about: kind === 'protocol' ? 'commit' : kind,
     nodes: nodesOf(setup.nodes, events),
-    rows: kind === 'operation' ? jobRowsOf(events, rows) : rows,
+    rows: style.rowsOf?.(events, rows) ?? rows,
     clashes,
     ...(nearMiss === undefined ? {} : { nearMiss }),
   }

@@ -1,6 +1,5 @@
 /** The data of the page of a campaign: its locks, the worst first, and one sentence on all of them. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf } from '#checkers'
 import { isDefectFound } from '../../explain/answer/answer.ts'
@@ -8,6 +7,7 @@ import { isAccepted } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { CampaignPage } from './campaign-page.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
+import { wordsFor } from '../../engine/workloads/index.ts'
 import type { Picture } from '../../explain/story/picture/picture.ts'
 import type { FuzzReportInput } from '../text/fuzz-text.ts'
 import { lockSection, untestedSection, withSign } from './lock-section.ts'
@@ -76,7 +76,8 @@ export const campaignPageOf = (input: CampaignPageInput): CampaignPage => {
   const locks = groups.flatMap(({ own }) => own.map(({ section }) => section))
   const counts = groups.map(({ words, own }) => `${own.length} ${words}`).join(', ')
   const { sign, isHarm } = locks[0]?.headline ?? withSign('unsure', '')
-  const noun = campaigns.some((one) => isOperation(one.input.result.algorithm)) ? 'module' : 'lock'
+  const nouns = campaigns.map((one) => wordsFor(one.input.result.algorithm).noun)
+  const noun = nouns.every((one) => one === 'lock') ? 'lock' : 'module'
   const summary = { sign, isHarm, text: `${countOf(locks.length, noun)}: ${counts}` }
   return { summary: locks.length === 1 ? undefined : summary, locks, again }
 }

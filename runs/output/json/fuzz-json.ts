@@ -1,8 +1,6 @@
 /** A campaign as one JSON value: the output of `fuzz --json`. */
 
 import * as v from 'valibot'
-import { isOperation } from '#algorithms'
-import type { Operation } from '#algorithms'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../commands/fuzz/fuzz-request.ts'
 import { profileSchema } from '../../plans/fixed/profile.ts'
@@ -10,6 +8,7 @@ import { given, omitted } from '../../engine/plan/defaults.ts'
 import type { ReadonlyDeep } from '../../engine/plan/issues.ts'
 import { planSchema, statedSchema } from '../../engine/plan/plan.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 import {
   ANSWER_FIELDS,
   answerJson,
@@ -18,7 +17,6 @@ import {
   failedRun,
 } from './answer-json.ts'
 import { exitCode } from './error-json.ts'
-import { groupsOf } from '../../engine/plan/lock-setup.ts'
 import { sweepSchema } from './operation-json.ts'
 
 const text = v.string()
@@ -126,13 +124,6 @@ export const fuzzJsonSchema = v.object({
 
 type FuzzJson = ReadonlyDeep<v.InferInput<typeof fuzzJsonSchema>>
 
-const dataServersOf = (operation: Operation): readonly string[] => [
-  ...groupsOf(operation, undefined).flatMap(({ service, nodes }) =>
-    service === 'sql' ? nodes : [],
-  ),
-  ...operation.observed.dataServers,
-]
-
 const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] => {
   const { algorithm, coverage: seen, neverReleased, processEnded, stopped, examination } = result
   const warnings = [...result.answer.warnings, ...[examination.whyIncomplete ?? []].flat()]
@@ -142,7 +133,7 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     runs: seen.runs,
     fixedRuns: examination.runs,
     ...given({ profile: examination.profile, sweep: examination.sweep, jobs: seen.jobs }),
-    ...(isOperation(algorithm) && { dataServers: dataServersOf(algorithm) }),
+    ...given({ dataServers: workloadOf(algorithm).dataServers?.() }),
     accepts: result.accepts,
     contended: seen.contended,
     faults: Object.fromEntries(

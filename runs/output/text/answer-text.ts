@@ -1,6 +1,5 @@
 /** The answer on a lock in words: its defects, the limits of its kind, and their repairs. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { AnsweredFinding } from '../../explain/answer/answer.ts'
@@ -10,6 +9,7 @@ import { endingText } from '../../engine/endings/limit-ways.ts'
 import { hanging } from './style.ts'
 import type { Style } from './style.ts'
 import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 
 /** The harm of a limit. */
 const harmOf = ({ semaphore }: AnyAlgorithm, guarantee: string): string => {
@@ -26,10 +26,8 @@ export const answerText = (
 ): string => {
   const what = endingText(algorithm, ending)
   if (ending.forgetsUnknown === true) return FORGETS_UNKNOWN
-  if (isOperation(algorithm)) {
-    const harm = isLiveness(guarantee) ? 'your jobs get stuck' : 'your data go wrong'
-    return `${harm} ${ending.name === 'race' ? 'although' : 'when'} ${what}`
-  }
+  const harm = workloadOf(algorithm).harmWords?.(guarantee, ending.name)
+  if (harm !== undefined) return `${harm} ${what}`
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
   return namesHarm ? what : `${harmOf(algorithm, guarantee)} when ${what}`
 }

@@ -1,6 +1,5 @@
 /** The answer of a campaign in words, which the brief report and the page share. */
 
-import { isOperation } from '#algorithms'
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
 import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
@@ -12,6 +11,7 @@ import { isDefect, LIMITS } from '../../engine/endings/endings.ts'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { decides, EXIT } from '../../engine/run/outcome.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { answerText } from './answer-text.ts'
 import { incompleteTexts, runsText, signOfFound } from './fuzz-text.ts'
@@ -19,7 +19,7 @@ import { greenHeadlineOf } from './operation-text.ts'
 
 /** Whether the answer on a campaign is that it found limits and no defect. */
 export const hasOnlyLimits = ({ algorithm, answer, stopped }: AnsweredCampaign): boolean => {
-  if (isOperation(algorithm)) return false
+  if (workloadOf(algorithm).failsByLimits) return false
   const [top] = answer.findings
   // A campaign that ends at the first violation may end before it finds a defect.
   return top !== undefined && isAnswered(top) && !isDefectFound(top) && stopped !== 'found'
@@ -35,7 +35,7 @@ export const headlineOf = (
   const sign = signOfFound(one)
   if (!isAnswered(one)) return [sign, `${name}: ${one.counterexample.sentence}`]
   const what = answerText(algorithm, one)
-  if (isOperation(algorithm)) {
+  if (workloadOf(algorithm).failsByLimits) {
     const isDoubted = one.ending.forgetsUnknown === true
     const lead = isDefectFound(one) && !isDoubted ? `${name} has a defect` : name
     return (

@@ -1,6 +1,5 @@
 /** The report of a campaign: what was violated, the story of the most important counterexample, and the coverage. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import { isAnswered } from '../../explain/answer/answer.ts'
@@ -37,6 +36,7 @@ import type { Style } from './style.ts'
 import { coveredRows } from './operation-text.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { listed } from '../../engine/plan/wrap.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 
 export interface FuzzReportInput {
   readonly result: AnsweredCampaign
@@ -85,7 +85,7 @@ const showLines = (one: ViolatedGuarantee, reference: string): readonly string[]
 ]
 
 const kindText = (algorithm: AnyAlgorithm, { name }: Ending): string => {
-  if (isOperation(algorithm)) return name
+  if (workloadOf(algorithm).failsByLimits) return name
   return isDefect(name) ? 'a defect' : 'a limit of such locks'
 }
 
@@ -115,7 +115,7 @@ const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style)
 }
 
 const groupIn = (algorithm: AnyAlgorithm, one: ViolatedGuarantee): string => {
-  if (!isAnswered(one) || isOperation(algorithm)) return 'violated guarantees'
+  if (!isAnswered(one) || workloadOf(algorithm).failsByLimits) return 'violated guarantees'
   return isDefect(one.ending.name) ? 'defects of this lock' : 'limits of such locks'
 }
 
@@ -217,7 +217,7 @@ export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
   const { coverage, cutOff } = result
   const ended = endedText(result)
   // The counts below leave out the sweep, which decides most answers on an operation.
-  if (isOperation(result.algorithm))
+  if (result.examination.sweep !== undefined)
     return [runsText(result), ...incompleteTexts(result), ...(ended === undefined ? [] : [ended])]
   const { neverLanded } = coverage
   const { untested } = result.answer
@@ -364,7 +364,7 @@ export const fuzzLine = (result: AnsweredCampaign, style: Style): string => {
       ? []
       : [`its own code failed in ${countOf(mishapCount, 'run')}, first with seed ${failed.seed}`]),
     ...(nondeterminism.length === 0 ? [] : ['the same plan gave different runs']),
-    ...(isOperation(algorithm) ? outcome.warnings : []),
+    ...(result.examination.sweep ? outcome.warnings : []),
   ].join('; ')
   const lead = `${signed(sign, style)}${gapBehind(sign)}`
   return pageOf(hanging(`${lead}${algorithm.name.padEnd(NAME_COLUMNS)}`, said, style))

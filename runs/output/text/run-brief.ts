@@ -1,9 +1,11 @@
 /** One run on one screen: a sentence on what happened, the events that explain it, the verdicts, advice, and how to repeat it. */
 
+import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
 import { nearMissText } from '../../explain/story/near-miss.ts'
+import { storyStyleOf } from '../../explain/story/story-styles.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { signOfOutcome, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
@@ -16,9 +18,6 @@ import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 
-const ROWS_MAX = 9
-/** The story of an operation has no legend, and mostly one line per row. */
-const JOB_ROWS_MAX = 14
 /** Fewer rows explain nothing: a narrow terminal has to scroll. */
 const ROWS_MIN = 5
 
@@ -89,7 +88,7 @@ export const briefPage = (
       ...(more === undefined ? [] : hanging(dim('more:  '), more, style)),
       `${dim('again:')} ${repeat}`,
     ])
-  let rowsMax = story.about === 'operation' ? JOB_ROWS_MAX : ROWS_MAX
+  let rowsMax = storyStyleOf(story.setup).briefRows
   let leftOut = 0
   while (!fitsScreen(page(rowsMax, leftOut), style)) {
     if (rowsMax > ROWS_MIN) rowsMax--
@@ -114,7 +113,7 @@ export const runBrief = (input: RunReportInput, style: Style): string =>
       },
       more:
         input.isSaved === true && input.answer.broken.length > 0
-          ? `--full shows every event; \`replay\` runs the ${input.setup.operation ? 'jobs' : 'lock'} to find a repair`
+          ? `--full shows every event; \`replay\` runs the ${KIND_WORDS[input.setup.lock.kind].code} to find a repair`
           : '--full shows every event, and the evidence for each verdict',
     },
     style,

@@ -7,10 +7,12 @@ import type { WithAnswer } from '../../explain/answer/run-answer.ts'
 import { FORGETS_UNKNOWN, forgetsUnknownIn } from '../../engine/endings/job-endings.ts'
 import { faultWords } from '../../engine/plan/fault-words.ts'
 import { jobFaultWords } from '../../engine/plan/job-words.ts'
+import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
 import { withStatedText } from '../../engine/plan/service-options.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
 import { scenarios } from '../../plans/scenarios/index.ts'
 import type { PictureInput } from '../../explain/story/picture/picture.ts'
+import { storyStyleOf } from '../../explain/story/story-styles.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { statement } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
@@ -71,7 +73,7 @@ const runTitle = (input: RunReportInput, style: Style): string => {
     ...(plan.sequence === undefined ? [] : [`, sequence ${plan.sequence}`]),
   ].join('')
   const faultLines = plan.faults.map((fault, index) => {
-    const text = setup.operation
+    const text = KIND_WORDS[setup.lock.kind].namesRequests
       ? jobFaultWords(faultWords(fault), fault, index, input.events)
       : withNumerals(`${fault.kind}: ${faults[fault.kind].text(fault)}`)
     return landed.includes(index) ? text : `${text} (never took effect)`
@@ -123,18 +125,17 @@ const measured = (input: RunReportInput, style: Style): string => {
 export const runReport = (input: RunReportInput, style: Style): string => {
   const { setup, verdicts, asked, answer, story, repeat } = input
   const { lock: algorithm } = setup
-  const ofOperation = setup.operation !== undefined
+  const { hasClaims = false, isProof = false } = storyStyleOf(setup)
   const { broken, undocumented, defective, findings } = answer
   const fix = fixLines(findings[0]?.repair, input.docs, style)
     .map((line) => `${line}\n`)
     .join('')
   const marked = (broken.length > 0 ? broken : undocumented).map(({ guarantee }) => guarantee)
-  // The story of an operation has all that its proof would say.
-  const proof = ofOperation ? '' : proofs({ algorithm, verdicts, asked, defective }, style)
+  const proof = isProof ? '' : proofs({ algorithm, verdicts, asked, defective }, style)
   return [
     runTitle(input, style),
     storyText(story, style, marked),
-    verdictTable({ algorithm, verdicts, asked, defective, ofOperation }, style),
+    verdictTable({ algorithm, verdicts, asked, defective, hasClaims }, style),
     ...(answer.inputs ?? []).map((text) => pageOf(statement('aside', text, style))),
     ...answer.warnings.map((text) => pageOf(statement('unsure', text, style))),
     ...(proof === '' ? [] : [proof]),

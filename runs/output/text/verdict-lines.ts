@@ -18,8 +18,8 @@ export interface VerdictsInput {
   readonly asked?: string | undefined
   /** Guarantees that a defect of the lock has violated. */
   readonly defective?: readonly string[] | undefined
-  /** An operation has no documentation that claims anything. */
-  readonly ofOperation?: boolean
+  /** False if no documentation claims anything. */
+  readonly hasClaims?: boolean
 }
 
 const GUARANTEE_COLUMNS = 21
@@ -33,7 +33,7 @@ export const starred = (lock: Claims, guarantee: string): string =>
 
 /** One line per guarantee. */
 export const verdictTable = (
-  { algorithm, verdicts, asked, defective, ofOperation = false }: VerdictsInput,
+  { algorithm, verdicts, asked, defective, hasClaims = true }: VerdictsInput,
   style: Style,
 ): string => {
   const { paint } = style
@@ -44,7 +44,7 @@ export const verdictTable = (
     const sign = signs[index] ?? 'unsure'
     const faint = sign === 'none' ? paint.dim : same
     const name = faint(
-      (ofOperation ? guarantee : starred(algorithm, guarantee)).padEnd(GUARANTEE_COLUMNS) +
+      (hasClaims ? starred(algorithm, guarantee) : guarantee).padEnd(GUARANTEE_COLUMNS) +
         VERDICT_WORDS[verdict].padEnd(VERDICT_COLUMNS),
     )
     const head = `${signed(sign, style)} ${name}`
@@ -52,7 +52,7 @@ export const verdictTable = (
       ? [head.trimEnd(), ...indented(4, evidence, style, paint.dim)]
       : hanging(head, evidence, style, paint.dim)
   })
-  if (ofOperation) return pageOf(lines)
+  if (!hasClaims) return pageOf(lines)
   const claims = verdicts.some(({ guarantee }) => isClaimed(algorithm, guarantee))
   const legend = signLegend(
     signs.filter((_sign, index) => verdicts[index]?.verdict === 'violated'),

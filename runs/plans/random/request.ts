@@ -1,6 +1,5 @@
 /** The plan of one run from the user's options: from a file, a scenario or a sequence, or drawn from the seed. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { faults } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -21,7 +20,6 @@ import { overridesIn, scenarioNamed } from '../scenarios/index.ts'
 import { nodesOfRun } from '../../engine/plan/lock-setup.ts'
 import { isServiceOption, statedFor } from '../../engine/plan/service-options.ts'
 import { ttlSetting } from '../../engine/plan/ttl-parameter.ts'
-import { isScripted } from '../../engine/plan/work.ts'
 import { hasFailover, whyNoFailover, withStated } from '../scenarios/stated-servers.ts'
 
 const readSetting = (
@@ -90,31 +88,14 @@ export const withoutMissing = (plan: Plan, algorithm: AnyAlgorithm): Plan => {
   }
 }
 
-/** Refuses options that would have no effect on an operation, and gives its scenarios a second process. */
-const checkedForOperation = ({ name }: AnyAlgorithm, request: RunRequest): RunRequest => {
-  const { servers, rounds, plan, scenario, perProcess = 1, clients } = request
-  if (servers !== undefined)
-    throw new InputError(
-      `--servers does not apply to the operation ${name}: it has the servers that its code connects to`,
-    )
-  if (rounds !== undefined && plan !== undefined && isScripted(plan))
-    throw new InputError(
-      '--rounds does not apply to this plan: its workload.scripts name each job; add jobs there',
-    )
-  // A pause stops the whole process, so the rival needs another one.
-  return scenario === undefined || perProcess === 1
-    ? request
-    : { ...request, clients: clients ?? 2 * perProcess }
-}
-
 /**
  * The plan for one lock, or the reason why the scenario does not apply to it.
  *
  * @throws InputError for an unknown scenario, or an invalid parameter or number
  */
 export const planFor = (algorithm: AnyAlgorithm, request: RunRequest): Plan | Skip => {
-  const skip = workloadOf(algorithm, request).refusal
-  const checked = isOperation(algorithm) ? checkedForOperation(algorithm, request) : request
+  const { refusal: skip, fitRequest } = workloadOf(algorithm, request)
+  const checked = fitRequest?.(request) ?? request
   const plan = skip === undefined ? planOfRequest(algorithm, checked) : { skip }
   const { perProcess: clientsPerProcess } = request
   return 'skip' in plan || clientsPerProcess === undefined

@@ -1,10 +1,10 @@
 /** Validates a lock from a module before it runs. */
 
-import { algorithms, isOperation } from '#algorithms'
+import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { claimableGuarantees } from '#checkers'
 import * as v from 'valibot'
-import { acceptsSchema } from '../../engine/endings/accepted-limits.ts'
+import { acceptsSchema } from '../../engine/run/accepted-limits.ts'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
 import { describeValue, explainIssue } from '../../engine/plan/issues.ts'
 import { isAlgorithmName, NAME_EXPECTED } from '../../engine/plan/names.ts'
@@ -122,7 +122,7 @@ export const looksLikeAlgorithm = (value: unknown): value is object =>
  *
  * @throws InputError naming the module and each invalid field, with the value found and the value expected
  */
-export const checkAlgorithm = (value: unknown, where: string): AnyAlgorithm => {
+export const checkAlgorithm = (value: unknown, where: string, hasNoLock = false): AnyAlgorithm => {
   if (!looksLikeAlgorithm(value)) {
     throw new InputError(
       `${where}: found ${describeValue(value)}, expected a lock: defineAlgorithm({ … })`,
@@ -130,11 +130,7 @@ export const checkAlgorithm = (value: unknown, where: string): AnyAlgorithm => {
   }
   const lock = withClaimNames(value)
   const schema =
-    'coordinate' in lock
-      ? protocolSchema
-      : isOperation(lock as AnyAlgorithm)
-        ? v.looseObject(base)
-        : lockSchema
+    'coordinate' in lock ? protocolSchema : hasNoLock ? v.looseObject(base) : lockSchema
   const { issues } = v.safeParse(schema, fieldsIn(schema, lock))
   if (issues !== undefined) {
     const lines = issues.slice(0, 10).map((issue) => `  ${explainIssue(issue, 'the lock')}`)

@@ -1,7 +1,7 @@
 /** Loads real code as a lock, from the path of its module. */
 
 import { basename } from 'node:path'
-import { algorithms, isOperation } from '#algorithms'
+import { algorithms } from '#algorithms'
 import type { AnyLock, RealCodeNotes } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
@@ -70,6 +70,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
   checkStated(`${path}: locksim.service`, [lock], statedOptions)
   const { assumedWork = [], ...ofForm } = seen.form.notesOn?.(seen) ?? {}
   const backend = backends[seen.place.service]
+  const { hasNoLock = false } = seen.form
   const { envFiles, mask } = secretsOf(file)
   const read = [...inputs, ...[...envFiles].map(envFileText)]
   const realCode: RealCodeNotes = {
@@ -84,7 +85,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
     flaw: seen.flaw,
     awaitedReplicas: seen.replicas?.awaited,
     undeclaredPermits:
-      declared.permits === undefined && !isOperation(lock) ? undeclaredPermits(seen) : undefined,
+      declared.permits === undefined && !hasNoLock ? undeclaredPermits(seen) : undefined,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
     envFiles,
     ...(read.length > 0 && { inputs: read }),
@@ -96,7 +97,11 @@ const observeModule = (path: string, file: string, exportName?: string) => {
     ],
   }
   return {
-    lock: checkAlgorithm({ ...lock, realCode: maskedData(realCode, mask) }, path) as AnyLock,
+    lock: checkAlgorithm(
+      { ...lock, realCode: maskedData(realCode, mask) },
+      path,
+      hasNoLock,
+    ) as AnyLock,
     files,
   }
 }

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import { claimableGuarantees } from '#checkers'
-import { acceptsSchema } from '../../engine/endings/accepted-limits.ts'
+import { acceptsSchema } from '../../engine/run/accepted-limits.ts'
 import { earlySchema } from '../node/loader/early-settings.ts'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
 import { explainIssue } from '../../engine/plan/issues.ts'

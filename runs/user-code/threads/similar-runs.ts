@@ -1,6 +1,5 @@
 /** Runs plans that are similar to one that violated a guarantee. A lock may hang in these runs only. */
 
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { answerRun } from '../../explain/answer/run-answer.ts'
@@ -10,6 +9,7 @@ import { endsLike } from '../../explain/diagnosis/observe-run.ts'
 import { planFor } from '../../plans/random/request.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { withRecall } from '../../engine/run/recall.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 import { causeOf } from '../../explain/shrink/cause.ts'
 import { closestHeld } from '../../explain/shrink/closest.ts'
 import { breaks, failsWhere, shrink } from '../../explain/shrink/shrink-plan.ts'
@@ -34,8 +34,7 @@ export const SEARCHES = {
         options,
       )
     const target = { algorithm, guarantee: goal.guarantee as GuaranteeName }
-    // An operation has one invariant for all that can go wrong, so its failure must keep its name.
-    const named = isOperation(algorithm) ? diagnose(target, plan) : undefined
+    const named = workloadOf(algorithm).namesByFault ? diagnose(target, plan) : undefined
     const fails = named ? endsLike(target, named.ending) : breaks(algorithm, goal.guarantee)
     const smallest = shrink(algorithm, named?.plan ?? plan, fails, options)
     // The report on the smallest plan runs it again without each fault.

@@ -6,8 +6,10 @@ import { operationCheckers } from '#checkers'
 import type { AnyFaultPlan } from '#sim'
 import { JOB_ENDINGS, jobEnding } from '../../endings/job-endings.ts'
 import type { JobEndingName } from '../../endings/job-endings.ts'
-import { isClient, STORE } from '../../plan/lock-setup.ts'
+import { InputError } from '../../plan/errors.ts'
+import { groupsOf, isClient, STORE } from '../../plan/lock-setup.ts'
 import type { Plan } from '../../plan/plan.ts'
+import { isScripted } from '../../plan/work.ts'
 import type { WorkloadDefinition } from '../workload.ts'
 import { drawCrowd, jobPlanDrawer } from './draw-jobs.ts'
 import { keepsData } from './job-troubles.ts'
@@ -33,6 +35,16 @@ const nameOfFault = (operation: Operation, plan: Plan, fault: AnyFaultPlan): Job
   return isDelay ? 'race' : 'interrupted'
 }
 
+const dataServersOf = (operation: Operation): readonly string[] => [
+  ...groupsOf(operation, undefined).flatMap(({ service, nodes }) =>
+    service === 'sql' ? nodes : [],
+  ),
+  ...operation.observed.dataServers,
+]
+
+/** Few, because the sweep has made a few hundred runs before. */
+export const RUNS_OF_OPERATION = 200
+
 export const operationWorkload: WorkloadDefinition = (operation, asked) => {
   if (!isOperation(operation)) return undefined
   return {
@@ -40,6 +52,8 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
     refusal: asked.due && 'it is an operation, and due times are for locks',
     checkers: operationCheckers,
     stores: [STORE],
+    jobTimes: () => timesOf(operation),
+    dataServers: () => dataServersOf(operation),
     start: (context) => new OperationRun(operation, context),
     timeScaleMs: () => operation.observed.waitsMs[0] ?? Infinity,
     clientAims: ['job-asks'],
@@ -47,10 +61,33 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
     aims: ({ clients }) => clients.map((node) => ({ node, event: 'job-asks' })),
     drawShape: (stream) => drawCrowd(operation, stream),
     ownDrawer: (limits) => jobPlanDrawer(operation, limits),
+    aimsByTrial: true,
+    fitRequest(request) {
+      const { servers, rounds, plan, scenario, perProcess = 1, clients } = request
+      if (servers !== undefined)
+        throw new InputError(
+          `--servers does not apply to the operation ${operation.name}: it has the servers that its code connects to`,
+        )
+      if (rounds !== undefined && plan !== undefined && isScripted(plan))
+        throw new InputError(
+          '--rounds does not apply to this plan: its workload.scripts name each job; add jobs there',
+        )
+      // A pause stops the whole process, so the rival needs another one.
+      return scenario === undefined || perProcess === 1
+        ? request
+        : { ...request, clients: clients ?? 2 * perProcess }
+    },
+    shrinksScripts: true,
+    hasOwnTimes: true,
     isExamined: true,
+    randomRuns: RUNS_OF_OPERATION,
     probes: [],
     namesByFault: true,
     failsByLimits: true,
+    // A job that sends a mail cannot be made safe against a crash.
+    acceptableDefects: ['interrupted'],
+    harmWords: (guarantee, ending) =>
+      `${guarantee === 'progress' ? 'your jobs get stuck' : 'your data go wrong'} ${ending === 'race' ? 'although' : 'when'}`,
     keyTimes: operation.observed,
     readEnding({ plan, spans }, _guarantee, { events }) {
       const names = spans.map(({ fault }) => nameOfFault(operation, plan, fault))

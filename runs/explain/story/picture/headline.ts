@@ -4,6 +4,7 @@ import { checkers, numeral } from '#checkers'
 import type { Checker } from '#checkers'
 import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
 import { FORGETS_UNKNOWN, forgetsUnknownIn } from '../../../engine/endings/job-endings.ts'
+import { KIND_WORDS } from '../../../engine/plan/run-kinds.ts'
 import { weigh } from '../../../engine/run/outcome.ts'
 import type { NearMiss } from '../near-miss.ts'
 import { capitalised } from '../wording.ts'
@@ -32,7 +33,7 @@ const reasonsOf = ({ setup, answer, verdicts, asked }: HeadlineInput): readonly 
   if (!untested.some(({ guarantee }) => guarantee === 'contention')) return answer.whyInconclusive
   const explained = weigh(setup.lock, untested, asked).whyInconclusive
   return [
-    setup.operation ? 'no two jobs ran at once' : 'no two clients competed for the lock',
+    KIND_WORDS[setup.lock.kind].uncontended,
     ...answer.whyInconclusive.filter((one) => !explained.includes(one)),
   ]
 }
@@ -89,7 +90,7 @@ export const pictureHeadline = (
       }
     : {
         tone: 'good',
-        text: input.setup.operation ? 'The invariant held' : 'No guarantee was violated',
+        text: KIND_WORDS[input.setup.lock.kind].held,
         detail: 'One run is evidence, not proof',
       }
 }

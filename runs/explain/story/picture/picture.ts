@@ -13,6 +13,7 @@ import type { RunSetup } from '../../../engine/run/setup.ts'
 import { highlightsOf } from '../highlights.ts'
 import { printableData } from '../../../engine/plan/printable.ts'
 import type { Row } from '../rows.ts'
+import { storyStyleOf } from '../story-styles.ts'
 import { storyOf } from '../story.ts'
 import type { Story } from '../story.ts'
 import { transactionsOf } from './commits.ts'
@@ -23,11 +24,9 @@ import { pictureHeadline } from './headline.ts'
 import type { Headline } from './headline.ts'
 import { holdsOf } from './holds.ts'
 import type { Holds } from './holds.ts'
-import { jobSpansOf } from './job-spans.ts'
 import type { JobSpans } from './job-spans.ts'
 import { messagesOf } from './message-lines.ts'
 import type { Message } from './message-lines.ts'
-import { operationsOf } from './operations.ts'
 import type { Operation } from './operations.ts'
 import type { Span } from './span.ts'
 import { votesOf } from './votes.ts'
@@ -91,19 +90,14 @@ export interface PictureInput extends RunToAnswer {
   readonly hash: string
 }
 
-/** How many sentences explain a run. */
-const KEY_MOMENTS_MAX = 8
-
 /** The picture of a run. */
 export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(input)): Picture => {
   const { plan, setup, events, verdicts, asked, answer, hash } = input
   const endMs = events.reduce((latest, { atMs }) => Math.max(latest, atMs), input.endedAtMs)
   const [main] = answer.findings
-  const isOperation = story.about === 'operation'
+  const style = storyStyleOf(setup)
   const key = new Set(
-    highlightsOf(story, main?.guarantee, isOperation ? undefined : KEY_MOMENTS_MAX).rows.map(
-      ({ events: [first] }) => first,
-    ),
+    highlightsOf(story, main?.guarantee, style.keyMoments).rows.map(({ events: [first] }) => first),
   )
   const clashOf = (guarantee: string | undefined): readonly number[] => {
     const clashing = story.clashes.find((one) => one.guarantee === guarantee)?.events ?? []
@@ -113,7 +107,7 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
   }
   const mainClash = clashOf(main?.guarantee)
   const holds = holdsOf(events, endMs, setup.lock.leaseMs, setup.lock.permits)
-  const operations = isOperation ? [] : operationsOf(events, holds.grants)
+  const operations = style.operationsOf?.(events, holds.grants) ?? []
   return printableData({
     about: story.about,
     plan: sparsePlan(plan),
@@ -127,7 +121,7 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
       verdict,
       evidence,
       kind: checkers.find((checker) => checker.guarantee === guarantee)?.kind ?? 'safety',
-      isDocumented: !isOperation && isClaimed(setup.lock, guarantee),
+      isDocumented: style.hasClaims === true && isClaimed(setup.lock, guarantee),
       decides: decidesWith(setup.lock, { guarantee, verdict }, asked, answer.defective),
       proof: witness?.proof ?? [],
       clash: clashOf(guarantee),
@@ -135,7 +129,7 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
     ...holds,
     ...transactionsOf(events, endMs),
     disturbances: disturbancesOf(plan, withoutOwnEnds(events), endMs),
-    ...(isOperation && { operation: jobSpansOf(events, endMs) }),
+    ...(style.jobSpansOf && { operation: style.jobSpansOf(events, endMs) }),
     ...(setup.due && {
       dues: events.flatMap(({ kind, node, atMs }) =>
         kind === 'due' ? [{ node, fromMs: atMs, toMs: atMs }] : [],
@@ -146,7 +140,7 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
     votes: votesOf(events, endMs),
     moments: story.rows.map((row, index) => {
       const { atMs, sentence, tone, source, times, request, events: own } = row
-      const actor = (isOperation && row.client) || row.actor
+      const actor = style.laneOf?.(row) || row.actor
       return {
         atMs,
         node: actor === '' ? (events[own[0] ?? -1]?.node ?? '') : actor,

@@ -1,13 +1,13 @@
 /** The limits that the owner of a lock lives with: `accepts` in its module, or `--accept`. */
 
 import * as v from 'valibot'
-import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { didYouMean, InputError } from '../plan/errors.ts'
-import { isDefect, LIMITS } from './endings.ts'
-import type { EndingName } from './endings.ts'
+import { isDefect, LIMITS } from '../endings/endings.ts'
+import type { EndingName } from '../endings/endings.ts'
+import { workloadOf } from '../workloads/index.ts'
 
-/** A job that sends a mail cannot be made safe against a crash, so an operation may accept that defect. */
+/** The names that some workload may accept. */
 const ACCEPTABLE = ['interrupted', ...LIMITS] as const
 
 const expectedFor = (input: unknown): string =>
@@ -30,7 +30,7 @@ export const acceptedBy = (
   asked: readonly string[] = [],
 ): readonly EndingName[] => {
   const { accepts = [] } = algorithm
-  const names: readonly EndingName[] = isOperation(algorithm) ? ACCEPTABLE : LIMITS
+  const names = [...(workloadOf(algorithm).acceptableDefects ?? []), ...LIMITS]
   const wrong = asked.find((name) => !names.includes(name as EndingName))
   if (wrong !== undefined)
     throw new InputError(`--accept: found "${wrong}", expected ${expectedFor(wrong)}`)
