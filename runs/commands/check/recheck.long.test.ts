@@ -15,7 +15,7 @@ import {
   withoutFirstGrant,
   withRoundTrip,
 } from '../../../test/support/helpers/edited-locks.ts'
-import { nearby } from '../../explain/shrink/nearby.ts'
+import { plansAfterEdit } from '../../explain/shrink/similar-plans.ts'
 import { recheck } from './recheck.ts'
 
 const first = pausedInHold(1)
@@ -128,18 +128,18 @@ describe('rechecking a counterexample', () => {
   })
 })
 
-describe('plans nearby', () => {
+describe('the similar plans after an edit', () => {
   const plan = parsePlan(second.plan)
 
   it('are always the same, and none is the plan itself', () => {
-    const texts = [...nearby(plan, Infinity)].map((near) => JSON.stringify(near))
-    expect(texts).toEqual([...nearby(plan, Infinity)].map((near) => JSON.stringify(near)))
+    const texts = [...plansAfterEdit(plan, Infinity)].map((near) => JSON.stringify(near))
+    expect(texts).toEqual([...plansAfterEdit(plan, Infinity)].map((near) => JSON.stringify(near)))
     expect(texts).not.toContain(JSON.stringify(plan))
     expect(new Set(texts).size).toBe(texts.length)
   })
 
   it('can all be read as plans', () => {
-    for (const near of nearby(parsePlan(byStep.plan), Infinity))
+    for (const near of plansAfterEdit(parsePlan(byStep.plan), Infinity))
       expect(parsePlan(near)).toEqual(near)
   })
 })

@@ -5,6 +5,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { inMs } from '#checkers'
 import type { Verdict } from '#checkers'
 import { describeMoment, SimulationError } from '#sim'
+import { isSame } from '../../engine/plan/defaults.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
@@ -20,7 +21,6 @@ import {
 } from '../../plans/scenarios/stated-servers.ts'
 import { breaks } from '../../explain/shrink/shrink-plan.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
-import { nearby } from '../../explain/shrink/nearby.ts'
 import {
   firstDifferentLine,
   firstMissing,
@@ -28,6 +28,7 @@ import {
   storyLines,
   outlineOf,
 } from '../../explain/shrink/outline.ts'
+import { plansAfterEdit } from '../../explain/shrink/similar-plans.ts'
 
 /** The result of repeating a counterexample. */
 export type Recheck =
@@ -126,7 +127,7 @@ export const recheck = (
 
   const isBroken = breaks(algorithm, guarantee)
   let tried = 0
-  for (const near of nearby(plan, presentLease(algorithm, plan))) {
+  for (const near of plansAfterEdit(plan, presentLease(algorithm, plan))) {
     tried++
     if (canRun(isBroken, near)) {
       const message = `still violated, by a similar plan (no. ${tried}): ${changeOf(plan, near)}`
@@ -173,6 +174,7 @@ const changeOf = (plan: Plan, near: Plan): string => {
   return [
     ...faults,
     ...(workMs === plan.workload.workMs ? [] : [`work of ${inMs(workMs)}`]),
+    ...(isSame(near.workload.startMs, plan.workload.startMs) ? [] : ['other starts']),
     ...(near.seed === plan.seed ? [] : [`seed ${near.seed}`]),
   ].join(', ')
 }

@@ -7,8 +7,12 @@ import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
+import { isScripted } from '../../engine/plan/work.ts'
+import { shapeOfText } from '../../engine/requests/job-requests.ts'
 import { troublesOf } from '../../engine/workloads/operation/job-troubles.ts'
 import { compareFailures } from '../../explain/answer/compare-answers.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import { jittered, withAims } from '../../explain/shrink/similar-plans.ts'
 import { planOfRun } from '../fuzz/campaign.ts'
 import { failingRunsIn, firstOfEachName } from '../fuzz/choose-causes.ts'
 import { bySide, otherSide } from './compare.ts'
@@ -16,7 +20,6 @@ import type { Versions } from './compare.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import type { DiffEvidence, SuspectGroup } from './diff-suspects.ts'
 import { mildestFirst, searchedOperation, unaccepted } from './job-failures.ts'
-import { seekInOther } from './moved-aims.ts'
 import { planForVersion } from './version-plan.ts'
 
 type Searches = Pick<DiffEvidence, 'sums' | 'examined'>
@@ -54,6 +57,37 @@ export const groupsOfOperations = (
     wasHidden: hidden.includes(own),
     suspects: [],
   }))
+}
+
+/** The other version has had the same sweep, but not the same luck in its random runs. */
+const TRIES = { fixed: 7, drawn: 199 }
+
+const shapesOf = ({ observed }: Operation): readonly string[] =>
+  observed.jobs.flatMap(({ requests }) => requests.map(shapeOfText))
+
+/** For the number of a request, the number of the same request in the other version. */
+const matchRequests = (from: Operation, to: Operation) => {
+  const [own, others] = [shapesOf(from), shapesOf(to)]
+  const matched = (nth: number): number => {
+    if (nth === 0) return 0
+    const shape = own[nth - 1]
+    const earlier = own.slice(0, nth - 1).filter((one) => one === shape).length
+    const alike = others.flatMap((one, index) => (one === shape ? index + 1 : []))
+    return alike[earlier] ?? matched(nth - 1) + 1
+  }
+  return matched
+}
+
+/** Whether a run of the other version shows this failure, or a race that would hide it. */
+const seekInOther = ({ guarantee, ending, plan }: FailingRun, own: Operation, other: Operation) => {
+  const matched = matchRequests(own, other)
+  const same = withAims(plan, (nth, event) => (event === 'job-asks' ? matched(nth) : nth))
+  const spreadMs = Math.max(2, Math.abs(own.observed.jobMs - other.observed.jobMs))
+  const similar = jittered(same, TRIES[isScripted(plan) ? 'fixed' : 'drawn'], spreadMs)
+  return [same, ...similar].some((one) => {
+    const name = diagnose({ algorithm: other, guarantee }, one)?.ending.name
+    return name === ending || name === 'race'
+  })
 }
 
 /**

@@ -8,7 +8,7 @@ import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
 import { shrinkEnding } from '../../explain/diagnosis/shrink-ending.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { similarPlans } from '../../explain/shrink/similar-plans.ts'
+import { reseeded, similarPlans } from '../../explain/shrink/similar-plans.ts'
 import { otherVersionOf, showing } from './contrast.ts'
 import type { Contrast } from './contrast.ts'
 import { effortOf, shrinkOptionsOf } from './difference.ts'
@@ -61,8 +61,7 @@ export const confirmOwnEnding = (contrast: Contrast, drawn: Plan): OwnEnding | u
   )
   const { quick, thorough } = effortOf(contrast)
   const { near, far } = similarPlans(plan, algorithm, isRegression(ending.name) ? thorough : quick)
-  const seeded = Array.from({ length: SEEDS }, (_, seed) => ({ ...plan, seed }))
-  const similar = [...seeded, ...near]
+  const similar = [...reseeded(plan, SEEDS), ...near]
   if (other.shows(plan) || [...similar, ...far].some(other.showsInTurn)) return undefined
   const failed = similar.filter(showing({ algorithm }, looks))
   if (failed.length < SHOWN_MIN) return undefined

@@ -11,7 +11,7 @@ import { planScenario, scenarios } from '../../plans/scenarios/index.ts'
 import type { ClassOverrides } from '../../plans/scenarios/index.ts'
 import { planSequence, sequences } from '../../plans/published/index.ts'
 import { onStatedServers } from '../../plans/scenarios/stated-servers.ts'
-import { scaledFault } from '../../explain/shrink/nearby.ts'
+import { scaledFault } from '../../explain/shrink/similar-plans.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 
 /** Whether both run on the same servers. */

@@ -4,7 +4,7 @@ import { isLock } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { withoutSettings } from '../../engine/plan/workload-settings.ts'
 import { isTimeUp } from '../../engine/run/time-up.ts'
-import { similarPlans } from '../shrink/similar-plans.ts'
+import { reseeded, similarPlans } from '../shrink/similar-plans.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { endsLike, observe } from '../diagnosis/observe-run.ts'
 import { otherSettings, sourcesFor } from './repair-candidates.ts'
@@ -48,11 +48,7 @@ const failingLike = (target: CheckTarget, plan: Plan, counts: typeof SIMILAR): r
   const { near, far } = similarPlans(plan, target.algorithm, counts)
   const failing = [plan, ...[...near, ...far].map(bounded).filter(fails)]
   if (failing.length >= TRIED_MIN) return failing
-  const seeded = Array.from({ length: SEEDS }, (_, index) => ({
-    ...plan,
-    seed: plan.seed + index + 1,
-  }))
-  return [...failing, ...seeded.filter(fails)]
+  return [...failing, ...reseeded(plan, SEEDS, plan.seed + 1).filter(fails)]
 }
 
 /**

@@ -1,124 +1,54 @@
-/** Plans that are similar to a failing one, to tell a repair, or a difference between two versions of a lock, from a coincidence. */
+/** The source of plans that are similar to a failing one. With them, `check`, `diff` and repairs tell a real change from a coincidence. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { CLIENT_AIMS, faults as faultKinds, numberedNames, pickOne, randomChoice } from '#sim'
-import type { AnyFaultPlan, FactKind, Moment, Stream, TraceEvent } from '#sim'
-import { DEFAULTS } from '../../engine/plan/defaults.ts'
+import { faults as faultKinds, numberedNames, pickMs, pickOne, randomChoice } from '#sim'
+import type { AnyFaultPlan, FactKind, FaultPlan, Moment, Stream } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isClient, numberOfNode } from '../../engine/plan/lock-setup.ts'
-import { withEachWork } from '../../engine/plan/work.ts'
+import { longestWorkMs, withEachWork } from '../../engine/plan/work.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
 import { startsOf, withStarts } from './starts.ts'
 import { withLengths } from './simpler-faults.ts'
 import { renamed } from './node-names.ts'
+import { retimed } from './retimed.ts'
 
-/** Time before the first client starts, so that a fault can begin before it. */
-const LEAD_MS = 10
-/** One request more or less moves what follows by about so much, on the default network. */
-const SHIFTS_MS = [-1, 1, -2, 2]
-
-/** How much slower the messages of a plan are than by default. */
-const slownessOf = ({ network }: Plan): number =>
-  Math.max(1, network.latencyMs.maxMs / DEFAULTS.network.latencyMs.maxMs)
-
-const isAction = ({ kind }: TraceEvent): boolean => CLIENT_AIMS.some((aim) => aim === kind)
-
-const isMessage = ({ kind }: TraceEvent): boolean =>
-  kind === 'request-sent' || kind === 'reply-sent'
-
-/** The client that a fault affects, or whose action it waits for. */
-const clientOf = (fault: AnyFaultPlan): string | undefined => {
-  const aimed = typeof fault.at === 'object' ? [fault.at.node] : []
-  return [...faultKinds[fault.kind].nodes(fault), ...aimed].find(isClient)
+/** A moment so many steps or facts, and so many ms later; earlier if negative. */
+const movedMoment = (at: Moment, by: number, ms = 0): Moment => {
+  if (typeof at === 'number') return Math.max(0, at + ms)
+  const later = ms === 0 ? at : { ...at, afterMs: Math.max(0, (at.afterMs ?? 0) + ms) }
+  return 'event' in later
+    ? { ...later, nth: Math.max(1, (later.nth ?? 1) + by) }
+    : { ...later, step: Math.max(1, later.step + by) }
 }
 
-/** The events of a run, to find out what a client was doing when a fault took effect. */
-class Course {
-  private readonly events: TraceEvent[] = []
-  /** The position of the event at which each fault took effect. */
-  private readonly effects = new Map<number, number>()
-
-  constructor(plan: Plan, algorithm: AnyAlgorithm) {
-    const record = (event: TraceEvent): void => {
-      if (event.kind === 'fault-began') this.effects.set(event.fault, this.events.length)
-      this.events.push(event)
-    }
-    run(plan, { algorithm, checkers: [], record, lines: 'none' })
-  }
-
-  /** The fault, aimed at what its client was doing; unchanged if no client was involved. */
-  aimed(fault: AnyFaultPlan, index: number): AnyFaultPlan {
-    const effect = this.effects.get(index)
-    const client = clientOf(fault)
-    if (effect === undefined || client === undefined) return fault
-    const last = this.events.findLastIndex(
-      (event, position) => position < effect && event.node === client && isAction(event),
-    )
-    const action = this.events[last]
-    if (action === undefined) return fault
-    const at = this.momentOf(action, last)
-    if (fault.kind !== 'message') {
-      const afterMs = this.timeOf(effect) - action.atMs
-      return { ...fault, at: afterMs === 0 ? at : { ...at, afterMs } }
-    }
-    // Without its operation: the other version may use another one for the same step.
-    const { operation: _operation, ...any } = fault
-    const { from, to } = fault
-    // The last one is the message that was affected.
-    const sent = this.events
-      .slice(last, effect)
-      .filter(
-        (event) => isMessage(event) && event.node === from && 'to' in event && event.to === to,
-      )
-    return { ...any, at, nth: Math.max(1, sent.length) }
-  }
-
-  /** The same fault a little earlier or later, by time or by one message. */
-  shifted(fault: AnyFaultPlan, index: number, byMs: number): AnyFaultPlan {
-    const effect = this.effects.get(index)
-    if (effect === undefined) return fault
-    if (fault.kind !== 'message') return { ...fault, at: Math.max(0, this.timeOf(effect) + byMs) }
-    const aimed = this.aimed(fault, index) as typeof fault
-    return { ...aimed, nth: Math.max(1, (aimed.nth ?? 1) + Math.sign(byMs)) }
-  }
-
-  private timeOf(position: number): number {
-    return this.events[position]?.atMs ?? 0
-  }
-
-  private momentOf({ kind, node }: TraceEvent, position: number): Exclude<Moment, number> {
-    const nth = this.events
-      .slice(0, position + 1)
-      .filter((event) => event.kind === kind && event.node === node).length
-    return { node, event: kind as FactKind, nth }
+/** A fault whose moment and durations are so many times as long. */
+export const scaledFault = (fault: AnyFaultPlan, by: number): AnyFaultPlan => {
+  const { at } = fault
+  return {
+    ...withLengths(fault, (ms) => ms * by),
+    at:
+      typeof at === 'number'
+        ? at * by
+        : { ...at, ...(at.afterMs === undefined ? {} : { afterMs: at.afterMs * by }) },
   }
 }
 
-const later = (plan: Plan, byMs: number): Plan => ({
-  ...withStarts(
-    plan,
-    startsOf(plan).map((ms) => ms + byMs),
-  ),
-  faults: plan.faults.map((fault) =>
-    typeof fault.at === 'number' ? { ...fault, at: fault.at + byMs } : fault,
-  ),
-})
+/** The plan with each of so many seeds. */
+export const reseeded = (plan: Plan, count: number, from = 0): readonly Plan[] =>
+  Array.from({ length: count }, (_, index) => ({ ...plan, seed: from + index }))
 
-/** The plan with its faults aimed at what clients do, and the same a little earlier and later. */
-const retimed = (plan: Plan, algorithm: AnyAlgorithm): readonly Plan[] => {
-  const delayed = later(plan, LEAD_MS)
-  const course = new Course(delayed, algorithm)
-  const change = (one: (fault: AnyFaultPlan, index: number) => AnyFaultPlan): Plan => ({
-    ...delayed,
-    faults: delayed.faults.map(one),
+/** Moves the faults that wait for a fact to another one of its kind. Those that wait for the same fact stay together. */
+export const withAims = (plan: Plan, move: (nth: number, event: FactKind) => number): Plan => {
+  const moved = new Map<string, number>()
+  const faults = plan.faults.map((fault) => {
+    const { at } = fault
+    if (typeof at !== 'object' || !('event' in at)) return fault
+    const key = `${at.node} ${at.event} ${at.nth}`
+    const nth = moved.get(key) ?? Math.max(1, move(at.nth ?? 1, at.event))
+    moved.set(key, nth)
+    return nth === (at.nth ?? 1) ? fault : { ...fault, at: { ...at, nth } }
   })
-  return [
-    change((fault, index) => course.aimed(fault, index)),
-    ...SHIFTS_MS.map((byMs) =>
-      change((fault, index) => course.shifted(fault, index, byMs * slownessOf(plan))),
-    ),
-  ]
+  return { ...plan, faults }
 }
 
 /** With many rounds, other clients still want the lock, whoever had it first. */
@@ -130,9 +60,6 @@ const WORK_TIMES = [1, 1, 2, 4] as const
 /** Work for more than this share of the lease could outlast it, which violates guarantees with every lock. */
 const WORK_SHARE_MAX = 0.5
 const THINK_TIMES = [1, 1, 0.5, 2] as const
-
-const inLaterRound = (at: Moment, rounds: number): Moment =>
-  typeof at === 'object' && 'event' in at ? { ...at, nth: (at.nth ?? 1) + rounds } : at
 
 /** Other clients, rounds, starts, work and random choices. The faults still meet the clients at the same action. */
 const varied = (stream: Stream, plan: Plan, leaseMs: number): Plan => {
@@ -160,7 +87,7 @@ const varied = (stream: Stream, plan: Plan, leaseMs: number): Plan => {
         }
       : {}),
     clocks,
-    faults: faults.map((fault) => ({ ...fault, at: inLaterRound(fault.at, rounds) })),
+    faults: withAims({ ...plan, faults }, (nth) => nth + rounds).faults,
   }
 }
 
@@ -173,19 +100,10 @@ const displaced = (stream: Stream, faults: Plan['faults']): Plan['faults'] => {
   const [moves, ms, times] = [MOVES, MOVES_MS, LENGTHS].map((values) =>
     pickOne(stream, values),
   ) as [number, number, number]
-  return faults.map((fault) => {
-    const scaled = withLengths(fault, (length) => length * times)
-    const { at } = fault
-    if (typeof at === 'number') return { ...scaled, at: Math.max(0, at + ms) }
-    const afterMs = Math.max(0, (at.afterMs ?? 0) + ms)
-    return {
-      ...scaled,
-      at:
-        'event' in at
-          ? { ...at, afterMs, nth: Math.max(1, (at.nth ?? 1) + moves) }
-          : { ...at, afterMs, step: Math.max(1, at.step + moves) },
-    }
-  })
+  return faults.map((fault) => ({
+    ...withLengths(fault, (length) => length * times),
+    at: movedMoment(fault.at, moves, ms),
+  }))
 }
 
 /** Plans that are similar to one on which this lock fails. */
@@ -219,4 +137,59 @@ export const similarPlans = (
     return { ...other, faults: displaced(stream, other.faults) }
   })
   return { near, varied: near.slice(times.length), far }
+}
+
+/** Other seeds, with faults at neighbouring facts. Every other plan also moves the starts of the clients, by up to `spreadMs`. */
+export function* jittered(plan: Plan, count: number, spreadMs = 2): Generator<Plan> {
+  const stream = randomChoice(plan.seed).stream('moved aims')
+  for (const other of reseeded(plan, count, 1)) {
+    const moved = withAims(other, (nth) => nth + pickOne(stream, [0, 0, 0, 0, -1, 1]))
+    const startMs = plan.workload.startMs.map((ms) =>
+      other.seed % 2 === 0 ? ms : pickMs(stream, Math.max(0, ms - spreadMs), ms + spreadMs),
+    )
+    yield { ...moved, workload: { ...plan.workload, startMs } }
+  }
+}
+
+/** An edit that adds a request adds up to four steps, or one fact. */
+const STEPS = [1, -1, 2, -2, 3, -3, 4, -4]
+/** After an edit of a TTL, other faults and other work count as long. */
+const SCALES = [0.5, 2, 4]
+const AFTER_EDIT = { seeds: 16, jittered: 64 }
+
+const faultsNear = (fault: AnyFaultPlan): readonly AnyFaultPlan[] => {
+  const { at, nth = 1 }: FaultPlan = fault
+  const steps = typeof at === 'object' && 'step' in at ? STEPS : [1, -1]
+  const times = [...MOVES_MS, typeof at === 'object' ? -(at.afterMs ?? 0) : 0]
+  const isCounted = faultKinds[fault.kind].fields.some(({ name }) => name === 'nth')
+  return [
+    ...steps.map((by) => ({ ...fault, at: movedMoment(at, by) })),
+    ...times.map((ms) => ({ ...fault, at: movedMoment(at, 0, ms) })),
+    ...(isCounted ? MOVES.map((by) => ({ ...fault, nth: Math.max(1, nth + by) })) : []),
+  ]
+}
+
+/**
+ * For a plan that has stopped failing after an edit, so that no run shows where its faults hit. The most similar ones come first. Beside
+ * faults, work stays shorter than the lease: longer work fails with every lease, and would say nothing about a fix.
+ */
+export const plansAfterEdit = (plan: Plan, leaseMs: number): readonly Plan[] => {
+  const { faults, workload } = plan
+  const moved = faults.flatMap((fault, index) =>
+    faultsNear(fault).map((other) => ({ ...plan, faults: faults.with(index, other) })),
+  )
+  const scaled = SCALES.flatMap((by) => {
+    const other = { ...plan, faults: faults.map((fault) => scaledFault(fault, by)) }
+    const fits = faults.length === 0 || longestWorkMs(workload) * by < leaseMs
+    return fits ? [other, { ...other, workload: withEachWork(workload, (ms) => ms * by) }] : other
+  })
+  const drawn = [...reseeded(plan, AFTER_EDIT.seeds), ...jittered(plan, AFTER_EDIT.jittered)]
+  const textOf = (one: Plan) =>
+    JSON.stringify(one, (name, value: unknown) =>
+      name === 'nth' && value === 1 ? undefined : value,
+    )
+  const seen = new Set([textOf(plan)])
+  return [...moved, ...scaled, ...drawn].filter(
+    (one) => !seen.has(textOf(one)) && seen.add(textOf(one)),
+  )
 }
