@@ -115,6 +115,15 @@ CREATE TABLE leases ${COLUMNS};\n-- Down Migration\nDROP TABLE leases;`,
     `tables: \`\n    CREATE TABLE leases ${COLUMNS};\n  \``,
   ],
   [
+    'a class whose table is in a script for psql, beside comments and a function that name it',
+    {
+      'lock.ts': LEASE,
+      'init.sql': `\\connect app\nCREATE TABLE /* ; */ public."leases" ${COLUMNS} -- the lock\n;
+CREATE FUNCTION reset() RETURNS void AS $body$ SELECT 1; DROP TABLE leases; $body$ LANGUAGE sql;`,
+    },
+    `tables: \`\n    CREATE TABLE /* ; */ public."leases" ${COLUMNS};\n  \``,
+  ],
+  [
     'a class whose method builds the statement for its table',
     {
       'lock.ts': withMethod(

@@ -2,6 +2,7 @@
 
 import { dirname, join } from 'node:path'
 import type { Node } from '@babel/types'
+import { itemsIn, nameOf, outlineOf, SqlError, statementsIn } from '#migrations'
 import { readCode } from '../../../../files/read-text.ts'
 import { nameIn, nodesIn, parseFile } from '../../../../files/syntax-tree.ts'
 import { importsOf } from '../../../../user-code/load/imports.ts'
@@ -19,24 +20,15 @@ import { namedCodeIn } from './member-reader.ts'
 import { wholeMigrations } from './whole-migrations.ts'
 
 const MISSING = /^relation "(?:\w+\.)?(\w+)" does not exist/
-const STATEMENT = /(?:'[^']*'|\$\$[^]*?\$\$|[^;])+/g
 
-const TABLE = String.raw`(?:"?\w+"?\.)?"?(\w+)"?`
-const USES = new RegExp(
-  String.raw`\b(?:insert\s+into|delete\s+from|lock\s+table|update(?=\s+\S+\s+(?:(?:as\s+)?\w+\s+)?set\b)|from(?=\s[^;]*\bfor\s+update\b))\s+${TABLE}`,
-  'gi',
-)
-const CREATES = new RegExp(
-  String.raw`^create\s+(?:unlogged\s+)?table\s+(?:if\s+not\s+exists\s+)?${TABLE}`,
-  'i',
-)
-const INDEXES = new RegExp(String.raw`^create\s+unique\s+index\b[^(]*?\bon\s+${TABLE}`, 'i')
-const REFERS = new RegExp(String.raw`\breferences\s+${TABLE}`, 'gi')
+// These match outlines. The parser would refuse a statement that is not modelled, and the table would lack it in silence.
+const USES =
+  / (?:insert into|delete from|lock table|update(?= \S+ (?:(?:as )?\S+ )?set )|from(?= [^;]* for update )) (\S+)/g
+const CREATES = /^ create (?:unlogged )?table (\S+)/g
+const INDEXES = /^ create unique index (?:\S+ )?on (\S+)/g
+const REFERS = / references (\S+)/g
 /** In a migration, these belong to the table as well. */
-const CHANGES = new RegExp(
-  String.raw`^(?:(?:alter|drop)\s+table\s+(?:if\s+exists\s+|only\s+)*|insert\s+into\s+)${TABLE}`,
-  'i',
-)
+const CHANGES = /^ (?:alter table|drop table|insert into) (\S+)/g
 
 const BUILT = /^(?:dist|build|coverage)$/i
 const FOLDERS_DEEP = 6
@@ -74,12 +66,15 @@ const stringsIn = (root: Node | undefined): readonly string[] => {
   })
 }
 
-const statementsIn = (sql: string): readonly string[] =>
-  [
-    ...sql
-      .replace(/'[^']*'|(--.*|\/\*[^]*?\*\/)/g, (all, comment) => (comment ? '' : all))
-      .matchAll(STATEMENT),
-  ].map(([statement]) => statement.trim())
+/** None if the text is no SQL. Commands of psql, such as `\connect`, are skipped. */
+const statementsOf = (text: string): readonly string[] => {
+  try {
+    return statementsIn(text.replaceAll(/^\s*\\\w.*/gm, ''))
+  } catch (error) {
+    if (error instanceof SqlError) return []
+    throw error
+  }
+}
 
 const migrationsIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =>
   entriesIn(folder)
@@ -90,8 +85,10 @@ const migrationsIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =
       return isSqlFile(path) || (isScript(path) && /migrations?$/i.test(folder)) ? path : []
     })
 
-const isAbout = (table: string, statement: string, pattern: RegExp): boolean =>
-  pattern.exec(statement)?.[1]?.toLowerCase() === table
+const tablesAt = (pattern: RegExp, sql = ''): readonly string[] =>
+  itemsIn(outlineOf(sql), pattern)
+    .map((item) => nameOf(item).relname.toLowerCase())
+    .filter((name) => /^\w+$/.test(name))
 
 /** The statements about a table from the last one that creates it on; undefined if none does. */
 const definitionIn = (
@@ -99,11 +96,12 @@ const definitionIn = (
   table: string,
   patterns: readonly RegExp[],
 ): readonly string[] | undefined => {
-  const first = statements.findLastIndex((statement) => isAbout(table, statement, CREATES))
-  if (first < 0) return undefined
-  return statements
-    .slice(first)
-    .filter((statement) => patterns.some((pattern) => isAbout(table, statement, pattern)))
+  const own = statements.filter(
+    (sql) =>
+      sql.toLowerCase().includes(table) && patterns.some((one) => tablesAt(one, sql)[0] === table),
+  )
+  const first = own.findLastIndex((sql) => tablesAt(CREATES, sql).length > 0)
+  return first < 0 ? undefined : own.slice(first)
 }
 
 /** The statements in those of the files that name a table. */
@@ -113,9 +111,9 @@ const statementsAbout = (table: string, files: readonly string[]): readonly stri
     if (!text.toLowerCase().includes(table)) return []
     return isScript(file)
       ? stringsIn(parseFile(file))
-          .flatMap(statementsIn)
+          .flatMap(statementsOf)
           .filter((statement) => !statement.includes('${'))
-      : statementsIn(sqlIn(file).sql)
+      : statementsOf(sqlIn(file).sql)
   })
 
 /** The tables of a lock: those that its statements name, and those that the database has missed in a trial run. */
@@ -148,9 +146,7 @@ export class LockTables {
    * @param marksUnknown whether to leave a place for a missed table whose statement was not found
    */
   settingFor(code: readonly Node[], marksUnknown: boolean): readonly string[] {
-    const named = code
-      .flatMap(stringsIn)
-      .flatMap((text) => [...text.matchAll(USES)].map(([, table = '']) => table.toLowerCase()))
+    const named = code.flatMap(stringsIn).flatMap((text) => tablesAt(USES, text))
     const tables = this.withParents([...named, ...this.missed.keys()])
     const folder = tables.map((table) => this.folderOf(table)).find(Boolean)
     const lines = tables
@@ -180,8 +176,7 @@ export class LockTables {
       if (seen.has(table)) return []
       seen.add(table)
       const sql = this.folderOf(table) === undefined ? this.definitionOf(table)?.join() : undefined
-      const parents = [...(sql ?? '').matchAll(REFERS)].map(([, name = '']) => name.toLowerCase())
-      return [...this.withParents(parents, seen), table]
+      return [...this.withParents(tablesAt(REFERS, sql), seen), table]
     })
   }
 

@@ -18,7 +18,9 @@ import { outlineOf } from './outline.ts'
 import { MIGRATED_AT_MS } from './script.ts'
 import { TableLoader } from './table-loader.ts'
 
-export { scriptOf } from './script.ts'
+export { SqlError } from '../errors.ts'
+export { itemsIn, nameOf, outlineOf } from './outline.ts'
+export { scriptOf, statementsIn } from './script.ts'
 export type { ScriptPart } from './script.ts'
 
 const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`

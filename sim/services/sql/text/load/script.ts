@@ -42,8 +42,8 @@ export const statementsIn = (text: string): readonly string[] => {
   const statements: string[] = []
   let first: number | undefined
   // Rules have semicolons in parentheses, and functions between BEGIN ATOMIC and END.
-  let [depth, blocks, last] = [0, 0, '']
-  for (const { kind, text: word, start } of tokensOf(sql, true)) {
+  let [depth, blocks, last, lastEnd] = [0, 0, '', 0]
+  for (const { kind, text: word, start, end } of tokensOf(sql, true)) {
     if (sql[start] === '\\')
       raise(
         '42601',
@@ -59,9 +59,10 @@ export const statementsIn = (text: string): readonly string[] => {
     if (kind === 'end' && depth !== 0)
       raise('42601', `the parentheses do not match in \`${sql.slice(first).split('\n', 1)[0]}\``)
     if (kind === 'end' || (key === ';' && depth + blocks === 0)) {
-      if (first !== undefined) statements.push(sql.slice(first, start))
+      if (first !== undefined) statements.push(sql.slice(first, lastEnd))
       first = undefined
     } else first ??= start
+    lastEnd = end
   }
   return statements
 }
