@@ -9,11 +9,19 @@ import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { algorithms } from '#algorithms'
 import type * as Library from '../runs/api/library.ts'
+import { median } from './measure.ts'
+import { measureNode, PROGRAM, programIn } from './node-process.ts'
+import type { Usage } from './node-process.ts'
 
 const USAGE = `npm run same-runs -- <another checkout, built> [lock …] [--seeds <n>]
 
 Runs each lock in both builds: 100 seeds of a built-in lock or 20 of a package,
-each scenario and each class of faults; built-in locks also with due times.`
+each scenario and each class of faults; built-in locks also with due times.
+
+npm run same-runs -- <another checkout, built> --command "fuzz redlock" [--rounds <n>]
+
+Runs whole commands in both builds in turn. It compares their output, and
+prints the median ratios of CPU time and memory.`
 
 const BUNDLE = 'dist/bundle/library.js'
 const PACKAGES = ['', 'postgres/', 'queues/'].map((folder) => `./test/packages/${folder}`)
@@ -94,10 +102,35 @@ const compare = async (other: string, locks: readonly string[], seeds?: number) 
   return differing
 }
 
+/** Returns whether both builds print the same. That first round also fills their caches, so its time does not count. */
+const compareCommand = (other: string, line: string, rounds: number): boolean => {
+  const measure = (program: string) => measureNode([program, ...line.split(' ')])
+  const measurePair = () => ({ theirs: measure(programIn(resolve(other))), ours: measure(PROGRAM) })
+  const { ours, theirs } = measurePair()
+  // Commands and pages are named by the path of their checkout.
+  const textOf = ({ out }: Usage) =>
+    out.replaceAll(/(?:node\s+\S+\.js|npx\s+locksim|\S*docs\/|\s)+/g, ' ')
+  const isSame = textOf(ours) === textOf(theirs)
+  console.log(`${line}: ${isSame ? 'the same output' : 'the output differs'}`)
+  const pairs = Array.from({ length: rounds }, measurePair)
+  for (const field of rounds > 0 ? (['cpuMs', 'mebibytes'] as const) : []) {
+    const ratio = median(pairs.map((pair) => pair.ours[field] / pair.theirs[field]))
+    console.log(
+      `  ${field === 'cpuMs' ? 'CPU time' : 'memory'}: ${ratio.toFixed(3)} of the other build`,
+    )
+  }
+  return isSame
+}
+
 const main = async (): Promise<number> => {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { seeds: { type: 'string' }, help: { type: 'boolean' } },
+    options: {
+      seeds: { type: 'string' },
+      command: { type: 'string', multiple: true },
+      rounds: { type: 'string', default: '5' },
+      help: { type: 'boolean' },
+    },
   })
   const [other, ...locks] = positionals
   const seeds = values.seeds === undefined ? undefined : Number(values.seeds)
@@ -105,6 +138,8 @@ const main = async (): Promise<number> => {
     console.error(USAGE)
     return 2
   }
+  const same = values.command?.map((line) => compareCommand(other, line, Number(values.rounds)))
+  if (same !== undefined) return same.every(Boolean) ? 0 : 1
   return (await compare(other, locks.length > 0 ? locks : allLocks(), seeds)) === 0 ? 0 : 1
 }
 
