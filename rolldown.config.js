@@ -5,10 +5,10 @@ import { eachMapping, TraceMap } from '@jridgewell/trace-mapping'
 import { defineConfig } from 'rolldown'
 
 const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
-const packages = Object.keys({ ...dependencies, ...peerDependencies })
-/** Packages of which a run needs a small part: the rest would take longer to load than the run. */
-const INLINED = ['valibot', 'seedrandom', 'chalk']
-const external = packages.filter((name) => !INLINED.includes(name))
+/** Development dependencies are bundled. So is valibot, which is installed only for its types: loading all of it takes longer than a run. */
+const external = Object.keys({ ...dependencies, ...peerDependencies }).filter(
+  (name) => name !== 'valibot',
+)
 
 /** On Windows, the ids of modules have backslashes. */
 const slashed = (id) => id.replaceAll('\\', '/')
@@ -56,23 +56,37 @@ const licenceOf = (folder) => {
   return text
 }
 
+/** The licences of the packages that these modules belong to. */
+const noticesFor = (ids) => {
+  const folders = [...ids].flatMap(
+    (id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(slashed(id)) ?? [],
+  )
+  return [...new Set(folders)]
+    .toSorted((one, other) => one.localeCompare(other))
+    .map((folder) => {
+      const { name, version } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'))
+      return `${name} ${version}\n\n${licenceOf(folder).trim()}\n`
+    })
+    .join('\n\n')
+}
+
 /** Writes the licences of all packages of which the bundles contain parts. */
 export const licences = {
   name: 'licences',
   buildEnd() {
-    for (const id of this.getModuleIds()) {
-      const folder = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(slashed(id))?.[0]
-      if (folder !== undefined) bundled.add(folder)
-    }
+    for (const id of this.getModuleIds()) bundled.add(id)
   },
-  writeBundle() {
-    const texts = [...bundled]
-      .toSorted((one, other) => one.localeCompare(other))
-      .map((folder) => {
-        const { name, version } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'))
-        return `${name} ${version}\n\n${licenceOf(folder).trim()}\n`
-      })
-    writeFileSync('dist/bundle/LICENCES.txt', texts.join('\n\n'))
+  writeBundle: () => writeFileSync('dist/bundle/LICENCES.txt', noticesFor(bundled)),
+}
+
+/** Pages are passed on without the package, so each of their scripts has the licences of what it contains. */
+export const inlineLicences = {
+  name: 'inline-licences',
+  generateBundle(_options, bundle) {
+    for (const chunk of Object.values(bundle)) {
+      const notices = noticesFor(chunk.moduleIds ?? [])
+      if (notices !== '') chunk.code += `\n/*! ${notices}*/\n`
+    }
   },
 }
 

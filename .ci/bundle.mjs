@@ -1,7 +1,7 @@
 /** Bundles what the package runs, and the pages for the browser. */
 import { build } from 'rolldown'
 import { build as buildPages } from 'vite'
-import configs, { licences } from '../rolldown.config.js'
+import configs, { inlineLicences, licences } from '../rolldown.config.js'
 
 // Rolldown warns if plugins take long, which depends on how busy the machine is.
 const checks = { bundlerTimings: false }
@@ -13,8 +13,8 @@ for (const name of ['vite', 'campaign', 'site']) {
   await buildPages({
     configFile,
     logLevel: 'warn',
-    plugins: [licences],
+    plugins: [licences, inlineLicences],
     build: { rolldownOptions: { checks } },
-    worker: { rolldownOptions: { checks } },
+    worker: { plugins: () => [inlineLicences], rolldownOptions: { checks } },
   })
 }

@@ -60,6 +60,18 @@ describe('the package', () => {
     expect(sources.filter((path) => !linked.includes(posix.dirname(path)))).toEqual([])
   })
 
+  it('has the licences of what it bundles, also in the pages that people pass on', () => {
+    const textOf = (path: string) =>
+      readFileSync(join(project.folder, 'node_modules/locksim', path), 'utf8')
+    const noticesIn = (start: string) =>
+      project.packed
+        .filter(({ path }) => path.startsWith(`dist/bundle/${start}`))
+        .flatMap(({ path }) => textOf(path).match(/\w+(?= [\d.]+\n\n[^]{0,99}Copyright)/g) ?? [])
+    expect(noticesIn('view/report.html')).toContain('preact')
+    expect(noticesIn('site/assets')).toEqual(expect.arrayContaining(['preact', 'seedrandom']))
+    expect(noticesIn('LICENCES.txt')).toEqual(expect.arrayContaining(['chalk', 'seedrandom']))
+  })
+
   it('contains only the declarations that its exports lead to', () => {
     const paths = project.packed.map(({ path }) => path)
     expect(paths).toContain('dist/runs/engine/plan/plan.d.ts')
