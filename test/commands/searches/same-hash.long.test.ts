@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
 
-const SCRIPT = 'dist/bench/real-code/hashes.js'
+const SCRIPT = 'dist/test/commands/searches/same-hash/hashes.js'
 
 /** The number of locks for which the script has found the same hashes. */
 const sameIn = (names: readonly string[], plans: number, fresh: number): number => {

@@ -2,9 +2,9 @@
 
 import { cpSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import { neededBy } from '../../test/support/helpers/needed-packages.ts'
-import { LOCK_FOLDERS, MODULES } from './drawn.ts'
+import { PACKAGE_FOLDER } from '../../../../runs/files/version.ts'
+import { neededBy } from '../../../support/helpers/needed-packages.ts'
+import { LOCK_FOLDERS, MODULES } from '../../../../bench/real-code/drawn.ts'
 
 /** The name of a package in an `import`, and not of a module of Node or a file. */
 const IMPORTED = /from '((?:@[\w-]+\/)?[\w-]+)[/']/g

@@ -6,14 +6,14 @@ import { join, relative } from 'node:path'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { parseArgs } from 'node:util'
 import { RollingHash } from '#sim'
-import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
-import { NO_SHARING } from '../../runs/user-code/node/loader/shared-libraries.ts'
-import { theRealm } from '../../runs/user-code/real/backends/index.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { PACKAGE_FOLDER } from '../../../../runs/files/version.ts'
+import { NO_SHARING } from '../../../../runs/user-code/node/loader/shared-libraries.ts'
+import { theRealm } from '../../../../runs/user-code/real/backends/index.ts'
+import { run } from '../../../../runs/engine/run/run-plan.ts'
 import { copyProject } from './copy.ts'
-import { drawnPlans, LOCK_FOLDERS, MODULES, packageNamed } from './drawn.ts'
+import { drawnPlans, LOCK_FOLDERS, MODULES, packageNamed } from '../../../../bench/real-code/drawn.ts'
 
-const USAGE = `node dist/bench/real-code/hashes.js [package …] [options]
+const USAGE = `node dist/test/commands/searches/same-hash/hashes.js [package …] [options]
 
 Runs drawn plans of all classes of faults and prints one digest for each package: it must be the same on every version of Node.
 Another thread runs the same plans in reverse order, with a copy of this project in another folder: the hashes must be the same.
