@@ -2,9 +2,10 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 
-/** The files and folders that the build reads. Vitest loads `test/` as it is, so a change there needs no build. */
+/** The files and folders that the build reads. Vitest loads the rest of `test/` as it is, so a change there needs no build. */
 const SOURCES = [
   ...['sim', 'algorithms', 'checkers', 'runs', 'bin', 'bench', 'docs/generate', 'docs/table'],
+  ...['test/answers/mutants', 'test/answers/drawn-mutants', 'test/commands/searches/same-hash'],
   ...['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
   ...['rolldown.config.js', '.ci/build.mjs', '.ci/bundle.mjs', '.ci/declarations.mjs'],
 ]

@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { algorithms } from '#algorithms'
+import { cpuTimeMs } from '../runs/user-code/threads/watch.ts'
 import type * as Library from '../runs/api/library.ts'
 import { median } from './measure.ts'
 import { measureNode, PROGRAM, programIn } from './node-process.ts'
@@ -40,17 +41,12 @@ type Digests = Map<string, readonly string[]>
 const digestOf = (value: unknown): string =>
   createHash('sha1').update(JSON.stringify(value)).digest('hex')
 
-const cpuMs = (): number => {
-  const { user, system } = process.cpuUsage()
-  return (user + system) / 1_000
-}
-
 /** Uses only the public functions, so that the other build may have any layout. */
 const runLock = async (library: typeof Library, { lock, seeds }: Task) => {
   const { drawPlan, planScenario } = library
   const [algorithm] = (await library.loadAlgorithms([lock])) as [Library.AnyAlgorithm]
   const digests: Digests = new Map()
-  const beganMs = cpuMs()
+  const beganMs = cpuTimeMs()
   for (const options of algorithm.isRealCode === true ? [{}] : [{}, { due: { everyMs: 60_000 } }]) {
     const add = (name: string, plan: Library.Plan | { readonly skip: string }): void => {
       const result = 'skip' in plan ? undefined : library.run(plan, { algorithm })
@@ -62,7 +58,7 @@ const runLock = async (library: typeof Library, { lock, seeds }: Task) => {
     for (const { name: under } of library.faultClasses)
       add(`under ${under}`, drawPlan(algorithm, 0, { ...options, under }))
   }
-  return { digests, ms: cpuMs() - beganMs }
+  return { digests, ms: cpuTimeMs() - beganMs }
 }
 
 const allLocks = (): readonly string[] => [

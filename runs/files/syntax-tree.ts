@@ -77,3 +77,8 @@ export const withoutTypes = (node: Node): Node =>
   node.type === 'TSTypeAssertion'
     ? withoutTypes(node.expression)
     : node
+
+/** Whether an import or export is marked with `type`. */
+export const isOfType = (node: Node): boolean =>
+  ('importKind' in node && node.importKind === 'type') ||
+  ('exportKind' in node && node.exportKind === 'type')

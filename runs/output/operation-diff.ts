@@ -4,8 +4,8 @@ import type { FoundDifference } from '../commands/diff/diff-jobs.ts'
 import { failuresOf } from '../commands/diff/diff-outcome.ts'
 import type { DiffResult } from '../commands/diff/diff-versions.ts'
 import { noteOn, unaccepted } from '../commands/diff/job-failures.ts'
-import type { NamedFailure } from '../commands/diff/job-failures.ts'
-import { hasFailure } from '../explain/answer/compare-answers.ts'
+import { hasFailure } from '../explain/diagnosis/failing-run.ts'
+import type { NamedFailure } from '../explain/diagnosis/failing-run.ts'
 
 export const namesIn = (differences: readonly FoundDifference[]): readonly NamedFailure[] =>
   differences.map(({ guarantee, ending }) => ({ guarantee, ending: ending?.name }))

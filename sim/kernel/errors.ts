@@ -46,8 +46,3 @@ export const wordsOf = (thrown: unknown): string => {
     return 'something that cannot be shown'
   }
 }
-
-/** The default case of a `switch` over a union: reached only if a case is missing. */
-export const unreachable = (value: never): never => {
-  throw new LocksimBug(`a case is missing for ${JSON.stringify(value)}`)
-}

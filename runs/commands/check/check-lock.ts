@@ -1,7 +1,7 @@
 /** Checks one lock: repeats its counterexamples, makes fresh runs, and compares both with the recorded results. */
 
 import { isOperation } from '#algorithms'
-import type { AnyAlgorithm, Operation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import type { Job } from '../fuzz/workers.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
 import { examine } from '../../explain/examine/examine.ts'
@@ -25,7 +25,7 @@ import {
   lacksDigests,
   withFixedViolation,
 } from './examined-differences.ts'
-import type { CheckRuns, LockCheck, LockTask } from './lock-task.ts'
+import type { CheckRuns, Judgement, LockCheck, LockTask } from './lock-task.ts'
 import { compareWithRecord, differenceOfAdded } from './named-differences.ts'
 import { isBroken, updateOf } from './new-record.ts'
 import type { LockResults } from './new-record.ts'
@@ -36,7 +36,7 @@ import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
 import { verdictOfRuns } from '../fuzz/campaign-outcome.ts'
 import { planOfRun } from '../fuzz/campaign.ts'
 import { smallestRunIn } from '../fuzz/choose-causes.ts'
-import { OperationCheck } from './check-operation.ts'
+import { judgeOperation } from './check-operation.ts'
 import { withLimitViolations } from './limit-verdicts.ts'
 import { isOnlyRarer, rarerNote } from './other-runs.ts'
 
@@ -104,7 +104,7 @@ export const failedCheck = (
     failure(`its code ${message}${at === undefined ? '' : `, ${placeOf(at, files, budget)}`}`),
   ],
   notes: [],
-  ...(isOperation(loaded) && { operation: searchedOperation(loaded, NOT_EXAMINED, []) }),
+  ...(isOperation(loaded) && { operation: searchedOperation(loaded, NOT_EXAMINED) }),
   update: undefined,
 })
 
@@ -166,9 +166,7 @@ const compared = (
     (one) => task.hasOnlyOtherRuns && record && isOnlyRarer(record, cases, one),
   )
   return {
-    differences: all
-      .filter((one) => !rarer.includes(one))
-      .map((one) => (since ? withOrigin(one, since) : one)),
+    differences: all.filter((one) => !rarer.includes(one)),
     notes: [
       ...rarer.map(rarerNote),
       ...fixed.notes,
@@ -181,14 +179,8 @@ const compared = (
   }
 }
 
-type Judged = Omit<
-  LockCheck,
-  'algorithm' | 'budget' | 'files' | 'edits' | 'recorded' | 'recordPath'
->
-
-/** Compares the runs of a lock with its record, or makes a new record of them. */
-export const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns): Judged => {
-  const { files, sum, examined } = runs
+const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns): Judgement => {
+  const { files, examined } = runs
   const { record, budget, update } = task
   const seen = casesOf(algorithm, task, runs).map((one) =>
     withFixedViolation(algorithm, task, one, examined),
@@ -196,38 +188,33 @@ export const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRu
   const cases = withLimitViolations(algorithm, task, seen)
   const endings = record === undefined && !update ? [] : findEndingCases(algorithm, budget, runs)
   const results = { cases, endings, examined }
-  const failures = ownFailure(
-    sum,
-    budget,
-    isOnlyLocksimNew(task) && !update ? undefined : examined.whyIncomplete,
-  )
-  const { differences, notes } = update
-    ? { differences: [], notes: [] }
-    : compared(algorithm, task, results)
   return {
     verdicts: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
-    differences: [...failures, ...differences],
-    notes,
     ...(lacksDigests(task) && !update && { needsUpdate: true }),
-    // If the code of a lock fails, its recorded results must not be overwritten.
-    update: update && failures.length === 0 ? updateOf(algorithm, task, files, results) : undefined,
+    whyIncomplete: isOnlyLocksimNew(task) && !update ? undefined : examined.whyIncomplete,
+    compare: () => compared(algorithm, task, results),
+    makeUpdate: () => updateOf(algorithm, task, files, results),
   }
 }
 
-const judgeOperation = (operation: Operation, task: LockTask, runs: CheckRuns): Judged => {
+/** Compares the runs with their record, or makes a new record of them. */
+export const judgeRuns = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns) => {
   const { budget, update, sinceRecord: since } = task
-  const check = new OperationCheck(operation, task, runs)
-  const gaps = [...ownFailure(runs.sum, budget, runs.examined.whyIncomplete), ...check.doubts]
-  const { differences, notes } = update ? { differences: [], notes: [] } : check.compare()
+  const [judged, noun] = isOperation(algorithm)
+    ? [judgeOperation(algorithm, task, runs), 'code']
+    : [judgeLock(algorithm, task, runs), 'lock']
+  const { whyIncomplete, doubts = [], compare, makeUpdate, ...shown } = judged
+  const gaps = [...ownFailure(runs.sum, budget, whyIncomplete), ...doubts]
+  const { differences, notes } = update ? { differences: [], notes: [] } : compare()
   return {
-    verdicts: check.verdicts,
-    operation: searchedOperation(operation, runs.examined, check.failures),
+    ...shown,
     differences: [
       ...gaps,
-      ...differences.map((one) => (since ? withOrigin(one, since, 'code') : one)),
+      ...differences.map((one) => (since ? withOrigin(one, since, noun) : one)),
     ],
     notes,
-    update: update && gaps.length === 0 ? check.makeUpdate() : undefined,
+    // If its code fails, the recorded results must not be overwritten.
+    update: update && gaps.length === 0 ? makeUpdate() : undefined,
   }
 }
 
@@ -270,9 +257,7 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
     edits,
     recorded: record?.guarantees,
     recordPath,
-    ...(isOperation(algorithm)
-      ? judgeOperation(algorithm, task, made)
-      : judgeLock(algorithm, task, made)),
+    ...judgeRuns(algorithm, task, made),
   }
 }
 

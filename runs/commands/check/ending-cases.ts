@@ -50,7 +50,7 @@ export const findEndingCases = (
       one.ending === name ? [one.guarantee] : [],
     )
     if (guarantees.length === 0) return []
-    const best = bestRunOf(name, drawn, failures)
+    const best = bestRunOf(name, [...drawn, ...failures])
     const isExamined = examined.defects.some(({ ending }) => ending === name)
     const hasFile = inFiles.some(({ ending }) => ending === name)
     return { name, guarantees, isExamined, hasFile, smallest: best && (() => explain(best)) }

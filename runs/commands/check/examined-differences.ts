@@ -3,7 +3,6 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { newlyAccepted } from '../../engine/run/accepted-limits.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
-import { endingText } from '../../engine/endings/limit-ways.ts'
 import { isCovered } from '../../explain/examine/defect-keys.ts'
 import { defectsBeyond, EXAMINATION_EDITION, keysOf } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
@@ -16,6 +15,7 @@ import type { LockCheck, LockTask } from './lock-task.ts'
 import { hasOlderExamination } from './since-record.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import { differenceOfNew } from './named-differences.ts'
 import type { EndingCase } from './named-differences.ts'
 
 /** What a record keeps of an examination. */
@@ -77,22 +77,6 @@ const NEEDS_UPDATE =
 const explainFixedRun = (algorithm: AnyAlgorithm, failure: FailingRun) =>
   explainViolation(algorithm, failure, { source: { seed: 0 } }, () => undefined)
 
-const differenceOfDefect = (
-  algorithm: AnyAlgorithm,
-  { key, ...failure }: FailingRun,
-): CheckDifference => {
-  const made = explainFixedRun(algorithm, failure)
-  if ('unrepeatable' in made) return difference('fails', undefined, made.unrepeatable)
-  const { guarantee, ending: name } = failure
-  const what = made.ending && endingText(algorithm, made.ending)
-  return difference(
-    'broken',
-    guarantee,
-    `${guarantee} is violated by a new defect, ${name}: ${what} (${key})`,
-    made,
-  )
-}
-
 /** A guarantee that only a fixed run violates has not held. An older record cannot know that. */
 export const withFixedViolation = (
   algorithm: AnyAlgorithm,
@@ -133,7 +117,9 @@ export const compareExamination = (
   const added = defectsBeyond(examined, known).filter(
     ({ ending }) => ending !== 'not-renewed' || profile?.afterCrashMs !== null,
   )
-  const defects = added.map((one) => differenceOfDefect(algorithm, one))
+  const defects = added.map((one) =>
+    differenceOfNew(algorithm, one, explainFixedRun(algorithm, one)),
+  )
   if (isOnlyLocksimNew(task)) {
     return {
       differences: [],

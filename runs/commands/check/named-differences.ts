@@ -1,6 +1,5 @@
 /** Compares the answer on a lock with the recorded one. */
 
-import type { GuaranteeName } from '#checkers'
 import {
   compareAnswers,
   comparedName,
@@ -13,6 +12,7 @@ import type { EndingName } from '../../engine/endings/endings.ts'
 import { explainedBy, HARMFUL } from '../../engine/endings/hold-readers.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import { difference } from './differences.ts'
@@ -59,6 +59,9 @@ const newViolations = (one: Case, endings: readonly EndingCase[]): readonly OwnF
   return names.map((name) => ({ guarantee, ending: { name }, byName: true }))
 }
 
+/** Luck decides which guarantee shows a defect of a lock, so only its name is compared. */
+const underAny = (ending: EndingName) => ({ guarantee: 'any', ending })
+
 const named = (name: EndingName): OwnFinding => ({ ending: { name }, byName: true })
 
 /** The endings that make the lock worse, and the changes that do not, a sentence each. */
@@ -71,8 +74,7 @@ export const compareWithRecord = (
   const now = namesToRecord(endings)
   // Records of earlier versions of locksim have no names, so nothing differs from them.
   const recorded = (record?.endings ?? now) as readonly EndingName[]
-  const asFailures = (names: readonly EndingName[]) => names.map((ending) => ({ ending }))
-  const compared = compareFailures(asFailures(recorded), asFailures(now))
+  const compared = compareFailures(recorded.map(underAny), now.map(underAny))
   const gone = compared.gone.map(({ ending }) => ending).filter(isDefect)
   const hidden = compared.hidden.map(({ ending }) => ending)
   // It is luck whether few runs show a recorded limit under a further guarantee.
@@ -113,15 +115,21 @@ export const compareWithRecord = (
 }
 
 /** The difference for a defect or a limit that is not recorded. */
-export const differenceOfAdded = (
+export const differenceOfNew = (
   algorithm: AnyAlgorithm,
-  { name, smallest }: EndingCase,
-): readonly CheckDifference[] => {
+  { ending: name, key }: Pick<FailingRun, 'ending' | 'key'>,
+  made: Finding | Unrepeatable,
+): CheckDifference => {
+  if ('unrepeatable' in made) return difference('fails', undefined, made.unrepeatable)
+  const { guarantee, ending } = made
+  const what = `${ending && endingText(algorithm, ending)}${key === undefined ? '' : ` (${key})`}`
+  const message = `${guarantee} is violated by a new ${isDefect(name) ? 'defect' : 'limit'}, ${name}: ${what}`
+  return difference('broken', guarantee, message, made)
+}
+
+/** The same for a random run or a probe; none if shrinking gives it another name. */
+export const differenceOfAdded = (algorithm: AnyAlgorithm, { name, smallest }: EndingCase) => {
   const made = smallest?.()
-  if (made === undefined) return []
-  if ('unrepeatable' in made) return [difference('fails', undefined, made.unrepeatable)]
-  const { counterexample, ending } = made
-  if (ending?.name !== name) return []
-  const message = `${counterexample.guarantee} is violated by a new ${isDefect(name) ? 'defect' : 'limit'}, ${name}: ${endingText(algorithm, ending)}`
-  return [difference('broken', counterexample.guarantee as GuaranteeName, message, made)]
+  const isKept = made !== undefined && ('unrepeatable' in made || made.ending?.name === name)
+  return isKept ? [differenceOfNew(algorithm, { ending: name }, made)] : []
 }

@@ -28,11 +28,11 @@ import type { LockRecord, RecordFile } from '../../files/record-file.ts'
 import { fileError } from '../../files/text-file.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { withStatedText } from '../../engine/plan/service-options.ts'
+import type { NamedFailure } from '../../explain/diagnosis/failing-run.ts'
 import { readFolder } from './folder.ts'
 import type { RecordedLock } from './folder.ts'
 import type { LockCheck } from './lock-task.ts'
 import { failuresText } from '../diff/job-failures.ts'
-import type { NamedFailure } from '../diff/job-failures.ts'
 
 /** One thing that was recorded, added, rewritten or removed. */
 export interface Change {

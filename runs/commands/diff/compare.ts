@@ -70,22 +70,22 @@ export const guaranteesComparedWhole = (
 
 /**
  * The plans by number, without a store. Some are prepared, because random faults rarely trigger some failures. The others are drawn
- * for both versions in turn, because a lock that renews its lease gets longer work. Each version of an operation has its own plans;
- * these are those of the new one.
+ * for both versions in turn, because a lock that renews its lease gets longer work. Each version of an operation has its own plans.
  *
  * @throws InputError for a parameter that one of the versions does not have, and if the store can check the tokens of neither
  */
 export const comparedPlans = (
   versions: Versions,
   { seed, fencing, ...options }: CampaignOptions,
-): { readonly planOf: (number: number) => Plan; readonly prepared: number } => {
+): { readonly planOf: (number: number, side?: Side) => Plan; readonly prepared: number } => {
   const both = SIDES.map((side) => versions[side])
   const { faults, parameters = {} } = options
   if (fencingFor(versions.before, { parameters, ...given({ fencing }) }) !== fencing) {
     fencingOf(versions.after, parametersOf(versions.after, parameters), fencing)
   }
-  if (hasOwnPlans(versions))
-    return { planOf: (run) => planOfRun(versions.after, { ...options, seed }, run), prepared: 0 }
+  const ownPlanOf = (run: number, side: Side = 'after') =>
+    planOfRun(versions[side], { ...options, seed }, run)
+  if (hasOwnPlans(versions)) return { planOf: ownPlanOf, prepared: 0 }
   const draws = both.map((algorithm) => planDrawer(algorithm, options) as (seed: number) => Plan)
   // The numbers of all later plans depend on these, so locks that do not react to a signal get none by default.
   const isLeftOut = (kind: FaultKindName): boolean =>
@@ -184,25 +184,20 @@ const suspectsOf = (
     }))
   })
 
-/** Each version of an operation makes the runs that `fuzz` would make. */
-const runApart = (
-  versions: Versions,
-  { guarantee: asked, ...source }: CampaignOptions,
-  range: RunRange,
-): Comparison => {
-  const sumOf = (side: Side) =>
-    runNaming(versions[side], source, range, { asked }, (run) => beginRun(beatOf(run, side)))
-  return { sums: { after: sumOf('after'), before: sumOf('before') }, suspects: [] }
-}
-
 /** Compares both versions in some runs. */
 export const compareRuns = (
   versions: Versions,
   options: CampaignOptions,
   { from, to, skip = [] }: RunRange,
 ): Comparison => {
-  if (hasOwnPlans(versions)) return runApart(versions, options, { from, to, skip })
-  const { guarantee: asked } = options
+  const { guarantee: asked, ...source } = options
+  const begunOn = (side: Side) => (run: number) => beginRun(beatOf(run, side))
+  if (hasOwnPlans(versions)) {
+    // Each version makes the runs that `fuzz` would make.
+    const sumOf = (side: Side) =>
+      runNaming(versions[side], source, { from, to, skip }, { asked }, begunOn(side))
+    return { sums: { after: sumOf('after'), before: sumOf('before') }, suspects: [] }
+  }
   const { planOf } = comparedPlans(versions, options)
   const whole = guaranteesComparedWhole(versions, asked)
   const named = asked === undefined ? answeringGuarantees(versions.after) : []
@@ -247,10 +242,6 @@ export const compareRuns = (
       }
     }
   })
-  for (const side of SIDES) {
-    addFailures(sums[side], versions[side], failures[side], (number) =>
-      beginRun(beatOf(number, side)),
-    )
-  }
+  for (const side of SIDES) addFailures(sums[side], versions[side], failures[side], begunOn(side))
   return { sums, suspects }
 }

@@ -2,6 +2,7 @@
 
 import { ENDING_NAMES, isRegression } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
+import { compareFailures } from '../../explain/answer/compare-answers.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { NO_FAULT } from '../../explain/examine/defect-keys.ts'
 import { defectsBeyond, keysOf } from '../../explain/examine/examined.ts'
@@ -18,8 +19,8 @@ import {
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { bySize } from '../fuzz/sum.ts'
-import { bestRunOf, failingRunsIn } from '../fuzz/choose-causes.ts'
-import { groupsOfOperations } from './operation-differences.ts'
+import { bestRunOf, failingRunsIn, firstOfEachName } from '../fuzz/choose-causes.ts'
+import { mildestFirst } from './job-failures.ts'
 
 /** Runs in which only one version had the same ending, or violated the same guarantee. */
 export interface SuspectGroup {
@@ -71,10 +72,12 @@ const likelyFirst = (
     .slice(0, SUSPECTS_MAX)
 }
 
+type FailuresBySide = Readonly<Record<Side, readonly FailingRun[]>>
+
 /** What the runs and the probes of both versions have shown. */
 export interface DiffEvidence extends Comparison {
   readonly examined: Readonly<Record<Side, Examined>>
-  readonly probed: Readonly<Record<Side, readonly FailingRun[]>>
+  readonly probed: FailuresBySide
 }
 
 const suspectsIn = (
@@ -108,16 +111,11 @@ const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly 
     suspects: [],
   }))
 
-const groupsOfEndings = (
-  evidence: DiffEvidence,
-  drawn: DiffEvidence['probed'],
-  failing: Side,
-): readonly SuspectGroup[] =>
-  ENDING_NAMES.flatMap((ending) => {
-    const bestOf = (side: Side, fixed: readonly FailingRun[] = []) =>
-      bestRunOf(ending, drawn[side], [...evidence.probed[side], ...fixed])
-    const own = bestOf(failing)
-    const others = bestOf(otherSide(failing), evidence.examined[otherSide(failing)].defects)
+const groupsOfEndings = (evidence: DiffEvidence, failures: FailuresBySide, failing: Side) =>
+  ENDING_NAMES.flatMap((ending): readonly SuspectGroup[] => {
+    const other = otherSide(failing)
+    const own = bestRunOf(ending, failures[failing])
+    const others = bestRunOf(ending, [...failures[other], ...evidence.examined[other].defects])
     const isShown = groupsOfFixedRuns(evidence, failing).some((one) => one.ending === ending)
     // The profiles tell whether long work has become worse.
     if (own === undefined || isShown || ending === 'long-work') return []
@@ -130,15 +128,35 @@ const groupsOfEndings = (
     ]
   })
 
-const groupsOfLocks = (
+/** Versions that share no plan have no suspects, but one group for each failure of only one. */
+const groupsByName = ({ examined }: DiffEvidence, failures: FailuresBySide) => {
+  const listOn = (side: Side) => firstOfEachName(examined[side], failures[side]).sort(mildestFirst)
+  const { added, hidden, gone } = compareFailures(listOn('before'), listOn('after'))
+  return [...added, ...gone].map((own): SuspectGroup => ({
+    failing: added.includes(own) ? 'after' : 'before',
+    about: own.ending ?? own.guarantee,
+    own,
+    wasHidden: hidden.includes(own),
+    suspects: [],
+  }))
+}
+
+/** The groups to examine, those of the new version first. */
+export const suspectGroupsOf = (
   versions: Versions,
-  { guarantee: asked }: CampaignOptions,
+  options: CampaignOptions,
   evidence: DiffEvidence,
-  drawn: DiffEvidence['probed'],
-): readonly SuspectGroup[] =>
-  SIDES.flatMap((failing) => [
+): readonly SuspectGroup[] => {
+  const { guarantee: asked } = options
+  const { planOf } = comparedPlans(versions, options)
+  const failures = bySide((side) => [
+    ...failingRunsIn(evidence.sums[side], (run) => planOf(run, side)),
+    ...evidence.probed[side],
+  ])
+  if (hasOwnPlans(versions)) return groupsByName(evidence, failures)
+  return SIDES.flatMap((failing) => [
     ...(asked === undefined ? groupsOfFixedRuns(evidence, failing) : []),
-    ...groupsOfEndings(evidence, drawn, failing),
+    ...groupsOfEndings(evidence, failures, failing),
     ...guaranteesComparedWhole(versions, asked).map((about): SuspectGroup => ({
       failing,
       about,
@@ -151,15 +169,4 @@ const groupsOfLocks = (
     // A requested guarantee is shown once, and a run that can be shrunk shows it best.
     ...(asked === undefined ? [] : groupsOfFixedRuns(evidence, failing)),
   ]).filter(({ own, fixed, suspects }) => (own ?? fixed) !== undefined || suspects.length > 0)
-
-/** The groups to examine, those of the new version first. */
-export const suspectGroupsOf = (
-  versions: Versions,
-  options: CampaignOptions,
-  evidence: DiffEvidence,
-): readonly SuspectGroup[] => {
-  if (hasOwnPlans(versions)) return groupsOfOperations(versions, options, evidence)
-  const { planOf } = comparedPlans(versions, options)
-  const drawn = bySide((side) => failingRunsIn(evidence.sums[side], planOf))
-  return groupsOfLocks(versions, options, evidence, drawn)
 }

@@ -26,8 +26,9 @@ import { openWorkers } from '../fuzz/workers.ts'
 import type { Workers } from '../fuzz/workers.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import { searchedOperation } from './job-failures.ts'
 import type { SearchedOperation } from './job-failures.ts'
-import { searchedOperations } from './operation-differences.ts'
 
 /** The progress of a comparison. */
 interface DiffProgress {
@@ -85,23 +86,16 @@ export interface DiffResult {
 export const diffResultOf = (
   versions: Versions,
   options: CampaignOptions,
-  {
-    runs,
-    sums,
-    prepared,
-    examined,
-  }: Pick<DiffResult, 'runs' | 'sums'> & {
-    readonly prepared: number
-    readonly examined?: DiffEvidence['examined']
-  },
+  done: Pick<DiffResult, 'runs' | 'sums'> & Partial<DiffEvidence> & { readonly prepared: number },
   found: readonly FoundDifference[] = [],
 ): DiffResult => {
+  const { runs, sums, prepared, examined } = done
   const { guarantee, seed } = options
   const preparedLeftOut = prepared - preparedAmong(runs, prepared)
   const counted = { versions, guarantee, seed, runs, preparedLeftOut, sums }
   const operations =
     examined && hasOwnPlans(versions)
-      ? searchedOperations(versions, options, { sums, examined })
+      ? bySide((side) => searchedOperation(versions[side], examined[side], sums[side].endings))
       : undefined
   return {
     ...counted,
@@ -209,7 +203,7 @@ const comparisonOf = async (
     const { beat, message } = ended.lockError
     if (beat === undefined) throw new InputError(`${after.name}: its module ${message}`)
     const { number: run, side } = runOfBeat(beat)
-    const { seed } = comparedPlans({ before, after }, part).planOf(run)
+    const { seed } = comparedPlans({ before, after }, part).planOf(run, side)
     lost[side].push({ run, seed, message: `its code ${message}` })
     skip.push(run)
   }
@@ -250,22 +244,15 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
     state.report()
     // Some explanations take long, so they are given up.
     signal?.addEventListener('abort', close)
-    const probedIn = async (side: Side) => {
-      const isCut = signal?.aborted === true || state.stopped === 'mishaps'
-      const probing = isCut ? undefined : probingOf(versions[side], options, state.sums[side])
-      return probing === undefined
-        ? []
-        : (await probedBy(workers, versions[side], probing)).failures
+    const probed = bySide((): readonly FailingRun[] => [])
+    const probeSide = async (side: Side): Promise<void> => {
+      const probing = probingOf(versions[side], options, state.sums[side])
+      if (probing) probed[side] = (await probedBy(workers, versions[side], probing)).failures
     }
-    const [ofBefore, ofAfter] = await Promise.all([probedIn('before'), probedIn('after')])
+    if (!signal?.aborted && state.stopped !== 'mishaps') await Promise.all(SIDES.map(probeSide))
     const { sums, suspects } = state
     await inOrder(
-      suspectGroupsOf(versions, options, {
-        sums,
-        suspects,
-        examined,
-        probed: { before: ofBefore, after: ofAfter },
-      }),
+      suspectGroupsOf(versions, options, { sums, suspects, examined, probed }),
       (group) =>
         workers.run(explainJob, after, { ...group, options, timeMs: state.leftMs }, [before]),
       {

@@ -3,10 +3,9 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { byNumbers } from '../../explain/answer/answer.ts'
 import { ENDING_NAMES } from '../../engine/endings/endings.ts'
-import type { FailureName } from '../../explain/answer/compare-answers.ts'
+import type { FailingRun, NamedFailure } from '../../explain/diagnosis/failing-run.ts'
 import type { ExaminationSummary, Examined } from '../../explain/examine/examined.ts'
-
-export type NamedFailure = FailureName & { readonly guarantee: string }
+import { firstOfEachName } from '../fuzz/choose-causes.ts'
 
 /** The sweep of an operation, and the failures of all its runs. */
 export interface SearchedOperation extends ExaminationSummary {
@@ -16,13 +15,17 @@ export interface SearchedOperation extends ExaminationSummary {
 
 export const searchedOperation = (
   { accepts = [] }: AnyAlgorithm,
-  { defects: _defects, limits: _limits, ...summary }: Examined,
-  failures: readonly NamedFailure[],
-): SearchedOperation => ({
-  ...summary,
-  accepts,
-  failures: failures.map(({ guarantee, ending }) => ({ guarantee, ending })),
-})
+  examined: Examined,
+  others: readonly Omit<FailingRun, 'plan'>[] = [],
+): SearchedOperation => {
+  const { defects: _defects, limits: _limits, ...summary } = examined
+  const all = firstOfEachName(examined, others).sort(mildestFirst)
+  return {
+    ...summary,
+    accepts,
+    failures: all.map(({ guarantee, ending }) => ({ guarantee, ending })),
+  }
+}
 
 /** The failures that the module does not accept. */
 export const unaccepted = <One extends NamedFailure>(

@@ -1,4 +1,4 @@
-/** What only one version of an operation shows, in its own sweep and its own random runs. */
+/** Confirms a failure of one version of an operation by looking for it in the other, whose requests have other numbers and times. */
 
 import type { Operation } from '#algorithms'
 import { sourceOf } from '../fuzz/campaign-options.ts'
@@ -10,54 +10,14 @@ import { statedFor } from '../../engine/plan/service-options.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { shapeOfText } from '../../engine/requests/job-requests.ts'
 import { troublesOf } from '../../engine/workloads/operation/job-troubles.ts'
-import { compareFailures } from '../../explain/answer/compare-answers.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { jittered, withAims } from '../../explain/shrink/similar-plans.ts'
-import { planOfRun } from '../fuzz/campaign.ts'
-import { failingRunsIn, firstOfEachName } from '../fuzz/choose-causes.ts'
-import { bySide, otherSide } from './compare.ts'
+import { otherSide } from './compare.ts'
 import type { Versions } from './compare.ts'
 import type { FoundDifference } from './diff-jobs.ts'
-import type { DiffEvidence, SuspectGroup } from './diff-suspects.ts'
-import { mildestFirst, searchedOperation, unaccepted } from './job-failures.ts'
+import type { SuspectGroup } from './diff-suspects.ts'
+import { unaccepted } from './job-failures.ts'
 import { planForVersion } from './version-plan.ts'
-
-type Searches = Pick<DiffEvidence, 'sums' | 'examined'>
-
-const failuresOfBoth = (versions: Versions, options: CampaignOptions, searches: Searches) =>
-  bySide((side) => {
-    const planOf = (run: number) => planOfRun(versions[side], sourceOf(options), run)
-    const drawn = failingRunsIn(searches.sums[side], planOf)
-    return firstOfEachName(searches.examined[side], drawn).toSorted(mildestFirst)
-  })
-
-export const searchedOperations = (
-  versions: Versions,
-  options: CampaignOptions,
-  searches: Searches,
-) => {
-  const failures = failuresOfBoth(versions, options, searches)
-  return bySide((side) =>
-    searchedOperation(versions[side], searches.examined[side], failures[side]),
-  )
-}
-
-/** One group for each failure of only one version. */
-export const groupsOfOperations = (
-  versions: Versions,
-  options: CampaignOptions,
-  searches: Searches,
-): readonly SuspectGroup[] => {
-  const { before, after } = failuresOfBoth(versions, options, searches)
-  const { added, hidden, gone } = compareFailures(before, after)
-  return [...added, ...gone].map((own) => ({
-    failing: added.includes(own) ? 'after' : 'before',
-    about: own.ending ?? own.guarantee,
-    own,
-    wasHidden: hidden.includes(own),
-    suspects: [],
-  }))
-}
 
 /** The other version has had the same sweep, but not the same luck in its random runs. */
 const TRIES = { fixed: 7, drawn: 199 }

@@ -6,9 +6,9 @@ import type { EndingName } from '../../engine/endings/endings.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { CampaignSum } from './sum.ts'
-import { withoutShadowed } from '../../engine/endings/job-endings.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { hasFailure } from '../../explain/answer/compare-answers.ts'
+import { byNumbers } from '../../explain/answer/answer.ts'
+import { hasFailure, withoutShadowed } from '../../explain/diagnosis/failing-run.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 
 /** The random runs that a sum has kept for their endings, with their plans. */
@@ -36,14 +36,10 @@ const rankOf = ({ guarantee, ending }: FailingRun): number => {
 }
 
 /** The run that shows an ending best. For a limit the probe comes first, whose story is the well-known one. */
-export const bestRunOf = (
-  name: EndingName,
-  drawn: readonly FailingRun[],
-  probed: readonly FailingRun[],
-): FailingRun | undefined =>
-  (isDefect(name) ? [...drawn, ...probed] : [...probed, ...drawn])
+export const bestRunOf = (name: EndingName, failures: readonly FailingRun[]) =>
+  failures
     .filter(({ ending }) => ending === name)
-    .sort((one, other) => rankOf(one) - rankOf(other))[0]
+    .sort(byNumbers((one) => [rankOf(one), Number(isDefect(name) === (one.run === undefined))]))[0]
 
 const countTroubles = ({ plan }: FailingRun): number =>
   plan.faults.length + Object.keys(plan.clocks).length
@@ -79,10 +75,10 @@ export const withFixedRuns = (
 }
 
 /** For failures that are named by their fault: one run for each guarantee and name. Fixed runs need no shrinking, so they are preferred. */
-export const firstOfEachName = (
+export const firstOfEachName = <One extends Omit<FailingRun, 'plan'>>(
   { defects, limits }: Examined,
-  others: readonly FailingRun[],
-): readonly FailingRun[] =>
+  others: readonly One[],
+) =>
   withoutShadowed([...defects, ...limits, ...others])
     .filter((one, index, all) => !hasFailure(all.slice(0, index), one))
     .toSorted((one, other) => HARMFUL.indexOf(one.guarantee) - HARMFUL.indexOf(other.guarantee))

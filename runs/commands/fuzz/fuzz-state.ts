@@ -162,20 +162,14 @@ export class FuzzState {
 
   /** The parts for these runs. */
   *parts(from: number, to: number): Generator<Part> {
-    for (const range of partsOf({ from, to }, this))
-      yield { ...range, ...this.wanted, source: this.source }
-  }
-
-  private get wanted(): Pick<Part, 'checked' | 'naming'> {
     const { guarantee: asked, until } = this.request
-    return {
-      // Whether clients competed is always reported.
-      ...(asked === undefined ? {} : { checked: [asked, 'contention'] }),
-      // If only the first violation is wanted, it is named after shrinking.
-      ...(this.isShort
-        ? {}
-        : { naming: { asked, endsAtDefect: until === 'defect' && !this.accepts.some(isDefect) } }),
-    }
+    const endsAtDefect = until === 'defect' && !this.accepts.some(isDefect)
+    // Whether clients competed is always reported.
+    const checked = asked && ([asked, 'contention'] as const)
+    // If only the first violation is wanted, it is named after shrinking.
+    const naming = this.isShort ? undefined : { asked, endsAtDefect }
+    for (const range of partsOf({ from, to }, this))
+      yield { ...range, ...given({ checked, naming }), source: this.source }
   }
 
   /** The request for the probes that follow the runs; undefined if the campaign is to end at once. */
@@ -191,12 +185,12 @@ export class FuzzState {
   chooseRuns(): readonly FailingRun[] {
     const { algorithm, source, sum, request } = this
     const planOf = (run: number) => planOfRun(algorithm, source, run)
-    const drawn = failingRunsIn(sum, planOf)
+    const failures = [...failingRunsIn(sum, planOf), ...this.probed.failures]
     const isFound = this.ended === 'found'
     const named = workloadOf(algorithm).namesByFault
-      ? firstOfEachName(this.examined, drawn)
+      ? firstOfEachName(this.examined, failures)
       : withFixedRuns(
-          ENDING_NAMES.flatMap((name) => bestRunOf(name, drawn, this.probed.failures) ?? []),
+          ENDING_NAMES.flatMap((name) => bestRunOf(name, failures) ?? []),
           isFound ? { ...this.examined, limits: [] } : this.examined,
           {
             isRealCode: this.algorithm.isRealCode === true,

@@ -63,9 +63,12 @@ export type Part = RunRange & {
   readonly naming?: Naming
 }
 
+/** Threads import the jobs from here. */
+const module = import.meta.url
+
 /** Runs a part of a campaign. */
 export const partJob: Job<Part, CampaignSum> = {
-  module: import.meta.url,
+  module,
   name: 'partJob',
   work: (algorithm, { source, naming, ...runs }) =>
     naming === undefined
@@ -75,7 +78,7 @@ export const partJob: Job<Part, CampaignSum> = {
 
 /** Makes the fixed runs of a lock. */
 export const examineJob: Job<ExamineOptions, Examined> = {
-  module: import.meta.url,
+  module,
   name: 'examineJob',
   work: examine,
 }
@@ -97,11 +100,7 @@ export const examinedBy = async (
 }
 
 /** Looks for the limits of a lock. */
-export const probeJob: Job<ProbeOptions, Probed> = {
-  module: import.meta.url,
-  name: 'probeJob',
-  work: probe,
-}
+export const probeJob: Job<ProbeOptions, Probed> = { module, name: 'probeJob', work: probe }
 
 /** What the probes show. If the lock crashes or hangs its worker, none of its limits was looked for. */
 export const probedBy = async (
@@ -118,7 +117,7 @@ export type ShrinkTask = ExplainOptions & { readonly failure: FailingRun }
 
 /** Turns a failing run into a finding. */
 export const smallestJob: Job<ShrinkTask, Finding | Unrepeatable> = {
-  module: import.meta.url,
+  module,
   name: 'smallestJob',
   work: (algorithm, task) => explainViolation(algorithm, task.failure, task),
 }

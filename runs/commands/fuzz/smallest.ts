@@ -97,12 +97,7 @@ const beginShrinking = (
   return { ...wanted, failure, target: { algorithm, guarantee }, isAllowed, options }
 }
 
-const shrinkFully = ({
-  failure,
-  target,
-  isAllowed,
-  options,
-}: Shrinking): Omit<Finding, 'guarantee'> => {
+const shrinkFully = ({ failure, target, isAllowed, options }: Shrinking) => {
   const { algorithm, guarantee } = target
   const diagnosis = failure.ending && diagnose(target, failure.plan)
   if (diagnosis !== undefined) {
@@ -150,7 +145,7 @@ const repairSmallest = (shrinking: Shrinking, plan: Plan, ending: Ending): Advis
   return isUntried(target, rough.plan, ending, other.repair) ? advised : other
 }
 
-const explainFully = (shrinking: Shrinking): Omit<Finding, 'guarantee'> => {
+const explainFully = (shrinking: Shrinking) => {
   const { target, asked } = shrinking
   const { guarantee } = target
   const { counterexample, ending: kept } = shrinkFully(shrinking)
@@ -164,7 +159,7 @@ const explainFully = (shrinking: Shrinking): Omit<Finding, 'guarantee'> => {
 }
 
 /** A limit with its repair; undefined if its name or its repair needs the smallest plan. */
-const explainRoughly = (shrinking: Shrinking): Omit<Finding, 'guarantee'> | undefined => {
+const explainRoughly = (shrinking: Shrinking) => {
   const { target } = shrinking
   const rough = shrinkLimit(shrinking)
   if (rough === undefined) return undefined
@@ -173,11 +168,11 @@ const explainRoughly = (shrinking: Shrinking): Omit<Finding, 'guarantee'> | unde
   // What is left in the plan may be the reason why no repair held.
   if (isUntried(target, plan, ending, repair)) return undefined
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
-  return { counterexample, ending, repair, isRough: true }
+  return { counterexample, ending, repair, isRough: true as const }
 }
 
 /** Keeps the name that the campaign has found. It takes only runs that the campaign has made for that, so none of them hangs. */
-const explainAsDrawn = ({ failure, target }: Shrinking): Omit<Finding, 'guarantee'> => {
+const explainAsDrawn = ({ failure, target }: Shrinking) => {
   const counterexample = counterexampleOf({ ...target, plan: failure.plan, minimal: false })
   const seen = failure.ending && observe(target, failure.plan).ending
   const ending = seen?.name === failure.ending ? seen : diagnose(target, failure.plan)?.ending
@@ -185,14 +180,14 @@ const explainAsDrawn = ({ failure, target }: Shrinking): Omit<Finding, 'guarante
 }
 
 /** A fixed run has only the faults that it needs, so it is not shrunk. */
-const explainFixed = ({ target, failure: { plan } }: Shrinking): Omit<Finding, 'guarantee'> => {
+const explainFixed = ({ target, failure: { plan } }: Shrinking) => {
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
   const { ending } = observe(target, plan)
   return { counterexample, ...(ending && { ending, ...tryRepair(target, plan, ending) }) }
 }
 
 const explainingBy =
-  (explain: typeof shrinkFully) =>
+  (explain: (shrinking: Shrinking) => Omit<Finding, 'guarantee'>) =>
   (
     algorithm: AnyAlgorithm,
     failure: FailingRun,

@@ -18,6 +18,7 @@ import { isPathReference, splitReference } from '../../engine/plan/reference.ts'
 import { serviceFlags } from '../../engine/plan/service-options.ts'
 import { shellWord } from '../../engine/plan/shell.ts'
 import { warn } from '../../engine/plan/warn.ts'
+import { upwards } from '../../user-code/node/loader/project-view.ts'
 import { loadUntrusted } from '../../user-code/threads/load-untrusted.ts'
 import { installForCi } from './install.ts'
 import { generatorsIn, PACKAGE_MANAGERS, shardsIn, workflowTemplate } from './workflow-template.ts'
@@ -52,13 +53,9 @@ export interface NewCi {
 
 const WORKFLOW = '.github/workflows/locks.yml'
 
-/** A folder and those above it. */
-const upFrom = (folder: string): readonly string[] =>
-  dirname(folder) === folder ? [folder] : [folder, ...upFrom(dirname(folder))]
-
 /** The current folder and those above it in the repository. */
 const foldersUpTo = (root: string): readonly string[] =>
-  upFrom(cwd()).filter(({ length }) => length >= root.length)
+  upwards(cwd()).filter(({ length }) => length >= root.length)
 
 const lockFileIn = (root: string): CheckedProject['lockFile'] => {
   const names = Object.keys(PACKAGE_MANAGERS) as (keyof typeof PACKAGE_MANAGERS)[]
@@ -73,7 +70,7 @@ const shown = (path: string): string => slashed(relative(cwd(), path))
 
 /** The repository around the current folder, and the project to check in it. */
 const locate = (folder: string): { root: string; project: CheckedProject } => {
-  const root = upFrom(cwd()).find((one) => existsSync(join(one, '.git'))) ?? projectOf(cwd())
+  const root = upwards(cwd()).find((one) => existsSync(join(one, '.git'))) ?? projectOf(cwd())
   const directory = slashed(relative(root, cwd()))
   return { root, project: { directory, folder: shown(folder) || '.', lockFile: lockFileIn(root) } }
 }

@@ -28,15 +28,3 @@ export const forgetsUnknownIn = (verdicts: readonly Verdict<string>[]): boolean 
   verdicts.some(({ witness }) =>
     witness?.events.some((one) => one.kind === 'data-checked' && one.forgetsUnknown),
   )
-
-/** The failures without those that a race may explain: it shows under most other faults, too. */
-export const withoutShadowed = <
-  One extends { readonly guarantee: string; readonly ending?: string },
->(
-  failures: readonly One[],
-): readonly One[] =>
-  failures.filter(
-    ({ guarantee, ending }) =>
-      ending === 'race' ||
-      !failures.some((one) => one.ending === 'race' && one.guarantee === guarantee),
-  )

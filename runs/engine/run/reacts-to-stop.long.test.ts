@@ -94,7 +94,7 @@ describe('the fault stop', () => {
 
   it('is in the prepared plans of a comparison only if a version reacts', () => {
     const hasDeploy = (after: AnyLock): boolean =>
-      SEEDS.map(comparedPlans({ before: redis, after }, { seed: 0 }).planOf).some(
+      SEEDS.map((run) => comparedPlans({ before: redis, after }, { seed: 0 }).planOf(run)).some(
         ({ scenario }) => scenario === 'rolling-deploy',
       )
     expect([hasDeploy(asking), hasDeploy(redis)]).toEqual([true, false])

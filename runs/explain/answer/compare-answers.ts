@@ -2,31 +2,23 @@
 
 import type { GuaranteeName } from '#checkers'
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
-import type { Ending, EndingName } from '../../engine/endings/endings.ts'
+import type { Ending } from '../../engine/endings/endings.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import type { Workload } from '../../engine/workloads/workload.ts'
+import { hasFailure } from '../diagnosis/failing-run.ts'
+import type { NamedFailure } from '../diagnosis/failing-run.ts'
 
 /** The new version gives tokens and the old one did not; the reverse; or it still gives them, and its store no longer checks. */
 export const TOKEN_CHANGES = ['new', 'lost', 'unchecked'] as const
 
 export type TokenChange = (typeof TOKEN_CHANGES)[number]
 
-/** All that is compared of a failure. Its plan aims at the requests of one version, and means nothing for another. */
-export interface FailureName {
-  /** Left out for the defects of a lock, where luck decides which guarantee shows one. */
-  readonly guarantee?: string
-  readonly ending?: EndingName | undefined
-}
-
-export const hasFailure = (failures: readonly FailureName[], one: FailureName): boolean =>
-  failures.some(({ guarantee, ending }) => guarantee === one.guarantee && ending === one.ending)
-
 /** A race shows under most other faults, too. While nobody can take over a lock, a lease that is not renewed does no harm. */
-const mayHide = (failures: readonly FailureName[], one: FailureName): boolean =>
+const mayHide = (failures: readonly NamedFailure[], one: NamedFailure): boolean =>
   hasFailure(failures, { ...one, ending: one.ending === 'not-renewed' ? 'never-expires' : 'race' })
 
 /** The failures of only one version. What a new one may hide is not gone. */
-export const compareFailures = <Old extends FailureName, New extends FailureName>(
+export const compareFailures = <Old extends NamedFailure, New extends NamedFailure>(
   before: readonly Old[],
   after: readonly New[],
 ) => {

@@ -16,3 +16,16 @@ export interface FailingRun {
   /** Whether it did no harm, so that it counts only if it is a defect. */
   readonly isDefectOnly?: boolean
 }
+
+/** All that is compared of a failure. Its plan aims at the requests of one version, and means nothing for another. */
+export interface NamedFailure {
+  readonly guarantee: string
+  readonly ending?: EndingName | undefined
+}
+
+export const hasFailure = (failures: readonly NamedFailure[], one: NamedFailure): boolean =>
+  failures.some(({ guarantee, ending }) => guarantee === one.guarantee && ending === one.ending)
+
+/** The failures without those that a race may explain: it shows under most other faults, too. */
+export const withoutShadowed = <One extends NamedFailure>(all: readonly One[]): readonly One[] =>
+  all.filter((one) => one.ending === 'race' || !hasFailure(all, { ...one, ending: 'race' }))

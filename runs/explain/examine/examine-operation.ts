@@ -7,7 +7,7 @@ import { diagnose } from '../diagnosis/diagnose.ts'
 import { failuresIn } from '../diagnosis/hold-failures.ts'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
-import { JOB_ENDINGS, withoutShadowed } from '../../engine/endings/job-endings.ts'
+import { JOB_ENDINGS } from '../../engine/endings/job-endings.ts'
 import type { JobEndingName } from '../../engine/endings/job-endings.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { ScenarioPlan } from '../../engine/plan/plan.ts'
@@ -24,6 +24,7 @@ import type { Examined } from './examined.ts'
 import { planJobScene } from '../../plans/fixed/operation/job-scenes.ts'
 import { JobSweep } from '../../plans/fixed/operation/job-sweep.ts'
 import type { JobScenes } from '../../plans/fixed/operation/job-scenes.ts'
+import { hasFailure, withoutShadowed } from '../diagnosis/failing-run.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { watchWeakness } from './weak-invariant.ts'
 
@@ -111,13 +112,10 @@ class OperationExaminer {
   }
 
   private confirm({ guarantee, ending, plan }: FailingRun): void {
-    const isKnown = (name: string | undefined): boolean =>
-      this.failures.some((one) => one.guarantee === guarantee && one.ending === name)
-    const found = isKnown(ending)
-      ? undefined
-      : diagnose({ algorithm: this.operation, guarantee }, plan)
-    if (found !== undefined && !isKnown(found.ending.name))
-      this.failures.push({ guarantee, ending: found.ending.name, plan: found.plan })
+    if (hasFailure(this.failures, { guarantee, ending })) return
+    const found = diagnose({ algorithm: this.operation, guarantee }, plan)
+    const named = found && { guarantee, ending: found.ending.name, plan: found.plan }
+    if (named && !hasFailure(this.failures, named)) this.failures.push(named)
   }
 }
 

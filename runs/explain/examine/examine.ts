@@ -47,6 +47,7 @@ import { refusalScenes } from '../../plans/fixed/refusals.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { STORE } from '../../engine/plan/lock-setup.ts'
+import { hasFailure } from '../diagnosis/failing-run.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { examineOperation } from './examine-operation.ts'
 
@@ -134,7 +135,7 @@ class Examiner {
     const failures = failuresIn(done.result, done.facts, this.options.guarantee)
     for (const failure of failures) {
       if (isDefect(failure.ending)) this.confirm(failure, done)
-      else this.addLimit(failure)
+      else if (!hasFailure(this.limits, failure)) this.limits.push(failure)
     }
     const isUndisturbed =
       (plan.faults.every(isRace) || isErrorOfWork(done)) && Object.keys(plan.clocks).length === 0
@@ -143,12 +144,6 @@ class Examiner {
     const strict = judgeAgain(done, { ...plan, progressWithinMs }, this.runOptions(plan))
     for (const failure of failuresIn(strict.result, strict.facts, 'deadlock-freedom'))
       if (isDefect(failure.ending)) this.confirm(failure, strict)
-  }
-
-  private addLimit(failure: FailingRun): void {
-    const { ending, guarantee } = failure
-    if (!this.limits.some((one) => one.ending === ending && one.guarantee === guarantee))
-      this.limits.push(failure)
   }
 
   private isKnown(ending: Ending, plan: Plan): boolean {

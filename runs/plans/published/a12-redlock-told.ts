@@ -1,5 +1,6 @@
 /** Sequences of Redlock as an article describes it. */
 
+import { slowWorkers } from './a09-setnx-expire.ts'
 import { defineSequences } from './sequence.ts'
 import type { SequencePlan } from './sequence.ts'
 import { ONE_MS, lost } from './timelines.ts'
@@ -68,11 +69,6 @@ const forgetful = {
     { kind: 'crash', node: 'redis-3', at: 600, forMs: 100 },
     { kind: 'crash', node: 'redis-4', at: 600, forMs: 100 },
   ],
-} satisfies SequencePlan
-
-const slowWorkers = {
-  clients: 3,
-  workload: { startMs: [0, 100, 200], workMs: 12_000 },
 } satisfies SequencePlan
 
 /** zhisheng, 分布式锁看这篇就够了 (2018): five steps, one of them wrong and five things left out. */

@@ -2,7 +2,7 @@
 
 import { defineSequences } from './sequence.ts'
 import type { SequencePlan } from './sequence.ts'
-import { GRANTED, HOLDER_DIES, HOLDER_LOSES_POWER, ONE_MS } from './timelines.ts'
+import { GRANTED, HOLDER_DIES, ONE_MS, powerCut } from './timelines.ts'
 
 /** The holder's section is a separate transaction, which occupies the backend with the lock when the unlock arrives. */
 const unlockElsewhere = (scope: 'session' | 'transaction'): SequencePlan => ({
@@ -28,13 +28,6 @@ const diedBehindPooler = (pooler: 'session' | 'transaction'): SequencePlan => ({
   parameters: { pooler },
   workload: { startMs: [0, 1_000, 1_050], workMs: 200 },
   faults: [HOLDER_DIES],
-})
-
-const powerCut = (keepaliveMs: number): SequencePlan => ({
-  clients: 2,
-  network: { ...ONE_MS, keepaliveMs },
-  workload: { startMs: [0, 50], workMs: 1_000 },
-  faults: [HOLDER_LOSES_POWER],
 })
 
 /** The section does not use the connection, so a device on the way closes it. */

@@ -2,7 +2,7 @@
 
 import { defineSequences } from './sequence.ts'
 import type { SequencePlan } from './sequence.ts'
-import { GRANTED, HOLDER_LOSES_POWER, ONE_MS } from './timelines.ts'
+import { GRANTED, ONE_MS, powerCut } from './timelines.ts'
 
 const secondName = (version: '5.6' | '5.7'): SequencePlan => ({
   clients: 2,
@@ -43,13 +43,6 @@ const restart = (autoReconnect: boolean): SequencePlan => ({
   parameters: { autoReconnect, checkMs: 1_000 },
   workload: { startMs: [0, 50], workMs: 20_000, careful: true },
   faults: [{ kind: 'crash', node: 'database', at: { ...GRANTED, afterMs: 2_500 }, forMs: 2_000 }],
-})
-
-const powerCut = (keepaliveMs: number): SequencePlan => ({
-  clients: 2,
-  network: { ...ONE_MS, keepaliveMs },
-  workload: { startMs: [0, 50], workMs: 1_000 },
-  faults: [HOLDER_LOSES_POWER],
 })
 
 const waitTimeout = (checkMs: number): SequencePlan => ({

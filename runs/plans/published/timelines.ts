@@ -1,5 +1,7 @@
 /** Parts of plans that many sequences share: network, moments and frequent faults. */
 
+import type { SequencePlan } from './sequence.ts'
+
 /** Every message takes 1 ms, so that a plan can place faults exactly. */
 export const ONE_MS = { latencyMs: { minMs: 1, maxMs: 1 } } as const
 
@@ -22,3 +24,10 @@ export const lost = (operation: string, from: string, to: string) =>
 /** The first message of this operation is delayed by `byMs`. */
 export const late = (operation: string, from: string, to: string, byMs: number) =>
   ({ kind: 'message', action: 'delay', from, to, operation, at: 0, byMs }) as const
+
+export const powerCut = (keepaliveMs: number): SequencePlan => ({
+  clients: 2,
+  network: { ...ONE_MS, keepaliveMs },
+  workload: { startMs: [0, 50], workMs: 1_000 },
+  faults: [HOLDER_LOSES_POWER],
+})

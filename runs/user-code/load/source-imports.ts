@@ -2,7 +2,7 @@
 
 import type { Node, Program } from '@babel/types'
 import { readCode } from '../../files/read-text.ts'
-import { nameIn, nodesIn, parseSource, withoutTypes } from '../../files/syntax-tree.ts'
+import { isOfType, nameIn, nodesIn, parseSource, withoutTypes } from '../../files/syntax-tree.ts'
 
 /** An import of a module that is named by a string, in any module system. */
 export interface SourceImport {
@@ -10,10 +10,6 @@ export interface SourceImport {
   /** `effect`: a statement that imports no name. */
   readonly kind: 'values' | 'types' | 'effect' | 'require'
 }
-
-const isType = (node: Node): boolean =>
-  ('importKind' in node && node.importKind === 'type') ||
-  ('exportKind' in node && node.exportKind === 'type')
 
 /** `require`, `module.require`, and their `resolve`. */
 const isRequire = (callee: Node): boolean => {
@@ -32,11 +28,14 @@ const named = (
 
 const importAt = (node: Node): readonly SourceImport[] => {
   if (node.type === 'ImportDeclaration' || node.type === 'ExportNamedDeclaration') {
-    if (node.specifiers.length === 0 && !isType(node)) return named(node.source, 'effect')
-    return named(node.source, isType(node) || node.specifiers.every(isType) ? 'types' : 'values')
+    if (node.specifiers.length === 0 && !isOfType(node)) return named(node.source, 'effect')
+    return named(
+      node.source,
+      isOfType(node) || node.specifiers.every(isOfType) ? 'types' : 'values',
+    )
   }
   if (node.type === 'ExportAllDeclaration')
-    return named(node.source, isType(node) ? 'types' : 'values')
+    return named(node.source, isOfType(node) ? 'types' : 'values')
   if (node.type === 'TSImportType') return named(node.argument, 'types')
   if (node.type === 'TSExternalModuleReference') return named(node.expression, 'require')
   if (node.type !== 'CallExpression') return []

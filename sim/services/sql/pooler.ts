@@ -2,7 +2,7 @@
 
 import type { Connection } from '../service.ts'
 import { releaseAdvisory } from './advisory.ts'
-import { error, newSession } from './memory.ts'
+import { error, newSession, remove } from './memory.ts'
 import type { Request, Session, SqlState } from './memory.ts'
 import { timeoutsOf } from './options.ts'
 import { closeSession, drop, start } from './session.ts'
@@ -180,11 +180,6 @@ export const leavePool = ({ pool, ended }: SqlState): void => {
   pool.idle.length = 0
   pool.waiting.length = 0
   pool.touched.length = 0
-}
-
-const remove = <Item>(list: Item[], item: Item): void => {
-  const position = list.indexOf(item)
-  if (position >= 0) list.splice(position, 1)
 }
 
 /** Closes backends that were idle for too long, and disconnects clients that have waited too long for a backend. */

@@ -5,6 +5,7 @@
 // the next one, so no session can overtake a thread that is still waking up.
 
 import type { Origin } from '../../kernel/index.ts'
+import { remove } from './memory.ts'
 import type { Session, SqlState, Table } from './memory.ts'
 import { beginWait, circleOf, endWait, failWait } from './waits.ts'
 import type { Obstacle, Wait } from './waits.ts'
@@ -137,11 +138,6 @@ export const tryLock = (wanted: RecordLock): 'new' | 'had' | 'taken' => {
   // An INSERT only checks whether it may proceed.
   if (wanted.span !== 'insert') add(wanted)
   return 'new'
-}
-
-const remove = <Item>(list: Item[], item: Item): void => {
-  const position = list.indexOf(item)
-  if (position >= 0) list.splice(position, 1)
 }
 
 /** Releases a lock. Its structure remains until the transaction ends. */

@@ -6,8 +6,8 @@ import { expect, it } from 'vitest'
 import { examiningOf } from '../../../runs/commands/diff/compare-profiles.ts'
 import { explainJob } from '../../../runs/commands/diff/diff-jobs.ts'
 import { diffOutcome } from '../../../runs/commands/diff/diff-outcome.ts'
+import { suspectGroupsOf } from '../../../runs/commands/diff/diff-suspects.ts'
 import { diffResultOf } from '../../../runs/commands/diff/diff-versions.ts'
-import { groupsOfOperations } from '../../../runs/commands/diff/operation-differences.ts'
 import { examine } from '../../../runs/explain/examine/examine.ts'
 import { runNaming } from '../../../runs/commands/fuzz/name-failures.ts'
 
@@ -41,10 +41,12 @@ it.each(Object.entries(WORSE))('diff tells which versions of %s are worse', asyn
       const done = {
         runs: RUNS,
         prepared: 0,
+        suspects: [],
+        probed: { before: [], after: [] },
         sums: { before: old.sum, after: now.sum },
         examined: { before: old.examined, after: now.examined },
       }
-      const found = groupsOfOperations(versions, options, done)
+      const found = suspectGroupsOf(versions, options, done)
         .filter(({ failing }) => failing === 'after')
         .flatMap(
           (group) =>

@@ -11,7 +11,7 @@ const SCRIPT = 'dist/test/commands/searches/same-hash/hashes.js'
 const sameIn = (names: readonly string[], plans: number, fresh: number): number => {
   const { stdout, stderr, status } = spawnSync(
     process.execPath,
-    [SCRIPT, ...names, '--plans', String(plans), '--modules', String(fresh)],
+    [SCRIPT, String(plans), String(fresh), ...names],
     { encoding: 'utf8' },
   )
   const lines = stdout.split('\n')

@@ -1,7 +1,7 @@
 /** The decision of `check` on records in memory. A version is run once, however many records it is compared with. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { judgeLock, makeFreshRuns, recheckFiles } from '../../../runs/commands/check/check-lock.ts'
+import { judgeRuns, makeFreshRuns, recheckFiles } from '../../../runs/commands/check/check-lock.ts'
 import type { RecordedLock } from '../../../runs/commands/check/folder.ts'
 import type { LockUpdate } from '../../../runs/commands/check/new-record.ts'
 import { sinceRecordOf } from '../../../runs/commands/check/since-record.ts'
@@ -17,7 +17,7 @@ export const checkedVersion = async (algorithm: string, runs: number) => {
     const recorded = { ...saved, algorithm, recordPath: undefined }
     const sinceRecord = sinceRecordOf(recorded, budget, code)
     const task = { ...recorded, budget, sinceRecord, edits: [], hasOnlyOtherRuns: false, update }
-    return judgeLock(lock, task, { ...made, files: recheckFiles(lock, task) })
+    return judgeRuns(lock, task, { ...made, files: recheckFiles(lock, task) })
   }
   return {
     /** What `check --update` would save in an empty folder. */

@@ -1,7 +1,7 @@
 /** Lists what a source file imports when it runs. */
 
 import type { Node, Program } from '@babel/types'
-import { childrenOf, nameIn, nodesIn, parseFile } from '../../../files/syntax-tree.ts'
+import { childrenOf, isOfType, nameIn, nodesIn, parseFile } from '../../../files/syntax-tree.ts'
 
 /** One import, re-export or call of `require`. */
 export interface Import {
@@ -35,11 +35,6 @@ const valuesIn = (tree: Program, hasDecorators: boolean): ReadonlySet<string> =>
     ),
   )
 }
-
-/** Whether an import or export is marked with `type`. */
-export const isOfType = (node: Node): boolean =>
-  ('importKind' in node && node.importKind === 'type') ||
-  ('exportKind' in node && node.exportKind === 'type')
 
 /** The export of the other file that a specifier takes; `*` for all. */
 export const takenBy = (specifier: Node): string => {

@@ -31,7 +31,7 @@ export type Sharing = (
 /** Each process evaluates every file, as in Node. */
 export const NO_SHARING: Sharing = () => undefined
 
-/** The libraries that are shared. `test/commands/searches/same-hash.ts` compares their runs with those of separate copies. */
+/** The libraries that are shared. `test/commands/searches/same-hash` compares their runs with those of separate copies. */
 export const sharingOf =
   (libraries: readonly ClientLibraries[]): Sharing =>
   (file, importer) => {

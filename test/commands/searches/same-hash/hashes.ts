@@ -1,34 +1,16 @@
 /** Checks that drawn plans of real code have the same hashes in any order, in new and used threads, and in two folders. */
 
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
-import { parseArgs } from 'node:util'
 import { RollingHash } from '#sim'
 import { PACKAGE_FOLDER } from '../../../../runs/files/version.ts'
 import { NO_SHARING } from '../../../../runs/user-code/node/loader/shared-libraries.ts'
 import { theRealm } from '../../../../runs/user-code/real/backends/index.ts'
 import { run } from '../../../../runs/engine/run/run-plan.ts'
 import { copyProject } from './copy.ts'
-import { drawnPlans, LOCK_FOLDERS, MODULES, packageNamed } from '../../../../bench/real-code/drawn.ts'
-
-const USAGE = `node dist/test/commands/searches/same-hash/hashes.js [package …] [options]
-
-Runs drawn plans of all classes of faults and prints one digest for each package: it must be the same on every version of Node.
-Another thread runs the same plans in reverse order, with a copy of this project in another folder: the hashes must be the same.
-
-  --plans <n>    plans for each package (default 1000)
-  --modules <n>  how many of them to run with fresh copies of all modules as well: that takes long (default 50)`
-
-const SUFFIX = '.sim.ts'
-
-const allPackages = (): readonly string[] =>
-  LOCK_FOLDERS.flatMap((inner) =>
-    readdirSync(join(PACKAGE_FOLDER, MODULES, inner)).map((file) => inner + file),
-  )
-    .filter((file) => file.endsWith(SUFFIX))
-    .map((file) => file.slice(0, -SUFFIX.length))
+import { drawnPlans, packageNamed } from '../../../../bench/real-code/drawn.ts'
 
 interface Hash {
   readonly plan: string
@@ -134,29 +116,13 @@ const compare = async (folder: string, task: Task, fresh: number): Promise<boole
   return isSame
 }
 
+/** The arguments: the plans for each package, how many of them also run with fresh modules, and the packages. */
 const main = async (): Promise<void> => {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: {
-      plans: { type: 'string', default: '1000' },
-      modules: { type: 'string', default: '50' },
-      help: { type: 'boolean', default: false },
-    },
-  })
-  if (values.help) {
-    console.log(USAGE)
-    return
-  }
-  console.log(`Node ${process.versions.node}`)
-  const names = positionals.length > 0 ? positionals : allPackages()
+  const [plans, fresh, ...names] = process.argv.slice(2)
   const folder = mkdtempSync(join(tmpdir(), 'locksim-elsewhere-'))
   try {
     copyProject(folder, names)
-    const isSame = await compare(
-      folder,
-      { names, plans: Number(values.plans) },
-      Number(values.modules),
-    )
+    const isSame = await compare(folder, { names, plans: Number(plans) }, Number(fresh))
     if (!isSame) process.exitCode = 1
   } finally {
     rmSync(folder, { recursive: true, force: true })

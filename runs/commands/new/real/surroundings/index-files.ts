@@ -1,8 +1,8 @@
 /** Finds index files of which the code needs only a few exports, and the files that define these. */
 
 import type { Node } from '@babel/types'
-import { nameIn, nodesIn } from '../../../../files/syntax-tree.ts'
-import { isOfType, takenBy, treeOf } from '../../../../user-code/node/loader/imports-in.ts'
+import { isOfType, nameIn, nodesIn } from '../../../../files/syntax-tree.ts'
+import { takenBy, treeOf } from '../../../../user-code/node/loader/imports-in.ts'
 import type { Edge, SourceGraph } from './source-graph.ts'
 
 /** Where an export comes from. The name `*` is the whole file. */

@@ -1,10 +1,11 @@
 /** Reads an entry of FROM or USING, with its joins. */
 
-import { field, relation, wordsOf } from './nodes.ts'
+import { columnNames } from './clauses.ts'
+import { field, relation } from './nodes.ts'
 import { operand, seesSubquery } from './operands.ts'
 import type { InnerRules } from './operands.ts'
 import type { SqlReader } from './reader.ts'
-import type { Alias, From, Word } from './tree.ts'
+import type { Alias, From } from './tree.ts'
 
 const JOIN_TYPES = {
   join: 'JOIN_INNER',
@@ -14,9 +15,6 @@ const JOIN_TYPES = {
   'right join': 'JOIN_RIGHT',
   'right outer join': 'JOIN_RIGHT',
 } as const
-
-export const columnNames = (reader: SqlReader): Word[] =>
-  wordsOf(...reader.listInParentheses(() => reader.name()))
 
 /** `isNamed`: whether a name without AS comes next. */
 export const tableAlias = (reader: SqlReader, isNamed: boolean): { alias?: Alias } =>

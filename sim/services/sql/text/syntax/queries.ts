@@ -2,7 +2,8 @@
 
 import { path, storageParameters } from './clauses.ts'
 import type { IndexColumn } from './definition-tree.ts'
-import { columnNames, fromEntry, tableAlias } from './from.ts'
+import { columnNames } from './clauses.ts'
+import { fromEntry, tableAlias } from './from.ts'
 import { field, relation } from './nodes.ts'
 import { seesSubquery } from './operands.ts'
 import type { InnerRules } from './operands.ts'
