@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { recordedRows } from '../../../docs/generate/records.ts'
-import { drawPlan } from '../../plans/random/draw.ts'
-import { algorithmNamed } from '../../engine/plan/resolve.ts'
-import { run } from '../../engine/run/run-plan.ts'
-import { tableJson } from './table-json.ts'
+import { drawPlan } from '../../../runs/plans/random/draw.ts'
+import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
+import { run } from '../../../runs/engine/run/run-plan.ts'
+import { tableJson } from '../../../docs/generate/table-json.ts'
 
 const table = tableJson(recordedRows())
 const locks = table.families.flatMap((family) => family.locks)

@@ -1,14 +1,20 @@
 /** The table of locks as data, for its web page. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { cellsOf } from '../../commands/matrix/cells.ts'
-import type { Campaign, Cell, MatrixRow } from '../../commands/matrix/cells.ts'
-import type { LockTable, TableLock, TableViolation } from '../../commands/matrix/lock-table.ts'
-import { familiesOf } from '../families.ts'
-import { runsOf } from '../text/matrix-text.ts'
-import { plainStyle } from '../text/style.ts'
-import { aboutOf, isShown, signed, signLegend, signOfLock } from '../verdict-signs.ts'
-import type { Sign } from '../verdict-signs.ts'
+import { cellsOf } from '../../runs/commands/matrix/cells.ts'
+import type { Campaign, Cell, MatrixRow } from '../../runs/commands/matrix/cells.ts'
+import type { LockTable, TableLock, TableViolation } from '../../runs/commands/matrix/lock-table.ts'
+import { familiesOf } from '../../runs/output/families.ts'
+import { runsOf } from '../../runs/output/text/matrix-text.ts'
+import { plainStyle } from '../../runs/output/text/style.ts'
+import {
+  aboutOf,
+  isShown,
+  signed,
+  signLegend,
+  signOfLock,
+} from '../../runs/output/verdict-signs.ts'
+import type { Sign } from '../../runs/output/verdict-signs.ts'
 
 const campaignCells = (cells: readonly Cell[], { fault }: Campaign): readonly Cell[] =>
   cells.filter((cell) => cell.fault === fault.name)
