@@ -135,6 +135,35 @@ describe('the layers', () => {
   })
 })
 
+describe('the question whether something is an operation', () => {
+  const QUESTION = /\bisOperation\b(?!.* from ')|(?:==|case) 'operation'|\bsetup\.operation\b(?!,)/
+  /** Files and folders that are only about operations say so in their names. */
+  const isGeneral = (file: string): boolean => !/\b(?:operation|jobs?)\b/.test(file)
+
+  it('is asked in at most 10 general files; the others ask the workload', () => {
+    const asking = files
+      .filter(isGeneral)
+      .filter((file) => QUESTION.test(readFileSync(join(ROOT, file), 'utf8')))
+    expect(asking).toContain('runs/engine/plan/only-locks.ts')
+    expect(asking.length > 10 ? asking : []).toEqual([])
+  })
+})
+
+describe('the folders', () => {
+  const entriesOf = (folder: string): readonly string[] =>
+    readdirSync(join(ROOT, folder)).filter((name) => !name.startsWith('.'))
+
+  it.each(Object.entries({ runs: 10, test: 10, algorithms: 20, bin: 20 }))(
+    '%s has at most %i entries',
+    (folder, most) => expect(entriesOf(folder).length).toBeLessThanOrEqual(most),
+  )
+
+  it.each(['runs', 'test'])('of %s each have a line in docs/architecture.md', (top) => {
+    const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8')
+    expect(entriesOf(top).filter((name) => !page.includes(`| \`${top}/${name}\``))).toEqual([])
+  })
+})
+
 describe('in runs and bin', () => {
   const isOurs = (file: string): boolean => /^(?:runs|bin)\//.test(file)
   const repeated = (names: readonly string[]): readonly string[] =>
