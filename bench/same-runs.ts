@@ -22,7 +22,8 @@ each scenario and each class of faults; built-in locks also with due times.
 npm run same-runs -- <another checkout, built> --command "fuzz redlock" [--rounds <n>]
 
 Runs whole commands in both builds in turn. It compares their output, and
-prints the median ratios of CPU time and memory.`
+prints the median ratios of CPU time and memory. The path of a checkout can
+change what fits a brief report, so compare outputs with --full or --json.`
 
 const BUNDLE = 'dist/bundle/library.js'
 const PACKAGES = ['', 'postgres/', 'queues/'].map((folder) => `./test/packages/${folder}`)

@@ -184,6 +184,7 @@ export const plansAfterEdit = (plan: Plan, leaseMs: number): readonly Plan[] => 
     return fits ? [other, { ...other, workload: withEachWork(workload, (ms) => ms * by) }] : other
   })
   const drawn = [...reseeded(plan, AFTER_EDIT.seeds), ...jittered(plan, AFTER_EDIT.jittered)]
+  // Many moves change nothing, or only write out the default of `nth`.
   const textOf = (one: Plan) =>
     JSON.stringify(one, (name, value: unknown) =>
       name === 'nth' && value === 1 ? undefined : value,
