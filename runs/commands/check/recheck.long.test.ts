@@ -138,6 +138,11 @@ describe('the similar plans after an edit', () => {
     expect(new Set(texts).size).toBe(texts.length)
   })
 
+  it('move the starts of the clients, because an edit shifts their race', () => {
+    const starts = plansAfterEdit(plan, Infinity).map(({ workload }) => String(workload.startMs))
+    expect(new Set(starts).size).toBeGreaterThan(1)
+  })
+
   it('can all be read as plans', () => {
     for (const near of plansAfterEdit(parsePlan(byStep.plan), Infinity))
       expect(parsePlan(near)).toEqual(near)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EndingName } from '../../engine/endings/endings.ts'
-import { compareAnswers } from './compare-answers.ts'
+import { compareAnswers, compareFailures } from './compare-answers.ts'
 import type { OwnFinding } from './compare-answers.ts'
 
 const finding = (name: EndingName, more: Partial<OwnFinding> = {}): OwnFinding => ({
@@ -54,5 +54,23 @@ describe('a new version of a lock', () => {
   it('may gain or lose its tokens', () => {
     expect(compareAnswers(answer([]), answer([], true), rules).tokens).toBe('new')
     expect(compareAnswers(answer([], true), answer([]), rules).tokens).toBe('lost')
+  })
+})
+
+describe('the failures of two versions', () => {
+  const of = (ending: EndingName, guarantee = 'invariant') => ({ guarantee, ending })
+
+  it.each([
+    ['race', 'late'],
+    ['never-expires', 'not-renewed'],
+  ] as const)('allow for %s hiding %s, in both directions', (cause, other) => {
+    const [hiding, hidden] = [[of(cause)], [of(other)]]
+    expect(compareFailures(hiding, hidden)).toEqual({ added: hidden, hidden, gone: hiding })
+    expect(compareFailures(hidden, hiding)).toEqual({ added: hiding, hidden: [], gone: [] })
+  })
+
+  it('hide nothing under another guarantee', () => {
+    const [gone, added] = [[of('race')], [of('late', 'progress')]]
+    expect(compareFailures(gone, added)).toEqual({ added, hidden: [], gone })
   })
 })
