@@ -51,7 +51,7 @@ export const withAims = (plan: Plan, move: (nth: number, event: FactKind) => num
   return { ...plan, faults }
 }
 
-/** With many rounds, other clients still want the lock, whoever had it first. */
+/** Enough rounds that clients compete for the lock in any order of the first grants. */
 const MANY_ROUNDS = 10
 const EVENTS_TIMES = 4
 const ROUNDS_LATER = 4
