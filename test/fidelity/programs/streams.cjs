@@ -77,5 +77,9 @@ exports.acquire = async () => {
       .map((value) => value * 2)
       .toArray(),
   )
+  for (const end of ['close', 'error']) {
+    const web = new ReadableStream({ pull: (controller) => controller[end](new Error('broken')) })
+    console.log(end, await new Promise((done) => finished(web, (error) => done(error?.message))))
+  }
 }
 exports.release = () => undefined

@@ -1,6 +1,6 @@
 /** The globals of a program, in addition to those of the language. */
 
-import structuredClone from '@ungap/structured-clone'
+import clone from '@ungap/structured-clone'
 import { host, outside } from './environment.ts'
 import { builtin } from './builtins.ts'
 import { makeConsole } from './console.ts'
@@ -68,6 +68,10 @@ const fixWebAssembly = (): void => {
     },
   })
 }
+
+/** Web streams clone the buffer of each chunk, which the library would copy byte by byte. */
+const structuredClone = (value: unknown): unknown =>
+  value instanceof ArrayBuffer ? value.slice(0) : clone(value)
 
 /** Sets the globals that all processes share. */
 export const setGlobals = (): void => {

@@ -9,6 +9,27 @@ Object.defineProperty(streams.ReadableStream.prototype, Symbol.for('nodejs.strea
   },
 })
 
+const CLOSED = Symbol.for('nodejs.webstream.isClosedPromise')
+
+// `finished` of Node's streams waits for this promise, and `fetch` calls that for each response.
+Object.defineProperty(streams.ReadableStream.prototype, CLOSED, {
+  get(this: { _state: string; readonly _storedError: unknown }) {
+    let state = this._state
+    const promise = new Promise<void>((resolve, reject) => {
+      const set = (next: string): void => {
+        state = next
+        if (next === 'closed') resolve()
+        // The library stores the error after the state.
+        if (next === 'errored') queueMicrotask(() => reject(this._storedError))
+      }
+      Object.defineProperty(this, '_state', { get: () => state, set })
+      set(state)
+    })
+    Object.defineProperty(this, CLOSED, { value: { promise } })
+    return { promise }
+  },
+})
+
 type Part = string | Blob | ArrayBuffer | ArrayBufferView
 
 const bytesOf = (part: Part): Uint8Array => {
