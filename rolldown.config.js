@@ -3,11 +3,12 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { eachMapping, TraceMap } from '@jridgewell/trace-mapping'
 import { defineConfig } from 'rolldown'
+import { commonJs } from './.ci/commonjs.mjs'
 
-const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
-/** Development dependencies are bundled. So is valibot, which is installed only for its types: loading all of it takes longer than a run. */
-const external = Object.keys({ ...dependencies, ...peerDependencies }).filter(
-  (name) => name !== 'valibot',
+const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
+/** Development dependencies are bundled. So is valibot, which is installed only for its types: loading all of it takes longer than a run. For fast-check, see `commonJs`. */
+const external = Object.keys(dependencies).filter(
+  (name) => name !== 'valibot' && name !== 'fast-check',
 )
 
 /** On Windows, the ids of modules have backslashes. */
@@ -142,14 +143,22 @@ const node = defineConfig({
     id === 'locksim' ||
     id === 'locksim/package.json' ||
     external.some((name) => id === name || id.startsWith(`${name}/`)),
-  plugins: [sourceMaps, groupModules, licences, lockLines],
+  plugins: [commonJs, sourceMaps, groupModules, licences, lockLines],
   preserveEntrySignatures: 'allow-extension',
   // All in one folder, so that a file finds the threads beside itself wherever its code ends up.
   output: {
     dir: 'dist/bundle',
-    format: 'esm',
+    format: 'cjs',
+    strict: true,
     sourcemap: 'hidden',
-    chunkFileNames: '[name]-[hash].js',
+    entryFileNames: '[name].cjs',
+    chunkFileNames: '[name].cjs',
+    // With one character beyond ASCII, V8 decodes a file slowly, and keeps two bytes for each.
+    minify: {
+      compress: false,
+      mangle: false,
+      codegen: { removeWhitespace: false, asciiOnly: true },
+    },
     minifyInternalExports: false,
     // Names and lines stay, for the stacks in reports of bugs.
     comments: { legal: true, annotation: false, jsdoc: false },
@@ -158,6 +167,13 @@ const node = defineConfig({
       groups: [{ name: (id) => bundleOf.get(id) ?? null }],
     },
   },
+})
+
+/** It is loaded before the others, so it shares no file with them. */
+const codeCache = defineConfig({
+  input: 'dist/runs/files/code-cache.js',
+  platform: 'node',
+  output: { file: 'dist/bundle/code-cache.cjs', format: 'cjs', strict: true },
 })
 
 /** `locksim/core`: one file with everything it imports. */
@@ -199,4 +215,4 @@ const builtins = defineConfig({
 
 const WITH_SQL_TEXT = { '#sql-text': `${import.meta.dirname}/dist/sim/services/sql/with-text.js` }
 
-export default [node, core('core', WITH_SQL_TEXT), core('core.browser', {}), builtins]
+export default [node, codeCache, core('core', WITH_SQL_TEXT), core('core.browser', {}), builtins]

@@ -8,6 +8,7 @@ const SOURCES = [
   ...['test/answers/mutants', 'test/answers/drawn-mutants', 'test/commands/searches/same-hash'],
   ...['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
   ...['rolldown.config.js', '.ci/build.mjs', '.ci/bundle.mjs', '.ci/declarations.mjs'],
+  '.ci/commonjs.mjs',
 ]
 const MARK = 'dist/sources.sha256'
 

@@ -6,9 +6,11 @@ import { program } from './program.ts'
 /** Time for threads and files to close by themselves. */
 const GRACE_MS = 200
 
-process.exitCode = await program(process.argv.slice(2), processIo())
-
 // The module of a model may have left a timer or a connection open. A slow reader still gets all output.
 const exitWhenWritten = () =>
   process.stdout.write('', () => process.stderr.write('', () => process.exit()))
-setTimeout(exitWhenWritten, GRACE_MS).unref()
+
+export const main = async (): Promise<void> => {
+  process.exitCode = await program(process.argv.slice(2), processIo())
+  setTimeout(exitWhenWritten, GRACE_MS).unref()
+}

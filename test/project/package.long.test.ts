@@ -45,7 +45,7 @@ describe('the package', () => {
     }
     const built = paths.filter((path) => path.startsWith('dist/'))
     expect(built.filter((path) => /\.test\.|\/(bench|test)\/|[^d]\.ts$/.test(path))).toEqual([])
-    const code = built.filter((path) => path.endsWith('.js'))
+    const code = built.filter((path) => /\.c?js$/.test(path))
     expect(code.filter((path) => !path.startsWith('dist/bundle/'))).toEqual([])
     expect(code).toContain('dist/bundle/library.js')
   })

@@ -104,7 +104,7 @@ const LOUD: readonly Break[] = [
   },
   {
     what: 'the library lacks a function',
-    find: /^(export \{ InputError.*)sparsePlan, /m,
+    find: /^(export const \{ InputError.*)sparsePlan, /m,
     replace: '$1',
     release: 'c393ce7e',
     part: 'library',
@@ -137,7 +137,7 @@ const broken = ({ what, find, replace }: Break): string => {
   }
   symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction')
   const bundle = join(copy, 'dist/bundle')
-  const files = readdirSync(bundle).filter((name) => name.endsWith('.js') && name !== 'core.js')
+  const files = readdirSync(bundle).filter((name) => /\.c?js$/.test(name) && name !== 'core.js')
   const changed = files.filter((name) => {
     const path = join(bundle, name)
     const text = readFileSync(path, 'utf8')

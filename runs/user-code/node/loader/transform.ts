@@ -1,9 +1,12 @@
 /** Compiles ES modules, TypeScript and decorators to CommonJS. */
 
+// SWC is several times as fast until this output is cached. But it moves the lines that stories and stacks show,
+// and `@swc/core` has an install script, of which npm and pnpm would warn in every project.
+
 import type { SourceMap } from 'node:module'
 import { dirname } from 'node:path/posix'
 import { createJiti } from '../../../files/jiti.ts'
-import { transformCacheOf } from '../../../files/transform-cache.ts'
+import { transformCacheOf } from '../../../files/cache.ts'
 import { setFields } from './class-fields.ts'
 import { hideCommonJs } from './hide-commonjs.ts'
 import { inlineClassNames } from './own-class-name.ts'
@@ -18,7 +21,7 @@ import { definesFields, isLegacy, runTypeScript, settingsFor } from './typescrip
 import type { MappedCode } from './typescript.ts'
 import { shownUrl } from './project-view.ts'
 
-const jiti = createJiti(import.meta.url, { fsCache: transformCacheOf('real-code') })
+let jiti: ReturnType<typeof createJiti> | undefined
 
 /** Files in TypeScript. */
 export const TYPESCRIPT = /\.[cm]?tsx?$/
@@ -214,6 +217,7 @@ const tryBabel = (job: Job, checks = [refuseTopLevelAwait]): string | CompileFai
     comments: false,
     plugins: [...checks, importMeta(name), ...plugins],
   }
+  jiti ??= createJiti(import.meta.url, { fsCache: transformCacheOf('real-code') })
   const code = jiti.transform({ filename: name, ts: isTypeScript, async: false, babel, source })
   const [, failure] = FAILED.exec(code) ?? []
   if (failure === undefined) return code
