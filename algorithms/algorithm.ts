@@ -152,6 +152,23 @@ export interface JobQueue {
   readonly firstJobMs?: number
 }
 
+/** @internal What the processes of real code did in a run, beyond its trace hash. */
+export interface ProcessActivity {
+  /** A digest of all bytes that they sent. */
+  readonly sent: string
+  /** The pairs of consecutive steps that its jobs took, such as `BEGIN, error`. */
+  readonly steps: ReadonlySet<string>
+  /** Whether a process acted for another one, or evaluated a kept file. */
+  readonly isSuspect: boolean
+}
+
+/** @internal The packages of real code that take long to evaluate. */
+export interface LargePackages {
+  readonly names: readonly string[]
+  /** Makes a run in which all processes have the kept copies, or in which each has fresh ones. */
+  readonly watch: (copies: 'kept' | 'fresh', run: () => void) => ProcessActivity
+}
+
 /** What the backend and the client libraries of real code add to the answer on it. */
 export interface RealCodeNotes {
   /** The repair if a deciding request gets this reply. */
@@ -267,6 +284,10 @@ export interface Algorithm<
   readonly mask?: (text: string) => string
   /** @internal What the answer on real code needs to know about its servers and client libraries. */
   readonly realCode?: RealCodeNotes
+  /** @internal Set for real code whose searches can keep packages from one process to the next. */
+  readonly largePackages?: LargePackages
+  /** @internal Called before each run, for a lock that locksim has made of another. */
+  readonly beforeRun?: (() => void) | undefined
   /** @internal Set for real code that declares several permits. */
   readonly semaphore?: Semaphore | undefined
   /**

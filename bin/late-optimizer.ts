@@ -1,21 +1,21 @@
-/** Keeps V8 from optimizing code for a command that ends before this pays: that takes a third of the CPU time of its first half second. */
+/** Keeps V8 from optimizing code for a search that ends before this pays, which would take a third of its CPU time. */
 
 import { setFlagsFromString } from 'node:v8'
 
-/** How much bytecode a function runs before V8 considers it for optimization: by default, and for a short command. */
+/** How much bytecode a function runs by default before V8 considers it for optimization. */
 const USUAL_BUDGET = 67_584
-const SHORT_BUDGET = 10 * USUAL_BUDGET
-/** Longer campaigns are slower with the higher budget. */
-const SHORT_MS = 500
 
-const setBudget = (budget: number): void => setFlagsFromString(`--interrupt-budget=${budget}`)
+/** Multiples of that. Longer campaigns are slower with the higher one. */
+const FACTORS = { usual: 1, short: 12 }
+
+let current = FACTORS.usual
 
 /**
- * For a short time, only the hottest functions are optimized. Only the V8 of Node 20 has this flag with this default.
- * It saves CPU time, but little waiting on a machine with a free core.
+ * Sets it for all threads. Only the V8 of Node 20 has this flag with this default. A command must set it back, because V8
+ * rejects a code cache that was written with other flags.
  */
-export const delayOptimizer = (): void => {
-  if (!process.versions.v8.startsWith('11.3.')) return
-  setBudget(SHORT_BUDGET)
-  setTimeout(() => setBudget(USUAL_BUDGET), SHORT_MS).unref()
+export const optimizeFor = (search: keyof typeof FACTORS): void => {
+  if (!process.versions.v8.startsWith('11.3.') || FACTORS[search] === current) return
+  current = FACTORS[search]
+  setFlagsFromString(`--interrupt-budget=${current * USUAL_BUDGET}`)
 }

@@ -15,7 +15,13 @@ import { askDiff } from '../options/ask-diff.ts'
 import type { DiffOptions } from '../options/ask-diff.ts'
 import { defineCommand } from '../command.ts'
 import { RUNS_MAX } from '../options/fuzz-budget.ts'
-import { DUE_FLAG, FAULTS_FLAG, FENCING_FLAG, WORKERS_FLAG } from '../options/lock-flags.ts'
+import {
+  DUE_FLAG,
+  FAULTS_FLAG,
+  FENCING_FLAG,
+  ISOLATE_FLAG,
+  WORKERS_FLAG,
+} from '../options/lock-flags.ts'
 import { collected, duration, wholeNumber } from '../options/option-values.ts'
 import { INTERRUPTED } from '../terminal/io.ts'
 import { printDiff } from '../results/print-diff.ts'
@@ -58,6 +64,7 @@ export const command = defineCommand<DiffOptions>({
       )
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
       .option(...WORKERS_FLAG)
+      .option(...ISOLATE_FLAG)
       .option(...FAULTS_FLAG)
       .option('--guarantee <name>', 'compare this guarantee only')
       .option(...FENCING_FLAG)
@@ -97,6 +104,7 @@ export const command = defineCommand<DiffOptions>({
         : await diff(versions, {
             ...withoutLoading(request, beganMs),
             workers: options.workers ?? availableParallelism(),
+            isolate: options.isolate,
             signal,
             progress({ runs, share, isSearching }) {
               noteShare(share)

@@ -3,7 +3,6 @@
 import { answered } from '../../runs/commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { fuzzEach } from '../../runs/commands/fuzz/fuzz-campaign.ts'
-import { isTrusted } from '../../runs/engine/plan/loaded.ts'
 import { fuzzLine } from '../../runs/output/text/fuzz-text.ts'
 import { printable } from '../../runs/engine/plan/printable.ts'
 import { RUNS_OF_OPERATION } from '../../runs/engine/workloads/operation/operation-workload.ts'
@@ -12,11 +11,12 @@ import type { FuzzOptions } from '../options/ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
 import { fuzzActivity } from '../terminal/fuzz-activity.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../options/fuzz-budget.ts'
-import { delayOptimizer } from '../late-optimizer.ts'
+import { optimizeFor } from '../late-optimizer.ts'
 import {
   DUE_FLAG,
   FAULTS_FLAG,
   FENCING_FLAG,
+  ISOLATE_FLAG,
   LOCKS_OR_OPERATIONS_ARGUMENT,
   SET_FLAG,
   WORKERS_FLAG,
@@ -27,6 +27,9 @@ import { SERVICE } from '../options/service-flag.ts'
 import { TRUST } from '../options/trust.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 import { liveCampaign, startProgress } from '../terminal/progress.ts'
+
+/** A search for the first violation that has made so many random runs is likely to be a long one. */
+const SHORT_RUNS = 50
 
 export const command = defineCommand<FuzzOptions>({
   example:
@@ -42,6 +45,7 @@ export const command = defineCommand<FuzzOptions>({
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
       .option(...WORKERS_FLAG)
+      .option(...ISOLATE_FLAG)
       .option(...FAULTS_FLAG)
       .option(
         '--until <end>',
@@ -82,7 +86,10 @@ export const command = defineCommand<FuzzOptions>({
     const request: FuzzRequest = {
       ...asked.request,
       signal,
-      progress: ({ share }) => noteShare(share),
+      progress({ share, runs }) {
+        noteShare(share)
+        if (runs >= SHORT_RUNS) optimizeFor('usual')
+      },
     }
     const { html } = options
     const index =
@@ -92,13 +99,15 @@ export const command = defineCommand<FuzzOptions>({
     const finished = (result: FuzzResult): void => {
       if (isTable) writePage(fuzzLine(answered(result), styleOf(io)), io)
     }
-    if (request.until === 'found' && locks.length === 1 && locks.every(isTrusted)) delayOptimizer()
+    const isShort = request.until === 'found' && locks.length === 1 && !locks[0]?.isRealCode
+    if (isShort) optimizeFor('short')
     const ended = await fuzzEach(locks, request, {
       isBrief,
       begun: (lock, status) => follow(() => fuzzActivity(lock, status(), request, isBrief)),
       finished,
       notice: (text) => io.err(`locksim: ${printable(text)}\n`),
     }).finally(clear)
+    optimizeFor('usual')
     follow(() => ({ phase: 'writing the report' }))
     const worst = await printFuzz({ ...asked, ended, index }, options, io)
     return exitCode(worst, false)

@@ -30,6 +30,7 @@ import { writeJson } from '../terminal/io.ts'
 import {
   DUE_FLAG,
   FENCING_FLAG,
+  ISOLATE_FLAG,
   LOCKS_ARGUMENT,
   SET_FLAG,
   WORKERS_FLAG,
@@ -46,6 +47,7 @@ interface MatrixOptions extends LockFlags, WorkloadSettings {
   readonly seed?: number
   readonly under?: readonly string[]
   readonly workers?: number
+  readonly isolate?: boolean
   readonly format?: string
   readonly json?: boolean
 }
@@ -71,6 +73,7 @@ export const command = defineCommand<MatrixOptions>({
         collected,
       )
       .option(...WORKERS_FLAG)
+      .option(...ISOLATE_FLAG)
       .option(...FENCING_FLAG)
       .option(...SET_FLAG)
       .option(...SERVICE)
@@ -119,6 +122,7 @@ export const command = defineCommand<MatrixOptions>({
       seeds: options.seeds ?? SEEDS_BY_DEFAULT,
       firstSeed: options.seed ?? 0,
       workers: options.workers ?? availableParallelism(),
+      isolate: options.isolate,
       overrides,
       recordedSeeds,
       row(row) {

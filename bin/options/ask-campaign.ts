@@ -19,6 +19,7 @@ export interface CampaignFlags extends LockFlags, WorkloadSettings {
   readonly time?: number
   readonly seed?: number
   readonly workers?: number
+  readonly isolate?: boolean
   readonly faults?: string
   readonly guarantee?: string
   readonly full?: boolean

@@ -75,7 +75,11 @@ export const askFuzz = async (
   const everyLock = wanted.length === 0
   const locks = everyLock
     ? algorithms
-    : await loadUntrusted([...new Set(wanted)], { typed: names, trust: options.trust })
+    : await loadUntrusted(
+        [...new Set(wanted)],
+        { typed: names, trust: options.trust },
+        { runsInThreads: options.html === undefined },
+      )
   const isTimed = options.time !== undefined && until !== 'found' && options.runs === undefined
   const byDefault = isTimed ? RUNS_MAX : runsFor(locks)
   const asked = {
@@ -89,6 +93,7 @@ export const askFuzz = async (
     ...before?.asked,
     ...asked,
     workers: options.workers ?? availableParallelism(),
+    isolate: options.isolate,
     ...given({ accept: options.accept, folder: out, fresh: options.fresh }),
   } as FuzzRequest
   const { able, skipped } = withTokens(locks, { everyLock, ...request })
@@ -107,5 +112,6 @@ export const askFuzz = async (
 export const fuzzOptions = (request: FuzzRequest): readonly string[] => [
   ...campaignWords(request),
   ...(request.accept === undefined ? [] : ['--accept', request.accept.join(',')]),
+  ...(request.isolate === true ? ['--isolate'] : []),
   ...(request.folder === undefined ? [] : ['--out', request.folder]),
 ]

@@ -18,6 +18,11 @@ export const WORKERS_FLAG = [
   wholeNumber(1, 256),
 ] as const
 
+export const ISOLATE_FLAG = [
+  '--isolate',
+  'load large packages again in each simulated process (slower)',
+] as const
+
 export const FAULTS_FLAG = [
   '--faults <kinds>',
   'only these faults, e.g. pause,clock (see `npx locksim list faults`)',

@@ -8,11 +8,17 @@ import { referenceOf } from '../../runs/engine/plan/loaded.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import type { FuzzReportInput } from '../../runs/output/text/fuzz-text.ts'
 import { runForStory } from '../../runs/explain/story/rerun.ts'
+import type { Story } from '../../runs/explain/story/story.ts'
 import { fuzzOptions } from '../options/ask-fuzz.ts'
 import { DOCS } from '../terminal/docs.ts'
+import { searchSimilar } from './search-similar.ts'
 
 /** The input for the report: the result, the stories of its counterexamples, and the plans of failed runs. */
-export const prepareReport = (result: AnsweredCampaign, request: FuzzRequest): FuzzReportInput => {
+export const prepareReport = (
+  result: AnsweredCampaign,
+  request: FuzzRequest,
+  story?: Story,
+): FuzzReportInput => {
   const { algorithm, mishaps, neverReleased } = result
   const told = result.answer.findings.slice(0, 1)
   const planOf = (failed: { readonly run: number } | undefined) =>
@@ -22,10 +28,21 @@ export const prepareReport = (result: AnsweredCampaign, request: FuzzRequest): F
     reference: referenceOf(algorithm),
     options: fuzzOptions(request),
     stories: new Map(
-      told.map((one) => [one, runForStory(parsePlan(one.counterexample.plan), algorithm)]),
+      told.map((one) => [one, story ?? runForStory(parsePlan(one.counterexample.plan), algorithm)]),
     ),
     docs: DOCS,
     failedPlan: planOf(mishaps[0]),
     stuckPlan: planOf(neverReleased.first),
   }
+}
+
+/** The story for that report from the thread that has loaded real code, so that this one need not. */
+export const storyFromThread = async ({
+  algorithm,
+  answer,
+}: AnsweredCampaign): Promise<Story | undefined> => {
+  const [first] = answer.findings
+  if (first === undefined || algorithm.isRealCode !== true) return undefined
+  const ended = await searchSimilar(algorithm, 'story', parsePlan(first.counterexample.plan))
+  return 'answer' in ended ? ended.answer : undefined
 }

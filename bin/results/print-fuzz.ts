@@ -11,7 +11,7 @@ import { EXIT, worstOf } from '../../runs/engine/run/outcome.ts'
 import type { ExitCode } from '../../runs/engine/run/outcome.ts'
 import { fuzzOptions } from '../options/ask-fuzz.ts'
 import type { AskedFuzz, FuzzOptions } from '../options/ask-fuzz.ts'
-import { prepareReport } from './fuzz-input.ts'
+import { prepareReport, storyFromThread } from './fuzz-input.ts'
 import { writeJson } from '../terminal/io.ts'
 import type { Io } from '../terminal/io.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
@@ -69,7 +69,10 @@ export const printFuzz = async (
     if (results.length === 0 && index !== undefined)
       io.out(`${indexLines(index.path, style).join('')}\n`)
     for (const result of results) {
-      const input = { ...prepareReport(result, request), index: index?.path }
+      const input = {
+        ...prepareReport(result, request, await storyFromThread(result)),
+        index: index?.path,
+      }
       // Errors in the lock's own code need the full report.
       const isFull = options.full === true || result.answer.hasOwnTrouble
       writePage((isFull ? fuzzReport : fuzzBrief)(input, style), io)

@@ -6,6 +6,7 @@ import type { GuaranteeName } from '#checkers'
 import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
 import type { FuzzStatus } from '../../runs/commands/fuzz/fuzz-status.ts'
 import { decides } from '../../runs/engine/run/outcome.ts'
+import { answerText } from '../../runs/output/text/answer-text.ts'
 import type { Activity } from './progress-text.ts'
 
 /** The worst first. */
@@ -28,9 +29,10 @@ const phaseText = ({ phase, nth, of }: FuzzStatus, { timeMs }: FuzzRequest): str
 /** Only what makes the lock fail: almost every lock violates a guarantee that it does not offer. */
 const seenText = (
   algorithm: AnyAlgorithm,
-  { violated, hasDefect }: FuzzStatus,
+  { violated, hasDefect, defect }: FuzzStatus,
   { guarantee }: FuzzRequest,
 ): string | undefined => {
+  if (defect !== undefined) return answerText(algorithm, defect)
   if (hasDefect) return 'a defect'
   const deciding = violated.filter((name) => decides(algorithm, name, guarantee))
   const [, harm] = HARMS.find(([name]) => deciding.includes(name)) ?? []
@@ -49,5 +51,11 @@ export const fuzzActivity = (
     request.signal?.aborted === true
       ? 'interrupted'
       : seen && `Ctrl-C shows it${isBrief ? ' now' : ''}`
-  return { subject: algorithm.name, phase: phaseText(status, request), seen, hint }
+  return {
+    subject: algorithm.name,
+    phase: phaseText(status, request),
+    seen,
+    isDefect: status.defect !== undefined,
+    hint,
+  }
 }

@@ -7,6 +7,8 @@ export interface Activity {
   readonly phase: string
   /** What has been found so far. */
   readonly seen?: string | undefined
+  /** Whether that is the sentence of a defect, which matters more than the phase. */
+  readonly isDefect?: boolean
   /** Only for terminals. */
   readonly hint?: string | undefined
 }
@@ -41,19 +43,23 @@ export const shareActivity = (
 const joined = (parts: readonly (string | undefined)[]): string =>
   parts.filter((part) => part !== undefined).join('  ')
 
-/** The line for a terminal of this width, or else for a log. A narrow terminal loses the subject first, then the hint, then what was seen. */
+/** The line for a terminal of this width, or else for a log. A narrow terminal loses the subject first, then the hint, then what was seen, or the phase after a defect. */
 export const progressLine = (
-  { subject, phase, seen, hint }: Activity,
+  { subject, phase, seen, isDefect = false, hint }: Activity,
   seconds: number,
   columns: number | undefined,
 ): string => {
   const soFar = seen && `so far: ${seen}`
   if (columns === undefined) return joined([subject, clockOf(seconds), phase, soFar])
-  const main = `${clockOf(seconds)} ${SPINNER[Math.floor((seconds % 1) * SPINNER.length)]} ${phase}`
+  const clock = `${clockOf(seconds)} ${SPINNER[Math.floor((seconds % 1) * SPINNER.length)]}`
+  const main = `${clock} ${phase}`
   const lines = [
     [subject, main, soFar, hint],
     [main, soFar, hint],
     [main, soFar],
   ].map(joined)
-  return lines.find(({ length }) => length < columns) ?? main.slice(0, columns - 1)
+  return (
+    lines.find(({ length }) => length < columns) ??
+    (isDefect ? `${clock} ${soFar}` : main).slice(0, columns - 1)
+  )
 }

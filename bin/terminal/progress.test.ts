@@ -23,6 +23,12 @@ describe('the text of the line', () => {
     expect(progressLine(activity, 12, columns)).toBe(line)
   })
 
+  it('gives up the phase for the sentence of a defect', () => {
+    expect(progressLine({ ...activity, isDefect: true }, 12, 40)).toBe(
+      '0:12 - so far: two clients got in',
+    )
+  })
+
   it('has a bar and the time left for work that ends with its runs', () => {
     expect(shareActivity('redlock', 0.5, 10, true).phase).toBe(
       '██████████░░░░░░░░░░  50 %  0:10 left',
@@ -46,8 +52,16 @@ describe('while a command waits', () => {
     })
     onTestFinished(clear)
     follow(() => activity)
-    return { lines, clear }
+    return { lines, follow, clear }
   }
+
+  it('a log gets one line for a defect, without waiting for its turn', () => {
+    const { lines, follow } = followed(undefined)
+    vi.advanceTimersByTime(3_000)
+    follow(() => ({ ...activity, isDefect: true }))
+    vi.advanceTimersByTime(5_000)
+    expect(lines).toEqual(['my-lock  0:03  run 212 of 500  so far: two clients got in'])
+  })
 
   it('a terminal has a line at once, several each second, and none afterwards', () => {
     const { lines, clear } = followed(80)

@@ -12,6 +12,8 @@ const REDRAW_MS = 200
 /** A log gets its first line after this time, and then one at this interval. */
 const LOG_FIRST_MS = 10_000
 const LOG_EVERY_MS = 15_000
+/** A defect gets a line at once, unless the command is so young that its report may be about to follow. */
+const LOG_DEFECT_MS = 2_000
 
 /** The progress line of a command. */
 export interface Progress {
@@ -27,12 +29,19 @@ export const startProgress = ({ progress: output }: Pick<Io, 'progress'>): Progr
   const isLog = output.columns === undefined
   const beganMs = performance.now()
   let dueMs = isLog ? LOG_FIRST_MS : 0
+  let lookedMs = LOG_DEFECT_MS - REDRAW_MS
+  let logged: string | undefined
   let timer: NodeJS.Timeout | undefined
   const drawIfDue = (activity: (seconds: number) => Activity): void => {
     const ms = performance.now() - beganMs
-    if (ms < dueMs) return
+    if (ms < Math.min(dueMs, lookedMs + REDRAW_MS)) return
+    lookedMs = ms
+    const now = activity(ms / 1_000)
+    const defect = now.isDefect === true ? now.seen : logged
+    if (ms < dueMs && defect === logged) return
+    logged = defect
     dueMs = ms + (isLog ? LOG_EVERY_MS : REDRAW_MS)
-    output.show(printable(progressLine(activity(ms / 1_000), ms / 1_000, output.columns)))
+    output.show(printable(progressLine(now, ms / 1_000, output.columns)))
   }
   return {
     follow(activity) {

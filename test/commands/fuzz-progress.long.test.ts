@@ -47,8 +47,10 @@ describe('a terminal', () => {
       'trying the fix',
     ])
     expect(all[0]).toMatchObject({ phase: 'fixed runs', seen: undefined, hint: undefined })
-    expect(all).toContainEqual(expect.objectContaining({ phase: 'run 60 of 60', seen: 'a defect' }))
-    expect(all.at(-1)).toMatchObject({ seen: 'a defect', hint: 'Ctrl-C shows it now' })
+    const seen = 'client-1 removes the lock of client-2'
+    expect(all).toContainEqual(expect.objectContaining({ phase: 'fixed runs', seen }))
+    expect(all).toContainEqual(expect.objectContaining({ phase: 'run 60 of 60', seen }))
+    expect(all.at(-1)).toMatchObject({ seen, hint: 'Ctrl-C shows it now' })
   })
 
   it('says nothing of violations that leave the exit code at 0', async () => {

@@ -14,6 +14,7 @@ import { diffResultOf, probingOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
 import { isRegression } from '../../engine/endings/endings.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
+import { keptOrFresh } from '../../engine/run/kept-packages.ts'
 
 type CountedOptions = CampaignOptions & { readonly runs: number }
 
@@ -42,12 +43,13 @@ export const mayBeWorse = ({ failing, ending, wasHidden = false }: SuspectGroup)
   failing === 'after' && !wasHidden && (ending === undefined || isRegression(ending))
 
 /** The same as `diff`, but synchronous. It explains only the first thing that got worse. */
-export const worseHere = (versions: Versions, options: CountedOptions): DiffResult => {
-  const { groups, explain, resultWith } = compareHere(versions, options)
-  for (const group of groups.filter(mayBeWorse)) {
-    const difference = explain(group)
-    const result = difference && resultWith([difference])
-    if (result !== undefined && result.found.length > 0) return result
-  }
-  return resultWith([])
-}
+export const worseHere = (versions: Versions, options: CountedOptions): DiffResult =>
+  keptOrFresh(() => {
+    const { groups, explain, resultWith } = compareHere(versions, options)
+    for (const group of groups.filter(mayBeWorse)) {
+      const difference = explain(group)
+      const result = difference && resultWith([difference])
+      if (result !== undefined && result.found.length > 0) return result
+    }
+    return resultWith([])
+  })

@@ -22,10 +22,11 @@ import type { FoundDifference } from './diff-jobs.ts'
 import { sortedDifferences } from './diff-outcome.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
 import { examinedBy, inOrder, LOST_MAX, probedBy, sumOfLost } from '../fuzz/schedule.ts'
-import { openWorkers } from '../fuzz/workers.ts'
-import type { Workers } from '../fuzz/workers.ts'
+import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
+import type { IsolateOption, Workers } from '../fuzz/workers.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
+import type { Keeping } from '../../engine/run/kept-packages.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { searchedOperation } from './job-failures.ts'
 import type { SearchedOperation } from './job-failures.ts'
@@ -41,7 +42,7 @@ interface DiffProgress {
 }
 
 /** The request for a comparison. Without a time limit, the same request gives the same result. */
-export interface DiffRequest extends CampaignOptions {
+export interface DiffRequest extends CampaignOptions, IsolateOption {
   /** Maximum number of plans. */
   readonly runs: number
   /** Time limit in ms of real time. The likeliest differences are examined to the end, even if that takes longer. */
@@ -210,12 +211,11 @@ const comparisonOf = async (
   return { sums: sums(), suspects: [] }
 }
 
-/**
- * Compares two versions of a lock. The number of threads does not affect the result.
- *
- * @throws InputError for an invalid request
- */
-export const diff = async (versions: Versions, request: DiffRequest): Promise<DiffResult> => {
+const compareVersions = async (
+  versions: Versions,
+  request: DiffRequest,
+  keeping: Keeping,
+): Promise<DiffResult> => {
   refuseMixed(versions)
   const { before, after } = versions
   const { runs, signal } = request
@@ -223,7 +223,7 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
   const { prepared } = comparedPlans(versions, options)
   const isSlow = [before, after].some((one) => one.isRealCode)
   const state = new DiffState(request, prepared)
-  const workers = openWorkers([after, before], request.workers ?? 1)
+  const workers = openWorkers([after, before], request.workers ?? 1).within({ keeping })
   const found: FoundDifference[] = []
   const undecided: string[] = []
   const close = (): void => void workers.close()
@@ -274,3 +274,11 @@ export const diff = async (versions: Versions, request: DiffRequest): Promise<Di
   const result = diffResultOf(versions, options, done, found)
   return { ...result, undecided: [...result.undecided, ...undecided], stopped }
 }
+
+/**
+ * Compares two versions of a lock. The number of threads does not affect the result.
+ *
+ * @throws InputError for an invalid request
+ */
+export const diff = (versions: Versions, request: DiffRequest): Promise<DiffResult> =>
+  searchKeptOrFresh(request, (keeping) => compareVersions(versions, request, keeping))

@@ -12,6 +12,7 @@ import { isTrusted } from '../../engine/plan/loaded.ts'
 import type { Plan, Skip } from '../../engine/plan/plan.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { reportProgress } from '../../engine/run/job-progress.ts'
+import { keepsPackages, sharedStateIn } from '../../engine/run/kept-packages.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { isTimeUp } from '../../engine/run/time-up.ts'
@@ -106,7 +107,9 @@ const runAgain = (algorithm: AnyAlgorithm, sum: CampaignSum, done: readonly Done
     const { seed } = plan
     const again = run(plan, { algorithm, checkers: [] })
     const message = rerunRemark(algorithm.name, { seed, hash }, again.hash)
-    if (message !== undefined) addError(sum, { run: number, seed, message })
+    if (message === undefined) continue
+    if (keepsPackages(algorithm)) throw sharedStateIn(algorithm)
+    addError(sum, { run: number, seed, message })
   }
 }
 

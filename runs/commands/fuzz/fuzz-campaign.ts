@@ -6,8 +6,11 @@ import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { PART_RUNS, planOfRun } from './campaign.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { fencingOf } from '../../engine/plan/fencing.ts'
-import { isReachable, isTrusted, referenceOf } from '../../engine/plan/loaded.ts'
+import { isLoaded, isReachable, isTrusted, referenceOf } from '../../engine/plan/loaded.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
+import { keptOrFresh } from '../../engine/run/kept-packages.ts'
+import type { Keeping } from '../../engine/run/kept-packages.ts'
 import { auditDeterminism } from '../../user-code/threads/audit.ts'
 import type { PlansPool } from '../../user-code/threads/plans-pool.ts'
 import { takeLoadedThread } from '../../user-code/threads/dry-run.ts'
@@ -22,11 +25,11 @@ import { FuzzState } from './fuzz-state.ts'
 import { StatusBoard } from './fuzz-status.ts'
 import type { FuzzStatus } from './fuzz-status.ts'
 import type { Journal } from './journal.ts'
-import { PHASES, phasesWith } from './phases.ts'
+import { FIRST_STORY_PHASES, PHASES, phasesWith } from './phases.ts'
 import { runPhases, runPhasesHere } from './run-phases.ts'
-import { isWhole, LOST_MAX, sumOfPart } from './schedule.ts'
+import { isWhole, LOST_MAX, plansJob, sumOfPart } from './schedule.ts'
 import { startTimeLimits } from './time-limits.ts'
-import { openWorkers, thisThread, workerOf } from './workers.ts'
+import { openWorkers, searchKeptOrFresh, thisThread, workerOf } from './workers.ts'
 import type { Workers } from './workers.ts'
 
 /** Checks the request before the first run. */
@@ -55,7 +58,7 @@ const resumingFrom = (journal: Journal, code: WatchedCode, state: FuzzState) => 
     if (known !== undefined && (state.isShort || !state.endsWith(known))) return known
     const sum = await sumOfPart(workers, algorithm, part)
     const isFinal = isWhole(sum, range) || sum.lost >= LOST_MAX
-    if (isFinal && (await code.edited()).length === 0) journal.add(range, sum)
+    if (isFinal && (await code.edited()).length === 0 && !state.isAbandoned) journal.add(range, sum)
     return sum
   }
   return phasesWith({ runs: { send } })
@@ -64,18 +67,32 @@ const resumingFrom = (journal: Journal, code: WatchedCode, state: FuzzState) => 
 /** The number of plans that the audit repeats during the campaign. */
 const AUDITED = 5
 
+const auditedPlans = (algorithm: AnyAlgorithm, request: FuzzRequest): readonly Plan[] =>
+  Array.from({ length: Math.min(AUDITED, request.runs) }, (_, number) =>
+    planOfRun(algorithm, sourceOf(request), number),
+  )
+
 /** Audits a module of the user: reports plans that give different runs. */
 const nondeterminismOf = async (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  loaded: PlansPool | undefined,
+  {
+    loaded,
+    guarded,
+    keeping,
+  }: { loaded: PlansPool | undefined; guarded: Workers; keeping: Keeping },
 ): Promise<readonly string[]> => {
-  const plans = Array.from({ length: Math.min(AUDITED, request.runs) }, (_, number) =>
-    planOfRun(algorithm, sourceOf(request), number),
-  )
+  const plans = auditedPlans(algorithm, request)
+  if (keeping !== 'fresh' && algorithm.largePackages !== undefined) {
+    // If a repetition differs, the campaign begins again, and the audit below looks for the cause.
+    await guarded
+      .within({ keeping: 'audited', interrupt: request.signal })
+      .run(plansJob, algorithm, plans)
+    return []
+  }
   const found = await auditDeterminism(
     { reference: referenceOf(algorithm), plans },
-    { loaded, interrupt: request.signal },
+    { loaded, interrupt: request.signal, isRealCode: algorithm.isRealCode },
   )
   // Errors that ended a run are found by the campaign itself.
   return found
@@ -87,11 +104,21 @@ const nondeterminismOf = async (
 const threadCountOf = ({ workers = 1, runs }: FuzzRequest): number =>
   Math.min(workers, Math.ceil(runs / PART_RUNS))
 
+/** What one attempt at a campaign uses. */
+interface Attempt {
+  readonly workers: Workers
+  /** The thread that has loaded the lock. */
+  readonly loaded: PlansPool | undefined
+  readonly code: WatchedCode
+  readonly journal: Journal | undefined
+  readonly keeping: Keeping
+}
+
 /** Runs a campaign and the audit. Its findings name the first event that differs, so they replace those of the campaign. */
 const auditedCampaign = async (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  { workers, code, journal }: { workers: Workers; code: WatchedCode; journal: Journal | undefined },
+  { workers, loaded, code, journal, keeping }: Attempt,
   { begun, isBrief = false }: Watcher,
 ): Promise<FuzzResult> => {
   const state = new FuzzState(algorithm, request)
@@ -99,22 +126,28 @@ const auditedCampaign = async (
   const limits = startTimeLimits(request, { isBrief })
   try {
     const isSuspect = isReachable(algorithm) && !isTrusted(algorithm)
-    const loaded = isSuspect ? takeLoadedThread(referenceOf(algorithm)) : undefined
-    const audit = isSuspect ? nondeterminismOf(algorithm, request, loaded) : Promise.resolve([])
-    const guarded = loaded === undefined ? workers : workerOf(loaded)
+    const guarded = (loaded === undefined ? workers : workerOf(loaded)).within({ keeping })
+    const audit = isSuspect
+      ? nondeterminismOf(algorithm, request, { loaded, guarded, keeping })
+      : Promise.resolve([])
     const nearby = isTrusted(algorithm) ? thisThread : guarded
     const isOneThread = loaded !== undefined && threadCountOf(request) === 1
     // The audit needs a module that has made no other runs.
     if (isOneThread || (loaded !== undefined && state.mayEndEarly)) board.phase = 'audit'
     begun?.(algorithm, () => board.now())
     if (board.phase === 'audit') await audit
-    const resources = { board, nearby, workers: isOneThread ? nearby : workers }
-    const phases = journal === undefined ? PHASES : resumingFrom(journal, code, state)
+    const resources = { board, nearby, workers: isOneThread ? nearby : workers.within({ keeping }) }
+    const isFirstStory =
+      isBrief && state.isShort && isTrusted(algorithm) && request.guarantee !== undefined
+    const usual = isFirstStory ? FIRST_STORY_PHASES : PHASES
+    const phases = journal === undefined ? usual : resumingFrom(journal, code, state)
     const run = runPhases(phases, { state, limits, isBrief }, resources)
     const [result, nondeterminism] = await Promise.all([run, audit])
     const isKnown = nondeterminism.length > 0 && result.stopped !== 'mishaps'
     return isKnown ? { ...result, nondeterminism } : result
   } finally {
+    // After an error, other threads may still be at work.
+    state.isAbandoned = true
     journal?.close()
     limits.close()
   }
@@ -155,8 +188,18 @@ export const fuzzEach = async (
   try {
     for (const [algorithm, code] of codes) {
       if (request.signal?.aborted === true) break
-      const journal = folder?.journalOf(algorithm)
-      const audited = await auditedCampaign(algorithm, request, { workers, code, journal }, watcher)
+      const loaded = isLoaded(algorithm) ? takeLoadedThread(referenceOf(algorithm)) : undefined
+      const audited = await searchKeptOrFresh(request, (keeping) => {
+        // The runs so far may have hidden something.
+        if (keeping === 'fresh' && request.isolate !== true) folder?.forget(algorithm)
+        const journal = folder?.journalOf(algorithm)
+        return auditedCampaign(
+          algorithm,
+          request,
+          { workers, loaded, code, journal, keeping },
+          watcher,
+        )
+      })
       const result = { ...audited, edited: await code.edited() }
       if (result.edited.length > 0) {
         folder?.forget(algorithm)
@@ -188,7 +231,8 @@ export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzRes
   check(algorithm, request)
   const limits = startTimeLimits(request)
   try {
-    return runPhasesHere(PHASES, { state: new FuzzState(algorithm, request), limits })
+    const search = () => runPhasesHere(PHASES, { state: new FuzzState(algorithm, request), limits })
+    return request.isolate === true ? search() : keptOrFresh(search)
   } finally {
     limits.close()
   }

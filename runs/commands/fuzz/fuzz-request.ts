@@ -10,6 +10,7 @@ import type { Finding } from '../../explain/answer/answer.ts'
 import type { FaultKindName } from '../../plans/random/kinds.ts'
 import type { CampaignOptions } from './campaign.ts'
 import type { CampaignSum, LockError, Strikes, VerdictCounts } from './sum.ts'
+import type { IsolateOption } from './workers.ts'
 
 /** When a campaign ends: after all runs, at its time limit, after the first violation of a guarantee that decides, or the first defect. */
 export const UNTIL = ['runs', 'time', 'found', 'defect'] as const
@@ -27,7 +28,7 @@ export interface FuzzProgress {
 }
 
 /** The request for a campaign. The same request gives the same result, unless there is a time limit. */
-export interface FuzzRequest extends CampaignOptions {
+export interface FuzzRequest extends CampaignOptions, IsolateOption {
   /** Maximum number of random runs. */
   readonly runs: number
   /**

@@ -76,6 +76,8 @@ export class FuzzState {
   readonly findings = new Map<FailingRun, Finding | Unrepeatable | undefined>()
   /** The number of tasks that shrinking has got so far. */
   toShrink = 0
+  /** Whether nobody waits for its result any more. */
+  isAbandoned = false
   private examined: Examined = NOT_EXAMINED
   private readonly accepts: readonly EndingName[]
 
@@ -111,7 +113,8 @@ export class FuzzState {
       this.ended = 'found'
   }
 
-  private hasDefect(failures: readonly Pick<FailingRun, 'ending'>[]): boolean {
+  /** For an operation, a limit that is not accepted counts, too. */
+  hasDefect(failures: readonly Pick<FailingRun, 'ending'>[]): boolean {
     const { failsByLimits = false } = workloadOf(this.algorithm)
     return failures.some(({ ending }) =>
       failsByLimits ? this.accepts.every((name) => name !== ending) : isDefect(ending),

@@ -2,8 +2,9 @@
 
 import { guaranteeNames } from '#checkers'
 import type { GuaranteeName } from '#checkers'
-import { makeProgress, readProgress } from '../../engine/run/job-progress.ts'
+import { makeProgress, readFailures, readProgress } from '../../engine/run/job-progress.ts'
 import type { JobProgress } from '../../engine/run/job-progress.ts'
+import type { AnnouncedFailure } from '../../explain/diagnosis/announce.ts'
 import type { FuzzState } from './fuzz-state.ts'
 import type { Phase } from './phases.ts'
 
@@ -19,6 +20,8 @@ export interface FuzzStatus {
   /** What the result would have if the campaign were interrupted now. */
   readonly violated: readonly GuaranteeName[]
   readonly hasDefect: boolean
+  /** The first that was confirmed. */
+  readonly defect: AnnouncedFailure | undefined
 }
 
 /** Follows the tasks of a campaign. */
@@ -29,6 +32,7 @@ export class StatusBoard {
   /** The tasks whose results the campaign has not taken yet, the oldest first. */
   private readonly open = new Map<unknown, { phase: FuzzPhase; progress: JobProgress }>()
   private shrunk = 0
+  private defect: AnnouncedFailure | undefined
 
   constructor(state: FuzzState) {
     this.state = state
@@ -42,8 +46,15 @@ export class StatusBoard {
   }
 
   end(task: unknown): void {
+    this.lookForDefect(this.open.get(task)?.progress)
     this.open.delete(task)
     if (this.phase === 'shrinking') this.shrunk++
+  }
+
+  private lookForDefect(progress: JobProgress | undefined): void {
+    if (this.defect !== undefined || progress === undefined) return
+    const failures = readFailures(progress) as readonly AnnouncedFailure[]
+    this.defect = failures.find(({ ending }) => this.state.hasDefect([{ ending: ending.name }]))
   }
 
   private progressIn(wanted: FuzzPhase): readonly JobProgress[] {
@@ -57,6 +68,7 @@ export class StatusBoard {
     // An interruption drops the parts after the oldest.
     const [oldest] = this.progressIn('runs')
     const bits = oldest === undefined ? 0 : readProgress(oldest, 'violated')
+    for (const one of [...this.progressIn('examination'), oldest]) this.lookForDefect(one)
     const { phase, done, of } = this.step()
     return {
       phase,
@@ -66,6 +78,7 @@ export class StatusBoard {
         (name, bit) => violated.includes(name) || (bits >> bit) % 2 === 1,
       ),
       hasDefect,
+      defect: this.defect,
     }
   }
 

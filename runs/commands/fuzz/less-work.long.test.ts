@@ -94,3 +94,31 @@ describe('a campaign until a defect', () => {
     )
   })
 })
+
+describe('the first story of a built-in lock', () => {
+  const first = async (name: string, more: object) =>
+    (
+      await fuzzEach(
+        [algorithmNamed(name)],
+        { runs: 20, seed: 1, until: 'found', ...more },
+        { isBrief: true },
+      )
+    )[0] as FuzzResult
+  const asked = { guarantee: 'exclusion/effect', faults: ['pause'] }
+
+  it('needs no fixed runs if a random one violates the guarantee that was asked for', async () => {
+    expect(await first('redlock', asked)).toMatchObject({
+      examination: { runs: 0 },
+      stopped: 'found',
+    })
+  })
+
+  it('has them if none does', async () => {
+    const { examination, runs, found } = await first('db-for-update', asked)
+    expect([examination.runs > 0, runs, found]).toEqual([true, 20, []])
+  })
+
+  it('is a defect from a fixed run if no guarantee was asked for', async () => {
+    expect((await first('redis-blind-delete', {})).found[0]?.ending?.name).toBe('ends-other')
+  })
+})

@@ -72,16 +72,22 @@ const examination: Phase<ExamineOptions, Examined> = {
   take: ({ state }, examined) => state.takeExamined(examined),
 }
 
+const earlyRunsOf = ({ request, mayEndEarly }: FuzzState): number =>
+  mayEndEarly ? Math.min(request.runs, PART_RUNS) : 0
+
+const firstRuns = (state: FuzzState): readonly Batch<Part>[] => {
+  state.request.progress?.(state.progress)
+  return state.mayEndEarly ? [{ tasks: state.parts(0, earlyRunsOf(state)), isSmall: true }] : []
+}
+
+const laterRuns = (state: FuzzState): readonly Batch<Part>[] => [
+  { tasks: state.parts(earlyRunsOf(state), state.request.runs), isSmall: false },
+]
+
 /** The random runs, in parts. */
 const runs: Phase<Part, CampaignSum> = {
   name: 'runs',
-  *batches({ state }) {
-    const { request, mayEndEarly } = state
-    const first = mayEndEarly ? Math.min(request.runs, PART_RUNS) : 0
-    request.progress?.(state.progress)
-    if (mayEndEarly) yield { tasks: state.parts(0, first), isSmall: true }
-    yield { tasks: state.parts(first, request.runs), isSmall: false }
-  },
+  batches: ({ state }) => [...firstRuns(state), ...laterRuns(state)],
   isOver: (state) => state.isOver(),
   deadline: (limits) => limits.runs,
   work: partJob.work,
@@ -124,6 +130,21 @@ const shrinking: Phase<ShrinkTask, Finding | Unrepeatable> = {
 
 export const PHASES: readonly Phase[] = [examination, runs, probes, shrinking]
 
-/** The same list with some functions replaced, by the name of their phase. */
+/**
+ * For the first story of one guarantee of a built-in lock. Its first random runs mostly have it, so the fixed runs wait for
+ * those. Without a guarantee they come first, because they tell a defect from a limit.
+ */
+export const FIRST_STORY_PHASES: readonly Phase[] = [
+  { ...runs, batches: ({ state }) => firstRuns(state) },
+  { ...examination, isOver: (state) => state.isFinal },
+  { ...runs, batches: ({ state }) => laterRuns(state) },
+  {
+    ...shrinking,
+    send: (workers, lock, task: ShrinkTask) =>
+      shrinking.send(workers, lock, { ...task, keepsRetries: true }),
+  },
+]
+
+/** `PHASES` with some functions replaced, by the name of their phase. */
 export const phasesWith = (changes: Partial<Record<Phase['name'], Partial<Phase>>>) =>
   PHASES.map((phase): Phase => ({ ...phase, ...changes[phase.name] }))

@@ -27,7 +27,7 @@ const runPhase = async (phase: Phase, context: PhaseContext, resources: Resource
     }
     await inOrder(tasks, send, {
       lanes: workers.lanes,
-      isOver: () => phase.isOver?.(state) === true,
+      isOver: () => state.isAbandoned || phase.isOver?.(state) === true,
       taken(result, task) {
         board.end(task)
         phase.take(context, result, task)

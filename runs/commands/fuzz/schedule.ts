@@ -17,6 +17,9 @@ import type { ExplainOptions, Unrepeatable } from './smallest.ts'
 import { addSum, emptySum } from './sum.ts'
 import type { CampaignSum, LockError } from './sum.ts'
 import { InputError } from '../../engine/plan/errors.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { sparsePlan } from '../../engine/plan/sparse.ts'
+import { tryTrial } from '../../engine/run/trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
@@ -41,19 +44,22 @@ export const inOrder = async <Item, Answer>(
   const waiting = new Map<number, { readonly answer: Answer; readonly item: Item }>()
   let begun = 0
   let next = 0
+  let hasEnded = false
   const lane = async (): Promise<void> => {
     while (!isOver()) {
       const { value: item, done } = open.next()
       if (done === true) return
       const index = begun++
       waiting.set(index, { answer: await run(item), item })
+      // Another lane has failed.
+      if (hasEnded) return
       for (let first = waiting.get(next); first !== undefined; first = waiting.get(next)) {
         waiting.delete(next++)
         taken(first.answer, first.item)
       }
     }
   }
-  await Promise.all(Array.from({ length: lanes }, lane))
+  await Promise.all(Array.from({ length: lanes }, lane)).finally(() => (hasEnded = true))
 }
 
 /** Some runs of a campaign, as they are sent to a worker. */
@@ -74,6 +80,13 @@ export const partJob: Job<Part, CampaignSum> = {
     naming === undefined
       ? runCampaign(algorithm, source, runs)
       : runNaming(algorithm, source, runs, naming),
+}
+
+/** Only runs plans. The campaign reports the errors of the lock. */
+export const plansJob: Job<readonly Plan[], void> = {
+  module,
+  name: 'plansJob',
+  work: (algorithm, plans) => plans.forEach((plan) => tryTrial(algorithm, sparsePlan(plan), {})),
 }
 
 /** Makes the fixed runs of a lock. */

@@ -20,6 +20,7 @@ import { parsePlan } from '../../engine/plan/plan.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { settingsIn } from '../../engine/plan/workload-settings.ts'
+import { keepsPackages, sharedStateIn } from '../../engine/run/kept-packages.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { reportProgress } from '../../engine/run/job-progress.ts'
 import { withRecall } from '../../engine/run/recall.ts'
@@ -41,6 +42,8 @@ export interface ExplainOptions {
   readonly asDrawn?: boolean
   /** If it is a limit, only its name and its repair are wanted. */
   readonly mayBeRough?: boolean
+  /** Do not let clients retry sooner. A story hides the retries, and they can make each try ten times as long. */
+  readonly keepsRetries?: boolean
 }
 
 /** A failing run in words, for messages about one that cannot be repeated. */
@@ -90,6 +93,7 @@ const beginShrinking = (
   const isAllowed: Fails = (plan) => {
     begun(run)
     if (settingsIn(source) && !settingsIn(plan.workload)) return false
+    if (wanted.keepsRetries === true && plan.workload.retryMs < drawn.workload.retryMs) return false
     // Shrinking replaces faults with calmer kinds, which may be kinds that the user did not ask for.
     return plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
   }
@@ -201,6 +205,7 @@ const explainingBy =
       return { guarantee: failure.guarantee, ...made }
     } catch (error) {
       if (!(error instanceof InputError || error instanceof SimulationError)) throw error
+      if (keepsPackages(algorithm)) throw sharedStateIn(algorithm)
       // Both plans violated the guarantee before, so the plan is not the reason.
       const what = `${failingRunText(algorithm, failure)}, but not every time the same plan was run`
       return { unrepeatable: `${what}\n${STATEFUL_CAUSE}` }

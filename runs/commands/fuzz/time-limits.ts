@@ -25,7 +25,7 @@ export interface TimeLimits {
   readonly runs: Deadline
   /** Their time begins with the first call, when the runs have ended. */
   afterRuns(): LaterDeadlines
-  /** Stops listening to the signal. */
+  /** Ends the work that is left, and stops listening to the signal. */
   close(): void
 }
 
@@ -58,6 +58,9 @@ export const startTimeLimits = (
       current = [probes, shrinking]
       return (later = { probes, shrinking })
     },
-    close: () => signal?.removeEventListener('abort', interrupt),
+    close() {
+      signal?.removeEventListener('abort', interrupt)
+      interrupt()
+    },
   }
 }

@@ -1,10 +1,13 @@
 /** Workers run jobs: in this thread, or in threads that may crash. Jobs are plain data, so other machines could run them too. */
 
+import { warn } from '../../engine/plan/warn.ts'
 import { setImmediate } from 'node:timers/promises'
 import type { AnyAlgorithm } from '#algorithms'
 import { isReachable, isTrusted, referenceOf } from '../../engine/plan/loaded.ts'
 import { withProgress } from '../../engine/run/job-progress.ts'
 import type { JobProgress } from '../../engine/run/job-progress.ts'
+import { SharedStateError, sharedStateIn, withPackages } from '../../engine/run/kept-packages.ts'
+import type { Keeping } from '../../engine/run/kept-packages.ts'
 import { lockOf } from '../../user-code/threads/load-in-thread.ts'
 import { openPool } from '../../user-code/threads/pool.ts'
 import type { TaskEnd, GuardedPool, TaskEntry } from '../../user-code/threads/pool.ts'
@@ -27,6 +30,8 @@ interface JobControls {
   /** Once it is aborted, a job that hangs soon ends with a lock error of the kind `closed`. */
   readonly interrupt?: AbortSignal | undefined
   readonly progress?: JobProgress
+  /** Unless it is `fresh`, the default, jobs may throw a `SharedStateError`. */
+  readonly keeping?: Keeping
 }
 
 /** Runs jobs, one after the other or several at once. */
@@ -39,19 +44,24 @@ export interface Workers {
     input: Input,
     others?: readonly AnyAlgorithm[],
   ): Promise<TaskEnd<Answer>>
-  /** The same workers, with these controls for their jobs. */
+  /** The same workers, with these further controls for their jobs. */
   within(controls: JobControls): Workers
   /** Ends running jobs with an error of the kind `closed`. */
   close(): Promise<void>
 }
 
-const here = ({ deadline, progress }: JobControls): Workers => ({
+type SentControls = Omit<JobControls, 'interrupt'>
+
+const controlled = <Answer>(
+  { deadline, progress, keeping = 'fresh' }: SentControls,
+  work: () => Answer,
+): Answer => until(deadline, () => withProgress(progress, () => withPackages(keeping, work)))
+
+const here = (controls: JobControls): Workers => ({
   lanes: 1,
-  within: here,
+  within: (more) => here({ ...controls, ...more }),
   async run({ work }, algorithm, input, others = []) {
-    const answer = until(deadline, () =>
-      withProgress(progress, () => work(algorithm, input, others)),
-    )
+    const answer = controlled(controls, () => work(algorithm, input, others))
     // Lets the event loop run, so that signals can arrive.
     await setImmediate()
     return { answer }
@@ -63,14 +73,12 @@ const here = ({ deadline, progress }: JobControls): Workers => ({
 export const thisThread: Workers = here({})
 
 /** A job as it is sent to a thread. */
-interface SentJob {
+interface SentJob extends SentControls {
   readonly module: string
   readonly name: string
   /** The lock, and the others. */
   readonly references: readonly string[]
   readonly input: unknown
-  readonly deadline?: Deadline | undefined
-  readonly progress?: JobProgress | undefined
 }
 
 /** Runs a job in a thread, which loads the locks again. */
@@ -79,17 +87,13 @@ export const runSentJob = async ({
   name,
   references,
   input,
-  deadline,
-  progress,
+  ...controls
 }: SentJob): Promise<unknown> => {
   const jobs = (await import(module)) as Readonly<Record<string, Job<unknown, unknown>>>
   const locks: AnyAlgorithm[] = []
   for (const reference of references) locks.push((await lockOf(reference)).lock)
   const [lock, ...others] = locks
-  return (
-    lock &&
-    until(deadline, () => withProgress(progress, () => jobs[name]?.work(lock, input, others)))
-  )
+  return lock && controlled(controls, () => jobs[name]?.work(lock, input, others))
 }
 
 const ENTRY: TaskEntry = { filename: new URL(import.meta.url), name: 'runSentJob' }
@@ -103,8 +107,8 @@ interface JobThreads {
 
 const inThreads = (threads: JobThreads, controls: JobControls = {}): Workers => ({
   lanes: threads.lanes,
-  within: (other) => inThreads(threads, other),
-  run<Input, Answer>(
+  within: (more) => inThreads(threads, { ...controls, ...more }),
+  async run<Input, Answer>(
     job: Job<Input, Answer>,
     algorithm: AnyAlgorithm,
     input: Input,
@@ -114,9 +118,19 @@ const inThreads = (threads: JobThreads, controls: JobControls = {}): Workers => 
     // Other threads cannot load a lock that is in no file.
     if (!locks.every(isReachable)) return here(controls).run(job, algorithm, input, others)
     const { module, name } = job
-    const { deadline, interrupt, progress } = controls
-    const sent = { module, name, references: locks.map(referenceOf), input, deadline, progress }
-    return threads.pool().run(sent, interrupt) as Promise<TaskEnd<Answer>>
+    const { interrupt, ...sent } = {
+      ...controls,
+      module,
+      name,
+      input,
+      references: locks.map(referenceOf),
+    }
+    const ended = await threads.pool().run(sent, interrupt)
+    const isLost = 'lockError' in ended && ended.lockError.kind !== 'closed'
+    const keeper = locks.find(({ largePackages }) => largePackages !== undefined)
+    // A kept package may have filled the memory, which is not the fault of the lock.
+    if (isLost && keeper && (sent.keeping ?? 'fresh') !== 'fresh') throw sharedStateIn(keeper)
+    return ended as TaskEnd<Answer>
   },
   close: () => threads.close(),
 })
@@ -142,4 +156,23 @@ export const openWorkers = (algorithms: readonly AnyAlgorithm[], count: number):
   const reachable = algorithms.filter(isReachable)
   const wantsThreads = count > 1 ? reachable.length > 0 : !reachable.every(isTrusted)
   return wantsThreads ? newThreads(count) : thisThread
+}
+
+export interface IsolateOption {
+  /** Each simulated process of real code evaluates its large packages again, which is several times as slow. */
+  readonly isolate?: boolean | undefined
+}
+
+/** `keptOrFresh` for a search by workers. */
+export const searchKeptOrFresh = async <Result>(
+  { isolate = false }: IsolateOption,
+  search: (keeping: Keeping) => Promise<Result>,
+): Promise<Result> => {
+  try {
+    return await search(isolate ? 'fresh' : 'sampled')
+  } catch (error) {
+    if (!(error instanceof SharedStateError)) throw error
+    warn(error.message)
+    return search('fresh')
+  }
 }

@@ -9,6 +9,7 @@ import type { PauseAnswer } from './pause-answer.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
+import { keptOrFresh } from '../../engine/run/kept-packages.ts'
 import { lockOf } from '../../user-code/threads/load-in-thread.ts'
 
 /** The question, with the parameters as the user wrote them. */
@@ -22,6 +23,9 @@ export const answerLimit = async (task: LimitTask): Promise<PauseAnswer> => {
   const { lock } = await lockOf(task.reference)
   checkStated('--service', [lock], task.service)
   beginRun(0)
-  if (isOperation(lock)) return answerJobPause(lock, task)
-  return answerPause(lock, { ...task, parameters: parametersFor(lock, task) })
+  return keptOrFresh(() =>
+    isOperation(lock)
+      ? answerJobPause(lock, task)
+      : answerPause(lock, { ...task, parameters: parametersFor(lock, task) }),
+  )
 }

@@ -1,6 +1,7 @@
 /** The matrix: every lock under every fault class. The number of threads does not affect it. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import type { Keeping } from '../../engine/run/kept-packages.ts'
 import type { FaultClass } from '../../plans/random/classes/index.ts'
 import { partsOf } from '../fuzz/campaign.ts'
 import type { RunRange } from '../fuzz/campaign.ts'
@@ -9,9 +10,10 @@ import { addSum, emptySum } from '../fuzz/sum.ts'
 import type { CampaignSum } from '../fuzz/sum.ts'
 import type { ClassOverrides } from '../../plans/scenarios/index.ts'
 import { inOrder, LOST_MAX, sumOfPart } from '../fuzz/schedule.ts'
-import { openWorkers } from '../fuzz/workers.ts'
+import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
+import type { IsolateOption } from '../fuzz/workers.ts'
 
-export interface MatrixRequest {
+export interface MatrixRequest extends IsolateOption {
   readonly algorithms: readonly AnyAlgorithm[]
   readonly faultClasses: readonly FaultClass[]
   /** Runs for each lock and fault class. */
@@ -56,23 +58,25 @@ const rowOf = (algorithm: AnyAlgorithm, sums: ReadonlyMap<FaultClass, PartSums>)
   }),
 })
 
-/** Runs the matrix. The rows are in the order of the locks, whichever runs finish first. */
-export const runMatrix = async ({
-  algorithms,
-  faultClasses,
-  seeds,
-  firstSeed,
-  overrides = {},
-  recordedSeeds = () => [],
-  signal,
-  ...request
-}: MatrixRequest): Promise<readonly MatrixRow[]> => {
+const runRows = async (
+  {
+    algorithms,
+    faultClasses,
+    seeds,
+    firstSeed,
+    overrides = {},
+    recordedSeeds = () => [],
+    signal,
+    ...request
+  }: MatrixRequest,
+  keeping: Keeping,
+  rows: MatrixRow[],
+): Promise<void> => {
   const ranges = [...partsOf({ from: firstSeed, to: firstSeed + seeds })]
   const parts = algorithms.flatMap((algorithm) =>
     faultClasses.flatMap((fault) => ranges.map((runs): Part => ({ algorithm, fault, runs }))),
   )
   const ofOneLock = faultClasses.length * ranges.length
-  const rows: MatrixRow[] = []
   const givenUp = new Set<AnyAlgorithm>()
   let sums = new Map<FaultClass, PartSums>()
   let done = 0
@@ -97,7 +101,7 @@ export const runMatrix = async ({
     request.progress?.(done / parts.length)
   }
 
-  const workers = openWorkers(algorithms, request.workers)
+  const workers = openWorkers(algorithms, request.workers).within({ keeping })
   const sumsOf = async ({ algorithm, fault, runs }: Part): Promise<PartSums> => {
     if (givenUp.has(algorithm)) return emptySums()
     const sumOf = (range: RunRange): Promise<CampaignSum> =>
@@ -121,5 +125,13 @@ export const runMatrix = async ({
   }
   const reached = parts[done]?.algorithm
   if (reached !== undefined) endRow(reached)
+}
+
+/** Runs the matrix. The rows are in the order of the locks, whichever runs finish first. */
+export const runMatrix = async (request: MatrixRequest): Promise<readonly MatrixRow[]> => {
+  const rows: MatrixRow[] = []
+  await searchKeptOrFresh(request, (keeping) =>
+    runRows({ ...request, algorithms: request.algorithms.slice(rows.length) }, keeping, rows),
+  )
   return rows
 }

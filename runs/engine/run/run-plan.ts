@@ -39,6 +39,7 @@ import type { RunContext } from '../workloads/run-context.ts'
 import { headerOf, setupOf } from './setup.ts'
 import type { RunSetup } from './setup.ts'
 import { optionsInRun } from '../plan/service-options.ts'
+import { keepsPackages, runKept } from './kept-packages.ts'
 import { masking } from './masked-events.ts'
 
 /** Options of a run besides its plan. Only the last three affect what happens in it. */
@@ -106,9 +107,22 @@ export const run = <Guarantee extends string = GuaranteeName>(
   plan: Plan,
   options: RunOptions<Guarantee> = {},
 ): RunResult<Guarantee> => {
-  heartbeat()
   const resolved = resolvePlan(plan, options.algorithm)
+  const { algorithm } = resolved
+  // A run with choices from elsewhere cannot be repeated.
+  return keepsPackages(algorithm) && options.choice === undefined
+    ? runKept(algorithm, options, (given) => simulate(plan, resolved, given))
+    : simulate(plan, resolved, options)
+}
+
+const simulate = <Guarantee extends string>(
+  plan: Plan,
+  resolved: RunContext['resolved'],
+  options: RunOptions<Guarantee>,
+): RunResult<Guarantee> => {
+  heartbeat()
   const { algorithm, clients, groups } = resolved
+  algorithm.beforeRun?.()
   const setup = setupOf(resolved)
   const choice = options.choice ?? randomChoice(plan.seed)
   const facts: FactEvent[] = []

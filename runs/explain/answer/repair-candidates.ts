@@ -28,8 +28,8 @@ import { IDEMPOTENCY, REPAIRS } from './repairs.ts'
 /** A change that the simulator can apply. */
 export interface RepairCandidate extends Repair {
   readonly plan: (plan: Plan) => Plan
-  /** The changed lock for one run. */
-  readonly lock?: () => AnyAlgorithm
+  /** The changed lock. */
+  readonly lock?: AnyAlgorithm
 }
 
 /** A plan that violates a guarantee, and how its hold ends. */
@@ -52,7 +52,7 @@ interface Numbered {
 
 /** Gives a lock the tokens of a counter that never fails. */
 class Counter {
-  private last = 0
+  last = 0
   private readonly lock: AnyLock
 
   constructor(lock: AnyLock) {
@@ -68,6 +68,10 @@ class Counter {
 const numbered = (lock: AnyLock): AnyLock => {
   const counter = new Counter(lock)
   return changedLock(lock, {
+    beforeRun() {
+      lock.beforeRun?.()
+      counter.last = 0
+    },
     gives: (parameters) => ({ ...lock.gives(parameters), token: true }),
     acquire: (me, parameters) => counter.acquire(me, parameters as never),
     release: (me, held, parameters) => lock.release(me, (held as Numbered).inner, parameters),
@@ -91,7 +95,7 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
     store: { fencing: 'all' },
   })
   if (options === undefined)
-    return [{ ...chooseRepair(lock, plan, 'paused'), plan: checked, lock: () => numbered(lock) }]
+    return [{ ...chooseRepair(lock, plan, 'paused'), plan: checked, lock: numbered(lock) }]
   const what = plan.store.fencing === 'writes' ? 'the tokens of reads, too' : 'tokens'
   const text = `let the store check ${what} ${IDEMPOTENCY}`
   return [{ ...REPAIRS.tokens, brief: 'check its tokens', plan: checked, text, options }]

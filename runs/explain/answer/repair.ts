@@ -62,7 +62,7 @@ const heldIn = (
 ): number => {
   let held = 0
   for (const plan of plans) {
-    const algorithm = candidate.lock?.() ?? target.algorithm
+    const algorithm = candidate.lock ?? target.algorithm
     const { verdict = 'violated' } = observe(
       { ...target, algorithm },
       bounded(candidate.plan(plan)),

@@ -14,6 +14,7 @@ import { diagnose } from './diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { endingOf } from './how-it-ended.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
+import { announceFailure } from './announce.ts'
 import type { FailingRun } from './failing-run.ts'
 
 /** Guarantees whose violation does no harm by itself. In a fixed run they show a broken rule. */
@@ -83,10 +84,10 @@ export const confirmFailure = <One extends FailingRun>(
   failure: One,
 ): One | undefined => {
   const { guarantee, plan, isDefectOnly = false } = failure
-  const ending = diagnose({ algorithm, guarantee }, plan)?.ending.name
-  return ending === undefined || (isDefectOnly && !isDefect(ending))
-    ? undefined
-    : { ...failure, ending }
+  const found = diagnose({ algorithm, guarantee }, plan)
+  if (found === undefined || (isDefectOnly && !isDefect(found.ending.name))) return undefined
+  announceFailure({ algorithm, guarantee }, found)
+  return { ...failure, ending: found.ending.name }
 }
 
 /** Failures that look like the same defect and are examined. Most of those that need a limit as well are like their neighbours. */

@@ -24,6 +24,7 @@ import type { Examined } from './examined.ts'
 import { planJobScene } from '../../plans/fixed/operation/job-scenes.ts'
 import { JobSweep } from '../../plans/fixed/operation/job-sweep.ts'
 import type { JobScenes } from '../../plans/fixed/operation/job-scenes.ts'
+import { announceFailure } from '../diagnosis/announce.ts'
 import { hasFailure, withoutShadowed } from '../diagnosis/failing-run.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { watchWeakness } from './weak-invariant.ts'
@@ -115,7 +116,9 @@ class OperationExaminer {
     if (hasFailure(this.failures, { guarantee, ending })) return
     const found = diagnose({ algorithm: this.operation, guarantee }, plan)
     const named = found && { guarantee, ending: found.ending.name, plan: found.plan }
-    if (named && !hasFailure(this.failures, named)) this.failures.push(named)
+    if (!named || hasFailure(this.failures, named)) return
+    announceFailure({ algorithm: this.operation, guarantee }, found)
+    this.failures.push(named)
   }
 }
 

@@ -47,6 +47,7 @@ import { refusalScenes } from '../../plans/fixed/refusals.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { STORE } from '../../engine/plan/lock-setup.ts'
+import { announceFailure } from '../diagnosis/announce.ts'
 import { hasFailure } from '../diagnosis/failing-run.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { examineOperation } from './examine-operation.ts'
@@ -160,6 +161,7 @@ class Examiner {
       this.isKnown(found.ending, found.plan)
     )
       return
+    announceFailure({ algorithm: this.lock, guarantee }, found)
     const key = defectKeyOf(found.ending, found.plan)
     this.defects.push({ guarantee, ending: found.ending.name, plan: found.plan, key })
   }

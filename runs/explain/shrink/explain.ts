@@ -5,6 +5,7 @@ import { InputError } from '../../engine/plan/errors.ts'
 import { referenceOf } from '../../engine/plan/loaded.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
+import { keepsPackages, sharedStateIn, withPackages } from '../../engine/run/kept-packages.ts'
 import { runWithFacts } from '../../engine/run/recall.ts'
 import { causeOf } from './cause.ts'
 import { COUNTEREXAMPLE_FORMAT } from './counterexample.ts'
@@ -34,10 +35,11 @@ export const counterexampleOf = ({
   minimal,
   everyFault,
 }: CounterexampleInput): Counterexample => {
-  const { result, facts } = runWithFacts(plan, { algorithm })
+  const { result, facts } = withPackages('fresh', () => runWithFacts(plan, { algorithm }))
   const { hash, verdicts } = result
   const found = verdicts.find((one) => one.guarantee === guarantee)
   if (found?.verdict !== 'violated') {
+    if (keepsPackages(algorithm)) throw sharedStateIn(algorithm)
     throw new InputError(
       `this plan is no counterexample: ${guarantee} of ${algorithm.name} is ${found?.verdict ?? 'not checked'} on it`,
     )

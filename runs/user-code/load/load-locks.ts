@@ -40,6 +40,10 @@ const importOnce = (path: string, file: string): ImportedModule => {
   return imported
 }
 
+/** The files that were read while models were loaded. A file that two of them import reads only for the first. */
+export const readByModels = (): readonly string[] =>
+  [...modules.values()].flatMap(({ read }) => [...read])
+
 /** A hint if the file exists with an extension: ` (did you mean ./my-lock.ts?)`. */
 export const fileHint = (path: string): string => {
   const found = EXTENSIONS.map((extension) => `${path}${extension}`).find((name) =>

@@ -17,6 +17,7 @@ import { UNSEEN_HOLDER } from '../real/observe-holder.ts'
 import { secretsOf } from '../node/secrets.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { maskedData } from '../../engine/run/masked-events.ts'
+import { withLargePackages } from '../real/large-packages.ts'
 
 const unpatchedText = (client: string): string =>
   `locksim cannot follow the requests of ${client}, so it may blame the wrong job of a process`
@@ -46,26 +47,30 @@ const withWarnings = <Result>(warnings: readonly string[], start: () => Result):
 
 const observeModule = (path: string, file: string, exportName?: string) => {
   const { modules, patches } = theRealm()
-  const [{ declared, takesLost, inputs, warnings, ...seen }, files] = modules.withFiles(() => {
-    const { declared, takesLost, inputs, warnings, ...exported } = inspectModule(
-      path,
-      file,
-      exportName,
-    )
-    const name = declared.name ?? nameFrom(file)
-    const lock = withWarnings(warnings, () =>
-      observeLock(path, file, declared, { name, exportName, ...exported }),
-    )
-    const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
-    return { ...lock, declared, takesLost, inputs, warnings, reactsToStop: reacts }
-  })
+  const [{ declared, takesLost, inputs, warnings, largePackages, ...seen }, files] =
+    modules.withFiles(() => {
+      const { declared, takesLost, inputs, warnings, ...exported } = inspectModule(
+        path,
+        file,
+        exportName,
+      )
+      const name = declared.name ?? nameFrom(file)
+      const [lock, large] = withWarnings(warnings, () =>
+        withLargePackages(() =>
+          observeLock(path, file, declared, { name, exportName, ...exported }),
+        ),
+      )
+      const reacts = declared.reactsToStop ?? reactsToStop(realLock(lock))
+      const largePackages = declared.isolate === true ? undefined : large
+      return { ...lock, declared, takesLost, inputs, warnings, largePackages, reactsToStop: reacts }
+    })
   const { service: statedOptions, staysAfterRelease, accepts } = declared
   const holdMaxMs = declared.renews === false ? () => seen.leaseMs : undefined
   const drawnAs = declared.name === undefined && stemOf(file) === 'index' ? 'index' : undefined
   const lock = {
     ...realLock(seen),
     ...seen.settings,
-    ...given({ statedOptions, drawnAs, staysAfterRelease, accepts, holdMaxMs }),
+    ...given({ statedOptions, drawnAs, staysAfterRelease, accepts, holdMaxMs, largePackages }),
   }
   checkStated(`${path}: locksim.service`, [lock], statedOptions)
   const { assumedWork = [], ...ofForm } = seen.form.notesOn?.(seen) ?? {}

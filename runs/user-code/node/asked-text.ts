@@ -47,9 +47,20 @@ const wordText = (word: string): string =>
 export const httpText = ({ method, host, path, body }: HttpRequest): string =>
   spokenWords([method, host + path, body.length === 0 ? '' : wordText(body.toString())])
 
+const STATEMENTS_MAX = 1_000
+/** Most runs send the same statements. */
+const statements = new Map<string, string>()
+
+const statementText = (sql: string): string => {
+  if (statements.size >= STATEMENTS_MAX) statements.clear()
+  const text = statements.get(sql) ?? spokenWords([plainSql(sql)])
+  statements.set(sql, text)
+  return text
+}
+
 /** `words` are those of a command of Redis. */
 export const askedText = (body: unknown, words?: readonly string[]): string => {
-  if (isSqlQuery(body)) return spokenWords([plainSql(sqlText(body))])
+  if (isSqlQuery(body)) return statementText(sqlText(body))
   if (words === undefined) return quotedText(body)
   const [name = '', ...rest] = words.map(wordText)
   if (/^eval/i.test(name)) rest[0] = '<script>'

@@ -80,6 +80,7 @@ export const connect = (
       const waiter = waiterFor(nodeProcess, withStores(asking, frame ?? {}), (reply) => {
         waiting--
         isAnswered = true
+        if (!reply.ok) nodeProcess.realm.activity?.step(origin, 'error')
         const error = errorWhileOpen(reply)
         if (error === undefined) {
           done(reply)

@@ -1,6 +1,6 @@
 /** References from programs to the timers and connections of a run. */
 
-import type { Cancel, Pipe } from './outside.ts'
+import type { Cancel, HttpRequest, Pipe } from './outside.ts'
 
 interface Link<Thing> {
   thing: Thing | undefined
@@ -18,11 +18,23 @@ export class Links {
     return () => link.thing?.()
   }
 
-  pipe(pipe: Pipe): Pipe {
-    const link = this.add(pipe)
+  /** @param sending is called with what a program sends, and with the owner of the connection unless its run has ended */
+  pipe(
+    pipe: Pipe,
+    owner: object,
+    sending: (data: Buffer | HttpRequest, owner?: object) => void,
+  ): Pipe {
+    const [link, opener] = [this.add(pipe), this.add(owner)]
+    const request = (sent: HttpRequest): void => {
+      sending(sent, opener.thing)
+      link.thing?.request?.(sent)
+    }
     return {
-      write: (bytes) => link.thing?.write(bytes),
-      request: pipe.request && ((request) => link.thing?.request?.(request)),
+      write(bytes) {
+        sending(bytes, opener.thing)
+        link.thing?.write(bytes)
+      },
+      request: pipe.request && request,
       keepAlive: (isOn, idleSeconds) => link.thing?.keepAlive?.(isOn, idleSeconds),
       end: () => link.thing?.end(),
       close: () => link.thing?.close(),

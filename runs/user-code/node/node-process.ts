@@ -286,6 +286,7 @@ export class NodeProcess implements RealmProcess, Runtime {
     const run = (): void =>
       this.realm.inside.call(method, given, (ok, value) => {
         this.jobs.end(call)
+        this.realm.callEnded(this, origin, ok)
         done(ok, value)
       })
     this.inbox.put({ frame: call.frame, run })
@@ -303,11 +304,16 @@ export class NodeProcess implements RealmProcess, Runtime {
   }
 
   /** States that a request is about to be sent, if its workload wants that. */
-  announce({ hold }: Origin, to: string, textOf: () => string, source?: string): void {
-    if (this.environment.statesRequests === true)
-      this.asked.push(() =>
-        mark({ kind: 'job-asks', hold, to, text: textOf(), ...(source && { source }) }),
-      )
+  announce(origin: Origin, to: string, textOf: () => string, source?: string): void {
+    const { hold } = origin
+    const { activity, modules } = this.realm
+    const { statesRequests = false } = this.environment
+    if (!statesRequests && !activity && !modules.survey) return
+    const text = textOf()
+    activity?.request(origin, text)
+    modules.survey?.sent(text)
+    if (statesRequests)
+      this.asked.push(() => mark({ kind: 'job-asks', hold, to, text, ...(source && { source }) }))
   }
 
   /** The event loop, which runs as long as the process lives. */

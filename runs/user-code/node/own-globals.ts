@@ -143,8 +143,25 @@ const hasChanged = (original: Original): boolean => {
   return found.length !== listed.length || found.some((value, index) => value !== listed[index])
 }
 
+const forwarding = (current: () => object): object =>
+  new Proxy(
+    {},
+    {
+      get: (_, key) => Reflect.get(current(), key),
+      set: (_, key, value) => Reflect.set(current(), key, value),
+      has: (_, key) => key in current(),
+      ownKeys: () => Reflect.ownKeys(current()),
+      getOwnPropertyDescriptor: (_, key) => Reflect.getOwnPropertyDescriptor(current(), key),
+      getPrototypeOf: () => Reflect.getPrototypeOf(current()),
+    },
+  )
+
 /** Undoes the changes of a process while another one is running. */
 export class OwnGlobals {
+  /** Whether a process has ever changed a shared object after it was loaded, so that only a search of all of them found it. */
+  hasStrayed = false
+  /** Leaves out these searches within a run. The caller repeats the run if the search after it finds something. */
+  searchesOnlyBetweenRuns = false
   private readonly global: object
   /** The object behind the global one, on which the engine stores new globals. */
   private readonly settings: Record<string, unknown>
@@ -156,6 +173,8 @@ export class OwnGlobals {
   private readonly initialCount: number
   /** The global object before any program ran. */
   private readonly language: Properties
+  /** The globals of Node, and those of the language that a program has ever deleted. */
+  private readonly deletable: Set<PropertyKey>
   /** The original properties of all shared objects. */
   private readonly original = new Map<object, Properties>()
   /** The same objects without the global one. */
@@ -177,6 +196,7 @@ export class OwnGlobals {
     Object.assign(settings, first)
     this.initialCount = Object.keys(settings).length
     this.language = propertiesOf(global)
+    this.deletable = new Set(Reflect.ownKeys(settings))
     this.errors = this.language.get('Error')?.value as ErrorConstructor
     this.original.set(global, this.language)
     this.add([...this.language.values()].flatMap(({ value }) => withPrototype(value)))
@@ -199,10 +219,28 @@ export class OwnGlobals {
     Object.assign(this.errors, this.current.stacks)
   }
 
-  /** The values of these globals in the running process. Looking them up in its context is much slower. */
-  valuesOf(names: readonly string[]): readonly unknown[] {
-    const { language, settings } = this
-    return names.map((name) => (name in settings ? settings[name] : language.get(name)?.value))
+  /** The value of a global in the running process. Looking it up in its context is much slower. */
+  valueNamed(name: string): unknown {
+    return name in this.settings ? this.settings[name] : this.language.get(name)?.value
+  }
+
+  /** For a global such as `process`, an object that stands for that of whichever process is running. Any other value stays. */
+  forwarded(value: unknown): unknown {
+    const key = this.ownKeys.find((one) => this.settings[one as string] === value)
+    return key === undefined ? value : forwarding(() => this.settings[key as string] as object)
+  }
+
+  /** Runs code, and returns a function that makes its changes in another process. */
+  recordChanges(body: () => void): () => void {
+    const before = this.changesOf(this.allOwners())
+    body()
+    const changes = this.changesOf(this.allOwners()).filter(
+      ({ owner, key, descriptor }) =>
+        !before.some(
+          (one) => one.owner === owner && one.key === key && isSame(one.descriptor, descriptor),
+        ),
+    )
+    return () => changes.forEach(put)
   }
 
   /** Lets a shared library, which keeps the current `process`, read the environment of whichever process calls it later. */
@@ -273,7 +311,7 @@ export class OwnGlobals {
 
   /** Records everything that the running process has changed so far. */
   note(): void {
-    if (this.current !== undefined) this.record(this.current, this.original.keys())
+    if (this.current !== undefined) this.record(this.current, this.allOwners())
   }
 
   private record(own: Own, owners: Iterable<object>): void {
@@ -289,7 +327,9 @@ export class OwnGlobals {
 
   private begin(process: Owner): Own {
     // Undoes patches that an earlier process made in the middle of a run.
-    this.restore(this.changesOf(this.strayed()))
+    const strayed = this.changesOf(this.strayed())
+    this.hasStrayed ||= strayed.length > 0
+    this.restore(strayed)
     this.isNewRun = false
     const own: Own = { globals: this.make(), changes: [], checks: new Map(), stacks: UNCHANGED }
     process[OWN] = own
@@ -301,6 +341,7 @@ export class OwnGlobals {
    * looked for, because comparing all values for each process would take several per cent of the time of short runs.
    */
   private strayed(differs = this.isNewRun ? hasChanged : hasOthers): readonly object[] {
+    if (this.searchesOnlyBetweenRuns && !this.isNewRun) return []
     const { initial, settings } = this
     const strayed = this.shared.filter(differs).map(({ owner }) => owner)
     const isGlobalSame = Object.keys(initial).every((key) => settings[key] === initial[key])
@@ -327,12 +368,29 @@ export class OwnGlobals {
   private changesOf(owners: Iterable<object>): readonly Change[] {
     return [...owners].flatMap((owner) => {
       const before = this.original.get(owner) as Properties
-      const now = propertiesOf(owner)
+      const now = owner === this.global ? this.globalsNow(before) : propertiesOf(owner)
       return [...new Set([...before.keys(), ...now.keys()])]
         .filter((key) => !isSame(before.get(key), now.get(key)))
         .filter((key) => owner !== this.global || !this.ownKeys.includes(key))
         .map((key) => ({ owner, key, descriptor: now.get(key) }))
     })
+  }
+
+  /** Each read of the global object is slow. What a program sets there is on `settings`, too, so only deletions need one. */
+  private globalsNow(before: Properties): Properties {
+    const now = propertiesOf(this.settings)
+    for (const [key, descriptor] of before) {
+      if (!now.has(key) && (!this.deletable.has(key) || Object.hasOwn(this.global, key)))
+        now.set(key, descriptor)
+    }
+    return now
+  }
+
+  /** All shared objects, for a search that misses no change. */
+  private allOwners(): Iterable<object> {
+    for (const key of this.language.keys())
+      if (!Object.hasOwn(this.global, key)) this.deletable.add(key)
+    return this.original.keys()
   }
 
   private restore(changes: readonly Change[]): void {

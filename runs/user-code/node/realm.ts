@@ -10,6 +10,9 @@ import { instantIn, timeZoneNamed } from '#sim'
 import type { Origin } from '#sim'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { endRun, refuse, watchPromises } from '../traps/traps.ts'
+import { CallRecorder } from './call-recorder.ts'
+import { ActivityLog } from './activity-log.ts'
+import type { KeptModules } from './loader/kept-modules.ts'
 import type { DescribeWait, Jobs } from './jobs.ts'
 import { Links } from './links.ts'
 import { Modules } from './loader/modules.ts'
@@ -20,6 +23,7 @@ import type {
   AsJob,
   AsyncContext,
   HostFunctions,
+  HttpRequest,
   Inside,
   InsideModule,
   Outside,
@@ -116,8 +120,11 @@ export class Realm {
   lineNow: (() => SourceLine | undefined) | undefined
   private readonly context = createContext({}, { microtaskMode: 'afterEvaluate' })
   private readonly nothing = new Script('0')
-  /** Counts the calls that processes make to the simulated world. */
+  /** Only for a run that may be compared with another. */
+  activity: ActivityLog | undefined
+  /** How many timers, connections and outputs processes have asked for. */
   private effects = 0
+  private readonly calls = new CallRecorder()
   private settled: Watched[] = []
   /** Promises that have got a handler after their rejection was reported. */
   private readonly handledLate: Watched[] = []
@@ -132,29 +139,38 @@ export class Realm {
     this.patches = new Patcher(libraries)
     const currentProcess = (): RealmProcess => {
       if (this.running === undefined) throw new Error('no simulated process is running')
-      this.effects++
       return this.running
     }
+    const affectedProcess = (): RealmProcess => {
+      this.effects++
+      return currentProcess()
+    }
+    const sending = (data: Buffer | HttpRequest, owner?: object): void =>
+      this.activity?.send(data, owner === this.running)
+    const random = (): number => currentProcess().random()
     const links = new Links()
     // Globals are created once, but processes for each run, so calls go to the running process.
     const outside: Outside = {
       hostname: () => currentProcess().hostname(),
       wallMs: () => currentProcess().wallMs(),
       monotonicMs: () => currentProcess().monotonicMs(),
-      random: () => currentProcess().random(),
+      random: () => this.calls.make(random),
       nextTick: (task) => currentProcess().nextTick(task),
-      setTimeout: (ms, task) => links.cancel(currentProcess().setTimeout(ms, task)),
-      setImmediate: (task) => links.cancel(currentProcess().setImmediate(task)),
+      setTimeout: (ms, task) => {
+        this.activity?.timer(this.frame?.origin, ms)
+        return links.cancel(affectedProcess().setTimeout(ms, task))
+      },
+      setImmediate: (task) => links.cancel(affectedProcess().setImmediate(task)),
       connect: (peer, host, port, onEvent) =>
-        links.pipe(currentProcess().connect(peer, host, port, onEvent)),
-      print: (text) => currentProcess().print(text),
+        links.pipe(affectedProcess().connect(peer, host, port, onEvent), currentProcess(), sending),
+      print: (text) => affectedProcess().print(text),
       memory: () => currentProcess().memory(),
       exit: (why) => currentProcess().exit(why),
       died: (error) => currentProcess().died(error),
     }
     const global = new Script('globalThis').runInContext(this.context) as object
     this.errors = (global as typeof globalThis).Error
-    const language = LANGUAGE.map((name) => Reflect.get(global, name) as unknown)
+    const language = new Map(LANGUAGE.map((name) => [name, Reflect.get(global, name) as unknown]))
     const builtin = (id: string): unknown => {
       const found = this.inside.builtin(id)
       this.own.watch(found)
@@ -171,12 +187,15 @@ export class Realm {
       builtin,
       inside: () => this.inside,
       alone,
+      recorded: (call: () => unknown) => this.calls.make(call),
+      forwarded: (value: unknown) => this.own.forwarded(value),
       memory: () => currentProcess().memory(),
     }
     const inner = new Modules({
       ...shared,
       globals: LANGUAGE,
-      valuesOfGlobals: () => language,
+      valueOfGlobal: (name) => language.get(name),
+      isBuiltIn: true,
       beforeUse: () => undefined,
       evaluated: () => undefined,
       loaded: () => undefined,
@@ -184,12 +203,11 @@ export class Realm {
     this.modules = new Modules({
       ...shared,
       globals: GLOBALS,
-      valuesOfGlobals: () => this.own.valuesOf(GLOBALS),
+      valueOfGlobal: (name) => this.own.valueNamed(name),
       beforeUse: (exports) => this.own.watchLibrary(exports),
       evaluated: (file, module) => this.patches.apply(file, module, this),
       loaded: (file) => this.own.loaded(file),
       forgotten: (file) => this.own.forget(file),
-      effects: () => this.effects,
     })
     const parts = new Map<string, object>()
     /** Loaded on first use. */
@@ -320,6 +338,45 @@ export class Realm {
     this.own.note()
   }
 
+  /** A number that changes when the running process gets a timer, a connection, a listener or a variable, or prints. */
+  sideEffects(): number {
+    const process = this.own.valueNamed('process') as NodeJS.Process
+    const listeners = process.eventNames().map((name) => process.listenerCount(name))
+    return listeners.reduce(
+      (sum, count) => sum + count,
+      this.effects + Object.keys(process.env).length,
+    )
+  }
+
+  /** Runs code, and returns a function that draws as many random numbers in another process, and changes its globals alike. */
+  recordEffects(body: () => void): () => void {
+    return this.calls.record(() => this.own.recordChanges(body))
+  }
+
+  /** Makes a run that may be compared with another, with these kept modules or with none. */
+  watchRun(kept: KeptModules | undefined, run: () => void): ActivityLog {
+    const { modules, own } = this
+    const activity = (this.activity = new ActivityLog())
+    modules.kept = kept
+    own.searchesOnlyBetweenRuns = kept !== undefined && !own.hasStrayed
+    try {
+      run()
+      // The start of a process makes the search.
+      if (own.searchesOnlyBetweenRuns) activity.isSuspect ||= this.alone(() => own.hasStrayed)
+      return activity
+    } finally {
+      this.activity = modules.kept = undefined
+      own.searchesOnlyBetweenRuns = false
+    }
+  }
+
+  /** Notes that a call of a process has ended. Through a kept package, another process may have continued it. */
+  callEnded(caller: RealmProcess, origin: Origin, ok: boolean): void {
+    if (this.activity === undefined) return
+    this.activity.step(origin, ok ? 'returned' : 'threw')
+    this.activity.isSuspect ||= caller !== this.running
+  }
+
   /** From now on, the errors of the running process know where they were made. Their stacks still show no lines. */
   keepFrames(): void {
     this.errors.stackTraceLimit = ERROR_FRAMES
@@ -338,7 +395,7 @@ export class Realm {
     this.running = by
     this.own.enter(by)
     try {
-      return body()
+      return this.calls.without(body)
     } finally {
       if (running !== undefined) this.own.enter(running)
       this.running = running

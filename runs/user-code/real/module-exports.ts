@@ -51,6 +51,11 @@ export const settingsSchema = v.strictObject({
    * that it gets. The module then cannot export `work` or `token`. See docs/wrappers.md.
    */
   worksInTransaction: v.optional(v.boolean('true or false')),
+  /**
+   * Set it to `true` if each simulated process must evaluate its large packages again, as with
+   * `--isolate`. See docs/surroundings.md#large-packages.
+   */
+  isolate: v.optional(v.boolean('true or false')),
   /** How many holders a semaphore admits at once, from 1 (the default) to 10. See docs/semaphores.md. */
   permits: v.optional(
     v.pipe(

@@ -61,7 +61,7 @@ const attempt = (call: () => unknown): CallResult => {
 
 const loadAtOnce = (file: string, { provided }: LoadOptions): LoadResult => {
   const realm = theRealm()
-  const loader = realm.modules.loader(undefined, provided)
+  const loader = realm.modules.loader(provided)
   return realm.alone(() => {
     const promises: Promise<unknown>[] = []
     const stop = promiseHooks.onInit((promise) => promises.push(promise)) as () => void

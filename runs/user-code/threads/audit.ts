@@ -47,6 +47,8 @@ export interface AuditOptions {
    * threads takes longer than the audit itself.
    */
   readonly loaded?: PlansPool | undefined
+  /** Each process of real code loads its module again, so another thread would show nothing new. */
+  readonly isRealCode?: boolean | undefined
   /** Once it is aborted, a run that hangs is not waited for. */
   readonly interrupt?: AbortSignal | undefined
 }
@@ -206,15 +208,18 @@ const audit = async (
     // If no run finished, there is nothing to compare.
     if (first.runs.every(({ error }) => error !== undefined)) return refused
     const again = await thread(task)
+    const stateful = partings(first, again).slice(0, tracedMax)
+    const found = [
+      ...refused,
+      ...(stateful.length === 0 ? [] : await tracedStateful(request, stateful, threads.another)),
+    ]
+    if (options.isRealCode === true) return found
     return threads.fresh(async (freshThread) => {
-      const fresh = await freshThread(task)
-      const stateful = partings(first, again).slice(0, tracedMax)
-      const other = partings(first, fresh).slice(0, tracedMax)
+      const other = partings(first, await freshThread(task)).slice(0, tracedMax)
       // Gives both threads the same number of runs, so that only the loaded modules can differ.
       if (other.length > 0) await freshThread(task)
       return [
-        ...refused,
-        ...(stateful.length === 0 ? [] : await tracedStateful(request, stateful, threads.another)),
+        ...found,
         ...(other.length === 0 ? [] : await tracedFresh(request, other, [thread, freshThread])),
       ]
     })

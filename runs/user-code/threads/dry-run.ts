@@ -8,6 +8,7 @@ import { openPlansPool } from './plans-pool.ts'
 import type { PlansPool } from './plans-pool.ts'
 import { loadingError } from './pool.ts'
 import type { SimilarSearch } from './similar-runs.ts'
+import type { LockOutline } from './stand-in.ts'
 import type { Limits } from './watch.ts'
 
 /** The thread in which modules were loaded last. It stays open for their runs, and ends with the process. */
@@ -33,16 +34,20 @@ export const takeLoadedThread = (reference: string): PlansPool | undefined => {
 export const dryRunLoading = async (
   references: readonly string[],
   limits: Limits = {},
-): Promise<void> => {
+  wantsOutline = false,
+): Promise<ReadonlyMap<string, LockOutline>> => {
+  const outlines = new Map<string, LockOutline>()
   unused = undefined
   await stage?.close()
   stage = openPlansPool(limits)
   for (const reference of references) {
-    const ended = await stage.run({ reference, plans: [], traced: [] })
+    const ended = await stage.run({ reference, plans: [], traced: [], wantsOutline })
     if ('lockError' in ended) throw loadingError(reference, ended.lockError)
+    if (ended.answer.outline) outlines.set(reference, ended.answer.outline)
   }
   const [only, ...others] = references
   if (only !== undefined && others.length === 0) unused = absoluteReference(only)
+  return outlines
 }
 
 /** The thread with the modules, or a new one. */

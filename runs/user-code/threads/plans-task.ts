@@ -2,6 +2,7 @@
 
 import { SimulationError } from '#sim'
 import type { TraceEvent } from '#sim'
+import { filesOf } from '../../engine/plan/loaded.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
@@ -9,6 +10,8 @@ import { lockOf } from './load-in-thread.ts'
 import { withReadOnlyViews } from './read-only.ts'
 import { runSimilar } from './similar-runs.ts'
 import type { SimilarSearch } from './similar-runs.ts'
+import { outlineLock } from './stand-in.ts'
+import type { LockOutline } from './stand-in.ts'
 
 /** What to run. */
 export interface PlansTask {
@@ -19,6 +22,7 @@ export interface PlansTask {
   readonly traced: readonly number[]
   /** Also runs plans that are similar to one that failed. */
   readonly similar?: SimilarSearch
+  readonly wantsOutline?: boolean
 }
 
 /** How one run ended. */
@@ -35,6 +39,8 @@ export interface PlansResult {
   readonly runs: readonly PlanRun[]
   /** What came of the similar plans. */
   readonly similar?: unknown
+  /** Only of real code. */
+  readonly outline?: LockOutline | undefined
   /** Trapped functions that the module called while it was loaded, with the calling lines. */
   readonly loadCalls: ReadonlyMap<string, string>
 }
@@ -44,6 +50,7 @@ export const runPlans = async ({
   plans,
   traced,
   similar,
+  wantsOutline = false,
 }: PlansTask): Promise<PlansResult> => {
   const { lock, calls } = await lockOf(reference)
   const algorithm = withReadOnlyViews(lock)
@@ -64,5 +71,9 @@ export const runPlans = async ({
   })
   if (similar !== undefined) beginRun(plans.length)
   const found = similar && (await runSimilar(algorithm, similar))
-  return { lock: lock.name, runs, similar: found, loadCalls: calls }
+  const outline =
+    wantsOutline && lock.isRealCode === true
+      ? outlineLock(lock, (await filesOf(lock)) ?? [])
+      : undefined
+  return { lock: lock.name, runs, outline, similar: found, loadCalls: calls }
 }

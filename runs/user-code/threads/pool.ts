@@ -6,6 +6,7 @@ import { StartError } from '../load/start-error.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { createTaskLock } from './task-lock.ts'
 import { readHeartbeat } from '../../engine/run/heartbeat.ts'
+import { SharedStateError } from '../../engine/run/kept-packages.ts'
 import type { Answered, GuardedTask, Thrown } from './thread.ts'
 import { openWatch } from './watch.ts'
 import type { Limits, Watched } from './watch.ts'
@@ -63,9 +64,9 @@ const rebuilt = ({ kind, message, stack, code }: Thrown): Error => {
   const error =
     kind === 'start' || kind === 'input'
       ? new (kind === 'start' ? StartError : InputError)(message, { code })
-      : kind === 'simulation'
-        ? new SimulationError(message)
-        : new Error(message)
+      : new { simulation: SimulationError, 'shared-state': SharedStateError, other: Error }[kind](
+          message,
+        )
   if (stack !== undefined) error.stack = stack
   return error
 }

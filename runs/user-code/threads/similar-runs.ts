@@ -8,12 +8,19 @@ import { diagnose } from '../../explain/diagnosis/diagnose.ts'
 import { endsLike } from '../../explain/diagnosis/observe-run.ts'
 import { planFor } from '../../plans/random/request.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import {
+  keepsPackages,
+  keptOrFresh,
+  sharedStateIn,
+  withPackages,
+} from '../../engine/run/kept-packages.ts'
 import { withRecall } from '../../engine/run/recall.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { causeOf } from '../../explain/shrink/cause.ts'
 import { closestHeld } from '../../explain/shrink/closest.ts'
 import { breaks, failsWhere, shrink } from '../../explain/shrink/shrink-plan.ts'
 import type { ShrinkOptions } from '../../explain/shrink/shrink-plan.ts'
+import { runForStory } from '../../explain/story/rerun.ts'
 import { loadPredicate } from '../load/question.ts'
 
 /** The guarantee that must stay violated, or the module whose condition must stay true. */
@@ -25,6 +32,7 @@ export const SEARCHES = {
     withRecall(algorithm, () => answerRun({ ...run, algorithm }, options)),
   closest: closestHeld,
   plan: planFor,
+  story: (algorithm: AnyAlgorithm, plan: Plan) => runForStory(plan, algorithm),
   async smallest(algorithm: AnyAlgorithm, plan: Plan, goal: ShrinkGoal, options: ShrinkOptions) {
     if ('predicate' in goal)
       return shrink(
@@ -36,7 +44,12 @@ export const SEARCHES = {
     const target = { algorithm, guarantee: goal.guarantee as GuaranteeName }
     const named = workloadOf(algorithm).namesByFault ? diagnose(target, plan) : undefined
     const fails = named ? endsLike(target, named.ending) : breaks(algorithm, goal.guarantee)
-    const smallest = shrink(algorithm, named?.plan ?? plan, fails, options)
+    const smallest = keptOrFresh(() => {
+      const shrunk = shrink(algorithm, named?.plan ?? plan, fails, options)
+      if (keepsPackages(algorithm) && !withPackages('fresh', () => fails(shrunk.plan)))
+        throw sharedStateIn(algorithm)
+      return shrunk
+    })
     // The report on the smallest plan runs it again without each fault.
     causeOf(algorithm, smallest.plan, goal.guarantee)
     return smallest

@@ -5,6 +5,7 @@ import '../load/node-host.ts'
 import { StartError } from '../load/start-error.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { heartbeat, useHeartbeat } from '../../engine/run/heartbeat.ts'
+import { SharedStateError } from '../../engine/run/kept-packages.ts'
 
 /** A task as it is sent to a thread. */
 export interface GuardedTask {
@@ -17,7 +18,7 @@ export interface GuardedTask {
 
 /** An error as it is sent back, because its class would be lost between threads. */
 export interface Thrown extends Pick<InputError, 'code'> {
-  readonly kind: 'start' | 'input' | 'simulation' | 'other'
+  readonly kind: 'start' | 'input' | 'simulation' | 'shared-state' | 'other'
   readonly message: string
   readonly stack: string | undefined
 }
@@ -28,6 +29,7 @@ export type Answered = { readonly answer: unknown } | { readonly thrown: Thrown 
 const kindOf = (error: unknown): Thrown['kind'] => {
   if (error instanceof StartError) return 'start'
   if (error instanceof InputError) return 'input'
+  if (error instanceof SharedStateError) return 'shared-state'
   return error instanceof SimulationError ? 'simulation' : 'other'
 }
 

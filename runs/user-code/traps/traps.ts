@@ -19,6 +19,8 @@ let noted: SimulationError | undefined
 let whereNow: () => Place = () => ({})
 /** Trapped functions that were called while a module was loaded. This is allowed, but may explain why runs differ. */
 let loadCalls: Map<string, string> | undefined
+/** Their names, for all modules of this thread. */
+export const calledWhileLoading = new Set<string>()
 
 const isSet = (): boolean => depth > 0 && !isLifted
 
@@ -80,7 +82,9 @@ const pass = ({ name }: Trap): void => {
   // In a simulated process only its loader gets here, several times per file, and a stack is slow.
   if (ofProcesses?.isOurs() === true) return
   const caller = directCallerOf(new Error('who calls').stack)
-  if (caller !== undefined) loadCalls.set(name, caller)
+  if (caller === undefined) return
+  loadCalls.set(name, caller)
+  calledWhileLoading.add(name)
 }
 
 /** The replacement for a function or value: it behaves like the original outside of runs. */

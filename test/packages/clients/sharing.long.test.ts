@@ -1,28 +1,35 @@
-/** The hashes of ORMs with and without shared libraries. */
+/** The hashes of ORMs and frameworks with kept packages and shared libraries, and with neither. */
 
+import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { drawnPlans } from '../../../bench/real-code/drawn.ts'
+import { withPackages } from '../../../runs/engine/run/kept-packages.ts'
 import { loadRealLock } from '../../../runs/user-code/load/load-real-lock.ts'
-import { NO_SHARING } from '../../../runs/user-code/node/loader/shared-libraries.ts'
 import { theRealm } from '../../../runs/user-code/real/backends/index.ts'
 import { run } from '../../../runs/engine/run/run-plan.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
 import { moduleOf } from './client-modules.ts'
 
-describe('a lock on an unmodified client', () => {
-  it.each(['kysely', 'sequelize', 'typeorm'])(
-    'has the same hashes without sharing: %s',
-    (client) => {
-      const { lock: algorithm } = loadRealLock(client, moduleOf(client), 'correct')
-      const plans = [...drawnPlans(algorithm, randomRuns({ ci: 2, search: 40 }))]
-      const hashes = (): string[] =>
-        plans.map((plan) => run(plan, { algorithm, checkers: [] }).hash)
-      const shared = hashes()
-      const { modules } = theRealm()
-      const loader = modules.loader.bind(modules)
-      modules.loader = () => loader(NO_SHARING)
-      onTestFinished(() => void (modules.loader = loader))
-      expect(hashes()).toEqual(shared)
-    },
-  )
+describe('a lock on unmodified packages', () => {
+  it.each([
+    ['kysely', undefined],
+    ['sequelize', ['sequelize']],
+    ['typeorm', ['typeorm']],
+    ['drizzle-pg', ['drizzle-orm']],
+    ['prisma', ['@prisma/client']],
+    ['service', ['@nestjs/common', 'pino', 'winston', 'zod']],
+  ])('has the same hashes if each process evaluates them: %s', (name, kept) => {
+    const { lock: algorithm } =
+      name === 'service'
+        ? loadRealLock(name, join(import.meta.dirname, '../frameworks/service.sim.ts'))
+        : loadRealLock(name, moduleOf(name), 'correct')
+    expect(algorithm.largePackages?.names).toEqual(kept)
+    const plans = [...drawnPlans(algorithm, randomRuns({ ci: 2, search: 40 }))]
+    const hashes = (): string[] => plans.map((plan) => run(plan, { algorithm, checkers: [] }).hash)
+    const shared = withPackages('sampled', hashes)
+    const { modules } = theRealm()
+    modules.sharesClients = false
+    onTestFinished(() => void (modules.sharesClients = true))
+    expect(hashes()).toEqual(shared)
+  })
 })

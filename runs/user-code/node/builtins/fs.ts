@@ -102,6 +102,13 @@ const withLineFeeds = (content: string | Buffer): string | Buffer =>
     ? content.replaceAll('\r\n', '\n')
     : host.global.Buffer.from(content.toString('latin1').replaceAll('\r\n', '\n'), 'latin1')
 
+/** Records that a program has listed all folders below this one. */
+const noteFoldersIn = (folder: string): void => {
+  for (const entry of found.readdirSync(folder, { recursive: true, withFileTypes: true }))
+    if (entry.isDirectory())
+      host.isOfProject(host.builtin('path').join(entry.parentPath, entry.name))
+}
+
 /** The flags of `readFile` that open a file for reading only. */
 const READ_ONLY: readonly unknown[] = ['r', 'rs', 'sr', found.constants.O_RDONLY]
 
@@ -118,6 +125,7 @@ const reading =
     if (key === 'readFileSync' && isHiddenEnvFile(file)) return emptyFor(rest[0])
     if (host.isOfProject(file)) {
       const content = callFor(key, file, rest)
+      if ((rest[0] as { readonly recursive?: boolean } | undefined)?.recursive) noteFoldersIn(file)
       if (key === 'readFileSync' && isEnvFile(file)) host.readEnvFile(file)
       return key === 'readFileSync' && SCRIPT.test(file)
         ? withLineFeeds(content as string | Buffer)

@@ -35,8 +35,12 @@ export interface Compiled {
   readonly mayAwait: boolean
   /** Whether its body is an async function. */
   readonly isAsync: boolean
+  /** Those of the passed globals that it mentions. */
+  readonly globals: readonly string[]
   /** Takes the values of its globals and returns its body. */
   readonly bind: (...globals: readonly unknown[]) => Function
+  /** The same for a kept copy. It is compiled again, because the engine optimizes all results of one `bind` together. */
+  readonly bindKept: Compiled['bind']
 }
 
 const PARAMETERS = `exports, require, module, __filename, __dirname, jitiImport, jitiESMResolve, ${SET_UP}, ${EVALUATION}`
@@ -81,12 +85,17 @@ export const compile = ({
   const isAsync = mayAwait && !isCommonJs && code !== source
   const hoisted = hoistSettings(code, mayAwait)
   const body = `function (${PARAMETERS}) {${isAsync ? awaitingBody(hoisted) : hoisted}\n}`
-  let bind: Function
-  try {
-    bind = compileFunction(`return ${isAsync ? 'async ' : ''}${body}`, [...globals], {
+  const mentioned = globals.filter((global) => code.includes(global))
+  const whole = `return ${isAsync ? 'async ' : ''}${body}`
+  const makeBind = () =>
+    compileFunction(whole, mentioned, {
       filename: file,
       parsingContext: context,
-    })
+    }) as Compiled['bind']
+  let kept: Compiled['bind'] | undefined
+  let bind: Compiled['bind']
+  try {
+    bind = makeBind()
   } catch (error) {
     if (code === source) checkForAwait(source, file, name)
     throw parseError(file, within(source, placeOf(error as Error)))
@@ -98,6 +107,8 @@ export const compile = ({
     mayAwait,
     isAsync,
     isModule: isDeclared || (!isCommonJs && isDetected),
-    bind: bind as Compiled['bind'],
+    globals: mentioned,
+    bind,
+    bindKept: (...values) => (kept ??= makeBind())(...values),
   }
 }

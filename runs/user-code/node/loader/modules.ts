@@ -2,10 +2,9 @@
 
 import { statSync } from 'node:fs'
 import { builtinModules, isBuiltin } from 'node:module'
-import { dirname, isAbsolute, join, sep } from 'node:path'
+import { dirname, isAbsolute, join } from 'node:path'
 import { Script } from 'node:vm'
 import type { Context } from 'node:vm'
-import { readCode } from '../../../files/read-text.ts'
 import { ownWork } from '../../../engine/run/heartbeat.ts'
 import { refuse } from '../../traps/traps.ts'
 import type { Inside } from '../outside.ts'
@@ -20,13 +19,13 @@ import { FailedImports } from './failed-imports.ts'
 import type { FailedImport } from './failed-imports.ts'
 import { forwardCalls } from './forward-calls.ts'
 import { Mocks } from './mocks.ts'
-import { isPackageFile } from './package-file.ts'
 import { ProjectView, shownPathOf, shownUrl } from './project-view.ts'
-import { LazyFrameworks } from './lazy-frameworks.ts'
-import { withOwnRegistry } from './metadata-registry.ts'
-import { isPath, packageOf, resolveImport } from './resolve-import.ts'
-import { NO_SHARING, sharingOf } from './shared-libraries.ts'
-import type { Sharing } from './shared-libraries.ts'
+import { mayPoolRandomness } from './kept-modules.ts'
+import type { KeptImport, KeptModules } from './kept-modules.ts'
+import { ModuleFiles } from './module-files.ts'
+import type { ModuleFile } from './module-files.ts'
+import type { PackageSurvey } from './package-survey.ts'
+import { isPath, packageOf } from './resolve-import.ts'
 import { awaitErrors } from './top-level-await.ts'
 import { secretsOf } from '../secrets.ts'
 import type { Secrets } from '../secrets.ts'
@@ -51,6 +50,8 @@ export type Provided = ReadonlyMap<string, object>
 
 /** The modules that a process has loaded, by the path that it sees; in its code this is `require.cache`. */
 interface Loaded {
+  /** Whether they belong to one process, to all processes of a program, or to all programs. */
+  readonly kind: 'own' | 'kept' | 'shared'
   /** Undefined for the libraries that all processes share: they keep their real paths, which they do not use. */
   view: ProjectView | undefined
   readonly cache: Record<string, Module | undefined>
@@ -58,9 +59,7 @@ interface Loaded {
   readonly namespaces: Map<Module, object>
   main?: Module
   secrets?: Secrets
-  frameworks?: LazyFrameworks
-  /** Which files all processes share; undefined for the shared libraries themselves. */
-  readonly sharing: Sharing | undefined
+  readonly keptImports: Set<KeptImport>
   readonly provided?: Provided | undefined
   /** Only in a program with top-level `await`. */
   evaluations?: Evaluations
@@ -68,6 +67,17 @@ interface Loaded {
   settings?: () => object
   mocks?: Mocks
 }
+
+const noModules = (kind: Loaded['kind'], view?: ProjectView): Loaded => ({
+  kind,
+  view,
+  cache: {},
+  namespaces: new Map(),
+  keptImports: new Set(),
+})
+
+/** Key of its modules in the memory of a process. */
+const OWN_MODULES = Symbol('modules')
 
 /** The modules of one process. */
 export interface Loader {
@@ -87,18 +97,22 @@ export interface ModuleEnvironment {
   readonly context: Context
   /** A built-in module of Node. */
   builtin(id: string): unknown
+  /** What kept modules get for a global or a built-in module of which each process has its own. */
+  forwarded(value: unknown): unknown
   inside(): Inside
   /** Evaluates a module for all processes. */
   alone<Result>(body: () => Result): Result
   /** Called with the exports of such a module before a program gets them, because it may patch them. */
   beforeUse(exports: unknown): void
-  /** How often processes have used clocks, timers, randomness, the network or their output. Absent for Node's own modules. */
-  readonly effects?: () => number
+  /** Whether the modules are Node's own, and not those of programs. */
+  readonly isBuiltIn?: boolean
+  /** Makes a call that changes the running process. If a kept package makes it while it loads, each process repeats it. */
+  readonly recorded: (call: () => unknown) => unknown
   /** What the running process remembers. */
   memory(): Map<symbol, unknown>
   /** Names of globals that are passed to each module, because looking them up is slow. */
   readonly globals: readonly string[]
-  valuesOfGlobals(): readonly unknown[]
+  valueOfGlobal(name: string): unknown
   readonly libraries: readonly ClientLibraries[]
   /** Called with each module after it was evaluated. */
   evaluated(file: string, module: { exports: unknown }): void
@@ -131,20 +145,20 @@ const refusingAwait =
 
 /** Loads modules into a context. */
 export class Modules {
+  readonly files: ModuleFiles
+  /** Without it, each process also evaluates its client libraries, as in Node. Tests compare the two. */
+  sharesClients = true
+  /** Only during a run with kept packages. */
+  kept: KeptModules | undefined
+  survey: PackageSurvey | undefined
   /** Files that programs use: their modules, and the files of the project that they look for or read. */
-  private used = new Set<string>()
+  private used: Set<string> | undefined
+  /** By program: the paths that it has used besides its imports, whether they exist or not. */
+  private readonly looked = new Map<string, Set<string>>()
+  private program = ''
   private readonly environment: ModuleEnvironment
-  private readonly bodies = new Map<string, Compiled>()
-  private readonly texts = new Map<string, string>()
-  private readonly paths = new Map<string, string>()
-  private readonly frameworks = new Map<string, LazyFrameworks>()
-  private readonly folders = new Set<string>()
-  private readonly kept: Loaded = {
-    view: undefined,
-    cache: {},
-    namespaces: new Map(),
-    sharing: undefined,
-  }
+  private readonly shared = noModules('shared')
+  private readonly keptCopies = new WeakMap<KeptModules, Loaded>()
   /** The programs that are known to have top-level `await`. */
   readonly awaiting = new Set<string>()
   private readonly failed = new FailedImports()
@@ -159,6 +173,7 @@ export class Modules {
 
   constructor(environment: ModuleEnvironment) {
     this.environment = environment
+    this.files = new ModuleFiles(environment.libraries)
     const evaluate = (code: string): unknown => new Script(code).runInContext(environment.context)
     this.parseJson = evaluate('JSON.parse') as Modules['parseJson']
     this.promised = evaluate(
@@ -167,15 +182,17 @@ export class Modules {
   }
 
   /** A loader for one process. */
-  loader(sharing = sharingOf(this.environment.libraries), provided?: Provided): Loader {
-    const loaded: Loaded = { view: undefined, cache: {}, namespaces: new Map(), sharing, provided }
+  loader(provided?: Provided): Loader {
+    const loaded: Loaded = { ...noModules('own'), provided }
     return {
       load: (file) => {
         this.failed.clear()
+        this.program = file
         if (this.awaiting.has(file)) loaded.evaluations = new Evaluations(this.failed)
         this.view = loaded.view ??= this.viewOf(file)
         this.secrets = loaded.secrets ??= secretsOf(file)
-        const { exports } = this.loadProgram(file, loaded)
+        if (this.kept !== undefined) this.environment.memory().set(OWN_MODULES, loaded)
+        const { exports } = this.load(this.files.at(file), loaded, null)
         this.environment.loaded(file)
         return exports as object
       },
@@ -189,44 +206,52 @@ export class Modules {
 
   /** Reads this file again when it is loaded next. */
   forget(file: string): void {
-    this.bodies.delete(file)
-    this.texts.delete(file)
-    this.frameworks.delete(file)
+    Object.assign(this.files.at(file), { text: undefined, compiled: undefined })
     this.environment.forgotten?.(file)
   }
 
   /** Runs programs, and also returns the files that they use. */
   withFiles<Result>(body: () => Result): readonly [result: Result, files: readonly string[]] {
-    this.used = new Set()
-    const result = body()
-    return [
-      result,
-      [...this.used].filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile()),
-    ]
+    const used = (this.used = new Set<string>())
+    try {
+      return [
+        body(),
+        [...used].filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile()),
+      ]
+    } finally {
+      this.used = undefined
+    }
   }
 
   /** Records files that locksim has read for a program. */
   noteUsed(files: readonly string[]): void {
-    for (const file of files) this.used.add(file)
+    for (const file of files) this.used?.add(file)
+  }
+
+  /** The paths on which a program depends besides its imports. Others may add to them. */
+  pathsOf(program: string): Set<string> {
+    const paths = this.looked.get(program) ?? new Set()
+    this.looked.set(program, paths)
+    return paths
   }
 
   /** Whether a file is a module of a program. */
   isLoaded(file: string): boolean {
-    return this.bodies.has(file)
+    return this.files.known(file)?.compiled !== undefined
   }
 
   /** Whether a file that was loaded is an ES module. */
   isEsModule(file: string): boolean {
-    return this.bodies.get(file)?.isModule === true
+    return this.files.known(file)?.compiled?.isModule === true
   }
 
   /** Whether a file belongs to the project or to a loaded package. If so, it is recorded as read. */
   isOfProject(file: string): boolean {
-    const isOurs = [...this.folders].some(
-      (folder) => file === folder || file.startsWith(folder + sep),
-    )
-    if (isOurs) this.used.add(file)
-    return isOurs
+    const isOurs = this.files.isInPackages(file)
+    if (!isOurs) return false
+    this.used?.add(file)
+    this.pathsOf(this.program).add(file)
+    return true
   }
 
   private viewOf(file: string): ProjectView {
@@ -235,38 +260,44 @@ export class Modules {
     return known
   }
 
-  private loadProgram(file: string, loaded: Loaded): Module {
-    const load = (): Module => this.load(file, loaded, null)
-    const { effects } = this.environment
-    if (effects === undefined || loaded.sharing === NO_SHARING || loaded.main !== undefined)
-      return load()
-    const frameworks = this.frameworks.get(file) ?? new LazyFrameworks()
-    this.frameworks.set(file, frameworks)
-    loaded.frameworks = frameworks
-    for (const deferred of frameworks.deferred) this.used.add(deferred)
-    return frameworks.loading(
-      () => ({ effects, process: this.environment.builtin('process') as object }),
-      load,
-    )
+  /** The module that an importer with these modules gets. */
+  private load(file: ModuleFile, loaded: Loaded, parent: Module | null): Module {
+    // What a shared library loads belongs to it, whichever program was the first to need it.
+    if (loaded.kind === 'shared') return this.loadInto(loaded, file, parent)
+    this.used?.add(file.path)
+    if (file.isShared && this.sharesClients) return this.loadShared(file)
+    const own = this.ownModules(loaded)
+    const { kept } = this
+    if (kept?.has(file) !== true)
+      return this.loadInto(own, file, own === loaded ? parent : (own.main ?? null))
+    const copies = this.keptCopies.get(kept) ?? noModules('kept', own.view)
+    this.keptCopies.set(kept, copies)
+    if (own.main !== undefined) copies.main ??= { ...own.main, exports: {}, children: [] }
+    const load = (): Module =>
+      this.loadInto(copies, file, own === loaded ? (copies.main ?? null) : parent)
+    kept.import(file, own.keptImports, load)
+    return load()
   }
 
-  private load(file: string, loaded: Loaded, parent: Module | null): Module {
-    loaded.frameworks?.imported(file)
-    const name = loaded.view?.shown(file) ?? file
+  /** A kept package imports for whichever process calls it. */
+  private ownModules(loaded: Loaded): Loaded {
+    return loaded.kind === 'kept' ? (this.environment.memory().get(OWN_MODULES) as Loaded) : loaded
+  }
+
+  private loadShared(file: ModuleFile): Module {
+    const known = this.shared.cache[file.path]
+    const module =
+      known?.loaded === true
+        ? known
+        : this.environment.alone(() => this.loadInto(this.shared, file, null))
+    this.environment.beforeUse(module.exports)
+    return module
+  }
+
+  private loadInto(loaded: Loaded, file: ModuleFile, parent: Module | null): Module {
+    const name = loaded.view?.shown(file.path) ?? file.path
     const known = loaded.cache[name]
     if (known !== undefined) return known
-    // What a shared library loads belongs to it, whichever program was the first to need it.
-    if (loaded !== this.kept) this.used.add(file)
-    const sharing = loaded.sharing?.(file, parent?.filename)
-    if (sharing !== undefined) {
-      const known = this.kept.cache[file]
-      const shared =
-        known?.loaded === true
-          ? known
-          : this.environment.alone(() => this.load(file, this.kept, null))
-      if (sharing === 'public') this.environment.beforeUse(shared.exports)
-      return shared
-    }
     const id = parent === null ? '.' : name
     const module: Module = {
       id,
@@ -281,59 +312,65 @@ export class Modules {
     loaded.main ??= module
     parent?.children.push(module)
     try {
-      const evaluate = (): void => this.evaluate(file, module, loaded)
-      const load = (other: string): unknown => this.load(other, loaded, module).exports
-      if (loaded.frameworks === undefined) evaluate()
-      else loaded.frameworks.evaluate({ file, module, evaluate, load })
+      this.evaluate(file, module, loaded)
     } catch (error) {
       // An incomplete module must not stay in the cache.
       delete loaded.cache[name]
       throw loaded.view?.shownError(error) ?? error
     }
-    const isStateful = ({ statefulFiles }: ClientLibraries) => statefulFiles?.test(file)
-    if (loaded === this.kept && this.environment.libraries.some(isStateful))
-      this.separate(file, module)
+    if (loaded.kind !== 'own' && this.isStateful(file, module, loaded))
+      this.separate(file, module, loaded)
     module.loaded = true
-    this.environment.evaluated(file, module)
+    this.environment.evaluated(file.path, module)
     return module
   }
 
-  /** Lets the functions of a shared module work on a copy of it, which each process evaluates at its first call. */
-  private separate(file: string, module: Module): void {
-    const key = Symbol(file)
-    module.exports = forwardCalls(module.exports, () => {
+  private isStateful(file: ModuleFile, { exports }: Module, { kind }: Loaded): boolean {
+    return kind === 'kept'
+      ? mayPoolRandomness(file, exports)
+      : this.environment.libraries.some(({ statefulFiles }) => statefulFiles?.test(file.path))
+  }
+
+  /** Lets the functions of a shared or kept module work on a copy of it, which each process evaluates at its first call. */
+  private separate(file: ModuleFile, module: Module, loaded: Loaded): void {
+    const key = Symbol(file.path)
+    const ownCopy = (): unknown => {
       const memory = this.environment.memory()
       if (!memory.has(key)) {
         const copy = { ...module, exports: {}, children: [] }
-        this.evaluate(file, copy, this.kept)
+        this.evaluate(file, copy, loaded)
         memory.set(key, copy.exports)
       }
       return memory.get(key)
-    })
+    }
+    module.exports = forwardCalls(module.exports, ownCopy, this.environment.recorded)
   }
 
-  private evaluate(file: string, module: Module, loaded: Loaded): void {
-    if (file.endsWith('.node')) throw addon(file)
-    if (this.environment.effects !== undefined && !isPackageFile(file))
-      loaded.secrets?.addSource(file, this.textOf(file))
-    if (file.endsWith('.json')) {
-      module.exports = this.parseJson(this.textOf(file))
+  private evaluate(file: ModuleFile, module: Module, loaded: Loaded): void {
+    const { environment, files } = this
+    const isOwnCode = file.packageFolder === undefined
+    if (file.path.endsWith('.node')) throw addon(file.path)
+    if (isOwnCode && environment.isBuiltIn !== true)
+      loaded.secrets?.addSource(file.path, files.textOf(file))
+    if (file.path.endsWith('.json')) {
+      module.exports = this.parseJson(files.textOf(file))
       return
     }
     const { filename, path } = module
     const { evaluations } = loaded
-    const mayAwait = evaluations !== undefined && !isPackageFile(file)
-    const { bind, isModule, isNative, isTypeScript, isAsync } = this.bodyOf(
-      file,
-      filename,
-      mayAwait,
-    )
-    const require = this.requireFor(module, loaded, false)
+    const compiled = this.compiled(file, filename, evaluations !== undefined && isOwnCode)
+    const { isModule, isNative, isTypeScript, isAsync } = compiled
+    const require = this.requireFor(file, module, loaded, false)
     module.require = require
-    const imports = isModule || !isTypeScript ? this.requireFor(module, loaded, true) : require
-    const body = bind(...this.environment.valuesOfGlobals())
+    let made = isTypeScript && !isModule ? require : undefined
+    const imports = () => (made ??= this.requireFor(file, module, loaded, true))
+    const globals = compiled.globals.map((name) => environment.valueOfGlobal(name))
+    const body =
+      loaded.kind === 'kept'
+        ? compiled.bindKept(...globals.map((value) => environment.forwarded(value)))
+        : compiled.bind(...globals)
     const importLater = (id: string): unknown => {
-      const exports = refusingAwait(imports)(id)
+      const exports = refusingAwait(imports())(id)
       return (
         evaluations?.endOf(exports)?.then(this.environment.inside().callback(() => exports)) ??
         exports
@@ -342,13 +379,13 @@ export class Modules {
     const run = (evaluation?: Evaluation): Promise<unknown> =>
       Reflect.apply(body, isNative ? undefined : module.exports, [
         module.exports,
-        isModule ? imports : require,
+        isModule ? imports() : require,
         module,
         filename,
         path,
         (id: string) => this.promised(importLater)(id),
-        (id: string) => shownUrl(imports.resolve(id)),
-        (evaluate: () => EarlySettings) => this.setUp(file, loaded, evaluate),
+        (id: string) => shownUrl(imports().resolve(id)),
+        (evaluate: () => EarlySettings) => this.setUp(file.path, loaded, evaluate),
         evaluation,
       ])
     if (isAsync) evaluations?.run(module, run)
@@ -374,33 +411,32 @@ export class Modules {
 
   /** The `require` of a module, or the function behind its `import` statements. */
   private requireFor(
+    file: ModuleFile,
     module: Module,
     loaded: Loaded,
     isImport: boolean,
   ): Require & { resolve(id: string): string } {
-    const { view } = loaded
-    const from = view?.real(module.filename) ?? module.filename
-    const find = (id: string): string => {
-      if (view === undefined) return this.pathOf(id, from, isImport)
-      try {
-        const isFull = id.startsWith('file:') || isAbsolute(id)
-        return this.pathOf(isFull ? view.real(shownPathOf(id)) : id, from, isImport)
-      } catch (error) {
-        throw view.shownError(error)
-      }
-    }
+    const from = file.path
+    const targets = isImport ? file.imported : file.required
     const exportsOf = (id: string): unknown => {
-      const key = loaded.mocks?.keyFor(id, from)
-      if (key !== undefined) return loaded.mocks?.exportsOf(key)
-      if (loaded.provided?.has(id) === true) return loaded.provided.get(id)
-      // A bare import of the library only marks a file.
-      if (id === 'locksim' && importsIn(from).every((one) => one.id !== id || one.isBare)) return {}
-      if (/^(?:node:)?module$/.test(id)) return this.nodeModule(module, loaded)
-      if (isBuiltin(id) || id.startsWith('node:')) return this.environment.builtin(id)
-      const exporter = isPath(id) ? undefined : this.environment.inside().exporter(id)
-      if (exporter !== undefined) return exporter
-      const found = this.load(find(id), loaded, module)
-      return isImport ? this.namespaceOf(found, loaded) : found.exports
+      const { mocks, provided } = this.ownModules(loaded)
+      const key = mocks?.keyFor(id, from)
+      if (key !== undefined) {
+        this.survey?.mocked(file)
+        return mocks?.exportsOf(key)
+      }
+      if (provided?.has(id) === true) return provided.get(id)
+      const known = id[0] === '.' ? targets.get(id) : undefined
+      const simulated = known ? undefined : this.simulated(id, from, module, loaded)
+      if (simulated !== undefined) return simulated
+      const target = known ?? this.find(id, file, loaded, isImport)
+      const found =
+        this.survey === undefined || loaded.kind === 'shared'
+          ? this.load(target, loaded, module)
+          : this.survey.import(target, file, !module.loaded, () =>
+              this.load(target, loaded, module),
+            )
+      return isImport ? this.namespaceOf(target, found, loaded) : found.exports
     }
     const require = (id: string): unknown => {
       try {
@@ -408,19 +444,42 @@ export class Modules {
         if (evaluations !== undefined) evaluations.importing = { id, from }
         const exports = exportsOf(id)
         const waits = evaluations?.endOf(exports, module) !== undefined
-        if (waits && !isImport && this.bodies.get(from)?.isAsync !== true)
-          throw new Error(NEEDS_IMPORT)
+        if (waits && !isImport && file.compiled?.isAsync !== true) throw new Error(NEEDS_IMPORT)
         return exports
       } catch (error) {
         this.failed.add(error, { id, from })
         throw error
       }
     }
-    return Object.assign(require, {
-      resolve: (id: string) => (isBuiltin(id) ? id : (view?.shown(find(id)) ?? find(id))),
-      cache: loaded.cache,
-      main: loaded.main,
-    })
+    require.resolve = (id: string): string => {
+      if (isBuiltin(id)) return id
+      const { path } = this.find(id, file, loaded, isImport)
+      return loaded.view?.shown(path) ?? path
+    }
+    require.cache = loaded.cache
+    require.main = loaded.main
+    return require
+  }
+
+  private find(id: string, from: ModuleFile, { view }: Loaded, isImport: boolean): ModuleFile {
+    try {
+      const isFull = view !== undefined && (id.startsWith('file:') || isAbsolute(id))
+      return this.files.resolve(isFull ? view.real(shownPathOf(id)) : id, from, isImport)
+    } catch (error) {
+      throw view?.shownError(error) ?? error
+    }
+  }
+
+  /** The exports of a module that is not loaded from a file; undefined for any other. */
+  private simulated(id: string, from: string, parent: Module, loaded: Loaded): unknown {
+    const { environment } = this
+    // A bare import of the library only marks a file.
+    if (id === 'locksim' && importsIn(from).every((one) => one.id !== id || one.isBare)) return {}
+    if (/^(?:node:)?module$/.test(id)) return this.nodeModule(parent, loaded)
+    if (!isBuiltin(id) && !id.startsWith('node:'))
+      return isPath(id) ? undefined : environment.inside().exporter(id)
+    const builtin = environment.builtin(id)
+    return loaded.kind === 'kept' ? environment.forwarded(builtin) : builtin
   }
 
   /** The functions of `node:module` with which programs load other modules. */
@@ -429,16 +488,22 @@ export class Modules {
       builtinModules,
       globalPaths: [],
       isBuiltin,
-      createRequire: (from: string | URL) =>
-        this.requireFor({ ...parent, filename: shownPathOf(from) }, loaded, false),
+      createRequire: (from: string | URL) => {
+        const filename = shownPathOf(from)
+        const file = this.files.at(loaded.view?.real(filename) ?? filename)
+        this.pathsOf(this.program).add(file.path)
+        return this.requireFor(file, { ...parent, filename }, loaded, false)
+      },
     }
   }
 
   /** The result of `import`. In Node the default import of a CommonJS module is its whole `module.exports`. */
-  private namespaceOf(module: Module, { namespaces }: Loaded): unknown {
-    const { exports, filename, loaded } = module
-    const isMarked = exports instanceof Object && Reflect.get(exports, '__esModule') === true
-    if (!isMarked || this.isEsModule(this.view.real(filename))) return exports
+  private namespaceOf(file: ModuleFile, module: Module, importer: Loaded): unknown {
+    const { exports, loaded } = module
+    if (file.compiled?.isModule === true) return exports
+    if (!(exports instanceof Object) || Reflect.get(exports, '__esModule') !== true) return exports
+    const copies = this.kept?.has(file) === true ? this.keptCopies.get(this.kept) : undefined
+    const { namespaces } = copies ?? this.ownModules(importer)
     const known = namespaces.get(module)
     if (known !== undefined) return known
     const made = {}
@@ -450,33 +515,12 @@ export class Modules {
     return made
   }
 
-  private textOf(file: string): string {
-    const known = this.texts.get(file)
-    if (known !== undefined) return known
-    const text = withOwnRegistry(file, readCode(file))
-    this.texts.set(file, text)
-    this.folders.add(packageOf(dirname(file)).folder)
-    return text
-  }
-
   /** @param name the path that the module sees, which `import.meta` contains */
-  private bodyOf(file: string, name: string, mayAwait: boolean): Compiled {
-    const known = this.bodies.get(file)
-    if (known?.name === name && known.mayAwait === mayAwait) return known
+  private compiled(file: ModuleFile, name: string, mayAwait: boolean): Compiled {
+    if (file.compiled?.name === name && file.compiled.mayAwait === mayAwait) return file.compiled
     const { context, globals } = this.environment
-    const { type } = packageOf(dirname(file))
-    const text = this.textOf(file)
-    const body = ownWork(() => compile({ text, file, name, type, globals, context, mayAwait }))
-    this.bodies.set(file, body)
-    return body
-  }
-
-  private pathOf(id: string, from: string, isImport: boolean): string {
-    const key = `${dirname(from)}\n${id}\n${isImport}`
-    const known = this.paths.get(key)
-    if (known !== undefined) return known
-    const path = resolveImport(id, from, isImport)
-    this.paths.set(key, path)
-    return path
+    const { type } = packageOf(dirname(file.path))
+    const source = { text: this.files.textOf(file), file: file.path, name, type }
+    return (file.compiled = ownWork(() => compile({ ...source, globals, context, mayAwait })))
   }
 }

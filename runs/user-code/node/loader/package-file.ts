@@ -12,3 +12,7 @@ export const packageNameOf = (specifier: string): string =>
 /** The name of the installed package to which a file belongs; undefined for the user's own code. */
 export const packageWith = (file: string): string | undefined =>
   isPackageFile(file) ? packageNameOf(file.split(PACKAGES).at(-1) ?? '') : undefined
+
+/** The folder of that package. */
+export const packageFolderOf = (file: string): string | undefined =>
+  /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+(?=[\\/])/.exec(file)?.[0]

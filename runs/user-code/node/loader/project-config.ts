@@ -19,11 +19,21 @@ interface ProjectConfig {
 /** Nx has one file for the editor and another for the build. */
 const NAMES = ['tsconfig.json', 'jsconfig.json', 'tsconfig.app.json', 'tsconfig.lib.json']
 
+const read = new Set<string>()
+
+/** The files that were read as configuration, and those that would be if they were in these folders. */
+export const configPathsIn = (folders: readonly string[]): readonly string[] => [
+  ...read,
+  ...folders.flatMap((folder) => NAMES.map((name) => join(folder, name))),
+]
+
 /** get-tsconfig reads only UTF-8, but first asks its cache for each file, also behind `extends`. */
 class DecodingCache extends Map<string, string> {
   override get(key: string): string | undefined {
     const [, file] = /^readFileSync:(.*):utf8$/s.exec(key) ?? []
-    return file === undefined ? super.get(key) : readCode(file)
+    if (file === undefined) return super.get(key)
+    read.add(resolve(file))
+    return readCode(file)
   }
 }
 

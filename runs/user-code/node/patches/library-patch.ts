@@ -1,7 +1,7 @@
 /** What patches of client libraries have in common. A patch never changes what its library does. */
 
 import { manifestOfProject } from '../../../files/manifest.ts'
-import { packageWith } from '../loader/package-file.ts'
+import { packageFolderOf, packageWith } from '../loader/package-file.ts'
 import type { AsJob } from '../outside.ts'
 import type { Frame } from '../realm.ts'
 import type { DescribeWait } from '../jobs.ts'
@@ -72,12 +72,13 @@ export interface ClientLibraries {
 
 /** The folder of the installed package to which a script belongs. */
 const folderOf = (file: string): string | undefined =>
-  /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/.*js$)/.exec(file.replaceAll('\\', '/'))?.[0]
+  file.endsWith('js') ? packageFolderOf(file) : undefined
 
 /** Patches libraries, and remembers which ones got a patch. */
 export class Patcher {
   private readonly libraries: readonly ClientLibraries[]
   private readonly patches: readonly (readonly [string, LibraryPatches[string]])[]
+  private readonly byFile = new Map<string, readonly LibraryPatches[string][]>()
   private readonly patched = new Set<string | undefined>()
 
   constructor(libraries: readonly ClientLibraries[]) {
@@ -87,13 +88,18 @@ export class Patcher {
 
   /** Patches a file after it was evaluated, if it has a patch. */
   apply(file: string, module: { exports: unknown }, place: FrameHolder): void {
-    const path = file.replaceAll('\\', '/')
     const before = replacedMethods
-    for (const [end, patch] of this.patches) {
-      if (path.endsWith(end) && path.at(-end.length - 1) === '/')
-        patch(module.exports as LibraryExports, place, module)
-    }
+    for (const patch of this.patchesOf(file)) patch(module.exports as LibraryExports, place, module)
     if (replacedMethods > before) this.patched.add(folderOf(file)).add(packageWith(file))
+  }
+
+  private patchesOf(file: string): readonly LibraryPatches[string][] {
+    const known = this.byFile.get(file)
+    if (known !== undefined) return known
+    const path = file.replaceAll('\\', '/')
+    const found = this.patches.flatMap(([end, patch]) => (path.endsWith(`/${end}`) ? patch : []))
+    this.byFile.set(file, found)
+    return found
   }
 
   /** The client libraries among these files that got no patch, e.g. `ioredis 7.0.0`. */

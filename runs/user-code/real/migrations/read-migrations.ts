@@ -1,7 +1,7 @@
 /** The setting `migrations`: turns its files into the SQL that the database executes before `tables`. */
 
-import { statSync } from 'node:fs'
-import { basename, dirname, relative, resolve, sep } from 'node:path'
+import { readdirSync, statSync } from 'node:fs'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { countOf } from '#checkers'
 import { MigrationSession, scriptOf, serverWith } from '#migrations'
 import type { ScriptPart } from '#migrations'
@@ -49,6 +49,13 @@ export class Migrations {
       if (isFolder) for (const file of candidatesIn(path)) seen.add(file)
       this.files.push(...files)
       theRealm().modules.noteUsed(isFolder ? [...files, journalOf(path)] : files)
+      // A new or changed file anywhere in the folder may become a migration.
+      for (const name of isFolder
+        ? ['', ...readdirSync(path, { recursive: true, encoding: 'utf8' })]
+        : [])
+        theRealm()
+          .modules.pathsOf(module ?? folder)
+          .add(join(path, name))
       if (files.some(isScript))
         this.executed = this.parts.push(...runTypeOrm(this.database(), files, nameOf, module))
       else for (const file of files) this.addSql(nameOf(file), sqlIn(file))

@@ -6,7 +6,6 @@ import { join, relative } from 'node:path'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { RollingHash } from '#sim'
 import { PACKAGE_FOLDER } from '../../../../runs/files/version.ts'
-import { NO_SHARING } from '../../../../runs/user-code/node/loader/shared-libraries.ts'
 import { theRealm } from '../../../../runs/user-code/real/backends/index.ts'
 import { run } from '../../../../runs/engine/run/run-plan.ts'
 import { copyProject } from './copy.ts'
@@ -56,15 +55,14 @@ const inCopy = (folder: string, task: Task): Promise<Hashes> =>
     worker.once('error', reject)
   })
 
-/** The same, but each process evaluates its client library again, and all files of its frameworks. */
+/** The same, but each process evaluates its client library again. */
 const withFreshModules = (name: string, plans: number): readonly Hash[] => {
   const { modules } = theRealm()
-  const loader = modules.loader.bind(modules)
-  modules.loader = () => loader(NO_SHARING)
+  modules.sharesClients = false
   try {
     return hashesOf(name, plans)
   } finally {
-    modules.loader = loader
+    modules.sharesClients = true
   }
 }
 
