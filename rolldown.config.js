@@ -137,6 +137,7 @@ const node = defineConfig({
     schedule: 'dist/runs/commands/fuzz/schedule.js',
     'diff-jobs': 'dist/runs/commands/diff/diff-jobs.js',
     'check-lock': 'dist/runs/commands/check/check-lock.js',
+    'inputs-job': 'dist/runs/commands/check/inputs-job.js',
   },
   platform: 'node',
   external: (id) =>

@@ -19,7 +19,13 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npx --no locksim check test/corpus --github --junit locks.xml --sarif locks.sarif --html locks
+      - uses: actions/cache@v6
+        with:
+          path: |
+            node_modules/.cache/locksim
+          key: locks-${{ github.sha }}
+          restore-keys: locks-
+      - run: npx --no locksim check test/corpus --github --junit locks.xml --sarif locks.sarif --html locks --cache
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:

@@ -7,7 +7,7 @@ import { checkLine } from '../../runs/output/text/check-text.ts'
 import { askCheck, FOLDER_BY_DEFAULT } from '../options/ask-check.ts'
 import type { CheckOptions } from '../options/ask-check.ts'
 import { defineCommand } from '../command.ts'
-import { WORKERS_FLAG } from '../options/lock-flags.ts'
+import { ISOLATE_FLAG, WORKERS_FLAG } from '../options/lock-flags.ts'
 import { collected, wholeNumber } from '../options/option-values.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 import { printCheck } from '../results/print-check.ts'
@@ -36,8 +36,10 @@ export const command = defineCommand<CheckOptions>({
         wholeNumber(1, 100_000_000),
       )
       .option(...WORKERS_FLAG)
+      .option(...ISOLATE_FLAG)
       .option(...SERVICE)
       .option('--update', 'record the current results, and list what changed')
+      .option('--cache', 'skip a lock that has passed, if none of its inputs has changed')
       .option('--junit <file>', 'also write JUnit XML')
       .option('--sarif <file>', 'also write SARIF 2.1.0')
       .option('--html <folder>', 'write a page for each counterexample whose result changed')

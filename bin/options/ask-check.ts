@@ -12,8 +12,10 @@ export interface CheckOptions {
   readonly seed?: number
   readonly runs?: number
   readonly workers?: number
+  readonly isolate?: boolean
   readonly service?: readonly string[]
   readonly update?: boolean
+  readonly cache?: boolean
   readonly trust?: boolean
   readonly only?: readonly string[]
   readonly shard?: string
@@ -42,14 +44,14 @@ export const askCheck = (named: string | undefined, options: CheckOptions): Chec
   if (options.json === true && options.github === true) {
     throw new InputError('use only one of --json and --github: both write to standard output')
   }
-  const { seed, runs, only, shard, update = false, trust = false } = options
+  const { seed, runs, only, shard, cache, isolate, update = false, trust = false } = options
   if (shard !== undefined) parseShard('--shard', shard)
   return {
     folder,
     workers: options.workers ?? availableParallelism(),
     update,
     trust,
-    ...given({ seed, runs, only, shard }),
+    ...given({ seed, runs, only, shard, cache, isolate }),
     ...askService(options.service),
   }
 }

@@ -3,13 +3,17 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
+import { filesOf } from '../../engine/plan/loaded.ts'
 import { changesSince, codeOf } from '../../files/lock-code.ts'
 import type { LockCode } from '../../files/lock-code.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { applyingTo, checkStated } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
+import type { TaskEnd } from '../../user-code/threads/pool.ts'
 import { inOrder } from '../fuzz/schedule.ts'
-import { openWorkers } from '../fuzz/workers.ts'
+import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
+import type { IsolateOption, Workers } from '../fuzz/workers.ts'
+import type { CheckCache } from './check-cache.ts'
 import { checkJob, failedCheck } from './check-lock.ts'
 import { FRESH_RUNS } from './differences.ts'
 import type { Budget } from './differences.ts'
@@ -24,7 +28,7 @@ import type { Change } from './update.ts'
 import { hasOnlyOtherRuns } from './other-runs.ts'
 
 /** The request for a check. */
-export interface CheckRequest {
+export interface CheckRequest extends IsolateOption {
   readonly folder: string
   /** The first seed and the number of the fresh runs; as recorded if left out. */
   readonly seed?: number
@@ -34,6 +38,8 @@ export interface CheckRequest {
   readonly service?: StatedOptions
   /** Record the current results. */
   readonly update?: boolean
+  /** Skip a lock that has passed before, if its files, its record, the options and locksim are the same. Not with `update`. */
+  readonly cache?: boolean
   /** Check only these locks. With `update`, locks that are not in the folder yet are allowed. */
   readonly only?: readonly string[]
   /** Check one part of the locks, e.g. `'2/4'`. All parts together check each lock once. */
@@ -135,6 +141,44 @@ const editsOf = ({ files }: RecordedLock, now: LockCode = {}): readonly string[]
   return [...new Set(changes)]
 }
 
+const taskOf = async (request: CheckRequest, lock: RecordedLock): Promise<LockTask> => {
+  const budget = budgetOf(request, lock)
+  const code = await codeOf(algorithmNamed(lock.algorithm))
+  return {
+    ...lock,
+    budget,
+    edits: editsOf(lock, code),
+    sinceRecord: sinceRecordOf(lock, budget, code),
+    hasOnlyOtherRuns: hasOnlyOtherRuns(lock.record, budget, code),
+    update: request.update ?? false,
+  }
+}
+
+const cacheFor = async (request: CheckRequest): Promise<CheckCache | undefined> => {
+  if (request.cache !== true || request.update === true) return undefined
+  const { folder, seed, runs, service, isolate, trust } = request
+  const { openCheckCache } = await import('./check-cache.ts')
+  return openCheckCache(folder, { seed, runs, service, isolate, trust })
+}
+
+const runTask = async (
+  crew: Workers,
+  task: LockTask,
+  cache: CheckCache | undefined,
+): Promise<TaskEnd<LockCheck>> => {
+  const algorithm = algorithmNamed(task.algorithm)
+  if (cache === undefined) return crew.run(checkJob, algorithm, task)
+  const { inputsJob } = await import('./inputs-job.ts')
+  const ended = await crew.run(inputsJob, algorithm, {
+    task,
+    files: (await filesOf(algorithm)) ?? [],
+  })
+  if ('lockError' in ended) return ended
+  const { check: answer, inputs } = ended.answer
+  if (inputs !== undefined) cache.put(task, answer, inputs)
+  return { answer }
+}
+
 /**
  * Checks a folder. The number of threads does not affect the result.
  *
@@ -143,40 +187,42 @@ const editsOf = ({ files }: RecordedLock, now: LockCode = {}): readonly string[]
 export const check = async (request: CheckRequest): Promise<CheckResult> => {
   const { folder, workers, update = false, signal } = request
   const { locks, shard, ofAllShards } = await select(request)
-  await loadLocks(locks, { typed: request.only, trust: request.trust })
   const names = locks.map(({ algorithm }) => algorithm)
-  // An option may be for the locks of another shard. `budgetOf` still refuses one that no service has.
-  if (shard === undefined) checkStated('--service', names.map(algorithmNamed), request.service)
-  const tasks: readonly LockTask[] = await Promise.all(
-    locks.map(async (lock) => {
-      const budget = budgetOf(request, lock)
-      const code = await codeOf(algorithmNamed(lock.algorithm))
-      const sinceRecord = sinceRecordOf(lock, budget, code)
-      return {
-        ...lock,
-        budget,
-        edits: editsOf(lock, code),
-        sinceRecord,
-        hasOnlyOtherRuns: hasOnlyOtherRuns(lock.record, budget, code),
-        update,
-      }
-    }),
+  const cache = await cacheFor(request)
+  const known = locks.map((lock) => cache?.get(lock))
+  const open = locks.filter((_, index) => known[index] === undefined)
+  await loadLocks(open, { typed: request.only, trust: request.trust })
+  const lockOf = ({ algorithm }: Pick<LockTask, 'algorithm'>): AnyAlgorithm =>
+    algorithmNamed(algorithm)
+  // An option may be for a lock that is not loaded. `budgetOf` still refuses one that no service has.
+  if (shard === undefined && open.length === locks.length)
+    checkStated('--service', locks.map(lockOf), request.service)
+  const tasks = await Promise.all(
+    locks.map(async (lock, index) => known[index] ?? taskOf(request, lock)),
   )
-  const lockOf = ({ algorithm }: LockTask): AnyAlgorithm => algorithmNamed(algorithm)
-  const crew = openWorkers(tasks.map(lockOf), workers)
+  const crew = openWorkers(open.map(lockOf), workers)
+  /** Undefined if it was interrupted. */
+  const checkOf = async (task: LockTask | LockCheck): Promise<LockCheck | undefined> => {
+    if ('verdicts' in task) return task
+    const ended = await searchKeptOrFresh(request, (keeping) =>
+      runTask(crew.within({ keeping }), task, cache),
+    )
+    if ('answer' in ended) return ended.answer
+    return ended.lockError.kind === 'closed'
+      ? undefined
+      : failedCheck(task, ended.lockError, lockOf(task))
+  }
   const checks: LockCheck[] = []
   let isCut = false
   const stop = (): void => void crew.close()
   signal?.addEventListener('abort', stop)
   try {
-    await inOrder(tasks, (task) => crew.run(checkJob, lockOf(task), task), {
+    await inOrder(tasks, checkOf, {
       lanes: crew.lanes,
       isOver: () => signal?.aborted === true,
-      taken(ended, task) {
-        isCut ||= 'lockError' in ended && ended.lockError.kind === 'closed'
-        if (isCut) return
-        const one =
-          'answer' in ended ? ended.answer : failedCheck(task, ended.lockError, lockOf(task))
+      taken(one) {
+        isCut ||= one === undefined
+        if (isCut || one === undefined) return
         checks.push(one)
         request.lock?.(one, names)
         request.progress?.(checks.length / tasks.length)

@@ -10,6 +10,7 @@ import { explainViolation } from '../fuzz/smallest.ts'
 import type { CampaignSum } from '../fuzz/sum.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
+import { withPackages } from '../../engine/run/kept-packages.ts'
 import { decides, isClaimed, isDoubtful } from '../../engine/run/outcome.ts'
 import type { FatalLockError } from '../../user-code/threads/pool.ts'
 import { checkersOf } from '../../engine/workloads/index.ts'
@@ -246,7 +247,7 @@ export const makeFreshRuns = (
 
 const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   const { record, budget, edits, recordPath } = task
-  const files = recheckFiles(algorithm, task)
+  const files = withPackages('fresh', () => recheckFiles(algorithm, task))
   const made = { files, ...makeFreshRuns(algorithm, task) }
   const { inputs = [], warnings = [] } = algorithm.realCode ?? {}
   return {

@@ -176,7 +176,7 @@ export const loadLocks = async (
   )
   const unloadable = await mistakesIn(locks, async ({ algorithm, recordPath, files: [first] }) => {
     try {
-      await loadUntrusted([algorithm], consent)
+      await loadUntrusted([algorithm], consent, { runsInThreads: true })
     } catch (error) {
       const place = recordPath ?? first?.path
       if (!(error instanceof InputError) || place === undefined) throw error

@@ -53,6 +53,8 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly operation?: SearchedOperation
   /** Set if its record has no digests of the code. */
   readonly needsUpdate?: true
+  /** Set if nothing was run, because the cache had this result. */
+  readonly isCached?: true
   readonly update: LockUpdate | undefined
 }
 

@@ -104,7 +104,8 @@ const planWorkflow = (
   if (generators.length > 0 && !existing.includes('prisma generate'))
     warn(`${path} needs a step before the check: ${generators.join(' && ')}`)
   if (shards === undefined || shards === shardsIn(existing)) return { path }
-  const withShards = (count: number) => workflowTemplate(project, count, generatorsIn(existing))
+  const withShards = (count: number) =>
+    workflowTemplate(project, count, generatorsIn(existing), existing.includes(' --cache'))
   if (existing === withShards(shardsIn(existing))) return { path, text: withShards(shards) }
   throw new InputError(
     `--shards: ${path} differs from what locksim writes, so it is not replaced; nothing was written\nmove it away, repeat this command, and copy your changes into the new file`,

@@ -19,10 +19,8 @@ describe('the workflow', () => {
   it('installs in the root of a workspace, and checks in the package', () => {
     const lockFile = { name: 'pnpm-lock.yaml', directory: '' } as const
     const text = workflowTemplate({ directory: 'apps/api', folder: 'found', lockFile })
-    expect(text).toContain(
-      'pnpm install --frozen-lockfile\n      - run: npx --no locksim check found ',
-    )
-    expect(text).toContain('--html locks\n        working-directory: apps/api\n')
+    expect(text).toContain('pnpm install --frozen-lockfile\n      - uses: actions/cache')
+    expect(text).toContain('--html locks --cache\n        working-directory: apps/api\n')
     expect(text).toContain(' apps/api/locks.xml\n')
     expect(text).not.toContain('cache: npm')
   })

@@ -44,6 +44,15 @@ const generatorStep = (command: string, directory: string): string => `
 export const generatorsIn = (workflow: string): readonly string[] =>
   workflow.match(/(?<=- run: )npx --no prisma generate.*/g) ?? []
 
+/** It follows the installation, which empties `node_modules`. An entry cannot be replaced, so each commit saves its own. */
+const cacheStep = (directories: readonly string[], name: string): string => `
+      - uses: actions/cache@v6
+        with:
+          path: |
+            ${[...new Set(directories)].map((one) => posix.join(one, 'node_modules/.cache/locksim')).join('\n            ')}
+          key: ${name}-\${{ github.sha }}
+          restore-keys: ${name}-`
+
 /** GitHub's limit for the jobs of a matrix. */
 export const SHARDS_MAX = 256
 
@@ -74,6 +83,7 @@ export const workflowTemplate = (
   { directory, folder, lockFile }: CheckedProject,
   shards = 1,
   generators: readonly string[] = [],
+  hasCache = true,
 ): string => {
   const unsafe = [directory, folder, ...generators].find((path) => /\$\{\{|[\r\n]/.test(path))
   if (unsafe !== undefined) {
@@ -85,6 +95,7 @@ export const workflowTemplate = (
   const canCache = lockFile?.name === 'package-lock.json' && lockFile.directory === ''
   const install = lockFile === undefined ? 'npm install' : PACKAGE_MANAGERS[lockFile.name].install
   const { strategy, flag, artifact } = matrixOf(shards)
+  const cache = hasCache ? cacheStep([lockFile?.directory ?? directory, directory], artifact) : ''
   return `name: locks
 on:
   push:
@@ -105,8 +116,8 @@ jobs:
         with:
           node-version: 24
           ${canCache ? 'cache: npm' : 'package-manager-cache: false'}
-      ${step(install, lockFile?.directory ?? directory)}${generators.map((command) => generatorStep(command, directory)).join('')}
-      ${step(`npx --no locksim check ${posixWord(folder)}${flag} ${REPORTS}`, directory)}
+      ${step(install, lockFile?.directory ?? directory)}${generators.map((command) => generatorStep(command, directory)).join('')}${cache}
+      ${step(`npx --no locksim check ${posixWord(folder)}${flag} ${REPORTS}${hasCache ? ' --cache' : ''}`, directory)}
       - uses: actions/upload-artifact@v7
         if: \${{ !cancelled() }}
         with:

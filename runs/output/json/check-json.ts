@@ -43,6 +43,8 @@ export const checkJsonSchema = v.object({
     v.object({
       /** Name of the lock, or the path of its module. */
       algorithm: v.string(),
+      /** Set if `--cache` has skipped the lock. The other fields are from its last check. */
+      cached: v.exactOptional(v.literal(true)),
       /** The first seed of the fresh runs. */
       seed: v.number(),
       /** The number of fresh runs. */
@@ -114,8 +116,20 @@ export const checkJson = (result: CheckResult): CheckJson => ({
   ...given({ shard: result.shard }),
   exitCode: checkExitCode(result),
   locks: result.locks.map(
-    ({ algorithm, budget, files, verdicts, recorded, edits, notes, differences, operation }) => ({
+    ({
       algorithm,
+      budget,
+      files,
+      verdicts,
+      recorded,
+      edits,
+      notes,
+      differences,
+      operation,
+      isCached,
+    }) => ({
+      algorithm,
+      ...given({ cached: isCached }),
       ...budget,
       verdicts: Object.entries(verdicts).map(([guarantee, verdict]) => ({
         guarantee,

@@ -69,7 +69,8 @@ const resultLine = (check: LockCheck, all: readonly string[], style: Style): str
     operation && files.length === 0 ? '' : `${countOf(files.length, 'counterexample')}, `
   const tested = `${saved}${fixed}${countOf(budget.runs, 'fresh run')}${withStatedText(budget.service)}${accepted}`
   const violated = Object.keys(verdicts).filter((guarantee) => verdicts[guarantee] === 'violated')
-  const first = check.needsUpdate === true ? 'its record needs --update; ' : ''
+  const skipped = check.isCached === true ? 'skipped (cached, inputs unchanged); ' : ''
+  const first = `${check.needsUpdate === true ? 'its record needs --update; ' : ''}${skipped}`
   const line = (sign: Sign, told: string): string =>
     pageOf(
       hanging(

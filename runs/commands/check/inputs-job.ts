@@ -1,0 +1,19 @@
+/** The check of a lock for the cache. Only the thread that has made the runs knows which files they have read. */
+
+import { inputsOf } from '../../user-code/load/lock-inputs.ts'
+import type { LockInputs } from '../../user-code/load/lock-inputs.ts'
+import type { Job } from '../fuzz/workers.ts'
+import { checkJob } from './check-lock.ts'
+import type { LockCheck, LockTask } from './lock-task.ts'
+
+export const inputsJob: Job<
+  { readonly task: LockTask; readonly files: readonly string[] },
+  { readonly check: LockCheck; readonly inputs: LockInputs | undefined }
+> = {
+  module: import.meta.url,
+  name: 'inputsJob',
+  work: (algorithm, { task, files }) => ({
+    check: checkJob.work(algorithm, task, []),
+    inputs: inputsOf(algorithm, files),
+  }),
+}

@@ -1,0 +1,92 @@
+/** Lists everything on disk on which the runs of a lock in this thread have depended. */
+
+import { isBuiltin } from 'node:module'
+import { dirname, join } from 'node:path'
+import type { AnyAlgorithm } from '#algorithms'
+import { moduleOf } from '../../engine/plan/loaded.ts'
+import { readCode } from '../../files/read-text.ts'
+import { isOwnCode } from '../../files/version.ts'
+import { importsIn } from './source-imports.ts'
+import { withImports } from '../node/loader/module-files.ts'
+import { isPackageFile } from '../node/loader/package-file.ts'
+import { configPathsIn } from '../node/loader/project-config.ts'
+import { upwards } from '../node/loader/project-view.ts'
+import { findImport, isPath } from '../node/loader/resolve-import.ts'
+import { theRealm } from '../real/backends/index.ts'
+import { calledWhileLoading } from '../traps/traps.ts'
+import { readByModels } from './load-locks.ts'
+
+type ImportInput = Parameters<typeof findImport>
+
+export interface LockInputs {
+  /** Files and folders, also those that were looked for and not found. */
+  readonly paths: readonly string[]
+  /** Imports that a new file, link or alias would lead elsewhere. */
+  readonly imports: readonly ImportInput[]
+}
+
+const ofRealCode = (files: readonly string[]): LockInputs => {
+  const { modules } = theRealm()
+  // A migration is a program of its own.
+  const paths = files.flatMap((file) => [file, ...modules.pathsOf(file)])
+  const all = [...withImports(paths.map((path) => modules.files.at(path)))]
+  const imports = all.flatMap(({ path, required, imported }) =>
+    [required, imported].flatMap((targets) =>
+      [...targets]
+        .filter(([id, found]) => found === undefined || !isPath(id) || !isPackageFile(path))
+        .map(([id]): ImportInput => [id, path, targets === imported]),
+    ),
+  )
+  return { paths: all.map(({ path }) => path), imports }
+}
+
+const SOURCE = /\.[cm]?[jt]sx?$/i
+const CACHED = /[\\/]\.cache[\\/]/
+
+/** A model is loaded on the real machine. Undefined if it may have used more of that than the content of files. */
+const ofModel = (module: string): LockInputs | undefined => {
+  if ([...calledWhileLoading].some((name) => !name.includes('readFile'))) return undefined
+  const files = new Set([module])
+  const imports: ImportInput[] = []
+  let mayRead = false
+  for (const file of files) {
+    if (!SOURCE.test(file) || isOwnCode(file)) continue
+    const text = readCode(file)
+    if (text.includes('process.env')) return undefined
+    mayRead ||= /\b(?:import|require|getBuiltinModule)\s*\(/.test(text)
+    for (const { id, kind } of importsIn(file)) {
+      const input: ImportInput = [id, file, kind !== 'require']
+      mayRead ||= isBuiltin(id)
+      imports.push(input)
+      files.add(findImport(...input) ?? module)
+    }
+  }
+  const read = mayRead
+    ? readByModels().filter((file) => CACHED.test(module) || !CACHED.test(file))
+    : []
+  return { paths: [...files, ...read], imports }
+}
+
+/**
+ * Undefined if they are not all known.
+ *
+ * @param files those of the lock when it was loaded
+ */
+export const inputsOf = (
+  algorithm: AnyAlgorithm,
+  files: readonly string[],
+): LockInputs | undefined => {
+  const module = moduleOf(algorithm)
+  if (module === undefined) return { paths: [], imports: [] }
+  const inputs = algorithm.isRealCode === true ? ofRealCode([module, ...files]) : ofModel(module)
+  if (inputs === undefined) return undefined
+  const folders = [...new Set([...new Set(inputs.paths.map(dirname))].flatMap(upwards))]
+  const settings = [
+    ...folders.map((folder) => join(folder, 'package.json')),
+    ...configPathsIn(folders.filter((folder) => !isPackageFile(folder))),
+  ]
+  const imports = new Map(
+    inputs.imports.map((one) => [[one[0], dirname(one[1]), one[2]].join(), one]),
+  )
+  return { paths: [...new Set([...inputs.paths, ...settings])], imports: [...imports.values()] }
+}
