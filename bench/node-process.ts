@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { PACKAGE_FOLDER } from '../runs/files/version.ts'
+import { median } from './measure.ts'
 
 /** The executable of a built checkout. */
 export const programIn = (checkout: string): string => join(checkout, 'bin/locksim.js')
@@ -48,4 +49,32 @@ export const measureNode = (words: readonly string[]): Usage => {
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(report ?? '') as NodeJS.ResourceUsage
   const cpuMs = (userCPUTime + systemCPUTime) / 1_000
   return { wallMs, cpuMs, mebibytes: maxRSS / 1_024, out: out ?? '' }
+}
+
+/** Commands and pages are named by the path of their checkout. */
+const textOf = ({ out }: Usage): string =>
+  out.replaceAll(/(?:node\s+\S+\.js|npx\s+locksim|\S*docs\/|\s)+/g, ' ')
+
+/**
+ * Runs two processes in turn. Returns the medians of the ratios of ours to theirs, and whether both print the same.
+ *
+ * @param warmUp further words for a first pair, which fills the caches and whose time does not count
+ */
+export const measurePairs = (
+  theirs: readonly string[],
+  ours: readonly string[],
+  rounds: number,
+  warmUp: readonly string[] = [],
+) => {
+  const measurePair = (more: readonly string[]) =>
+    [theirs, ours].map((words) => measureNode([...words, ...more])) as [Usage, Usage]
+  const first = measurePair(warmUp)
+  const pairs = Array.from({ length: rounds }, () => measurePair([]))
+  const ratioOf = (field: 'cpuMs' | 'mebibytes') =>
+    median(pairs.map(([other, own]) => own[field] / other[field]))
+  return {
+    isSame: (rounds > 0 ? pairs : [first]).every(([other, own]) => textOf(other) === textOf(own)),
+    cpu: ratioOf('cpuMs'),
+    memory: ratioOf('mebibytes'),
+  }
 }

@@ -10,9 +10,7 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { algorithms } from '#algorithms'
 import { cpuTimeMs } from '../runs/user-code/threads/watch.ts'
 import type * as Library from '../runs/api/library.ts'
-import { median } from './measure.ts'
-import { measureNode, PROGRAM, programIn } from './node-process.ts'
-import type { Usage } from './node-process.ts'
+import { measurePairs, PROGRAM, programIn } from './node-process.ts'
 
 const USAGE = `npm run same-runs -- <another checkout, built> [lock …] [--seeds <n>]
 
@@ -99,23 +97,19 @@ const compare = async (other: string, locks: readonly string[], seeds?: number) 
   return differing
 }
 
-/** Returns whether both builds print the same. That first round also fills their caches, so its time does not count. */
+/** Returns whether both builds print the same. */
 const compareCommand = (other: string, line: string, rounds: number): boolean => {
-  const measure = (program: string) => measureNode([program, ...line.split(' ')])
-  const measurePair = () => ({ theirs: measure(programIn(resolve(other))), ours: measure(PROGRAM) })
-  const { ours, theirs } = measurePair()
-  // Commands and pages are named by the path of their checkout.
-  const textOf = ({ out }: Usage) =>
-    out.replaceAll(/(?:node\s+\S+\.js|npx\s+locksim|\S*docs\/|\s)+/g, ' ')
-  const isSame = textOf(ours) === textOf(theirs)
+  const words = line.split(' ')
+  const { isSame, cpu, memory } = measurePairs(
+    [programIn(resolve(other)), ...words],
+    [PROGRAM, ...words],
+    rounds,
+  )
   console.log(`${line}: ${isSame ? 'the same output' : 'the output differs'}`)
-  const pairs = Array.from({ length: rounds }, measurePair)
-  for (const field of rounds > 0 ? (['cpuMs', 'mebibytes'] as const) : []) {
-    const ratio = median(pairs.map((pair) => pair.ours[field] / pair.theirs[field]))
+  if (rounds > 0)
     console.log(
-      `  ${field === 'cpuMs' ? 'CPU time' : 'memory'}: ${ratio.toFixed(3)} of the other build`,
+      `  of the other build: ${cpu.toFixed(3)} of the CPU time, ${memory.toFixed(3)} of the memory`,
     )
-  }
   return isSame
 }
 
