@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto'
 import {
   accessSync,
   constants,
+  existsSync,
   lstatSync,
   mkdirSync,
   readFileSync,
@@ -32,16 +33,24 @@ const PLACES =
 const isPrivate = ({ uid, mode }: Stats): boolean =>
   USER === undefined || (uid === USER && (mode & 0o022) === 0)
 
-const isUsable = (place: string, kind: string): boolean => {
-  const folder = join(place, 'locksim', kind)
+/** Not recursive: a home that does not exist must not be made. */
+const made = (folder: string, mode: number): string => {
   try {
-    mkdirSync(place, { recursive: true })
-    if (USER !== undefined && (statSync(place).mode & 0o002) !== 0) return false
-    mkdirSync(folder, { recursive: true, mode: 0o700 })
-    accessSync(folder, constants.W_OK)
-    return [join(place, 'locksim'), folder]
-      .map((one) => lstatSync(one))
-      .every((one) => one.isDirectory() && isPrivate(one))
+    if (!existsSync(folder)) mkdirSync(folder, { mode })
+  } catch {
+    // Another process may have been first.
+  }
+  return folder
+}
+
+const isUsable = (place: string, kind: string): boolean => {
+  try {
+    if (USER !== undefined && (statSync(made(place, 0o775)).mode & 0o002) !== 0) return false
+    return [join(place, 'locksim'), join(place, 'locksim', kind)].every((folder) => {
+      const status = lstatSync(made(folder, 0o700))
+      accessSync(folder, constants.W_OK)
+      return status.isDirectory() && isPrivate(status)
+    })
   } catch {
     return false
   }

@@ -56,8 +56,7 @@ export const rebaseCode = (code: LockCode, from: string, to: string): LockCode =
     Object.entries(code).map(([name, mark]) => [rebaseReference(name, from, to), mark]),
   )
 
-/** Lists files and packages that have changed since the code was recorded. */
-export const changesSince = (recorded: LockCode, now: LockCode): readonly string[] =>
+const allChanges = (recorded: LockCode, now: LockCode): readonly string[] =>
   Object.keys({ ...recorded, ...now }).flatMap((name) => {
     const [was, is] = [recorded[name], now[name]]
     // Records of 0.3.0 have a hash of `.env`.
@@ -66,3 +65,16 @@ export const changesSince = (recorded: LockCode, now: LockCode): readonly string
     if (is === undefined) return [`${name} (no longer used)`]
     return isPathReference(name) ? [name] : [`${name} (was ${was}, is ${is})`]
   })
+
+/**
+ * Lists files and packages that have changed since the code was recorded. Which indirect packages are loaded depends on the
+ * machine and on the version of locksim, so it is no change if only some were added or are missing.
+ */
+export const changesSince = (recorded: LockCode, now: LockCode): readonly string[] => {
+  const comparable = (code: LockCode, other: LockCode): LockCode =>
+    Object.fromEntries(
+      Object.entries(code).filter(([name]) => isPathReference(name) || Object.hasOwn(other, name)),
+    )
+  const isSame = allChanges(comparable(recorded, now), comparable(now, recorded)).length === 0
+  return isSame ? [] : allChanges(recorded, now)
+}

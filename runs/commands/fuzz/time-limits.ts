@@ -41,6 +41,7 @@ export const startTimeLimits = (
   let later: LaterDeadlines | undefined
   const interrupt = (): void => current.forEach(expire)
   signal?.addEventListener('abort', interrupt)
+  if (signal?.aborted === true) interrupt()
   return {
     examination,
     runs,

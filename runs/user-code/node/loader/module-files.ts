@@ -80,11 +80,16 @@ export class ModuleFiles {
   textOf(file: ModuleFile): string {
     if (file.text !== undefined) return file.text
     file.text = withOwnRegistry(file.path, readCode(file.path))
-    this.folders.add(packageOf(dirname(file.path)).folder)
+    this.admit(file)
     return file.text
   }
 
-  /** Whether a path is in a project or package of which a file was read. */
+  /** Lets programs read the project or package of this file. */
+  admit({ path }: ModuleFile): void {
+    this.folders.add(packageOf(dirname(path)).folder)
+  }
+
+  /** Whether a path is in one of those. */
   isInPackages(path: string): boolean {
     return [...this.folders].some((folder) => path === folder || path.startsWith(folder + sep))
   }

@@ -453,8 +453,10 @@ export class Modules {
     }
     require.resolve = (id: string): string => {
       if (isBuiltin(id)) return id
-      const { path } = this.find(id, file, loaded, isImport)
-      return loaded.view?.shown(path) ?? path
+      const found = this.find(id, file, loaded, isImport)
+      // Packages look into others that they have only resolved, for example for an optional addon.
+      if (found.packageFolder !== undefined) this.files.admit(found)
+      return loaded.view?.shown(found.path) ?? found.path
     }
     require.cache = loaded.cache
     require.main = loaded.main
