@@ -1,5 +1,6 @@
 /** `fuzz`: runs a lock with many random plans, and shows its defects and the limits of its kind, each with a repair. */
 
+import { PART_RUNS } from '../../runs/commands/fuzz/campaign.ts'
 import { answered } from '../../runs/commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest, FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { fuzzEach } from '../../runs/commands/fuzz/fuzz-campaign.ts'
@@ -7,7 +8,7 @@ import { fuzzLine } from '../../runs/output/text/fuzz-text.ts'
 import { printable } from '../../runs/engine/plan/printable.ts'
 import { RUNS_OF_OPERATION } from '../../runs/engine/workloads/operation/operation-workload.ts'
 import { askFuzz } from '../options/ask-fuzz.ts'
-import type { FuzzOptions } from '../options/ask-fuzz.ts'
+import type { AskedFuzz, FuzzOptions } from '../options/ask-fuzz.ts'
 import { defineCommand } from '../command.ts'
 import { fuzzActivity } from '../terminal/fuzz-activity.ts'
 import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../options/fuzz-budget.ts'
@@ -28,7 +29,14 @@ import { TRUST } from '../options/trust.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 import { liveCampaign, startProgress } from '../terminal/progress.ts'
 
-/** A search for the first violation that has made so many random runs is likely to be a long one. */
+/** Whether most of its code runs too rarely to be worth optimizing: a model fails soon, and large packages have many functions. */
+const isShort = ({ locks: [lock, ...others], request }: AskedFuzz): boolean =>
+  others.length === 0 &&
+  (lock?.isRealCode === true
+    ? lock.largePackages !== undefined && request.runs <= PART_RUNS
+    : request.until === 'found')
+
+/** A search that goes on after so many random runs is a long one after all. */
 const SHORT_RUNS = 50
 
 export const command = defineCommand<FuzzOptions>({
@@ -99,8 +107,7 @@ export const command = defineCommand<FuzzOptions>({
     const finished = (result: FuzzResult): void => {
       if (isTable) writePage(fuzzLine(answered(result), styleOf(io)), io)
     }
-    const isShort = request.until === 'found' && locks.length === 1 && !locks[0]?.isRealCode
-    if (isShort) optimizeFor('short')
+    if (isShort(asked)) optimizeFor('short')
     const ended = await fuzzEach(locks, request, {
       isBrief,
       begun: (lock, status) => follow(() => fuzzActivity(lock, status(), request, isBrief)),
