@@ -173,6 +173,8 @@ export interface LargePackages {
 export interface RealCodeNotes {
   /** The repair if a deciding request gets this reply. */
   readonly replyHints?: readonly (readonly [reply: RegExp, hint: string])[]
+  /** Where its lock is kept, such as `lock:jobs on Redis`. */
+  readonly place?: string
   /** Whether its servers are often behind a pooler. */
   readonly mayHavePooler?: boolean
   /** What was wrong already with one client, and the rule that it breaks. */

@@ -8,6 +8,8 @@ export interface PlannedJob {
   readonly givesUp: boolean
   /** Whether the plan has no faults, so that nothing excuses work that hangs. */
   readonly isCalm: boolean
+  /** Whether replies that arrive together are one event of their socket. */
+  readonly joinsReplies?: boolean | undefined
 }
 
 /** For code that calls the work itself, or tells it when to stop. */

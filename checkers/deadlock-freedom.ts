@@ -9,6 +9,7 @@ import { WAIT_KINDS, watchWaits } from './waits.ts'
 import type { Wait } from './waits.ts'
 import { countOf, inMs } from './words.ts'
 import { blockedWorkIn } from './blocked-work.ts'
+import { brokenCallIn } from './broken-calls.ts'
 
 const sentenceOf = (event: FactEvent): string => {
   const at = `at ${inMs(event.atMs)}`
@@ -146,6 +147,13 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
         const lasts = stuck ? 'forever' : worst === lasting ? 'to the end' : 'no'
         return violated(evidence, measures, explain(seen, worst, sinceMs, boundMs, lasts))
       }
+      const broken = brokenCallIn(seen, end, boundMs)
+      if (broken !== undefined)
+        return violated(
+          `${countOf(grants, 'grant')}, and the lock stops its caller`,
+          { ...measures, violations: 1 },
+          broken,
+        )
       if (lasting !== undefined && end.why !== 'finished') {
         return inconclusive(
           `${evidence}; a client was still waiting when the run was cut off`,
@@ -171,7 +179,7 @@ const checkProgress = (header: RunHeader, { facts: seen, holds }: SharedHistory)
  * If a live client asks and no live client is in its critical section, some client gets the lock within the bound, counted from the
  * end of the last fault. A client asks from `acquiring` on, through denials, until it gets the lock, crashes, withdraws or finishes. A live
  * client in its critical section may block the others for as long as it takes, even if it was told that it had lost the lock, unless its work hangs
- * without any fault. `boundMs` is
+ * without any fault. It is also violated if the lock ends its process, or a release never returns, without a fault, failed work or a lost hold. `boundMs` is
  * the longest such wait, `takeOverMs` the longest time from the crash of a holder to the next grant, counted from when a client asks. If work
  * is due at certain times, only one grant is expected for each of them, and the bound is longer by the time between two.
  */

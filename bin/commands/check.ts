@@ -7,7 +7,7 @@ import { checkLine } from '../../runs/output/text/check-text.ts'
 import { askCheck, FOLDER_BY_DEFAULT } from '../options/ask-check.ts'
 import type { CheckOptions } from '../options/ask-check.ts'
 import { defineCommand } from '../command.ts'
-import { ISOLATE_FLAG, WORKERS_FLAG } from '../options/lock-flags.ts'
+import { EFFORT_FLAG, ISOLATE_FLAG, WORKERS_FLAG } from '../options/lock-flags.ts'
 import { collected, wholeNumber } from '../options/option-values.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 import { printCheck } from '../results/print-check.ts'
@@ -35,6 +35,7 @@ export const command = defineCommand<CheckOptions>({
         'fresh runs of each lock (default: as recorded, or 200)',
         wholeNumber(1, 100_000_000),
       )
+      .option(...EFFORT_FLAG)
       .option(...WORKERS_FLAG)
       .option(...ISOLATE_FLAG)
       .option(...SERVICE)

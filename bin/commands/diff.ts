@@ -17,6 +17,7 @@ import { defineCommand } from '../command.ts'
 import { RUNS_MAX } from '../options/fuzz-budget.ts'
 import {
   DUE_FLAG,
+  EFFORT_FLAG,
   FAULTS_FLAG,
   FENCING_FLAG,
   ISOLATE_FLAG,
@@ -63,6 +64,7 @@ export const command = defineCommand<DiffOptions>({
         wholeNumber(1, RUNS_MAX),
       )
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
+      .option(...EFFORT_FLAG)
       .option(...WORKERS_FLAG)
       .option(...ISOLATE_FLAG)
       .option(...FAULTS_FLAG)

@@ -15,6 +15,7 @@ import { RUNS_MAX, RUNS_OF_EACH, RUNS_OF_ONE, RUNS_OF_REAL_CODE } from '../optio
 import { optimizeFor } from '../late-optimizer.ts'
 import {
   DUE_FLAG,
+  EFFORT_FLAG,
   FAULTS_FLAG,
   FENCING_FLAG,
   ISOLATE_FLAG,
@@ -52,6 +53,7 @@ export const command = defineCommand<FuzzOptions>({
       )
       .option('--time <time>', 'time for the runs of each lock, e.g. 30s or 5m', duration)
       .option('--seed <n>', 'random seed (default: 0)', wholeNumber(0))
+      .option(...EFFORT_FLAG)
       .option(...WORKERS_FLAG)
       .option(...ISOLATE_FLAG)
       .option(...FAULTS_FLAG)

@@ -18,6 +18,7 @@ export interface CampaignFlags extends LockFlags, WorkloadSettings {
   readonly runs?: number
   readonly time?: number
   readonly seed?: number
+  readonly effort?: number
   readonly workers?: number
   readonly isolate?: boolean
   readonly faults?: string
@@ -34,8 +35,11 @@ export interface CampaignFlags extends LockFlags, WorkloadSettings {
  */
 export const askPlanOptions = (
   locks: readonly AnyAlgorithm[],
-  flags: Pick<CampaignFlags, 'faults' | 'fencing' | 'set' | 'service' | keyof WorkloadSettings>,
-): PlanOptions => {
+  flags: Pick<
+    CampaignFlags,
+    'faults' | 'fencing' | 'set' | 'service' | 'effort' | keyof WorkloadSettings
+  >,
+): PlanOptions & Pick<CampaignFlags, 'effort'> => {
   const { faults, fencing, set: settings = [], service } = flags
   const lock = locks.length === 1 ? locks[0] : undefined
   if (settings.length > 0 && lock === undefined)
@@ -47,7 +51,7 @@ export const askPlanOptions = (
       ? {}
       : { parameters: parametersFor(lock, { settings }) }),
     ...(faults === undefined ? {} : { faults: faultKindsNamed(faults.split(',')) }),
-    ...given({ fencing: askFencing(fencing) }),
+    ...given({ fencing: askFencing(fencing), effort: flags.effort }),
     ...settingsIn(flags),
     ...askService(service, locks),
   }

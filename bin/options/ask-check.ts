@@ -11,6 +11,7 @@ import { askService } from './service-flag.ts'
 export interface CheckOptions {
   readonly seed?: number
   readonly runs?: number
+  readonly effort?: number
   readonly workers?: number
   readonly isolate?: boolean
   readonly service?: readonly string[]
@@ -44,14 +45,14 @@ export const askCheck = (named: string | undefined, options: CheckOptions): Chec
   if (options.json === true && options.github === true) {
     throw new InputError('use only one of --json and --github: both write to standard output')
   }
-  const { seed, runs, only, shard, cache, isolate, update = false, trust = false } = options
+  const { seed, runs, effort, only, shard, cache, isolate, update = false, trust = false } = options
   if (shard !== undefined) parseShard('--shard', shard)
   return {
     folder,
     workers: options.workers ?? availableParallelism(),
     update,
     trust,
-    ...given({ seed, runs, only, shard, cache, isolate }),
+    ...given({ seed, runs, effort, only, shard, cache, isolate }),
     ...askService(options.service),
   }
 }

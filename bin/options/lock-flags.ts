@@ -18,6 +18,12 @@ export const WORKERS_FLAG = [
   wholeNumber(1, 256),
 ] as const
 
+export const EFFORT_FLAG = [
+  '--effort <n>',
+  'search deeper: n times the usual budget (default: 1)',
+  wholeNumber(0, 1_000),
+] as const
+
 export const ISOLATE_FLAG = [
   '--isolate',
   'load large packages again in each simulated process (slower)',

@@ -21,7 +21,6 @@ const phaseText = ({ phase, nth, of }: FuzzStatus, { timeMs }: FuzzRequest): str
     examination: nth > 1 ? `fixed run ${numeral(nth)}` : 'fixed runs',
     // With a time limit, the number of runs is not known.
     runs: `run ${numeral(nth)}${timeMs === undefined ? ` of ${numeral(of)}` : ''}`,
-    probes: 'probing',
     shrinking: `shrinking ${nth} of ${of}`,
     repair: 'trying the fix',
   })[phase]

@@ -51,6 +51,7 @@ const CHECK_REQUEST: OptionNames<CheckRequest> = {
   folder: true,
   seed: true,
   runs: true,
+  effort: true,
   workers: true,
   isolate: true,
   service: true,

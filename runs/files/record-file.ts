@@ -80,6 +80,12 @@ const verdicts = v.object({
   keys: v.exactOptional(v.object({ leasesMs: times, keptKeysMs: times })),
   /** The edition of the fixed runs and rules; 1 if left out. */
   examination: v.exactOptional(whole(1)),
+  /** How many times the usual budget its deeper fixed runs had; 1 if left out. */
+  effort: v.exactOptional(whole(0)),
+  /** All fixed runs up to this rank were made. A failure beyond it may be older than the record. */
+  searchedRank: v.exactOptional(whole(0)),
+  /** Where the lock is kept. */
+  place: v.exactOptional(v.string('a string')),
   /** What its fixed runs measured. */
   profile: v.exactOptional(profileSchema),
   /** The limits that its module accepts. */

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest'
 import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
-import { probe } from '../../runs/explain/examine/probes.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
+import { examine } from '../../runs/explain/examine/examine.ts'
 
 const EVICT = { kind: 'evict', node: 'redis', at: 50 }
 
@@ -48,12 +48,8 @@ describe('an eviction', () => {
     [{ service: { eviction: 'volatile-lru' } }, true],
     [{ faults: ['evict'] }, true],
     [{ faults: ['evict'], service: { eviction: 'noeviction' } }, false],
-  ] as const)('is found by the probes with %j: %s', (options, isFound) => {
-    const { failures } = probe(algorithmNamed('redlock'), {
-      ...options,
-      runs: 0,
-      only: ['evicted'],
-    })
-    expect(failures.some(({ ending }) => ending === 'evicted')).toBe(isFound)
+  ] as const)('is found by the fixed runs with %j: %s', (options, isFound) => {
+    const { limits } = examine(algorithmNamed('redis-set-px'), { ...options, effort: 0 })
+    expect(limits.some(({ ending }) => ending === 'evicted')).toBe(isFound)
   })
 })

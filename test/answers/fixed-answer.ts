@@ -6,8 +6,6 @@ import { advise, nameAdvice } from '../../runs/explain/answer/advise.ts'
 import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { FuzzState } from '../../runs/commands/fuzz/fuzz-state.ts'
 import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
-import { probe } from '../../runs/explain/examine/probes.ts'
-import type { Probed, ProbeOptions } from '../../runs/explain/examine/probes.ts'
 import { isDefect, LIMITS } from '../../runs/engine/endings/endings.ts'
 import type { EndingName } from '../../runs/engine/endings/endings.ts'
 import { RUNS_MIN } from '../../runs/commands/fuzz/campaign.ts'
@@ -31,7 +29,7 @@ import type { SavedPlan } from './saved-file.ts'
 
 /** A run that the answer of a campaign rests on. */
 export interface SavedRun {
-  /** Its number in the campaign; none for a probe. */
+  /** Its number in the campaign; none for a timeline. */
   readonly run?: number | undefined
   readonly guarantee: GuaranteeName
   /** Only to find the smallest plan again. */
@@ -79,20 +77,6 @@ const explainedBy = (
   }
 }
 
-/** The aimed runs of all probes. Their random runs follow only if a saved ending needs them. */
-const probeAsSaved = (
-  algorithm: AnyAlgorithm,
-  options: ProbeOptions,
-  saved: readonly SavedRun[] = [],
-): Probed => {
-  const aimed = probe(algorithm, { ...options, runs: 0 })
-  const isMissed = ({ run, ending }: SavedRun): boolean =>
-    run === undefined &&
-    ending !== undefined &&
-    aimed.failures.every((one) => one.ending !== ending)
-  return saved.some(isMissed) ? probe(algorithm, options) : aimed
-}
-
 /** The first few random runs, and the saved ones. */
 const savedParts = (state: FuzzState, saved: FixedRuns['saved']): readonly Part[] => {
   const first = seeds(saved === undefined ? 1 : Math.min(RUNS_MIN, state.request.runs))
@@ -119,13 +103,10 @@ export const fixedAnswerOf = (
   fixed: FixedRuns,
 ): Answer => {
   const { saved = [] } = fixed
-  const state = new FuzzState(algorithm, request)
+  // The deeper runs are a search.
+  const state = new FuzzState(algorithm, { effort: 0, ...request })
   const phases = phasesWith({
     runs: { batches: () => [{ tasks: savedParts(state, fixed.saved), isSmall: true }] },
-    probes: {
-      work: (lock, options: ProbeOptions) =>
-        probeAsSaved(lock, { ...options, runs: request.runs }, saved),
-    },
     shrinking: {
       work(lock, task: ShrinkTask) {
         const isTried = triesRepair(task.failure, [...state.findings.keys()], fixed)

@@ -1,11 +1,11 @@
-/** The probe that pauses a client of a scheduler until the next due time. */
+/** The move that pauses a client of a scheduler until the next due time. */
 
 import { expect, it } from 'vitest'
-import { probe } from '../../runs/explain/examine/probes.ts'
+import { examine } from '../../runs/explain/examine/examine.ts'
 import { lockNamed } from './answer-of.ts'
 
 const endingsOf = async (name: string) =>
-  probe(await lockNamed(name), { runs: 0, only: ['runs-twice'] }).failures.map(
+  examine(await lockNamed(name), { faults: ['pause'], effort: 0 }).defects.map(
     ({ ending }) => ending,
   )
 

@@ -144,28 +144,18 @@ function* askOnce(shared: Shared, member: ClientState): Process {
   yield* leave(member.node, true)
 }
 
-/** Seven clients start at once in a drawn plan. Only its probe has one that starts after the lease. */
+/** Seven clients start at once in a drawn plan. Only its fixed runs have one that starts after the lease. */
 const startup: WorkloadDefinition = (algorithm) => {
   if (algorithm.name !== startupLock.name || !isLock(algorithm)) return undefined
-  const workload = { startMs: [0, 1_500], workMs: 100 }
-  const pause = { kind: 'pause', node: 'client-1', at: 50, forMs: 3_000 } as const
   return {
     ...workloadOfLock(algorithm),
     start: (context) => startLock(algorithm, context, askOnce),
-    isExamined: false,
     drawShape: () => ({
       clients: 7,
       rounds: 1,
       workload: { workMs: 10 },
       network: { latencyMs: { minMs: 1, maxMs: 1 } },
     }),
-    probes: [
-      {
-        finds: 'repeated',
-        under: 'client-pause',
-        aimed: { name: 'late-start', plan: () => ({ workload, faults: [pause] }) },
-      },
-    ],
     readEnding: (_run, guarantee) =>
       guarantee === 'exclusion/effect' ? endingBy('repeated') : undefined,
   }
@@ -309,7 +299,7 @@ describe('a new workload', () => {
     expect(JSON.parse(out).tally).toMatchObject({ attempts: 4, grants: 1 })
   })
 
-  it('is probed and shrunk, and its reader names the ending, which decides the repair', async () => {
+  it('is searched and shrunk, and its reader names the ending, which decides the repair', async () => {
     const { out } = await locksim('fuzz startup-lock --runs 1 --faults pause --workers 1 --json')
     expect(JSON.parse(out).found[0]).toMatchObject({
       runs: 0,

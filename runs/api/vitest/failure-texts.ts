@@ -127,7 +127,7 @@ export const brokenText = (
 ): string => {
   const often =
     found.runs === 0
-      ? `a ${isScripted(found.plan) ? 'fixed run' : 'probe'} ${triedText(request)}`
+      ? `a fixed run ${triedText(request)}`
       : `${numeral(found.runs)} of ${countOf(runs, 'run')} ${triedText(request)}, first in run ${numeral(found.firstAtRun)}`
   return page(
     heading(

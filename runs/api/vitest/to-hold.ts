@@ -35,6 +35,8 @@ export interface HoldOptions {
   readonly under?: readonly (FaultKindName | Synonym)[]
   /** Number of runs; 500 by default. */
   readonly runs?: number
+  /** How many times the usual budget the deeper fixed runs get; 1 by default. */
+  readonly effort?: number
   /** The random seed; 0 by default. The same seed gives the same runs. */
   readonly seed?: number
   /** Parameters of the lock that differ from its defaults. */
@@ -63,14 +65,23 @@ const whole = (name: string, value: number, minimum: number): number => {
   throw new InputError(`${name}: found ${String(value)}, expected an integer, ${minimum} or more`)
 }
 
-const KNOWN = ['under', 'runs', 'seed', 'parameters', 'fencing', 'service', 'due'] as const
+const KNOWN = [
+  'under',
+  'runs',
+  'seed',
+  'parameters',
+  'fencing',
+  'service',
+  'due',
+  'effort',
+] as const
 
 /** The options of a matcher as a request. */
 export const requestOf = (
   matcher: string,
   algorithm: AnyAlgorithm,
   options: HoldOptions,
-): Pick<FuzzRequest, 'runs' | 'seed' | keyof PlanOptions> => {
+): Pick<FuzzRequest, 'runs' | 'seed' | 'effort' | keyof PlanOptions> => {
   for (const name of Object.keys(options)) oneOfWords(matcher, name, KNOWN)
   const { under, runs = RUNS, seed = 0, parameters = {}, fencing, service } = options
   parametersOf(algorithm, parameters)
@@ -83,6 +94,7 @@ export const requestOf = (
     ...(faults === undefined ? {} : { faults }),
     ...(fencing === undefined ? {} : { fencing: oneOfWords('fencing', fencing, FENCING) }),
     ...(service === undefined ? {} : { service }),
+    ...(options.effort === undefined ? {} : { effort: whole('effort', options.effort, 0) }),
     ...settingsIn(options),
   }
 }

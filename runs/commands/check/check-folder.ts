@@ -33,6 +33,8 @@ export interface CheckRequest extends IsolateOption {
   /** The first seed and the number of the fresh runs; as recorded if left out. */
   readonly seed?: number
   readonly runs?: number
+  /** How many times the usual budget the deeper fixed runs get; as recorded if left out, or 1. */
+  readonly effort?: number
   readonly workers: number
   /** What the servers of the locks are like, e.g. `{ persistence: 'always' }`. It is added to what is recorded. */
   readonly service?: StatedOptions
@@ -122,12 +124,14 @@ const statedInFiles = ({ algorithm, files }: RecordedLock): StatedOptions => {
   return Object.fromEntries(Object.entries(first).filter(isCommon))
 }
 
-const budgetOf = ({ seed, runs, service }: CheckRequest, lock: RecordedLock): Budget => {
+const budgetOf = (request: CheckRequest, lock: RecordedLock): Budget => {
   const { record } = lock
+  const { seed, runs, service, effort = record?.effort ?? 1 } = request
   const stated = { ...(record === undefined ? statedInFiles(lock) : record.service), ...service }
   return {
     seed: seed ?? record?.seed ?? 0,
     runs: runs ?? record?.runs ?? FRESH_RUNS,
+    ...(effort !== 1 && { effort }),
     parameters: record?.parameters ?? {},
     service: applyingTo(algorithmNamed(lock.algorithm), stated),
   }
@@ -156,9 +160,9 @@ const taskOf = async (request: CheckRequest, lock: RecordedLock): Promise<LockTa
 
 const cacheFor = async (request: CheckRequest): Promise<CheckCache | undefined> => {
   if (request.cache !== true || request.update === true) return undefined
-  const { folder, seed, runs, service, isolate, trust } = request
+  const { folder, seed, runs, effort, service, isolate, trust } = request
   const { openCheckCache } = await import('./check-cache.ts')
-  return openCheckCache(folder, { seed, runs, service, isolate, trust })
+  return openCheckCache(folder, { seed, runs, effort, service, isolate, trust })
 }
 
 const runTask = async (

@@ -4,6 +4,7 @@ import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Job } from '../fuzz/workers.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
+import { given } from '../../engine/plan/defaults.ts'
 import { examine } from '../../explain/examine/examine.ts'
 import { runNaming } from '../fuzz/name-failures.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
@@ -40,6 +41,7 @@ import { smallestRunIn } from '../fuzz/choose-causes.ts'
 import { judgeOperation } from './check-operation.ts'
 import { withLimitViolations } from './limit-verdicts.ts'
 import { isOnlyRarer, rarerNote } from './other-runs.ts'
+import { withinRecord } from './within-record.ts'
 
 const casesOf = (
   algorithm: AnyAlgorithm,
@@ -182,12 +184,12 @@ const compared = (
 
 const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns): Judgement => {
   const { files, examined } = runs
-  const { record, budget, update } = task
+  const { record, update } = task
   const seen = casesOf(algorithm, task, runs).map((one) =>
     withFixedViolation(algorithm, task, one, examined),
   )
-  const cases = withLimitViolations(algorithm, task, seen)
-  const endings = record === undefined && !update ? [] : findEndingCases(algorithm, budget, runs)
+  const cases = withLimitViolations(algorithm, task, seen, examined)
+  const endings = record === undefined && !update ? [] : findEndingCases(algorithm, runs)
   const results = { cases, endings, examined }
   return {
     verdicts: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
@@ -199,8 +201,10 @@ const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns): Ju
 }
 
 /** Compares the runs with their record, or makes a new record of them. */
-export const judgeRuns = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns) => {
+export const judgeRuns = (algorithm: AnyAlgorithm, task: LockTask, made: CheckRuns) => {
   const { budget, update, sinceRecord: since } = task
+  const { examined, beyond } = withinRecord(task, made.examined)
+  const runs = { ...made, examined }
   const [judged, noun] = isOperation(algorithm)
     ? [judgeOperation(algorithm, task, runs), 'code']
     : [judgeLock(algorithm, task, runs), 'lock']
@@ -213,7 +217,8 @@ export const judgeRuns = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRu
       ...gaps,
       ...differences.map((one) => (since ? withOrigin(one, since, noun) : one)),
     ],
-    notes,
+    notes: [...notes, ...beyond],
+    ...given({ search: examined.search }),
     // If its code fails, the recorded results must not be overwritten.
     update: update && gaps.length === 0 ? makeUpdate() : undefined,
   }
@@ -228,10 +233,14 @@ export const recheckFiles = (algorithm: AnyAlgorithm, { files, budget }: LockTas
     }),
   )
 
-/** The random and the fixed runs. Their results do not depend on the record. */
+/** The random and the fixed runs. The search goes at least as far as that of the record. */
 export const makeFreshRuns = (
   algorithm: AnyAlgorithm,
-  { files, budget: { seed, parameters, service, runs } }: Pick<LockTask, 'files' | 'budget'>,
+  {
+    files,
+    record,
+    budget: { seed, parameters, service, runs, effort },
+  }: Pick<LockTask, 'files' | 'budget'> & Partial<Pick<LockTask, 'record'>>,
 ): Omit<CheckRuns, 'files'> => {
   const begun = (run: number): void => beginRun(files.length + run)
   const source = { seed, parameters, service }
@@ -241,7 +250,13 @@ export const makeFreshRuns = (
     sum,
     planOf: (run) => planOfRun(algorithm, source, run),
     explain: (failing) => explainViolation(algorithm, failing, { source }, begun),
-    examined: examine(algorithm, { parameters, service, isCompared: true }),
+    examined: examine(algorithm, {
+      parameters,
+      service,
+      effort,
+      throughRank: effort === record?.effort ? record?.searchedRank : undefined,
+      isCompared: true,
+    }),
   }
 }
 

@@ -17,6 +17,8 @@ import type { LockRecord } from '../../files/record-file.ts'
 export interface Budget {
   readonly seed: number
   readonly runs: number
+  /** The effort of the search, unless it is 1. */
+  readonly effort?: number
   /** Parameters of the lock that differ from its defaults. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>
   /** What was stated about its servers, besides what its module says. */
@@ -99,8 +101,9 @@ export interface CheckBasis {
 /** Whether the fresh runs are the same as in the record. */
 export const isSameBudget = (
   record: LockRecord,
-  { seed, runs, parameters, service }: Budget,
+  { seed, runs, parameters, service, effort }: Budget,
 ): boolean =>
+  record.effort === effort &&
   record.seed === seed &&
   record.runs === runs &&
   isSame(record.parameters, parameters) &&

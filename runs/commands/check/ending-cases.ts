@@ -1,16 +1,15 @@
-/** The defects and limits that a lock has now, from its recorded counterexamples, its fresh runs and its probes. */
+/** The defects and limits that a lock has now, from its recorded counterexamples, its fresh runs and its fixed runs. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { ENDING_NAMES, isRegression, LIMITS } from '../../engine/endings/endings.ts'
+import { ENDING_NAMES } from '../../engine/endings/endings.ts'
 import { confirmEachEnding } from '../../explain/diagnosis/hold-failures.ts'
 import { observe } from '../../explain/diagnosis/observe-run.ts'
-import { probe } from '../../explain/examine/probes.ts'
 import { bestRunOf, failingRunsIn } from '../fuzz/choose-causes.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
-import type { Budget, Rechecked } from './differences.ts'
+import type { Rechecked } from './differences.ts'
 import type { CheckRuns } from './lock-task.ts'
 import type { EndingCase } from './named-differences.ts'
 
@@ -32,25 +31,18 @@ const endingsOfFiles = (
 /** One case for each name. */
 export const findEndingCases = (
   algorithm: AnyAlgorithm,
-  { parameters, service, runs }: Budget,
   { files, sum, examined, planOf, explain }: CheckRuns,
 ): readonly EndingCase[] => {
   const inFiles = endingsOfFiles(algorithm, files)
   const drawn = failingRunsIn(sum, planOf)
   const met = [...inFiles, ...drawn]
-  const only = LIMITS.filter(
-    (name) => isRegression(name) && met.every(({ ending }) => ending !== name),
-  )
-  const ofLimits = examined.limits.filter(
-    ({ ending }) => !isRegression(ending) && ending !== 'long-work',
-  )
-  const { failures } = probe(algorithm, { parameters, service, runs, only })
+  const limits = examined.limits.filter(({ ending }) => ending !== 'long-work')
   return ENDING_NAMES.flatMap((name) => {
-    const guarantees = [...met, ...failures, ...examined.defects, ...ofLimits].flatMap((one) =>
+    const guarantees = [...met, ...examined.defects, ...limits].flatMap((one) =>
       one.ending === name ? [one.guarantee] : [],
     )
     if (guarantees.length === 0) return []
-    const best = bestRunOf(name, [...drawn, ...failures])
+    const best = bestRunOf(name, [...drawn, ...limits])
     const isExamined = examined.defects.some(({ ending }) => ending === name)
     const hasFile = inFiles.some(({ ending }) => ending === name)
     return { name, guarantees, isExamined, hasFile, smallest: best && (() => explain(best)) }

@@ -6,7 +6,7 @@ import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import { isCovered } from '../../explain/examine/defect-keys.ts'
 import { defectsBeyond, EXAMINATION_EDITION, keysOf } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
-import { profileChanges } from '../../plans/fixed/profile.ts'
+import { placeChanges, profileChanges } from '../../plans/fixed/profile.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { difference } from './differences.ts'
@@ -22,7 +22,12 @@ import type { EndingCase } from './named-differences.ts'
 export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examined) => ({
   brokenRules: [...keysOf(examined)],
   examination: EXAMINATION_EDITION,
-  ...given({ profile: examined.profile, accepts: accepts && [...accepts] }),
+  ...given({
+    searchedRank: examined.search?.completeRank,
+    place: examined.place,
+    profile: examined.profile,
+    accepts: accepts && [...accepts],
+  }),
 })
 
 /** Whether the record is older than the examination, and the lock is not known to have changed. */
@@ -40,8 +45,13 @@ export const asNote = ({ message }: Pick<CheckDifference, 'message'>): string =>
 export const lacksDigests = (task: LockTask): boolean =>
   isOnlyLocksimNew(task) && task.sinceRecord !== undefined && task.sinceRecord.edits === undefined
 
-/** Defects that random runs and probes did not report, or not always, before this edition. */
-const NEWLY_JUDGED: readonly EndingName[] = ['work-hangs', 'runs-twice']
+/** Defects that random runs did not report, or not always, before this edition. */
+const NEWLY_JUDGED: readonly EndingName[] = [
+  'work-hangs',
+  'runs-twice',
+  'ends-process',
+  'never-returns',
+]
 
 /** Those of them that an unchanged lock has, and its older record lacks. They are only notes. */
 export const newlyJudged = (task: LockTask, endings: readonly EndingCase[]) =>
@@ -126,7 +136,10 @@ export const compareExamination = (
       notes: [...(lacksDigests(task) ? [NEEDS_UPDATE] : []), ...defects.map(asNote)],
     }
   }
-  const changes = profileChanges(profile, examined.profile)
+  const changes = [
+    ...placeChanges(record?.place, examined.place),
+    ...profileChanges(profile, examined.profile),
+  ]
   const gone = (brokenRules ?? []).filter((key) => !isCovered(key, keysOf(examined)))
   return {
     differences: [

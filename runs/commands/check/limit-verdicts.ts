@@ -1,18 +1,18 @@
 /** A record must not say "held" of a guarantee that a limit of the lock violates. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { probe } from '../../explain/examine/probes.ts'
-import { isDefect, LIMITS } from '../../engine/endings/endings.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
 import { run } from '../../engine/run/run-plan.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
 import type { Case } from './differences.ts'
 import type { LockTask } from './lock-task.ts'
 
 /** Judges the run of each limit by all checkers. These runs are aimed anew at each version of the lock, so none is saved. */
 export const withLimitViolations = (
   algorithm: AnyAlgorithm,
-  { budget: { parameters, service }, update }: LockTask,
+  { update }: LockTask,
   cases: readonly Case[],
+  { limits }: Examined,
 ): readonly Case[] => {
   const isOpen = ({ guarantee, now, recorded, files }: Case): boolean =>
     (update || (recorded === 'violated' && files.length === 0)) &&
@@ -21,9 +21,8 @@ export const withLimitViolations = (
     now !== 'not offered'
   if (!cases.some(isOpen)) return cases
   // Random runs have neither long work nor special settings.
-  const only = LIMITS.filter((name) => name !== 'long-work' && name !== 'setting')
-  const violated = probe(algorithm, { parameters, service, runs: 0, only })
-    .failures.filter(({ ending }) => !isDefect(ending))
+  const violated = limits
+    .filter(({ ending }) => ending !== 'long-work' && ending !== 'setting')
     .flatMap(({ plan }) => run(plan, { algorithm }).verdicts)
     .flatMap(({ guarantee, verdict }) => (verdict === 'violated' ? guarantee : []))
   return cases.map((one) =>

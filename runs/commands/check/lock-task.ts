@@ -4,7 +4,7 @@ import type { VerdictName } from '#checkers'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
-import type { Examined } from '../../explain/examine/examined.ts'
+import type { Examined, SearchSummary } from '../../explain/examine/examined.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import type { Budget, CheckDifference, Rechecked } from './differences.ts'
 import type { RecordedLock } from './folder.ts'
@@ -49,6 +49,8 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly notes: readonly string[]
   /** What real code has read besides its sources, and what its verdicts do not cover. */
   readonly caveats?: readonly string[]
+  /** What its fixed runs have tried. */
+  readonly search?: SearchSummary
   /** Only for an operation: its sweep, and all its failures. */
   readonly operation?: SearchedOperation
   /** Set if its record has no digests of the code. */

@@ -27,7 +27,7 @@ export interface EndingCase {
   readonly isExamined: boolean
   /** The guarantees that it violates. */
   readonly guarantees: readonly string[]
-  /** Its smallest counterexample in the fresh runs or the probes; undefined if only a recorded one shows it. */
+  /** Its smallest counterexample in the fresh or the fixed runs; undefined if only a recorded one shows it. */
   readonly smallest: (() => Finding | Unrepeatable) | undefined
 }
 
@@ -127,7 +127,7 @@ export const differenceOfNew = (
   return difference('broken', guarantee, message, made)
 }
 
-/** The same for a random run or a probe; none if shrinking gives it another name. */
+/** The same for a random run or a limit; none if shrinking gives it another name. */
 export const differenceOfAdded = (algorithm: AnyAlgorithm, { name, smallest }: EndingCase) => {
   const made = smallest?.()
   const isKept = made !== undefined && ('unrepeatable' in made || made.ending?.name === name)

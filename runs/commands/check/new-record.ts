@@ -92,7 +92,7 @@ export const updateOf = (
   { cases, endings, examined }: LockResults,
 ): LockUpdate => {
   const added = addedOf(cases, endings)
-  // A probe may violate a guarantee that none of the fresh runs did.
+  // A fixed run may violate a guarantee that none of the fresh runs did.
   const verdictOf = ({ guarantee, now }: Case): VerdictName =>
     added.some((one) => one.guarantee === guarantee) ? 'violated' : now
   return {

@@ -1,13 +1,14 @@
 /** A check of unchanged code with other runs than the recorded ones, as in a nightly build. What only these meet is no regression. */
 
 import { isDefect } from '../../engine/endings/endings.ts'
+import { omitted } from '../../engine/plan/defaults.ts'
 import type { LockCode } from '../../files/lock-code.ts'
 import { changesSince } from '../../files/lock-code.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import { isSameBudget } from './differences.ts'
 import type { Budget, Case, CheckDifference } from './differences.ts'
 
-/** Whether nothing but the seed or the number of runs differs from the record. `code` is undefined for a built-in lock. */
+/** Whether nothing but the seed, the effort or the number of runs differs from the record. `code` is undefined for a built-in lock. */
 export const hasOnlyOtherRuns = (
   record: LockRecord | undefined,
   budget: Budget,
@@ -15,7 +16,11 @@ export const hasOnlyOtherRuns = (
 ): boolean =>
   record !== undefined &&
   !isSameBudget(record, budget) &&
-  isSameBudget(record, { ...budget, seed: record.seed, runs: record.runs }) &&
+  isSameBudget(omitted(record, 'effort'), {
+    ...omitted(budget, 'effort'),
+    seed: record.seed,
+    runs: record.runs,
+  }) &&
   changesSince(record.code ?? {}, code ?? {}).length === 0
 
 /**

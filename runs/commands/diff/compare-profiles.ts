@@ -3,13 +3,15 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
-import type { ExamineOptions } from '../../explain/examine/examine.ts'
-import type { Examined } from '../../explain/examine/examined.ts'
-import { profileChanges } from '../../plans/fixed/profile.ts'
+import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts'
+import { placeChanges, profileChanges } from '../../plans/fixed/profile.ts'
 import type { ProfileChange } from '../../plans/fixed/profile.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
+import { hasFailure } from '../../explain/diagnosis/failing-run.ts'
+import { defectsBeyond, keysOf } from '../../explain/examine/examined.ts'
+import { otherSide, SIDES } from './compare.ts'
 import type { Side, Versions } from './compare.ts'
 import { fencingFor } from './version-plan.ts'
 import { lostReleases } from './lost-release.ts'
@@ -20,6 +22,18 @@ export const examiningOf = (algorithm: AnyAlgorithm, options: CampaignOptions): 
   isCompared: true,
   ...given({ fencing: fencingFor(algorithm, options) }),
 })
+
+/** A version is searched again if only the other one has a failure, at a rank that its own budget did not reach. */
+export const ranksToCatchUp = (examined: Readonly<Record<Side, Examined>>) =>
+  SIDES.flatMap((side) => {
+    const [own, other] = [examined[side], examined[otherSide(side)]]
+    const lacking = [
+      ...defectsBeyond(other, keysOf(own)),
+      ...other.limits.filter((one) => !hasFailure(own.limits, one)),
+    ]
+    const rank = Math.max(0, ...lacking.map((one) => one.rank ?? 0))
+    return rank > (own.search?.completeRank ?? Infinity) ? [[side, rank] as const] : []
+  })
 
 const releaseChanges = ({ before, after }: Versions): readonly ProfileChange[] =>
   lostReleases(workloadOf(before).keyTimes, workloadOf(after).keyTimes).map((text) => ({
@@ -34,7 +48,11 @@ export const comparedProfiles = (
   { before, after }: Readonly<Record<Side, Examined>>,
   { guarantee: asked, faults }: CampaignOptions,
 ): readonly ProfileChange[] =>
-  [...profileChanges(before.profile, after.profile), ...releaseChanges(versions)].map((change) => {
+  [
+    ...placeChanges(before.place, after.place),
+    ...profileChanges(before.profile, after.profile),
+    ...releaseChanges(versions),
+  ].map((change) => {
     const isAsked = asked === undefined || explainedBy(asked) === change.guarantee
     const isAllowed =
       change.guarantee === 'progress' ||

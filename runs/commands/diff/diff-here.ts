@@ -1,16 +1,15 @@
 /** Compares two versions of a lock in this thread, also if they are in no file. */
 
-import { probe } from '../../explain/examine/probes.ts'
 import { examine } from '../../explain/examine/examine.ts'
-import { examiningOf } from './compare-profiles.ts'
+import { examiningOf, ranksToCatchUp } from './compare-profiles.ts'
 import { bySide, comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
-import type { Versions } from './compare.ts'
+import type { Side, Versions } from './compare.ts'
 import { explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
-import { diffResultOf, probingOf } from './diff-versions.ts'
+import { diffResultOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
 import { isRegression } from '../../engine/endings/endings.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
@@ -22,16 +21,15 @@ type CountedOptions = CampaignOptions & { readonly runs: number }
 export const compareHere = (versions: Versions, { runs, ...options }: CountedOptions) => {
   refuseMixed(versions)
   const { before, after } = versions
-  const examined = bySide((side) => examine(versions[side], examiningOf(versions[side], options)))
+  const examineSide = (side: Side, throughRank?: number) =>
+    examine(versions[side], { ...examiningOf(versions[side], options), throughRank })
+  const examined = { ...bySide((side) => examineSide(side)) }
+  for (const [side, rank] of ranksToCatchUp(examined)) examined[side] = examineSide(side, rank)
   const comparison = compareRuns(versions, options, { from: 0, to: runs })
   const { sums } = comparison
-  const probed = bySide((side) => {
-    const probing = probingOf(versions[side], options, sums[side])
-    return probing === undefined ? [] : probe(versions[side], probing).failures
-  })
   const done = { runs, sums, examined, prepared: comparedPlans(versions, options).prepared }
   return {
-    groups: suspectGroupsOf(versions, options, { ...comparison, examined, probed }),
+    groups: suspectGroupsOf(versions, options, { ...comparison, examined }),
     explain: (group: SuspectGroup) =>
       explainJob.work(after, { ...group, options, timeMs: undefined }, [before]),
     resultWith: (found: readonly FoundDifference[]) => diffResultOf(versions, options, done, found),

@@ -74,10 +74,9 @@ const likelyFirst = (
 
 type FailuresBySide = Readonly<Record<Side, readonly FailingRun[]>>
 
-/** What the runs and the probes of both versions have shown. */
+/** What the fixed and the random runs of both versions have shown. */
 export interface DiffEvidence extends Comparison {
   readonly examined: Readonly<Record<Side, Examined>>
-  readonly probed: FailuresBySide
 }
 
 const suspectsIn = (
@@ -151,7 +150,7 @@ export const suspectGroupsOf = (
   const { planOf } = comparedPlans(versions, options)
   const failures = bySide((side) => [
     ...failingRunsIn(evidence.sums[side], (run) => planOf(run, side)),
-    ...evidence.probed[side],
+    ...(asked === undefined ? evidence.examined[side].limits : []),
   ])
   if (hasOwnPlans(versions)) return groupsByName(evidence, failures)
   return SIDES.flatMap((failing) => [

@@ -1,14 +1,13 @@
 /** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TokenChange } from '../../explain/answer/compare-answers.ts'
-import type { ProbeOptions } from '../../explain/examine/probes.ts'
 import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
+import type { SearchSummary } from '../../explain/examine/examined.ts'
 import type { ProfileChange } from '../../plans/fixed/profile.ts'
 import { partsOf } from '../fuzz/campaign.ts'
 import type { CampaignOptions, RunRange } from '../fuzz/campaign.ts'
-import { comparedProfiles, examiningOf } from './compare-profiles.ts'
+import { comparedProfiles, examiningOf, ranksToCatchUp } from './compare-profiles.ts'
 import { bySide, comparedPlans, hasOwnPlans, runOfBeat, SIDES } from './compare.ts'
 import type { Comparison, Side, Suspect, Versions } from './compare.ts'
 import type { DiffEvidence } from './diff-suspects.ts'
@@ -21,13 +20,12 @@ import { compareJob, explainJob } from './diff-jobs.ts'
 import type { FoundDifference } from './diff-jobs.ts'
 import { sortedDifferences } from './diff-outcome.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
-import { examinedBy, inOrder, LOST_MAX, probedBy, sumOfLost } from '../fuzz/schedule.ts'
+import { examinedBy, inOrder, LOST_MAX, sumOfLost } from '../fuzz/schedule.ts'
 import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
 import type { IsolateOption, Workers } from '../fuzz/workers.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
 import type { Keeping } from '../../engine/run/kept-packages.ts'
-import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { searchedOperation } from './job-failures.ts'
 import type { SearchedOperation } from './job-failures.ts'
 
@@ -78,6 +76,8 @@ export interface DiffResult {
   readonly profileChanges: readonly ProfileChange[]
   /** Defects, limits and guarantees that only the new version showed in some runs, and whose examination was cut off. */
   readonly undecided: readonly string[]
+  /** What the fixed runs of the new version have tried. */
+  readonly search?: SearchSummary
   /** Only for operations: the sweep and all failures of each version. */
   readonly operations?: Readonly<Record<Side, SearchedOperation>>
   readonly stopped: 'runs' | 'time' | 'interrupted' | 'mishaps'
@@ -100,7 +100,7 @@ export const diffResultOf = (
       : undefined
   return {
     ...counted,
-    ...given({ operations }),
+    ...given({ operations, search: examined?.after.search }),
     ...sortedDifferences(found, versions, options),
     profileChanges: examined === undefined ? [] : comparedProfiles(versions, examined, options),
     undecided: operations || examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],
@@ -113,20 +113,6 @@ const SEARCH_SHARE = 0.5
 
 /** Runs of real code per part. A part that has begun is finished when the time is over. */
 const SLOW_PART_RUNS = 50
-
-/** The request for the probes of a version; undefined if one guarantee is compared, which needs no names. */
-export const probingOf = (
-  algorithm: AnyAlgorithm,
-  options: CampaignOptions,
-  { runs, endings = [] }: CampaignSum,
-): ProbeOptions | undefined =>
-  options.guarantee === undefined && runs > 0
-    ? {
-        ...examiningOf(algorithm, options),
-        runs,
-        known: endings.map(({ ending }) => ending),
-      }
-    : undefined
 
 /** A running comparison. */
 class DiffState {
@@ -228,13 +214,17 @@ const compareVersions = async (
   const undecided: string[] = []
   const close = (): void => void workers.close()
   const examined = { before: NOT_EXAMINED, after: NOT_EXAMINED }
-  const examineSide = async (side: Side): Promise<void> => {
+  const examineSide = async (side: Side, throughRank?: number): Promise<void> => {
     const limited = workers.within({ interrupt: signal })
-    examined[side] = await examinedBy(limited, versions[side], examiningOf(versions[side], options))
+    examined[side] = await examinedBy(limited, versions[side], {
+      ...examiningOf(versions[side], options),
+      throughRank,
+    })
   }
   try {
     state.report()
-    await Promise.all(SIDES.map(examineSide))
+    await Promise.all(SIDES.map((side) => examineSide(side)))
+    await Promise.all(ranksToCatchUp(examined).map(([side, rank]) => examineSide(side, rank)))
     await inOrder(
       partsOf({ from: 0, to: runs }, isSlow ? { length: SLOW_PART_RUNS } : {}),
       (part) => comparisonOf(workers, versions, { ...options, ...part }),
@@ -244,15 +234,9 @@ const compareVersions = async (
     state.report()
     // Some explanations take long, so they are given up.
     signal?.addEventListener('abort', close)
-    const probed = bySide((): readonly FailingRun[] => [])
-    const probeSide = async (side: Side): Promise<void> => {
-      const probing = probingOf(versions[side], options, state.sums[side])
-      if (probing) probed[side] = (await probedBy(workers, versions[side], probing)).failures
-    }
-    if (!signal?.aborted && state.stopped !== 'mishaps') await Promise.all(SIDES.map(probeSide))
     const { sums, suspects } = state
     await inOrder(
-      suspectGroupsOf(versions, options, { sums, suspects, examined, probed }),
+      suspectGroupsOf(versions, options, { sums, suspects, examined }),
       (group) =>
         workers.run(explainJob, after, { ...group, options, timeMs: state.leftMs }, [before]),
       {

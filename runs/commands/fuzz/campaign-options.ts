@@ -19,6 +19,7 @@ export const CAMPAIGN_FIELDS = {
   guarantee: v.exactOptional(v.picklist(guaranteeNames)),
   parameters: v.exactOptional(v.record(v.string(), setting)),
   service: v.exactOptional(statedSchema),
+  effort: v.exactOptional(v.number()),
   due: v.exactOptional(dueSchema),
 } satisfies Record<CampaignOption, v.GenericSchema>
 
@@ -37,7 +38,7 @@ export const campaignOptionsOf = (request: CampaignOptions): CampaignOptions => 
 
 /** The part of a request that determines the plans. */
 export const sourceOf = (request: CampaignOptions): PlanSource => {
-  const { guarantee: _guarantee, ...source } = campaignOptionsOf(request)
+  const { guarantee: _guarantee, effort: _effort, ...source } = campaignOptionsOf(request)
   return source
 }
 

@@ -28,6 +28,8 @@ export interface CampaignOptions extends PlanOptions {
   readonly seed: number
   /** Check only this guarantee. It then decides the exit code, even if the lock does not document it. */
   readonly guarantee?: GuaranteeName
+  /** How many times the usual budget the deeper fixed runs get; 1 by default. With 0, only the first level is made. */
+  readonly effort?: number
 }
 
 /** Where the plans of a campaign come from. Both forms give each run number a plan, however many runs there are. */

@@ -1,12 +1,13 @@
 /** Selects the failing runs that become counterexamples: one for each ending, and one for each other violated guarantee. */
 
 import type { GuaranteeName } from '#checkers'
-import { isDefect } from '../../engine/endings/endings.ts'
+import { ENDING_NAMES, isDefect } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { CampaignSum } from './sum.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { isScripted } from '../../engine/plan/work.ts'
 import { byNumbers } from '../../explain/answer/answer.ts'
 import { hasFailure, withoutShadowed } from '../../explain/diagnosis/failing-run.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
@@ -35,11 +36,17 @@ const rankOf = ({ guarantee, ending }: FailingRun): number => {
   return HARMFUL.includes(guarantee) ? HARMFUL.indexOf(guarantee) : HARMFUL.length
 }
 
-/** The run that shows an ending best. For a limit the probe comes first, whose story is the well-known one. */
+/** A limit is shown by its published timeline, or else by a fixed run, so that its words do not depend on the seed. */
+const placeOf = ({ ending, run, plan }: FailingRun): number => {
+  if (isDefect(ending)) return Number(run === undefined)
+  return run === undefined ? Number(isScripted(plan)) : 2
+}
+
+/** The run that shows an ending best. */
 export const bestRunOf = (name: EndingName, failures: readonly FailingRun[]) =>
   failures
     .filter(({ ending }) => ending === name)
-    .sort(byNumbers((one) => [rankOf(one), Number(isDefect(name) === (one.run === undefined))]))[0]
+    .sort(byNumbers((one) => [rankOf(one), placeOf(one)]))[0]
 
 const countTroubles = ({ plan }: FailingRun): number =>
   plan.faults.length + Object.keys(plan.clocks).length
@@ -57,21 +64,22 @@ const lacking = (
   some.filter((one) => others.every(({ ending }) => ending !== one.ending))
 
 /**
- * Adds the fixed runs to those that were chosen. For real code they show the defects, because it is
+ * One run for each ending. For real code the fixed runs show the defects, because it is
  * slow to shrink. Long work counts only beside another limit, so it never decides an exit code.
  */
 export const withFixedRuns = (
-  drawn: readonly FailingRun[],
+  random: readonly FailingRun[],
   { defects, limits }: Examined,
   { isRealCode, wantsLongWork }: Readonly<Record<'isRealCode' | 'wantsLongWork', boolean>>,
 ): readonly FailingRun[] => {
-  const fixed = simplestOfEach(defects)
-  const named = isRealCode
-    ? [...fixed, ...lacking(drawn, fixed)]
-    : [...lacking(fixed, drawn), ...drawn]
   const counts = ({ ending, guarantee }: FailingRun): boolean =>
-    ending !== 'long-work' || (wantsLongWork && drawn.some((one) => one.guarantee === guarantee))
-  return [...named, ...lacking(simplestOfEach(limits.filter(counts)), named)]
+    ending !== 'long-work' ||
+    (wantsLongWork &&
+      [...random, ...limits].some((one) => one.guarantee === guarantee && one.ending !== ending))
+  const others = [...random, ...limits.filter(counts)]
+  const best = ENDING_NAMES.flatMap((name) => bestRunOf(name, others) ?? [])
+  const fixed = simplestOfEach(defects)
+  return isRealCode ? [...fixed, ...lacking(best, fixed)] : [...lacking(fixed, best), ...best]
 }
 
 /** For failures that are named by their fault: one run for each guarantee and name. Fixed runs need no shrinking, so they are preferred. */

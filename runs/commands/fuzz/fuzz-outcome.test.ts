@@ -6,7 +6,7 @@ import { REPAIRS } from '../../explain/answer/repairs.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import { endingBy } from '../../engine/endings/limit-ways.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
-import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
+import { ENDED_EARLY, NOT_EXAMINED } from '../../explain/examine/examined.ts'
 import { PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
@@ -68,13 +68,13 @@ describe('the exit code of a campaign', () => {
     expect(campaignAnswer(campaign(violated, { nondeterminism })).exitCode).toBe(2)
   })
 
-  it('is 4 if no time was left for the probes, unless something was found', () => {
-    const unfinished = ['late'] as const
-    expect(campaignAnswer(campaign({}, { unfinished })).exitCode).toBe(4)
-    expect(campaignAnswer(campaign(violated, { unfinished })).exitCode).toBe(1)
+  it('is 4 if no time was left for all fixed runs, unless something was found', () => {
+    const examination = { runs: 9, cutOff: 0, whyIncomplete: ENDED_EARLY }
+    expect(campaignAnswer(campaign({}, { examination })).exitCode).toBe(4)
+    expect(campaignAnswer(campaign(violated, { examination })).exitCode).toBe(1)
   })
 
-  it('is 1 if only a probe violated a guarantee', () => {
+  it('is 1 if only a fixed run violated a guarantee', () => {
     expect(campaignAnswer(campaign({}, { found: [found({}, { runs: 0 })] })).exitCode).toBe(1)
   })
 

@@ -65,17 +65,15 @@ export const whyFewJudged = (
 /** Exit code 1 for a violation that decides, 2 if the lock's code failed, 4 if inconclusive. */
 const fuzzOutcome = (result: FuzzResult): CampaignOutcome => {
   const { algorithm, found, guarantee: asked, runs, mishapCount: errors, edited } = result
-  // What only a probe has violated did not hold either.
-  const probed = found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
-  const verdicts = { ...result.coverage.verdicts, ...Object.fromEntries(probed) }
+  // What only a fixed run has violated did not hold either.
+  const shown = found.map(({ guarantee }) => [guarantee, { violated: 1 }] as const)
+  const verdicts = { ...result.coverage.verdicts, ...Object.fromEntries(shown) }
   const defective = found.flatMap((one) => (isDefect(one.ending?.name) ? one.guarantee : []))
   const { whyIncomplete } = result.examination
   const doubts = [
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(edited.length === 0 ? [] : [`edited meanwhile: ${edited.join(', ')}`]),
     ...whyFewJudged(result.examination, result.coverage.verdicts.invariant, runs),
-    // A probe may be the only run that violates a guarantee.
-    ...(result.unfinished.length === 0 ? [] : ['the time was up before all probes had run']),
   ]
   const accepted = acceptedIn(result)
   const all = {

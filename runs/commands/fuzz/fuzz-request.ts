@@ -32,7 +32,7 @@ export interface FuzzRequest extends CampaignOptions, IsolateOption {
   /** Maximum number of random runs. */
   readonly runs: number
   /**
-   * Time limit for the runs, in ms of real time; the first 10 are always made. Probes and shrinking get half as much CPU
+   * Time limit for the runs, in ms of real time; the first 10 are always made. Shrinking gets half as much CPU
    * time in addition, and at least 10 s.
    */
   readonly timeMs?: number
@@ -54,13 +54,13 @@ export interface FuzzRequest extends CampaignOptions, IsolateOption {
 export interface ViolatedGuarantee extends Finding {
   /** Whether it decides the exit code. */
   readonly decides: boolean
-  /** The first run that violated it, counted from 1; 0 if only a fixed run or a probe did. */
+  /** The first run that violated it, counted from 1; 0 if only a fixed run did. */
   readonly firstAtRun: number
   /** Number of runs that violated it. */
   readonly runs: number
   /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   readonly anyLease: boolean
-  /** The smallest drawn plan with this cause, or the plan of a probe. */
+  /** The smallest drawn plan with this cause, or the plan of a fixed run. */
   readonly plan: Plan
   /** The file of the counterexample, if a folder was given. */
   readonly file?: string
@@ -100,7 +100,7 @@ export interface FuzzResult {
   readonly accepts: readonly EndingName[]
   /** One for each defect, then for each limit, then for each other violated guarantee. */
   readonly found: readonly ViolatedGuarantee[]
-  /** Limits that could not be looked for, because the lock's own code failed in their probes. */
+  /** Limits that could not be looked for, because the lock's own code failed in their fixed runs. */
   readonly unprobed: readonly EndingName[]
   /** Limits that were not looked for to the end, because the time was up or the campaign was interrupted. */
   readonly unfinished: readonly EndingName[]

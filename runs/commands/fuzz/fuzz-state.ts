@@ -3,19 +3,16 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
-import { ENDING_NAMES, isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
-import { NOT_PROBED } from '../../explain/examine/probes.ts'
-import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'
+import { isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
 import { FAULT_KINDS, usualKindsOf } from '../../plans/random/kinds.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
-import type { ExamineOptions } from '../../explain/examine/examine.ts'
 import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
-import type { Examined } from '../../explain/examine/examined.ts'
+import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts'
 import type { PlanSource, RunRange } from './campaign.ts'
 import type { Unrepeatable } from './smallest.ts'
 import { addSum, emptySum } from './sum.ts'
 import type { CampaignSum, LockError } from './sum.ts'
-import { given, omitted } from '../../engine/plan/defaults.ts'
+import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { decides } from '../../engine/run/outcome.ts'
@@ -25,13 +22,7 @@ import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { campaignOptionsOf, sourceOf } from './campaign-options.ts'
 import { PART_RUNS, partsOf, planOfRun } from './campaign.ts'
-import {
-  bestRunOf,
-  failingRunsIn,
-  firstOfEachName,
-  smallestRunIn,
-  withFixedRuns,
-} from './choose-causes.ts'
+import { failingRunsIn, firstOfEachName, smallestRunIn, withFixedRuns } from './choose-causes.ts'
 import { byMildness, byReportOrder } from './fuzz-outcome.ts'
 import type {
   Coverage,
@@ -70,8 +61,6 @@ export class FuzzState {
   private hasBegun = false
   /** Whether a part has ended early. The runs of a result have no gaps, so that `--runs` repeats them. */
   private hasGap = false
-  /** What the probes have shown. */
-  probed: Probed = NOT_PROBED
   /** What shrinking has made of each chosen run so far. */
   readonly findings = new Map<FailingRun, Finding | Unrepeatable | undefined>()
   /** The number of tasks that shrinking has got so far. */
@@ -139,9 +128,9 @@ export class FuzzState {
     return { runs: this.runs, of, share, found: this.violatedGuarantees.length }
   }
 
-  /** What the runs and the probes have shown so far. */
+  /** What the runs have shown so far. */
   get seen(): { readonly violated: readonly GuaranteeName[]; readonly hasDefect: boolean } {
-    const named = [...(this.sum.endings ?? []), ...this.probed.failures, ...this.examined.defects]
+    const named = [...(this.sum.endings ?? []), ...this.examined.defects]
     return {
       violated: [...this.violatedGuarantees, ...named.map(({ guarantee }) => guarantee)],
       hasDefect: this.hasDefect([...named, ...this.examined.limits]),
@@ -175,31 +164,18 @@ export class FuzzState {
       yield { ...range, ...given({ checked, naming }), source: this.source }
   }
 
-  /** The request for the probes that follow the runs; undefined if the campaign is to end at once. */
-  get probing(): ProbeOptions | undefined {
-    const { request, sum, ended } = this
-    if (this.isShort || ended === 'interrupted' || ended === 'mishaps' || sum.runs === 0)
-      return undefined
-    const known = (sum.endings ?? []).map(({ ending }) => ending)
-    return { ...campaignOptionsOf(request), runs: this.runs, known }
-  }
-
   /** The runs that become counterexamples. If the first violation ended the campaign, only those of guarantees that decide. */
   chooseRuns(): readonly FailingRun[] {
     const { algorithm, source, sum, request } = this
     const planOf = (run: number) => planOfRun(algorithm, source, run)
-    const failures = [...failingRunsIn(sum, planOf), ...this.probed.failures]
-    const isFound = this.ended === 'found'
+    const failures = failingRunsIn(sum, planOf)
+    const isCutShort = this.ended === 'found' && (this.isShort || sum.runs === 0)
     const named = workloadOf(algorithm).namesByFault
       ? firstOfEachName(this.examined, failures)
-      : withFixedRuns(
-          ENDING_NAMES.flatMap((name) => bestRunOf(name, failures) ?? []),
-          isFound ? { ...this.examined, limits: [] } : this.examined,
-          {
-            isRealCode: this.algorithm.isRealCode === true,
-            wantsLongWork: (request.faults ?? request.guarantee) === undefined,
-          },
-        )
+      : withFixedRuns(failures, isCutShort ? { ...this.examined, limits: [] } : this.examined, {
+          isRealCode: this.algorithm.isRealCode === true,
+          wantsLongWork: (request.faults ?? request.guarantee) === undefined,
+        })
     const others = this.violatedGuarantees.filter((name) =>
       named.every(({ guarantee }) => guarantee !== name),
     )
@@ -224,6 +200,13 @@ export class FuzzState {
       if (made && 'unrepeatable' in made) nondeterminism.push(made.unrepeatable)
       else if (made) found.push(this.withCounts(made, plan))
     }
+    const {
+      defects: _defects,
+      limits: _limits,
+      unprobed = [],
+      unfinished = [],
+      ...examination
+    } = this.examined
     const order = workloadOf(algorithm).namesByFault ? byMildness(this.accepts) : byReportOrder
     return {
       algorithm,
@@ -231,11 +214,11 @@ export class FuzzState {
       seed: request.seed,
       service: statedFor(algorithm, request.service),
       runs,
-      examination: omitted(omitted(this.examined, 'defects'), 'limits'),
+      examination,
       accepts: this.accepts,
       found: distinct(found).toSorted(order),
-      unprobed: this.probed.unprobed,
-      unfinished: this.probed.unfinished,
+      unprobed,
+      unfinished,
       coverage: this.coverage(),
       mishaps: sum.firstErrors.map(counted),
       mishapCount: sum.errors,

@@ -2,9 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { Finding } from '../../explain/answer/answer.ts'
-import type { ExamineOptions } from '../../explain/examine/examine.ts'
-import type { Examined } from '../../explain/examine/examined.ts'
-import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'
+import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts'
 import { briefBatches } from './brief-answer.ts'
 import { PART_RUNS } from './campaign.ts'
 import { expire } from './deadline.ts'
@@ -15,8 +13,6 @@ import {
   examinedBy,
   examineJob,
   partJob,
-  probedBy,
-  probeJob,
   smallestJob,
   sumOfPart,
 } from './schedule.ts'
@@ -42,7 +38,7 @@ interface Batch<Task> {
 }
 
 export interface Phase<Task = unknown, Result = unknown> {
-  readonly name: 'examination' | 'runs' | 'probes' | 'shrinking'
+  readonly name: 'examination' | 'runs' | 'shrinking'
   /** Each batch is made after the results of the one before were taken. */
   batches(context: PhaseContext): Iterable<Batch<Task>>
   /** Whether no further task should begin. */
@@ -61,7 +57,7 @@ export interface Phase<Task = unknown, Result = unknown> {
   take(context: PhaseContext, result: Result, task: Task): void
 }
 
-/** The fixed runs, which find most defects. */
+/** The fixed runs, which find most defects and all usual limits. */
 const examination: Phase<ExamineOptions, Examined> = {
   name: 'examination',
   batches: ({ state }) => [{ tasks: [state.examining], isSmall: state.mayEndEarly }],
@@ -100,16 +96,6 @@ const runs: Phase<Part, CampaignSum> = {
   },
 }
 
-/** Aimed runs for the limits of the lock, so that those do not depend on luck. */
-const probes: Phase<ProbeOptions, Probed> = {
-  name: 'probes',
-  batches: ({ state: { probing, isSmall } }) => (probing ? [{ tasks: [probing], isSmall }] : []),
-  deadline: (limits) => limits.afterRuns().probes,
-  work: probeJob.work,
-  send: probedBy,
-  take: ({ state }, probed) => void (state.probed = probed),
-}
-
 /** One failing run for each cause becomes a finding: it is shrunk, and a repair is tried. */
 const shrinking: Phase<ShrinkTask, Finding | Unrepeatable> = {
   name: 'shrinking',
@@ -121,14 +107,14 @@ const shrinking: Phase<ShrinkTask, Finding | Unrepeatable> = {
       yield { tasks, isSmall }
     }
   },
-  deadline: (limits) => limits.afterRuns().shrinking,
+  deadline: (limits) => limits.afterRuns(),
   outlastsInterrupt: true,
   work: smallestJob.work,
   send: counterexampleOfRun,
   take: ({ state }, finding, { failure }) => void state.findings.set(failure, finding),
 }
 
-export const PHASES: readonly Phase[] = [examination, runs, probes, shrinking]
+export const PHASES: readonly Phase[] = [examination, runs, shrinking]
 
 /**
  * For the first story of one guarantee of a built-in lock. Its first random runs mostly have it, so the fixed runs wait for

@@ -1,13 +1,10 @@
 /** The scheduler: distributes work to workers, takes the results in order, and continues without runs that crash their worker. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { NOT_PROBED, probe } from '../../explain/examine/probes.ts'
-import type { Probed, ProbeOptions } from '../../explain/examine/probes.ts'
 import { LIMITS } from '../../engine/endings/endings.ts'
 import { examine } from '../../explain/examine/examine.ts'
-import type { ExamineOptions } from '../../explain/examine/examine.ts'
 import { ENDED_EARLY, NOT_EXAMINED } from '../../explain/examine/examined.ts'
-import type { Examined } from '../../explain/examine/examined.ts'
+import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts'
 import { planOfRun, runCampaign } from './campaign.ts'
 import type { PlanSource, RunRange } from './campaign.ts'
 import { runNaming } from './name-failures.ts'
@@ -102,28 +99,17 @@ export const examinedBy = async (
   algorithm: AnyAlgorithm,
   options: ExamineOptions,
 ): Promise<Examined> => {
-  if (workloadOf(algorithm, options).isExamined !== true) return NOT_EXAMINED
+  if (workloadOf(algorithm, options).search === undefined) return NOT_EXAMINED
   const ended = await workers.run(examineJob, algorithm, options)
   if ('answer' in ended) return ended.answer
   const { kind, message } = ended.lockError
   return {
     ...NOT_EXAMINED,
+    ...(!workloadOf(algorithm).namesByFault && {
+      [kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS,
+    }),
     whyIncomplete: kind === 'closed' ? ENDED_EARLY : `in a fixed run, its code ${message}`,
   }
-}
-
-/** Looks for the limits of a lock. */
-export const probeJob: Job<ProbeOptions, Probed> = { module, name: 'probeJob', work: probe }
-
-/** What the probes show. If the lock crashes or hangs its worker, none of its limits was looked for. */
-export const probedBy = async (
-  workers: Workers,
-  algorithm: AnyAlgorithm,
-  options: ProbeOptions,
-): Promise<Probed> => {
-  const ended = await workers.run(probeJob, algorithm, options)
-  if ('answer' in ended) return ended.answer
-  return { ...NOT_PROBED, [ended.lockError.kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS }
 }
 
 export type ShrinkTask = ExplainOptions & { readonly failure: FailingRun }

@@ -24,9 +24,11 @@ import { keepsPackages, sharedStateIn } from '../../engine/run/kept-packages.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { reportProgress } from '../../engine/run/job-progress.ts'
 import { withRecall } from '../../engine/run/recall.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
+import { withoutIdleJobs } from '../../explain/shrink/idle-jobs.ts'
 import { failsAsSoonAs } from '../../explain/shrink/short-tries.ts'
 import { breaks, shrink, shrinkRoughly } from '../../explain/shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions } from '../../explain/shrink/shrink-plan.ts'
@@ -183,11 +185,19 @@ const explainAsDrawn = ({ failure, target }: Shrinking) => {
   return { counterexample, ...(ending && { ending, ...nameAdvice(target, failure.plan, ending) }) }
 }
 
-/** A fixed run has only the faults that it needs, so it is not shrunk. */
-const explainFixed = ({ target, failure: { plan } }: Shrinking) => {
+/** A fixed run has only the faults that it needs, and they are aimed by time. So it only loses the jobs that play no part. */
+const explainFixed = ({ target, failure }: Shrinking) => {
+  const seen = observe(target, failure.plan).ending
+  const isNamed =
+    failure.ending === undefined || (isDefect(seen?.name) && seen?.name === failure.ending)
+  const ending = isNamed ? seen : diagnose(target, failure.plan)?.ending
+  const plan =
+    isNamed && seen && failure.rank !== undefined && !workloadOf(target.algorithm).namesByFault
+      ? withoutIdleJobs(failure.plan, endsLike(target, seen))
+      : failure.plan
+  const shown = plan === failure.plan ? ending : observe(target, plan).ending
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })
-  const { ending } = observe(target, plan)
-  return { counterexample, ...(ending && { ending, ...tryRepair(target, plan, ending) }) }
+  return { counterexample, ...(shown && { ending: shown, ...tryRepair(target, plan, shown) }) }
 }
 
 const explainingBy =

@@ -1,13 +1,13 @@
 /** Time limits: each search ends early with a result that is true, and the work after the runs has its own time. */
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { probe } from '../../explain/examine/probes.ts'
 import { planOfRun, runCampaign } from './campaign.ts'
 import { explainViolation } from './smallest.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import { untilTimeIsUp } from '../../engine/run/time-up.ts'
+import { examine } from '../../explain/examine/examine.ts'
 import { hasPassed } from './deadline.ts'
 import type { Deadline } from './deadline.ts'
 import { FuzzState } from './fuzz-state.ts'
@@ -36,9 +36,9 @@ describe('when the time is up', () => {
     expect(state.result()).toMatchObject({ runs: 12, stopped: 'time' })
   })
 
-  it('the probes name the limits that they have not looked for', () => {
-    const { failures, unprobed, unfinished } = late(() => probe(lock, { runs: 100 }))
-    expect([failures, unprobed]).toEqual([[], []])
+  it('the fixed runs name the limits that they have not looked for', () => {
+    const { defects, unprobed, unfinished } = late(() => examine(lock, {}))
+    expect([defects, unprobed]).toEqual([[], []])
     expect(unfinished).toEqual(expect.arrayContaining(['late', 'forgets', 'clock']))
   })
 
@@ -88,45 +88,44 @@ describe('the deadlines of a campaign', () => {
   }
 
   it.each([
-    [5, [5, 10]],
-    [60, [15, 30]],
-  ])('after %i s of runs leave %j s for probes and shrinking', (seconds, after) => {
+    [5, 10],
+    [60, 30],
+  ])('after %i s of runs leave %i s for shrinking', (seconds, after) => {
     const limits = started({ timeMs: seconds * 1_000 })
     expect(secondsUntil(limits.runs)).toEqual([seconds])
-    const { probes, shrinking } = limits.afterRuns()
-    expect(secondsUntil(probes, shrinking)).toEqual(after)
+    expect(secondsUntil(limits.afterRuns())).toEqual([after])
   })
 
   it('give the time that the runs did not need to the work after them', () => {
-    expect(secondsUntil(started({ timeMs: 60_000 }).afterRuns().shrinking)).toEqual([90])
+    expect(secondsUntil(started({ timeMs: 60_000 }).afterRuns())).toEqual([90])
   })
 
   it('count processor time after the runs, so that a busy machine does not cut the answer short', () => {
     const limits = started({ timeMs: 5_000 }, 1 / 4)
     expect(secondsUntil(limits.runs)).toEqual([5])
-    expect(secondsUntil(limits.afterRuns().shrinking)).toEqual([40])
+    expect(secondsUntil(limits.afterRuns())).toEqual([40])
   })
 
   it('never pass without a time limit', () => {
     const limits = started({})
-    expect(secondsUntil(limits.runs, limits.afterRuns().probes)).toEqual([1_000, 1_000])
+    expect(secondsUntil(limits.runs, limits.afterRuns())).toEqual([1_000, 1_000])
   })
 
   it('end the runs at an interruption, and leave 10 s for shrinking', () => {
     const controller = new AbortController()
     const limits = started({ signal: controller.signal })
     controller.abort()
-    expect(secondsUntil(limits.runs, limits.afterRuns().shrinking)).toEqual([0, 10])
+    expect(secondsUntil(limits.runs, limits.afterRuns())).toEqual([0, 10])
   })
 
   it('leave only 1 s after an interruption if the report is brief', () => {
     const limits = started({ signal: AbortSignal.abort() }, 1, true)
-    expect(secondsUntil(limits.afterRuns().shrinking)).toEqual([1])
+    expect(secondsUntil(limits.afterRuns())).toEqual([1])
   })
 
   it('end the shrinking at an interruption that comes after the runs', () => {
     const controller = new AbortController()
-    const { shrinking } = started({ signal: controller.signal }).afterRuns()
+    const shrinking = started({ signal: controller.signal }).afterRuns()
     controller.abort()
     expect(hasPassed(shrinking)).toBe(true)
   })

@@ -5,7 +5,7 @@ import type { Deadline } from './deadline.ts'
 import type { FuzzRequest } from './fuzz-request.ts'
 
 /**
- * Probes and shrinking get this share of the time limit in addition, and at least so many ms: the answer needs them. It is
+ * Shrinking gets this share of the time limit in addition, and at least so many ms: the answer needs it. It is
  * processor time, so that a busy machine does not take anything from the answer.
  */
 const AFTER_SHARE = 0.5
@@ -13,18 +13,12 @@ const AFTER_MIN_MS = 10_000
 /** Ctrl-C asks for a brief report at once. Results that are saved get the usual time. */
 const BRIEF_INTERRUPTED_MS = 1_000
 
-/** The deadlines of the work that follows the runs. */
-interface LaterDeadlines {
-  readonly probes: Deadline
-  readonly shrinking: Deadline
-}
-
 /** The deadlines of a campaign that begins now. */
 export interface TimeLimits {
   readonly examination: Deadline
   readonly runs: Deadline
-  /** Their time begins with the first call, when the runs have ended. */
-  afterRuns(): LaterDeadlines
+  /** The time for shrinking begins with the first call, when the runs have ended. */
+  afterRuns(): Deadline
   /** Ends the work that is left, and stops listening to the signal. */
   close(): void
 }
@@ -38,7 +32,7 @@ export const startTimeLimits = (
   const runs = deadlineIn(timeMs)
   const examination = deadlineIn(timeMs, AFTER_MIN_MS)
   let current = [examination, runs]
-  let later: LaterDeadlines | undefined
+  let later: Deadline | undefined
   const interrupt = (): void => current.forEach(expire)
   signal?.addEventListener('abort', interrupt)
   if (signal?.aborted === true) interrupt()
@@ -54,10 +48,9 @@ export const startTimeLimits = (
         isInterrupted && isBrief
           ? BRIEF_INTERRUPTED_MS
           : Math.max(AFTER_MIN_MS, AFTER_SHARE * limitMs)
-      const probes = deadlineIn(leftMs + extraMs / 2, extraMs / 2)
-      const shrinking = deadlineIn(leftMs + extraMs, extraMs)
-      current = [probes, shrinking]
-      return (later = { probes, shrinking })
+      later = deadlineIn(leftMs + extraMs, extraMs)
+      current = [later]
+      return later
     },
     close() {
       signal?.removeEventListener('abort', interrupt)

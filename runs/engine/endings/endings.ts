@@ -24,6 +24,8 @@ const DEFECTS = [
   'early-release',
   'work-hangs',
   'stale-snapshot',
+  'ends-process',
+  'never-returns',
   /** The operation fails without a fault, or with a delay of at most 1 s that is well within the lease. */
   'race',
   /** The operation fails after a broken connection or a crash. */

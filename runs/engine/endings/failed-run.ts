@@ -39,7 +39,7 @@ export interface LockNature {
   readonly reactsToStop: boolean
   /** How the holder of real code is found. */
   readonly holderBy?: RunHeader['holderBy']
-  /** What it is meant to do. Left out for schedulers and job queues, which are not examined. */
+  /** What it is meant to do. Left out for schedulers and job queues. */
   readonly intent?: LockIntent | undefined
 }
 

@@ -88,7 +88,12 @@ const foreignRequest: Reader = (run, { events }) => {
   return limitInstead(run, defect, holdsIn(run, [last], last.atMs), last.atMs) ?? defect
 }
 
+export const stoppedCaller = (run: FailedRun, { events }: Witness): Ending | undefined =>
+  firstBreach((rule) => rule.stoppedCaller?.(run, events))
+
 const longWait: Reader = (run, witness) => {
+  const stopped = stoppedCaller(run, witness)
+  if (stopped !== undefined) return stopped
   const blocked = witness.events.find((event) => event.kind === 'work-blocked')
   if (blocked !== undefined) return firstBreach((rule) => rule.blockedWork?.(run, blocked))
   const wait = longWaitOf(run, witness)

@@ -109,11 +109,14 @@ export const withOwnGrant = (
   hold: HoldRecord,
 ): HoldRecord => {
   if (hold.grantedMs !== undefined) return hold
+  // A wrapper that repeats failed work sends all requests for its first hold, whose grant may have expired since.
+  const isRepeated = ({ hasFailed, left, revoked }: HoldRecord): boolean =>
+    hasFailed === true && left?.atMs === hold.enteredMs && revoked?.by?.client !== hold.client
   const earlier = [...holds.values()].findLast(
-    ({ client, grantedMs, revoked }) =>
-      client === hold.client &&
-      grantedMs !== undefined &&
-      (revoked === undefined || revoked.atMs > hold.askedMs),
+    (one) =>
+      one.client === hold.client &&
+      one.grantedMs !== undefined &&
+      ((one.revoked?.atMs ?? Infinity) > hold.askedMs || isRepeated(one)),
   )
   if (earlier === undefined) return hold
   const { releasingMs: _releasingMs, ...grant } = earlier

@@ -4,7 +4,7 @@ import type { Witness } from '#checkers'
 import type { Plan } from '../plan/plan.ts'
 import { isScripted } from '../plan/work.ts'
 import type { FailedRun, LockNature } from './failed-run.ts'
-import { hindrancesOf, leavesNoDeadConnection } from './hindrances.ts'
+import { hindrancesOf, leavesNoDeadConnection, RACE_MS } from './hindrances.ts'
 import { holdRecordsAt, isGranted, isWorking, withOwnGrant } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
 import type { WayName } from './limit-ways.ts'
@@ -80,6 +80,19 @@ const isLeftBehind = (run: FailedRun, hold: HoldRecord): boolean => {
   return hasEndedAlone && endMs - Math.max(left.atMs, grantedMs) >= run.plan.progressWithinMs
 }
 
+/** Whether one call of `acquire` lasted from before a release until the end of the allowed wait. */
+const sleepsInCall = ({ facts, plan }: FailedRun, { endMs = Infinity }: LongWait): boolean => {
+  const all = [...holdRecordsAt(facts, Infinity).values()]
+  const { atMs: freeMs } =
+    facts.findLast(({ kind, atMs }) => kind === 'released' && atMs < endMs) ?? {}
+  return all.some(
+    ({ askedMs, enteredMs, left }) =>
+      freeMs !== undefined &&
+      askedMs <= freeMs &&
+      (enteredMs ?? left?.atMs ?? Infinity) >= freeMs + plan.progressWithinMs - RACE_MS,
+  )
+}
+
 /** A short wait proves nothing by itself: a client may poll slowly, or wait for a cool-down. */
 const handOverOf = (run: FailedRun, wait: LongWait): LongWait => {
   const holds = holdRecordsAt(run.facts, Infinity)
@@ -91,7 +104,8 @@ const handOverOf = (run: FailedRun, wait: LongWait): LongWait => {
     )
   const blocker = all.find((hold) => isLeftBehind(run, hold) && !isUsedAgain(hold))
   if (blocker !== undefined) return { ...wait, blocker }
-  const isRace = wait.blocker === undefined && run.spans.length > 0
+  // A waiter that sleeps within its call may have missed the release. `diagnose` tells that from slow polling.
+  const isRace = wait.blocker === undefined && (run.spans.length > 0 || sleepsInCall(run, wait))
   return isRace ? wait : { ...wait, excuse: 'slow-takeover' }
 }
 

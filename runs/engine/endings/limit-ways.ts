@@ -47,6 +47,7 @@ const WAYS = {
   },
   'tcp-backoff': { name: 'stuck', what: () => 'TCP retries late after a power loss' },
   pooler: { name: 'setting', what: () => 'a pooler shares sessions (PgBouncer)' },
+  'pooler-refuses': { name: 'setting', what: () => 'PgBouncer: "unsupported startup parameter"' },
   setting: { name: 'setting', what: (servers) => `${servers} runs with a special setting` },
 } as const satisfies Readonly<Record<string, Way>>
 

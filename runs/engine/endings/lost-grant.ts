@@ -150,7 +150,7 @@ export const isLongWork = (
 const wasHeldUp = (run: FailedRun, { askedMs, enteredMs = 0 }: HoldRecord, forMs: number) =>
   run.hasOneServer &&
   !run.nature.expiresOnServer &&
-  run.nature.intent !== undefined &&
+  run.isHandedOut !== true &&
   run.spans.some(
     ({ fromMs, toMs }) =>
       toMs <= enteredMs && toMs - Math.max(fromMs, askedMs) >= ALMOST_OVER * forMs,
@@ -170,9 +170,30 @@ const wasAborted = (
   enteredMs <= atMs &&
   hindrancesOf(run, client, atMs, atMs).some(({ fault }) => fault.kind === 'refuse')
 
+/** Whether a lease ended early by as much as the clocks of servers have jumped. Other faults then only made that matter. */
+const endsByJump = (
+  { nature, spans }: FailedRun,
+  { askedMs, renewedMs = 0 }: HoldRecord,
+  atMs: number,
+): boolean => {
+  const missingMs = ALMOST_OVER * nature.leaseMs - (atMs - renewedMs)
+  return (
+    missingMs > 0 &&
+    spans.some(
+      ({ fault, fromMs }) =>
+        fault.kind === 'clock' &&
+        !isClient(fault.node) &&
+        askedMs <= fromMs &&
+        fromMs <= atMs &&
+        (fault.jumpMs ?? 0) >= missingMs,
+    )
+  )
+}
+
 const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
   const { leaseMs, renews } = run.nature
   const { hold, usedMs } = lost
+  if (endsByJump(run, hold, atMs)) return 'clock'
   const hindered = hindrancesOfLease(run, lost)
   if (!renews && hindered.length > 0) return lateBy(hindered)
   // A holder that is told in time may give up at the first error.

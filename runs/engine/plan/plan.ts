@@ -170,7 +170,7 @@ export const planSchema = v.strictObject({
       roundsWorkMs: v.optional(msList),
       /** Clients ask for the lock only when work is due. Default: as a scheduler declares it; for other locks, all the time. */
       due: v.optional(dueSchema),
-      /** For each client, its jobs in order. They replace its `rounds`. */
+      /** For each client, its jobs in order. They replace its `rounds`. For a scheduler, each is one of the due times; for a worker of a queue, one of the jobs that it gets. */
       scripts: v.optional(v.array(v.array(turnSchema, 'a list of jobs'), 'a list for each client')),
     }),
     {},
@@ -201,6 +201,8 @@ export const planSchema = v.strictObject({
        * Linux: 7,200 s + 9 × 75 s (tcp(7)).
        */
       keepaliveMs: v.optional(ms, 7_875_000),
+      /** Whether real code gets the replies that arrive together on a connection in one `data` event. Default: one event each. */
+      joinsReplies: v.optional(v.boolean('true or false')),
     }),
     {},
   ),

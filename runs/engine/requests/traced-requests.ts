@@ -31,6 +31,8 @@ export interface TracedRequest {
   readonly hold: string
   /** What the client of that hold was doing; `idle` outside of its calls and its work. */
   readonly stage: HoldStage | 'idle'
+  /** The step of its client that sends it, if steps are counted. */
+  readonly step?: number | undefined
   reply?: string
   /** When the server executed it, and the lock on that server before and after. */
   handledMs?: number
@@ -121,7 +123,13 @@ const followEffects = (requests: ReadonlyMap<number, TracedRequest>) => {
 /** Runs a plan with a full trace. */
 export const traceRequests = (
   plan: Plan,
-  options: Pick<RunOptions, 'checkers' | 'lines'> & { readonly algorithm: AnyAlgorithm },
+  {
+    countsSteps = false,
+    ...options
+  }: Pick<RunOptions, 'checkers' | 'lines'> & {
+    readonly algorithm: AnyAlgorithm
+    readonly countsSteps?: boolean
+  },
 ): TracedRun => {
   const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
   const requests = new Map<number, TracedRequest>()
@@ -130,8 +138,10 @@ export const traceRequests = (
     ? followPermits(requests, leaseOf(options.algorithm, plan.parameters))
     : followEffects(requests)
   let origin: Origin | undefined
+  const steps = new Map<string, number>()
   const result = run(plan, {
     ...options,
+    ...(countsSteps && { step: (node: string, step: number) => void steps.set(node, step) }),
     requested: (by) => void (origin = by),
     fact(fact) {
       facts.push(fact)
@@ -150,6 +160,7 @@ export const traceRequests = (
         body,
         line,
         shape: shapeOf(body),
+        step: steps.get(client),
         ...stages.of(origin),
       })
     },

@@ -84,10 +84,10 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
   checkStated('statedOptions', [algorithm], plan.statedOptions)
   checkReplicas(setup, plan)
   const fencing = fencingOf(algorithm, parameters, plan.store.fencing)
-  const { refusal, settings, isExamined = false } = workloadOf(algorithm, plan.workload)
-  if (isScripted(plan) && !isExamined)
+  const { refusal, settings, search } = workloadOf(algorithm, plan.workload)
+  if (isScripted(plan) && search === undefined)
     throw new InputError(
-      `workload.scripts: not for ${algorithm.name}; only the clients of a plain lock without due times follow scripts`,
+      `workload.scripts: not for ${algorithm.name}; its clients cannot follow scripts, so use "clients" and "rounds"`,
     )
   if (refusal !== undefined)
     throw new InputError(`workload.due: not for ${algorithm.name}; ${refusal}`)

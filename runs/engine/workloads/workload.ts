@@ -4,7 +4,7 @@ import type { AnyAlgorithm, ObservedOperation } from '#algorithms'
 import type { Checker, GuaranteeName, OperationTimes, Witness } from '#checkers'
 import type { Aim, Choice, FactKind, Stream } from '#sim'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
-import type { FailedRun, LockNature } from '../endings/failed-run.ts'
+import type { FailedRun } from '../endings/failed-run.ts'
 import type { WayName } from '../endings/limit-ways.ts'
 import type { Parameters } from '../plan/fencing.ts'
 import type { LockSetup, LockWithClients } from '../plan/lock-setup.ts'
@@ -37,22 +37,6 @@ export interface Shapes {
   readonly laterOneIn: number
   /** In one in `spreadOneIn` of the others the clients start at different times within a lease, so that some start after the fault. */
   readonly spreadOneIn: number
-}
-
-/** The search for one ending under one class of faults. */
-export interface Probe {
-  readonly finds: EndingName
-  readonly under: string
-  /** A plan or a scenario that aims the fault at the grant. For a limit, drawn plans follow. */
-  readonly aimed?: string | { readonly name: string; plan(setup: LockSetup): ScenarioPlan | Skip }
-  /** Whether it tries a setting of the servers: only its plan, and only if all faults are tried. */
-  readonly isSetting?: boolean
-  /** If set, that plan pauses a client at each request of its acquire, until each of these times. */
-  readonly pausesUntilMs?: readonly number[]
-  /** The number of seeds for that plan; 1 by default. */
-  readonly seeds?: number
-  /** Whether a lock of this kind can have the ending; any can if left out. */
-  readonly affects?: (nature: LockNature) => boolean
 }
 
 /** A repair that gives a parameter of the lock another value. */
@@ -125,11 +109,10 @@ export interface Workload {
   /** Whether its own code decides how long its work and its runs take, so that the usual times mean nothing. */
   readonly hasOwnTimes?: boolean
 
-  /** Whether its clients can follow scripts, so that the fixed runs of the examination apply. */
-  readonly isExamined?: boolean
+  /** Whose roots and moves its fixed runs have. Left out if its clients cannot follow scripts. */
+  readonly search?: 'lock' | 'scheduler' | 'queue' | 'operation' | undefined
   /** The default number of random runs, if its fixed runs find most failures. */
   readonly randomRuns?: number
-  readonly probes: readonly Probe[]
   /** How the hold ended that violated a guarantee. Left out if it has no holds. */
   readonly readEnding?: (
     run: FailedRun,

@@ -1,7 +1,7 @@
 /** Chooses the repair of a limit by its server, and by what carries the lock. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { findSite } from '../../plans/fixed/lock-site.ts'
+import { findSite, poolerRefusalIn } from '../../plans/fixed/lock-site.ts'
 import type { LockSite } from '../../plans/fixed/lock-site.ts'
 import type { Repair } from '../../engine/endings/endings.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
@@ -89,6 +89,13 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
   'waits-for-dead-database': REPAIRS.clientKeepalive,
   'tcp-backoff': againstDeadServer,
   pooler: REPAIRS.avoidPooler,
+  'pooler-refuses': (_site, lock, plan) => {
+    const [error, name] = poolerRefusalIn(lock, plan) ?? []
+    return {
+      text: `PgBouncer refuses the connection with "${error}"; use SET LOCAL ${name} in the transaction instead; if you have no pooler, state --service pooler=none`,
+      brief: `SET LOCAL ${name}`,
+    }
+  },
   setting: UNTESTED.defaults,
 }
 

@@ -59,8 +59,8 @@ export const hintIn = (target: CheckTarget, ending: Ending, requests: readonly T
   return (
     ofReply ??
     unlockHint(requests, ending) ??
-    ofFlaw ??
     finallyHint(requests, ending) ??
+    ofFlaw ??
     renewalHint(requests, ending) ??
     expiryHint(requests, ending)
   )

@@ -20,7 +20,9 @@ const PLANS_MAX = 1_000
 type SearchHit = EndingName | undefined
 
 function* defectsWith(lock: AnyAlgorithm, options: PlanOptions): Generator<SearchHit, void, void> {
-  const found = new Set(examine(lock, options).defects.map(({ ending }) => ending))
+  const found = new Set(
+    examine(lock, { ...options, effort: 0 }).defects.map(({ ending }) => ending),
+  )
   yield* found
   const draw = planDrawer(lock, options) as (seed: number) => Plan
   for (let seed = 0, spent = 0; seed < PLANS_MAX && spent < EVENTS; seed++) {

@@ -21,8 +21,9 @@ import { withLengths } from '../shrink/simpler-faults.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
+import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
-import { commitsUnsafely, findSite } from '../../plans/fixed/lock-site.ts'
+import { commitsUnsafely, findSite, poolerRefusalIn } from '../../plans/fixed/lock-site.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 import {
@@ -93,9 +94,18 @@ const limitIn = (algorithm: AnyAlgorithm, plan: Plan, { rule }: Ending): WayName
   if (!mayIgnoreClocks && (Object.keys(plan.clocks).length > 0 || kinds.includes('clock')))
     return 'clock'
   if (kinds.includes('failover')) return 'failover'
-  if (plan.services['sql']?.['pooler'] !== undefined) return 'pooler'
+  if (plan.services['sql']?.['pooler'] !== undefined)
+    return poolerRefusalIn(algorithm, plan) ? 'pooler-refuses' : 'pooler'
   const usual = durableOptions(algorithm, plan)
   return Object.keys(plan.services).every((name) => name in usual) ? undefined : 'setting'
+}
+
+/** Each release comes after the requests that it fell between. */
+const withLaterReleases = ({ workload, ...plan }: Plan): Plan => {
+  const scripts = (workload.scripts ?? []).map((jobs) =>
+    jobs.map((job) => ({ ...job, workMs: (job.workMs ?? workload.workMs) + 2 * RACE_MS })),
+  )
+  return { ...plan, workload: { ...workload, scripts } }
 }
 
 /** The limit that a wait needs: a dead connection that seems alive, or a run that ends just before the takeover. */
@@ -106,13 +116,17 @@ const limitOfWait = (
   fails: Fails,
 ): WayName | undefined => {
   const { algorithm, guarantee } = target
-  if (guarantee !== 'deadlock-freedom' || plan.faults.length === 0) return undefined
+  if (guarantee !== 'deadlock-freedom') return undefined
   if (demandsHandOver(measureNature(algorithm, plan.parameters), plan)) {
+    // A semaphore that refuses a client beside a free permit has not missed a release.
+    if (plan.faults.length === 0 && algorithm.semaphore !== undefined) return undefined
     // A client that polls slowly also waits without the race.
     const calm = { ...plan, faults: [], progressWithinMs: plan.progressWithinMs / 3 }
-    const isSlow = rule === 'recovers' && observe(target, calm).verdict === 'violated'
+    const control = plan.faults.length > 0 ? calm : withLaterReleases(calm)
+    const isSlow = rule === 'recovers' && observe(target, control).verdict === 'violated'
     return isSlow ? 'slow-takeover' : undefined
   }
+  if (plan.faults.length === 0) return undefined
   if (!fails(withKeepalive(plan, KEEPALIVE_MS))) {
     const hasLease = measureNature(algorithm, plan.parameters).carrier === 'lease'
     return hasLease ? 'slow-takeover' : 'half-open'

@@ -11,6 +11,8 @@ export interface FailingRun {
   readonly ending?: EndingName
   /** For a random run: its number in the campaign, counted from 0. */
   readonly run?: number
+  /** For a fixed run beyond the first level: its rank in the search. */
+  readonly rank?: number
   /** For a defect in a fixed run: its rule, stage and trouble. */
   readonly key?: string
   /** Whether it did no harm, so that it counts only if it is a defect. */

@@ -46,11 +46,11 @@ export const endingOf = (
   const { algorithm, plan, setup, verdicts } = result
   const guarantee = explainedBy(violated)
   const witness = verdicts.find((one) => one.guarantee === guarantee)?.witness
-  const { readEnding, isExamined = false } = workloadOf(algorithm, plan.workload)
+  const { readEnding, search } = workloadOf(algorithm, plan.workload)
   if (witness === undefined || readEnding === undefined) return undefined
   const nature = measureNature(algorithm, plan.parameters)
   const run = {
-    nature: isExamined ? nature : { ...nature, intent: undefined },
+    nature: search === 'lock' ? nature : { ...nature, intent: undefined },
     plan,
     facts,
     spans: faultSpansOf(plan, facts),

@@ -22,10 +22,16 @@ const troubleOf = ({ faults, clocks, workload }: Plan): string => {
   return workload.clientsPerProcess > 1 ? 'one process' : NO_FAULT
 }
 
-/** The key of a defect in a fixed run: `hands-off, release, delay`. */
-export const defectKeyOf = ({ rule, breach }: Ending, plan: Plan): string =>
-  [rule, breach?.stage, troubleOf(plan)].join(', ')
+/** The budget decides which faults lead a deeper run to a defect, so they are not part of its key. */
+const DEEPER = 'deeper run'
 
-/** Whether a lock with these defects has this one. What needs no fault also shows under any. */
-export const isCovered = (key: string, known: readonly string[]): boolean =>
-  known.includes(key) || known.includes(key.replace(/[^,]*$/, ` ${NO_FAULT}`))
+/** The key of a defect in a fixed run: `hands-off, release, delay`. */
+export const defectKeyOf = ({ rule, breach }: Ending, plan: Plan, rank = 0): string =>
+  [rule, breach?.stage, rank > 0 ? DEEPER : troubleOf(plan)].join(', ')
+
+/** Whether a lock with these defects has this one. What needs no fault also shows under any, and any defect in deeper runs. */
+export const isCovered = (key: string, known: readonly string[]): boolean => {
+  const place = key.replace(/[^,]*$/, ' ')
+  if (key.endsWith(DEEPER)) return known.some((one) => one.startsWith(place))
+  return known.includes(key) || known.includes(`${place}${NO_FAULT}`)
+}

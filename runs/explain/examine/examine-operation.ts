@@ -1,150 +1,152 @@
-/** The examination of an operation: runs its sweep from the mildest trouble on, and collects one failure of each name. */
+/** The examination of an operation: its sweep from the mildest fault on, and then the paths that only a fault leads to. */
 
 import type { Operation } from '#algorithms'
-import { SimulationError } from '#sim'
 import type { FactEvent, TraceEvent } from '#sim'
-import { diagnose } from '../diagnosis/diagnose.ts'
-import { failuresIn } from '../diagnosis/hold-failures.ts'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { JOB_ENDINGS } from '../../engine/endings/job-endings.ts'
 import type { JobEndingName } from '../../engine/endings/job-endings.ts'
 import { given } from '../../engine/plan/defaults.ts'
-import type { ScenarioPlan } from '../../engine/plan/plan.ts'
+import type { Plan, ScenarioPlan } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { jobsIn } from '../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../engine/requests/job-requests.ts'
-import { reportProgress } from '../../engine/run/job-progress.ts'
 import { run } from '../../engine/run/run-plan.ts'
-import { isTimeUp } from '../../engine/run/time-up.ts'
 import { troublesOf } from '../../engine/workloads/operation/job-troubles.ts'
-import type { ExamineOptions } from './examine.ts'
-import { ENDED_EARLY } from './examined.ts'
-import type { Examined } from './examined.ts'
+import type { PossibleTrouble } from '../../engine/workloads/operation/job-troubles.ts'
+import { errorPathMoves, usualKindsOfJobs } from '../../plans/fixed/operation/error-paths.ts'
+import type { Examined, ExamineOptions } from './examined.ts'
 import { planJobScene } from '../../plans/fixed/operation/job-scenes.ts'
 import { JobSweep } from '../../plans/fixed/operation/job-sweep.ts'
 import type { JobScenes } from '../../plans/fixed/operation/job-scenes.ts'
-import { announceFailure } from '../diagnosis/announce.ts'
-import { hasFailure, withoutShadowed } from '../diagnosis/failing-run.ts'
-import type { FailingRun } from '../diagnosis/failing-run.ts'
+import type { FixedRun } from '../../plans/fixed/search/runner.ts'
+import { DEEPER_RUNS, Examiner } from './examiner.ts'
 import { watchWeakness } from './weak-invariant.ts'
 
-/** Runs scenes, and collects what they show. */
-class OperationExaminer {
-  readonly failures: FailingRun[] = []
-  readonly counts = { runs: 0, cutOff: 0, jobs: 0, returned: 0, unjudged: 0, longestPauseMs: 0 }
+const DEPTH_MAX = 3
+
+/** Gives the runs of an operation to the runner, and counts their jobs. */
+class OperationSearch {
+  readonly counts = { jobs: 0, returned: 0, unjudged: 0, longestPauseMs: 0 }
+  readonly examiner: Examiner
+  readonly troubles: readonly PossibleTrouble[]
   weakness: string | undefined
-  whyIncomplete: string | undefined
   private readonly operation: Operation
   private readonly options: ExamineOptions
-  private readonly accepts: readonly string[]
+  private readonly planOf: (scene: ScenarioPlan) => Plan
   private weaknessIn: ReturnType<typeof watchWeakness> | undefined
 
   constructor(operation: Operation, options: ExamineOptions) {
+    const stated = statedFor(operation, options.service)
     this.operation = operation
     this.options = options
-    this.accepts = acceptedBy(operation, options.accept)
+    this.examiner = new Examiner(operation, options)
+    this.troubles = troublesOf(operation, { kinds: options.faults, stated })
+    this.planOf = (scene) => planJobScene(operation, scene, stated)
+    for (const kind of usualKindsOfJobs(operation)) this.examiner.kinds.set(kind, true)
+  }
+
+  /** Runs the scenes of the first level that look for this name. */
+  sweep(name: JobEndingName, scenes: JobScenes): void {
+    const mayWarn = !acceptedBy(this.operation, this.options.accept).includes(name)
+    let jobs: readonly JobOfRun[] = []
+    while (!this.isSettled(name)) {
+      const { done, value } = scenes.next(jobs)
+      if (done === true) return
+      const { onlyProgress, ...scene } = value
+      const depth = new Set(scene.faults?.map(({ at }) => typeof at === 'object' && at.node)).size
+      jobs = this.play(
+        name,
+        scene,
+        { depth, only: onlyProgress && 'liveness' },
+        mayWarn && !onlyProgress,
+      )
+    }
   }
 
   /** Whether scenes that look for this name can add nothing. */
   private isSettled(name: JobEndingName): boolean {
     const { guarantee, isCompared = false } = this.options
+    const { failures, isOver } = this.examiner
+    const hasFound = (wanted: string): boolean =>
+      failures.some(
+        (one) => one.guarantee === wanted && (one.ending === name || one.ending === 'race'),
+      )
     const wantsBoth = isCompared && guarantee === undefined && isDefect(name)
-    return (
-      this.hasFound(name, guarantee ?? 'invariant') &&
-      (!wantsBoth || this.hasFound(name, 'progress'))
-    )
+    return isOver || (hasFound(guarantee ?? 'invariant') && (!wantsBoth || hasFound('progress')))
   }
 
-  private hasFound(name: JobEndingName, wanted: string): boolean {
-    const { endsAtDefect = false } = this.options
-    return this.failures.some(
-      ({ guarantee, ending }) =>
-        (guarantee === wanted && (ending === name || ending === 'race')) ||
-        (endsAtDefect && this.accepts.every((accepted) => accepted !== ending)),
-    )
-  }
-
-  search(name: JobEndingName, scenes: JobScenes): void {
-    let jobs: readonly JobOfRun[] = []
-    while (!this.isSettled(name)) {
-      const { done, value } = scenes.next(jobs)
-      if (done === true) return
-      if (isTimeUp()) return void (this.whyIncomplete ??= ENDED_EARLY)
-      const { onlyProgress = false, ...scene } = value
-      try {
-        jobs = this.play(scene, onlyProgress, !this.accepts.includes(name))
-      } catch (error) {
-        if (!(error instanceof SimulationError)) throw error
-        this.whyIncomplete ??= `its own code failed in a fixed run: ${error.message}`
-        jobs = []
-      }
-    }
-  }
-
-  private play(scene: ScenarioPlan, onlyProgress: boolean, mayWarn: boolean): readonly JobOfRun[] {
-    const { operation, options, counts } = this
-    const planOf = (one: ScenarioPlan) =>
-      planJobScene(operation, one, statedFor(operation, options.service))
+  private play(
+    name: JobEndingName,
+    scene: ScenarioPlan,
+    fixed: Omit<FixedRun, 'plan'>,
+    mayWarn = false,
+  ): readonly JobOfRun[] {
+    const { operation, counts, planOf } = this
     const plan = planOf(scene)
     const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
-    const isWatched = mayWarn && !onlyProgress && plan.clients === 2 && this.weakness === undefined
-    const result = run(plan, {
-      algorithm: operation,
-      lines: 'none',
-      fact: (one) => facts.push(one),
+    const isWatched = mayWarn && plan.clients === 2 && this.weakness === undefined
+    const listeners = {
+      fact: (one: FactEvent) => facts.push(one),
       ...(isWatched && { record: (one: TraceEvent) => events.push(one) }),
-    })
-    const verdict = result.verdicts.find(({ guarantee }) => guarantee === 'invariant')?.verdict
+    }
+    const done = this.examiner.play({ ...fixed, plan }, (_plan, options) => ({
+      result: run(plan, { ...options, ...listeners }),
+      facts,
+    }))
+    if (done === undefined) return []
+    const verdict = done.result.verdicts.find(({ guarantee }) => guarantee === 'invariant')?.verdict
     const jobs = jobsIn(facts)
-    reportProgress('runs', ++counts.runs)
     counts.jobs += jobs.length
     counts.returned += jobs.filter(({ hasReturned }) => hasReturned).length
-    if (result.why === 'event-budget') counts.cutOff++
     if (verdict === 'inconclusive') counts.unjudged++
     for (const fault of verdict === 'inconclusive' ? [] : plan.faults)
       if (fault.kind === 'pause')
         counts.longestPauseMs = Math.max(counts.longestPauseMs, fault.forMs)
-    if (isWatched && verdict === 'held')
-      this.weakness = (this.weaknessIn ??= watchWeakness(operation, planOf))(events)
-    for (const failure of failuresIn(result, facts, options.guarantee))
-      if (!onlyProgress || failure.guarantee === 'progress') this.confirm(failure)
+    if (verdict !== 'held') return jobs
+    if (isWatched) this.weakness = (this.weaknessIn ??= watchWeakness(operation, planOf))(events)
+    if (fixed.only === undefined) this.offerChildren(name, scene, facts, (fixed.depth ?? 0) + 1)
     return jobs
   }
 
-  private confirm({ guarantee, ending, plan }: FailingRun): void {
-    if (hasFailure(this.failures, { guarantee, ending })) return
-    const found = diagnose({ algorithm: this.operation, guarantee }, plan)
-    const named = found && { guarantee, ending: found.ending.name, plan: found.plan }
-    if (!named || hasFailure(this.failures, named)) return
-    announceFailure({ algorithm: this.operation, guarantee }, found)
-    this.failures.push(named)
+  private offerChildren(
+    name: JobEndingName,
+    parent: ScenarioPlan,
+    facts: readonly FactEvent[],
+    depth: number,
+  ): void {
+    const { frontier, kinds, goesDeeper } = this.examiner
+    if (!goesDeeper || depth > DEPTH_MAX) return
+    for (const { trouble, kind, names, cost, scene } of errorPathMoves(
+      this.operation,
+      this.troubles,
+      parent,
+      facts,
+    )) {
+      const worst = JOB_ENDINGS.findLast((one) => one === name || one === trouble.ending) ?? name
+      const play = (rank: number): void => {
+        if (this.isSettled(worst)) return
+        kinds.set(kind, kinds.get(kind) ?? false)
+        this.play(worst, scene, { rank, depth })
+      }
+      frontier.offer({ move: trouble.name, names, rank: Math.max(1, depth - 1) + cost, play })
+    }
   }
 }
 
 export const examineOperation = (operation: Operation, options: ExamineOptions): Examined => {
-  const { faults: kinds } = options
-  const troubles = troublesOf(operation, { kinds, stated: statedFor(operation, options.service) })
-  const sweep = new JobSweep(operation, troubles, kinds?.includes('disk') ?? true)
-  const examiner = new OperationExaminer(operation, options)
-  for (const name of JOB_ENDINGS) examiner.search(name, sweep.scenesFor(name))
-  const { weakness, whyIncomplete } = examiner
-  const { runs, cutOff, ...counts } = examiner.counts
-  const failures = withoutShadowed(examiner.failures)
+  const search = new OperationSearch(operation, options)
+  const { troubles, examiner, counts } = search
+  const sweep = new JobSweep(operation, troubles, options.faults?.includes('disk') ?? true)
+  for (const name of JOB_ENDINGS) search.sweep(name, sweep.scenesFor(name))
   return {
-    runs,
-    cutOff,
-    ...given({ whyIncomplete }),
+    ...examiner.search(DEEPER_RUNS.operation),
     sweep: {
       ...counts,
       clients: sweep.clients,
       troubles: troubles.map(({ name }) => name),
       leftOut: sweep.leftOut,
-      ...given({ weakness }),
+      ...given({ weakness: search.weakness }),
     },
-    defects: failures.flatMap((one) =>
-      isDefect(one.ending) ? { ...one, key: `${one.guarantee}, ${one.ending}` } : [],
-    ),
-    limits: failures.filter(({ ending }) => !isDefect(ending)),
   }
 }

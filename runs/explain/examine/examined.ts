@@ -1,9 +1,47 @@
-/** The result of an examination, as plain data. */
+/** The request and the result of an examination, as plain data. */
 
+import * as v from 'valibot'
+import type { GuaranteeName } from '#checkers'
+import type { EndingName } from '../../engine/endings/endings.ts'
 import { isCovered } from './defect-keys.ts'
 import type { LockProfile } from '../../plans/fixed/profile.ts'
 import type { JobTroubleName } from '../../engine/workloads/operation/job-troubles.ts'
+import type { PlanOptions } from '../../plans/random/draw.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
+
+/** The request for an examination. It does not depend on a seed. */
+export interface ExamineOptions extends PlanOptions {
+  /** The only guarantee to check. */
+  readonly guarantee?: GuaranteeName | undefined
+  /** How many times the usual budget the runs beyond the first level get. */
+  readonly effort?: number | undefined
+  /** The rank up to which a record or another version was searched. This search goes at least as far. */
+  readonly throughRank?: number | undefined
+  /** Whether the first defect ends it. The profile is still measured. */
+  readonly endsAtDefect?: boolean
+  /** For an operation: failures that do not end it, besides those that its module accepts. Any other counts as a defect. */
+  readonly accept?: readonly string[] | undefined
+  /** For an operation: whether to look for stuck jobs even if the data go wrong, so that two versions can be compared. */
+  readonly isCompared?: boolean
+}
+
+export const searchSchema = v.object({
+  /** How many times the usual budget its deeper runs had. */
+  effort: v.number(),
+  /** The most moves in one run. */
+  depth: v.number(),
+  /** The kinds of requests at which it has aimed. */
+  requestKinds: v.number(),
+  /** Those of them that are sent only after a fault or another move. */
+  onlyAfterFault: v.number(),
+  /** All runs up to this rank were made. Rank 0 is the first level. */
+  completeRank: v.number(),
+  /** Deeper runs that did not fit the budget, without their children; 0 if the effort is 0. */
+  leftOut: v.number(),
+})
+
+/** What the search has tried, and what it has left out. */
+export type SearchSummary = Readonly<v.InferOutput<typeof searchSchema>>
 
 /** What the sweep of an operation has covered. */
 export interface SweepSummary {
@@ -24,11 +62,14 @@ export interface SweepSummary {
 
 /** How far an examination got, and what it has measured. */
 export interface ExaminationSummary {
-  /** The number of fixed runs; 0 for a scheduler, a job queue or a commit protocol. */
+  /** The number of fixed runs; 0 for a commit protocol. */
   readonly runs: number
   /** Those that reached their limit of events. */
   readonly cutOff: number
   readonly profile?: LockProfile | undefined
+  /** Where the lock is kept, in words. */
+  readonly place?: string | undefined
+  readonly search?: SearchSummary
   /** Only for an operation. */
   readonly sweep?: SweepSummary
   /** Why runs are missing: the time was up, or the lock's own code failed. */
@@ -40,10 +81,13 @@ export interface Examined extends ExaminationSummary {
   readonly defects: readonly FailingRun[]
   /** One for each guarantee and limit. */
   readonly limits: readonly FailingRun[]
+  /** Limits that could not be looked for, because the lock's own code failed, or the time was up. */
+  readonly unprobed?: readonly EndingName[]
+  readonly unfinished?: readonly EndingName[]
 }
 
 /** Raised when the fixed runs or the rules can find more, so that an older record stays valid. */
-export const EXAMINATION_EDITION = 3
+export const EXAMINATION_EDITION = 4
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 

@@ -9,6 +9,7 @@ import type { ReadonlyDeep } from '../../engine/plan/issues.ts'
 import { planSchema, statedSchema } from '../../engine/plan/plan.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
+import { searchSchema } from '../../explain/examine/examined.ts'
 import {
   ANSWER_FIELDS,
   answerJson,
@@ -31,7 +32,7 @@ const found = v.object({
   ...ANSWER_FIELDS,
   /** Whether it is the limit `late` or `cut-off`, which every lock with a lease has. */
   anyLease: v.boolean(),
-  /** The first run that violated it, counted from 1; 0 if only a fixed run or a probe did. */
+  /** The first run that violated it, counted from 1; 0 if only a fixed run did. */
   firstAtRun: count,
   /** How many runs violated it. */
   runs: count,
@@ -64,6 +65,8 @@ const coverage = v.object({
   ),
   /** For an operation: the servers that never lost their data, because the invariant is about them. */
   dataServers: v.exactOptional(v.array(text)),
+  /** What the fixed runs have tried, and what they have left out. */
+  search: v.exactOptional(searchSchema),
   /** The limits that do not fail the campaign. */
   accepts: v.exactOptional(v.array(text)),
   /** Runs in which clients competed. */
@@ -88,7 +91,7 @@ const coverage = v.object({
   nondeterminism: v.array(text),
   /** Files of the lock that were edited during the campaign, so that the results may come from different code. */
   edited: v.array(text),
-  /** Limits that could not be looked for, because the lock's own code failed in their probes. */
+  /** Limits that could not be looked for, because the lock's own code failed in their fixed runs. */
   unprobed: v.array(text),
   /** Limits that were not looked for to the end, because the time was up or the campaign was interrupted. */
   unfinished: v.array(text),
@@ -132,7 +135,12 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     algorithm: algorithm.name,
     runs: seen.runs,
     fixedRuns: examination.runs,
-    ...given({ profile: examination.profile, sweep: examination.sweep, jobs: seen.jobs }),
+    ...given({
+      search: examination.search,
+      profile: examination.profile,
+      sweep: examination.sweep,
+      jobs: seen.jobs,
+    }),
     ...given({ dataServers: workloadOf(algorithm).dataServers?.() }),
     accepts: result.accepts,
     contended: seen.contended,

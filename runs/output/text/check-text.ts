@@ -22,6 +22,7 @@ import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
 import { warningsOfCheck } from '../operation-warnings.ts'
+import { searchTexts } from './search-text.ts'
 
 /** The stories of the violations, by the difference that they explain. */
 export type Stories = ReadonlyMap<CheckDifference, Story>
@@ -43,7 +44,14 @@ export const checkLine = (check: LockCheck, all: readonly string[], style: Style
   const warnings = warningsOfCheck(check).flatMap((text) =>
     indented(2, `WARNING: ${text}`, style, style.paint.strong),
   )
-  const caveats = (check.caveats ?? []).flatMap((text) => indented(2, text, style, style.paint.dim))
+  // With many locks, each gets one line.
+  const worth =
+    all.length === 1 && check.differences.length === 0 && update === undefined
+      ? searchTexts(check.search)
+      : []
+  const caveats = [...(check.caveats ?? []), ...worth].flatMap((text) =>
+    indented(2, text, style, style.paint.dim),
+  )
   const line = pageOf([resultLine(check, all, style).trimEnd(), ...warnings, ...caveats])
   // With --update, the code is recorded as well.
   if (update !== undefined) return line
@@ -115,11 +123,17 @@ const similarRun = ({ recheck, counterexample }: Rechecked): readonly string[] |
 /** The command that shows a difference again: its counterexample, a similar plan, or the fresh runs of the lock. */
 export const repeatCommand = (
   folder: string,
-  { algorithm, files, budget: { seed, runs, service } }: LockCheck,
+  { algorithm, files, budget: { seed, runs, effort, service } }: LockCheck,
   { file }: CheckDifference,
 ): string => {
   if (file === undefined) {
-    const budget = ['--seed', String(seed), '--runs', String(runs)]
+    const budget = [
+      '--seed',
+      String(seed),
+      '--runs',
+      String(runs),
+      ...(effort === undefined ? [] : ['--effort', String(effort)]),
+    ]
     return commandLine(['check', folder, '--only', algorithm, ...budget, ...serviceFlags(service)])
   }
   const repeated = files.find(({ path }) => path === file)

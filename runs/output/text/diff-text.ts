@@ -21,6 +21,7 @@ import { statement } from '../verdict-signs.ts'
 import { fixLines } from './answer-text.ts'
 import { evidenceLines } from './evidence-text.ts'
 import { GUARANTEE_COLUMNS } from './fuzz-text.ts'
+import { searchTexts } from './search-text.ts'
 import { eventTable, storyText } from './story-text.ts'
 import { fitsScreen, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
@@ -142,7 +143,9 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
     ...(full ? [] : listLines('no longer found:', better, input, style)),
     ...changed.flatMap((text) => statement('aside', text, style)),
     ...(changed.length === 0 ? [] : ['']),
-    ...indented(0, counts, style, dim),
+    ...[counts, ...(sign === 'good' ? searchTexts(result.search) : [])].flatMap((text) =>
+      indented(0, text, style, dim),
+    ),
     // The full report is long, so its answer is repeated where the reader is.
     ...(full ? answer : []),
     ...fixLines(top?.repair, input.docs, style),

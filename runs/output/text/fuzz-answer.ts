@@ -105,7 +105,7 @@ const untriedFaults = ({ coverage, answer }: AnsweredCampaign): readonly string[
 }
 
 /** The coverage in one sentence. */
-export const coverageText = (result: AnsweredCampaign): string => {
+export const coverageText = (result: AnsweredCampaign, detail?: string): string => {
   // Nobody can act on a guarantee that the lock does not claim.
   const untested = result.answer.untested.filter((name) =>
     decides(result.algorithm, name, result.guarantee),
@@ -113,7 +113,7 @@ export const coverageText = (result: AnsweredCampaign): string => {
   const neverLanded = untriedFaults(result)
   const stuck = result.neverReleased.runs
   return [
-    runsText(result),
+    runsText(result, detail),
     ...(stuck === 0 ? [] : [`a release never returned in ${countOf(stuck, 'run')}`]),
     ...(neverLanded.length === 0 || result.runs === 0
       ? []

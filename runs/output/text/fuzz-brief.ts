@@ -27,6 +27,7 @@ import {
   endedText,
   GUARANTEE_COLUMNS,
   indexLines,
+  searchToShow,
   showLine,
   signOfFound,
 } from './fuzz-text.ts'
@@ -37,9 +38,10 @@ import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 import { operationBrief } from './operation-brief.ts'
+import { briefSearchText, searchTexts } from './search-text.ts'
 
 /** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
-const OPTIONAL = ['details', 'hints', 'gaps'] as const
+const OPTIONAL = ['details', 'hints', 'gaps', 'counts'] as const
 
 type Without = readonly (typeof OPTIONAL)[number][]
 
@@ -171,6 +173,13 @@ const moreText = ({ algorithm, answer: { findings } }: AnsweredCampaign): string
     ? '--full shows each counterexample; `limit` finds the shortest pause'
     : '--full shows each counterexample with its command, and the coverage'
 
+const coverageLines = (result: AnsweredCampaign, without: Without): readonly string[] => {
+  const search = searchToShow(result)
+  return search && without.includes('counts')
+    ? [coverageText(result, briefSearchText(search))]
+    : [coverageText(result), ...searchTexts(search)]
+}
+
 const footerLines = (input: FuzzReportInput, without: Without, style: Style): readonly string[] => {
   const { result, reference, index } = input
   const { dim } = style.paint
@@ -193,7 +202,7 @@ const footerLines = (input: FuzzReportInput, without: Without, style: Style): re
     ...(result.stopped === 'found' ? [] : longWorkNotes(result)).flatMap((text) =>
       indented(0, text, style),
     ),
-    ...[coverageText(result), ...evictionNotes(result)].flatMap((text) =>
+    ...[...coverageLines(result, without), ...evictionNotes(result)].flatMap((text) =>
       indented(0, text, style, dim),
     ),
     ...(ended === undefined ? [] : statement('failed', ended, style)),

@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
-import { isAnswered } from '../../explain/answer/answer.ts'
+import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
 import type { Explanation } from '../../explain/answer/answer.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import { isDefect, isMiss } from '../../engine/endings/endings.ts'
@@ -37,6 +37,7 @@ import { coveredRows } from './operation-text.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
+import { searchTexts } from './search-text.ts'
 
 export interface FuzzReportInput {
   readonly result: AnsweredCampaign
@@ -92,7 +93,7 @@ const kindText = (algorithm: AnyAlgorithm, { name }: Ending): string => {
 /** In how many runs its guarantee was violated. */
 export const oftenText = (one: ViolatedGuarantee, runs: number): string =>
   one.runs === 0
-    ? `in a ${isScripted(one.plan) ? 'fixed run' : 'probe'}`
+    ? 'in a fixed run'
     : `in ${numeral(one.runs)} of ${countOf(runs, 'run')}, first in run ${numeral(one.firstAtRun)}`
 
 /** One counterexample: its defect or limit, how often its guarantee was violated, its cause, its repair, and its command. */
@@ -161,19 +162,16 @@ const STOPPED = {
 } as const
 
 /** How many runs there were, why they ended, and in how many of them clients competed. */
-export const runsText = ({
-  runs,
-  examination,
-  answer,
-  coverage,
-  stopped,
-}: AnsweredCampaign): string => {
+export const runsText = (
+  { runs, examination, answer, coverage, stopped }: AnsweredCampaign,
+  detail = `clients competed in ${share(coverage.contended, runs)} of them`,
+): string => {
   const fixed = countOf(examination.runs, 'fixed run')
   const end = `${withStatedText(answer.assumed.service)}${STOPPED[stopped]}`
   if (runs === 0 && examination.runs > 0) return `${fixed}${end}`
   const all =
     examination.runs === 0 ? countOf(runs, 'run') : `${fixed}, then ${countOf(runs, 'run')}`
-  return `${all}${end}; clients competed in ${share(coverage.contended, runs)} of them`
+  return `${all}${end}; ${detail}`
 }
 
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
@@ -206,11 +204,15 @@ export const incompleteTexts = (result: AnsweredCampaign): readonly string[] => 
     ...answer.warnings,
     ...(whyIncomplete === undefined ? [] : [whyIncomplete]),
     ...(cutOff === 0 ? [] : [`${countOf(cutOff, 'fixed run')} reached the limit of events`]),
-    ...(unprobed.length === 0 ? [] : [`its own code failed in the probes for ${listed(unprobed)}`]),
-    ...(unfinished.length === 0 ? [] : [`no time was left to probe for ${listed(unfinished)}`]),
+    ...(unprobed.length === 0 ? [] : [`its own code failed in the runs for ${listed(unprobed)}`]),
+    ...(unfinished.length === 0 ? [] : [`no time was left to look for ${listed(unfinished)}`]),
     ...(unshrunk === 0 ? [] : [`not fully shrunk: ${countOf(unshrunk, 'counterexample')}`]),
   ]
 }
+
+/** How far the search went, unless it has found a defect. */
+export const searchToShow = ({ examination, answer, stopped }: AnsweredCampaign) =>
+  stopped === 'found' || answer.findings.some(isDefectFound) ? undefined : examination.search
 
 /** The coverage of the campaign. */
 export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
@@ -223,6 +225,7 @@ export const coverageTexts = (result: AnsweredCampaign): readonly string[] => {
   const { untested } = result.answer
   return [
     runsText(result),
+    ...searchTexts(searchToShow(result)),
     ...(cutOff === 0 ? [] : [`stopped at the limit of events: ${countOf(cutOff, 'run')}`]),
     strikesText(result),
     ...(neverLanded.length === 0

@@ -78,7 +78,7 @@ const pauseText = (
 /** A label and a text for each thing that the result assumes or covers; none unless it is about an operation. */
 export const coveredRows = (result: AnsweredCampaign): readonly (readonly [string, string])[] => {
   const { algorithm: operation, examination, coverage } = result
-  const { sweep } = examination
+  const { sweep, search } = examination
   if (!isOperation(operation) || sweep === undefined) return []
   const { begun = 0, returned = 0 } = coverage.jobs ?? {}
   const tried = new Set(sweep.troubles.map((name) => TROUBLE_WORDS[name]))
@@ -92,9 +92,17 @@ export const coveredRows = (result: AnsweredCampaign): readonly (readonly [strin
     accepted: acceptedText(result) || 'nothing',
     'kept its data': keptText(operation),
     'not checked': unreadText(operation),
-    tried: [...tried].join(', ') || 'no faults',
+    tried:
+      tried.size === 0
+        ? 'no faults'
+        : `${[...tried].join(', ')}; up to ${search?.depth ?? 1} in a run`,
     'not tried': [...new Set(untried), 'power loss', 'wrong client clocks'].join(', '),
-    'left out': sweep.leftOut.join('; '),
+    'left out': [
+      ...sweep.leftOut,
+      ...(search?.leftOut
+        ? [`${countOf(search.leftOut, 'run')} on error paths (see --effort)`]
+        : []),
+    ].join('; '),
   }
   return Object.entries(rows).filter(([, text]) => text !== '')
 }

@@ -22,7 +22,7 @@ export const LONG_WORK_LEASES = 3.5
 const EVENTS_MAX = 30_000
 
 /** What the first holder sends while it only waits for its work. */
-export const whileWorking = ({ result, facts, requests }: TracedRun): readonly TracedRequest[] => {
+const whileWorking = ({ result, facts, requests }: TracedRun): readonly TracedRequest[] => {
   const hold = [...holdRecordsAt(facts, Infinity).values()].find(
     (one) => one.enteredMs !== undefined,
   )
@@ -69,13 +69,13 @@ const triesToRenew = (
   }
 }
 
-/** The intent of a lock; undefined if it is not examined. */
+/** The intent of a lock; undefined for other workloads, and if its work never ends. */
 export const measureIntent = (
   lock: AnyAlgorithm,
   parameters: Plan['parameters'],
   { leaseMs, renews }: Pick<LockNature, 'leaseMs' | 'renews'>,
 ): LockIntent | undefined => {
-  if (workloadOf(lock).isExamined !== true) return undefined
+  if (workloadOf(lock).search !== 'lock' || lock.observedWork?.ms === Infinity) return undefined
   const { leaseMs: scaleMs, holdMaxMs } = lockSetupWith(lock, parameters)
   const isSettled = leaseMs === Infinity || lock.holdMaxMs !== undefined
   const tries = !isSettled && triesToRenew(lock, parameters, leaseMs)

@@ -64,3 +64,18 @@ export const commitsUnsafely = (lock: AnyAlgorithm, plan: Plan): boolean => {
   })
   return level !== undefined && (promotes || level.toLowerCase() !== 'local')
 }
+
+/** The error with which a pooler refuses the connections of a lock, and the parameter that it names. */
+export const poolerRefusalIn = (lock: AnyAlgorithm, plan: Plan) => {
+  let found: RegExpExecArray | undefined
+  tryTrial(lock, plan, {
+    lines: 'none',
+    until: ({ kind }) => found !== undefined || kind === 'granted',
+    record(event) {
+      if (event.kind === 'reply-sent')
+        found ??=
+          /unsupported startup parameter: (\w+)/.exec(JSON.stringify(event.body)) ?? undefined
+    },
+  })
+  return found
+}

@@ -2,34 +2,51 @@
 
 import { majorityOf } from '#sim'
 import { LONG_WORK_LEASES, renewalsIn } from './lock-intent.ts'
-import type { LockIntent, LockNature } from '../../engine/endings/failed-run.ts'
+import type { LockNature } from '../../engine/endings/failed-run.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import type { LockSetup } from '../../engine/plan/lock-setup.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import type { TracedRun } from '../../engine/requests/traced-requests.ts'
-import { votersIn } from './call-requests.ts'
 import type { LockProfile } from './profile.ts'
-import { FIRST, SECOND } from './scene.ts'
+import { declaredTimes, FIRST, SECOND } from './scene.ts'
 import type { Scene, SceneTimes } from './scene.ts'
 
 /** Runs a scene with a full trace. */
-export type TraceScene = (scene: Scene) => TracedRun
+type TraceScene = (scene: Scene) => TracedRun
 
-/** The profile, with the runs from which the sweep takes its requests. */
-export interface Measured {
+/** The profile, with what the search needs to know of the lock. */
+interface Measured {
   readonly profile: LockProfile
   readonly times: SceneTimes
-  /** A brief job without a rival, and a long one. */
-  readonly alone: TracedRun
-  readonly long: TracedRun
+  /** The servers that vote on a free lock. */
+  readonly voters: readonly string[]
 }
 
 /** A second client asks so often within a lease. That is the precision of the profile. */
 const POLLS = 50
 
-const SHORT_MAX_MS = 1_000
+/** Longer than the usual timeouts of sessions, proxies and keys. */
+const DAYS_MS = 8 * 86_400_000
+/** The events that such a time may cost. */
+const PATIENT_EVENTS = 600
+
+const votersIn = ({ requests }: TracedRun): readonly string[] => {
+  const taking = requests.filter(({ client, stage }) => client === FIRST && stage === 'acquire')
+  const vote = taking.find((one) => effectOf(one) === 'takes')
+  return [...new Set(taking.flatMap(({ shape, to }) => (shape === vote?.shape ? to : [])))]
+}
+
+/** How long a scene can take, from the events that it gains if it takes twice as long. */
+const affordableMs = (trace: TraceScene, ms: number, sceneFor: (ms: number) => Scene): number => {
+  const [once = 0, twice = 0] = [ms, 2 * ms].map((one) => trace(sceneFor(one)).result.events)
+  return Math.min(
+    DAYS_MS,
+    Number(((PATIENT_EVENTS * ms) / Math.max(0, twice - once)).toPrecision(1)),
+  )
+}
 
 const holdOf = ({ facts }: TracedRun, client: string): HoldRecord | undefined =>
   [...holdRecordsAt(facts, Infinity).values()].find(
@@ -92,11 +109,13 @@ const survivesMinority = (
 /** The profile; undefined if a client that is alone does not get the lock, or its work hangs. */
 export const measureProfile = (
   trace: TraceScene,
+  setup: LockSetup,
   nature: LockNature,
-  intent: LockIntent,
 ): Measured | undefined => {
-  const { scaleMs: leaseMs, renewal, workMaxMs } = intent
-  const shortMs = Math.round(Math.min(leaseMs / 10, workMaxMs / 2, SHORT_MAX_MS))
+  const { intent } = nature
+  if (intent === undefined) return undefined
+  const declared = declaredTimes(setup, nature, 0, 0)
+  const { leaseMs, shortMs } = declared
   // Some locks refuse until they are connected.
   const start = trace({ scripts: [[{ workMs: shortMs }]], polls: POLLS })
   const readyMs = Math.ceil(holdOf(start, FIRST)?.askedMs ?? 0)
@@ -105,21 +124,12 @@ export const measureProfile = (
   const { enteredMs, releasingMs = 0, left } = holdOf(alone, FIRST) ?? {}
   const hangs = releasingMs === 0 && alone.facts.some(({ kind }) => kind === 'work-blocked')
   if (enteredMs === undefined || hangs) return undefined
-  const lasts = renewal !== 'none' || nature.carrier !== 'lease'
   const longWorkMs = Math.max(LONG_WORK_LEASES * leaseMs, intent.ownWorkMs)
-  const usualMs = 0.7 * Math.min(leaseMs, workMaxMs)
   // In a semaphore, the copies of the first client take the other permits.
   const filled = alone.facts.findLast(({ kind, atMs }) => kind === 'granted' && atMs < releasingMs)
   const heldMs = (filled?.atMs ?? enteredMs) + RACE_MS / 2
-  const times = {
-    leaseMs,
-    readyMs,
-    heldMs,
-    shortMs,
-    usualMs,
-    lasts,
-    fullMs: lasts ? longWorkMs : 1.2 * usualMs,
-  }
+  const times = { ...declared, readyMs, heldMs, settleMs: heldMs - enteredMs }
+  const voters = votersIn(alone)
 
   trace({ scripts: [brief, [{ atMs: heldMs, workMs: shortMs }]] })
   const releasedMs = left?.atMs ?? releasingMs
@@ -129,7 +139,7 @@ export const measureProfile = (
     polls: POLLS / 2,
   })
   const killed = killedAt(trace, times, heldMs)
-  const renewals = renewal === 'none' ? [] : renewalsIn(long)
+  const renewals = intent.renewal === 'none' ? [] : renewalsIn(long)
   const first =
     renewals.find((one) => effectOf(one) !== 'none') ?? (nature.renews ? renewals[0] : undefined)
   const profile = given({
@@ -139,8 +149,17 @@ export const measureProfile = (
     lostAfterMs: lossIn(long),
     afterReleaseMs: entryAfter(released, releasedMs),
     afterCrashMs: killed.entryMs,
-    survivesMinority: survivesMinority(trace, times, votersIn(alone, readyMs)),
+    survivesMinority: survivesMinority(trace, times, voters),
     takesLost: alone.result.algorithm.realCode?.takesLost,
   })
-  return { profile: { ...profile, longWorkMs }, times, alone, long }
+  const endlessMs = times.lasts
+    ? affordableMs(trace, longWorkMs, (workMs) => ({ scripts: [[{ atMs: readyMs, workMs }]] }))
+    : 0
+  const idleMs = affordableMs(trace, longWorkMs, (atMs) => ({ scripts: [[...brief, { atMs }]] }))
+  const { renewsAfterMs } = profile
+  return {
+    profile: { ...profile, longWorkMs },
+    times: { ...times, renewsAfterMs, endlessMs, idleMs },
+    voters,
+  }
 }

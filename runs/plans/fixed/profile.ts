@@ -111,3 +111,15 @@ export const profileChanges = (
     ),
   ]
 }
+
+/** The warning if a lock is kept in another place. It is no failure: each version is correct by itself. */
+export const placeChanges = (before?: string, after?: string): readonly ProfileChange[] =>
+  before === undefined || after === undefined || before === after
+    ? []
+    : [
+        {
+          text: `WARNING: the lock has moved from ${before} to ${after}. During a deploy, old and new processes do not exclude each other; stop the old ones first, or take both locks for one release`,
+          weight: 'note',
+          guarantee: 'exclusion/effect',
+        },
+      ]

@@ -1,24 +1,26 @@
 /** A scene: one fixed run, in which each client follows a script. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { AnyFaultPlan, FaultPlan } from '#sim'
-import { STEADY_NETWORK } from './lock-intent.ts'
+import type { AnyFaultPlan } from '#sim'
+import type { LockNature } from '../../engine/endings/failed-run.ts'
+import { LONG_WORK_LEASES, STEADY_NETWORK } from './lock-intent.ts'
 import { withDurableServers } from './sturdier-plans.ts'
 import { progressOf } from '../random/draw.ts'
 import { withClientCopies } from '../../engine/plan/client-copies.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import type { LockSetup } from '../../engine/plan/lock-setup.ts'
 import type { Plan, PlanInput, ScriptTurn } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import { trialPlan } from '../../engine/run/trial.ts'
+import { lengthOfFault } from '../../engine/workloads/operation/operation-times.ts'
 import type { ClassOverrides } from '../scenarios/index.ts'
 import { onStatedServers } from '../scenarios/stated-servers.ts'
 
 export const FIRST = 'client-1'
 export const SECOND = 'client-2'
-export const THIRD = 'client-3'
 
-export interface Scene {
+export interface Scene extends Pick<PlanInput, 'servers' | 'services'> {
   /** The jobs of each client. */
   readonly scripts: readonly (readonly ScriptTurn[])[]
   readonly faults?: readonly AnyFaultPlan[]
@@ -29,6 +31,8 @@ export interface Scene {
   readonly isCrowded?: boolean
   /** Whether servers that crash keep their data. */
   readonly keepsData?: boolean
+  /** Whether a client asks again in the tick of its release, and gets both replies at once. */
+  readonly isHasty?: boolean
   /** How often a refused client asks within a lease. */
   readonly polls?: number
   /** Whether it is written for a semaphore, so that its clients need no copies. */
@@ -47,20 +51,60 @@ export interface SceneTimes {
   readonly fullMs: number
   /** Whether a hold is meant to outlast a lease. */
   readonly lasts: boolean
+  /** The time from a grant until its work is under way, and until its first renewal, if that is known. */
+  readonly settleMs: number
+  readonly renewsAfterMs?: number | undefined
+  /** Work, and a time without any job, that outlast the timeouts of servers and clients. Shorter if heartbeats make them costly. */
+  readonly endlessMs: number
+  readonly idleMs: number
 }
 
-const POLLS = 12
+const SHORT_MAX_MS = 1_000
+
+/** The times of a lock as far as they follow from its lease. */
+export const declaredTimes = (
+  setup: LockSetup,
+  { intent, ...nature }: LockNature,
+  readyMs: number,
+  settleMs: number,
+): SceneTimes => {
+  const { leaseMs } = setup
+  const workMaxMs = Math.min(nature.leaseMs, setup.holdMaxMs)
+  const lasts = nature.renews || intent?.renewal === 'tries' || nature.carrier !== 'lease'
+  const usualMs = 0.7 * Math.min(leaseMs, workMaxMs)
+  const fullMs = lasts
+    ? Math.max(LONG_WORK_LEASES * leaseMs, intent?.ownWorkMs ?? 0)
+    : 1.2 * usualMs
+  return {
+    leaseMs,
+    readyMs,
+    settleMs,
+    heldMs: readyMs + settleMs,
+    shortMs: Math.round(Math.min(leaseMs / 10, workMaxMs / 2, SHORT_MAX_MS)),
+    usualMs,
+    fullMs,
+    lasts,
+    endlessMs: fullMs,
+    idleMs: leaseMs,
+  }
+}
+
+const POLLS = 8
 
 /** Clients that poll without a pause reach this first. */
-const EVENTS_MAX = 40_000
+export const FIXED_EVENTS_MAX = 40_000
+
+/** When the last fault of a scene is over. */
+export const faultsEndMs = ({ faults = [] }: Scene): number =>
+  Math.max(
+    0,
+    ...faults.map((one) => (typeof one.at === 'number' ? one.at : 0) + lengthOfFault(one)),
+  )
 
 /** When all work and all faults of a scene are over, if nobody waits in vain. */
-const lengthOf = ({ scripts, faults = [] }: Scene, ownWorkMs = 0): number => {
-  const turns = scripts.flat()
-  const ends = faults.map(
-    (one: FaultPlan) => (typeof one.at === 'number' ? one.at : 0) + (one.forMs ?? 0),
-  )
-  const lastMs = Math.max(...ends, ...turns.map(({ atMs = 0 }) => atMs))
+const lengthOf = (scene: Scene, ownWorkMs = 0): number => {
+  const turns = scene.scripts.flat()
+  const lastMs = Math.max(faultsEndMs(scene), ...turns.map(({ atMs = 0 }) => atMs))
   return turns.reduce((sum, { workMs = 0 }) => sum + Math.max(workMs, ownWorkMs), lastMs)
 }
 
@@ -70,20 +114,22 @@ const wholeMs = ({ atMs = 0, workMs, ...rest }: ScriptTurn): ScriptTurn =>
 /** The plan of a scene, on the servers that the user has stated. */
 export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverrides): Plan => {
   const { parameters = {}, fencing, service } = options
-  const { scripts, faults = [], clocks = {}, polls = POLLS } = scene
+  const { scripts, faults = [], clocks = {}, polls = POLLS, servers, services, isHasty } = scene
   const setup = lockSetupWith(lock, parameters)
   const retryMs = Math.ceil(setup.leaseMs / polls)
   const progressWithinMs = progressOf(setup, retryMs)
   const written = trialPlan(lock, {
     parameters,
     clients: scripts.length,
+    ...given({ servers, services }),
     workload: {
       retryMs,
+      ...(isHasty && { thinkMs: 0 }),
       clientsPerProcess:
         scene.isCrowded === true ? scripts.length : scene.isShared === true ? 2 : 1,
       scripts: scripts.map((turns) => turns.map(wholeMs)),
     },
-    network: STEADY_NETWORK,
+    network: { ...STEADY_NETWORK, ...(isHasty && { joinsReplies: true }) },
     store: given({ fencing }),
     clocks,
     faults: [...faults],
@@ -91,7 +137,7 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
     horizonMs: Math.ceil(
       lengthOf(scene, lock.observedWork?.ms) + 2 * setup.leaseMs + progressWithinMs,
     ),
-    eventsMax: EVENTS_MAX,
+    eventsMax: FIXED_EVENTS_MAX,
   })
   const plan = (scene.isComplete ?? scene.isCrowded) ? written : withClientCopies(written, lock)
   return onStatedServers(

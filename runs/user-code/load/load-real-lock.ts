@@ -88,6 +88,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
     expiresOnServer: seen.ttlMs === seen.leaseMs,
     measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
     flaw: seen.flaw,
+    ...(!hasNoLock && { place: `"${seen.place.name}" on ${backend.name}` }),
     awaitedReplicas: seen.replicas?.awaited,
     undeclaredPermits:
       declared.permits === undefined && !hasNoLock ? undeclaredPermits(seen) : undefined,

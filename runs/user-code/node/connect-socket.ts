@@ -38,6 +38,20 @@ export const errorWhileOpen = (reply: Reply<unknown>): string | undefined => {
   return error === 'ECONNREFUSED' ? 'ECONNRESET' : error
 }
 
+/** Passes on the data of one instant as one event, in the next instant. A real socket does that if its process was busy. */
+export const joiningData = (nodeProcess: NodeProcess, onEvent: (event: SocketEvent) => void) => {
+  const chunks: Buffer[] = []
+  const flush = (): void => {
+    if (chunks.length > 0) onEvent({ kind: 'data', bytes: Buffer.concat(chunks.splice(0)) })
+  }
+  return (event: SocketEvent): void => {
+    if (event.kind !== 'data') {
+      flush()
+      onEvent(event)
+    } else if (chunks.push(event.bytes) === 1) nodeProcess.setTimeout(1 / 8, flush)
+  }
+}
+
 /** Opens a connection to a server, in the protocol of its service. */
 export const connect = (
   nodeProcess: NodeProcess,

@@ -18,7 +18,7 @@ import { connectToCollector, isCollector } from './collectors.ts'
 import { Jobs } from './jobs.ts'
 import type { Cancel, SocketEvent, Peer, Pipe } from './outside.ts'
 import type { Frame, Realm, RealmProcess } from './realm.ts'
-import { connect } from './connect-socket.ts'
+import { connect, joiningData } from './connect-socket.ts'
 import { connectToServices } from './send-http.ts'
 import type { Service } from './send-http.ts'
 import { followCode, withHiddenFrames } from './source-line.ts'
@@ -61,6 +61,8 @@ export interface ProcessEnvironment {
   readonly folder: string
   /** Whether a fact precedes each request, so that faults can begin there. */
   readonly statesRequests?: boolean | undefined
+  /** Whether replies that arrive together are one event of their socket. */
+  readonly joinsReplies?: boolean | undefined
   /** The service that answers HTTP requests to this host. */
   serviceOf(host: string): Service | undefined
   /** The server with this name, or undefined. */
@@ -268,7 +270,8 @@ export class NodeProcess implements RealmProcess, Runtime {
     }
     const found = this.environment.find(host, port)
     if (found !== undefined) {
-      const pipe = connect(this, found.service, found.server, port, onEvent)
+      const receiver = this.environment.joinsReplies === true ? joiningData(this, onEvent) : onEvent
+      const pipe = connect(this, found.service, found.server, port, receiver)
       return found.accepts === undefined ? pipe : checked(pipe, found.accepts)
     }
     this.setImmediate(() => onEvent({ kind: 'error', code: 'ENOTFOUND' }))

@@ -51,7 +51,7 @@ export type RealClient<Session = undefined> = Client<RealNeeds, Session>
 export type StartingClient = Omit<RealClient, 'session'>
 
 /** What a process needs of its client. */
-type ProcessOwner = Pick<StartingClient, 'name' | 'machine' | 'origin' | 'jitterMs'>
+type ProcessOwner = Pick<StartingClient, 'name' | 'machine' | 'origin' | 'jitterMs' | 'job'>
 
 /** A client whose program runs. */
 export type ProgramClient = RealClient<{ readonly program: Program }>
@@ -129,6 +129,7 @@ export function* startProgram(
       random: () => me.jitterMs(2 ** 32 - 2) / (2 ** 32 - 1),
       find: (host, port) => find(machine, host, port),
       folder: dirname(file),
+      joinsReplies: me.job?.joinsReplies,
       statesRequests: source.statesRequests,
       serviceOf: (host) => program.exports.services?.[host],
     },

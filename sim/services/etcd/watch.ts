@@ -17,7 +17,7 @@ const REOPEN_AFTER_MS = 100
 export interface Watched {
   readonly key: string
   readonly prefix?: boolean
-  /** The revision from which on no event is missed. */
+  /** The revision from which on no event is missed; 0 is the moment at which the server opens the watch. */
   readonly fromRevision: number
 }
 

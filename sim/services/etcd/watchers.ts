@@ -42,7 +42,8 @@ export const openWatch = (
   const { key, prefix, fromRevision } = wanted
   const watcher: Watcher = { key, prefix, fromRevision, pushes: 0 }
   watchers.set(connection, watcher)
-  send(connection, watcher, past, out)
+  // Without a revision, a watch begins now.
+  if (fromRevision > 0) send(connection, watcher, past, out)
 }
 
 /** Sends new events to all watches. */

@@ -5,13 +5,13 @@ import type { AnyAlgorithm } from '#algorithms'
 import { nameAdvice } from '../../../runs/explain/answer/advise.ts'
 import { diagnose } from '../../../runs/explain/diagnosis/diagnose.ts'
 import { confirmEachEnding, runForFailures } from '../../../runs/explain/diagnosis/hold-failures.ts'
-import { probe } from '../../../runs/explain/examine/probes.ts'
 import { drawPlan } from '../../../runs/plans/random/draw.ts'
 import { isDefect } from '../../../runs/engine/endings/endings.ts'
 import { examine } from '../../../runs/explain/examine/examine.ts'
 import { given } from '../../../runs/engine/plan/defaults.ts'
 import { referenceOf } from '../../../runs/engine/plan/loaded.ts'
 import type { FailingRun } from '../../../runs/explain/diagnosis/failing-run.ts'
+import type { Examined } from '../../../runs/explain/examine/examined.ts'
 import { wholeAnswerOf } from '../answer-of.ts'
 import { isSaving, savedPlanOf } from '../saved-file.ts'
 import { seeds } from '../../support/helpers/seeds.ts'
@@ -27,14 +27,15 @@ const optionsOf = ({ service, fencing }: Version) => ({
 
 const searched = new Map<string, readonly FailingRun[]>()
 
-/** The failures in the fixed runs, the probes and the drawn runs of a campaign. Shrinking them would take most of its time. */
+const fixedFailures = ({ defects, limits }: Examined) => [...defects, ...limits]
+
+/** The failures in the fixed runs and the drawn runs of a campaign. Shrinking them would take most of its time. */
 const searchFailures = (lock: AnyAlgorithm, version: Version): readonly FailingRun[] => {
   const options = optionsOf(version)
   const key = JSON.stringify([referenceOf(lock), options])
   const failuresOf = (seed: number) => runForFailures(lock, drawPlan(lock, seed, options)).failures
   const failures = searched.get(key) ?? [
-    ...examine(lock, options).defects,
-    ...probe(lock, { ...options, runs: 0 }).failures,
+    ...fixedFailures(examine(lock, options)),
     ...confirmEachEnding(lock, seeds(RUNS).flatMap(failuresOf)),
   ]
   searched.set(key, failures)

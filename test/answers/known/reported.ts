@@ -106,6 +106,8 @@ export const REPORTED: readonly Truth[] = [
   {
     lock: 'dynamo-nowait.mjs#repaired',
     defects: 'not-renewed',
+    // A release that overtakes the reply to a heartbeat names the old version.
+    also: 'not-released',
     limits: 'late cut-off',
     may: 'clock',
     fix: /renewal that failed or got no answer/,

@@ -46,7 +46,13 @@ const election = (name, isRepaired) => {
         success: [{ op: 'put', key, value: me.name, lease: session.lease }],
         failure: [{ op: 'range', key }],
       })
-      if (!put.ok) return undefined
+      if (!put.ok) {
+        // The key may be there, and the session would keep it alive.
+        if (!isRepaired) return undefined
+        const withdraw = { compare: [], success: [{ op: 'delete', key }], failure: [] }
+        while (!(yield* etcd.txn(withdraw)).ok) yield* sleep(200)
+        return undefined
+      }
       const revision = put.value.succeeded
         ? put.value.revision
         : put.value.responses[0][0].createRevision

@@ -42,7 +42,6 @@ it.each(Object.entries(WORSE))('diff tells which versions of %s are worse', asyn
         runs: RUNS,
         prepared: 0,
         suspects: [],
-        probed: { before: [], after: [] },
         sums: { before: old.sum, after: now.sum },
         examined: { before: old.examined, after: now.examined },
       }

@@ -1,6 +1,7 @@
 /** The registry of rules: one line each. */
 
 import type { Ending } from '../endings.ts'
+import { callsReturn } from './calls-return.ts'
 import { deadHolder } from './dead-holder.ts'
 import { handsOff } from './hands-off.ts'
 import { holdLasts } from './hold-lasts.ts'
@@ -33,6 +34,7 @@ const RULES: readonly Rule[] = [
   leavesNothing,
   recovers,
   workEnds,
+  callsReturn,
   readsLatest,
 ]
 

@@ -33,7 +33,7 @@ export const releaseFrees: Rule = {
     return {
       name: 'not-released',
       way:
-        hasFailed && run.nature.intent?.callsWork === true ? 'kept-after-failure' : WAYS[outcome],
+        hasFailed && run.nature.intent?.callsWork !== false ? 'kept-after-failure' : WAYS[outcome],
       ...ownRequests(blocker, 'release', endMs),
       text: `the lock stays with ${client} after its ${hasFailed ? 'work has failed' : 'release'}`,
       declaration: isHandOver && !hasFailed ? STAYING : undefined,

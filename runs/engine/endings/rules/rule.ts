@@ -5,7 +5,7 @@
 // rival that asks for the lock.
 
 import type { GuaranteeName } from '#checkers'
-import type { FactOf } from '#sim'
+import type { FactEvent, FactOf } from '#sim'
 import { given } from '../../plan/defaults.ts'
 import type { Breach, Ending, HoldStage } from '../endings.ts'
 import type { FailedRun } from '../failed-run.ts'
@@ -30,6 +30,8 @@ export interface Rule {
   longWait?(run: FailedRun, wait: LongWait): Broken | undefined
   /** The work of a holder did not go on. */
   blockedWork?(run: FailedRun, blocked: FactOf<'work-blocked'>): Broken | undefined
+  /** A client could not go on, if the witness of a wait is about that. */
+  stoppedCaller?(run: FailedRun, witness: readonly FactEvent[]): Broken | undefined
   /** A job failed because it had read an old value. */
   staleRead?(run: FailedRun, stale: FactOf<'stale-read'>): Broken | undefined
   /** The tokens did not protect the data. */

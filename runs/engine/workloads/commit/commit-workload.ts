@@ -57,6 +57,5 @@ export const commitWorkload: WorkloadDefinition = (protocol, asked) => {
     drawShape,
     whyNoLimit: 'is a commit protocol; limit needs a lock (see `npx locksim list`)',
     serversMin: 2,
-    probes: [],
   }
 }

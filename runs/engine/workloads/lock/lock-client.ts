@@ -26,6 +26,8 @@ export interface ClientState extends ClientProgress {
   readonly validity: { readonly wall: Alarm; readonly monotonic: Alarm }
   /** The hold whose validity the timers are set for. */
   validityOf: string | undefined
+  /** For a scheduler: the index of its due time, which chooses the job of its script. */
+  dueTurn?: number
 }
 
 /** The state that all clients share. */
@@ -84,7 +86,11 @@ const clientOf = (shared: Shared, member: ClientState): Client<Needs, unknown> =
       lock: LOCK,
       services: shared.services(node) as Client<Needs, unknown>['services'],
       session: undefined,
-      job: { givesUp: false, isCalm: shared.plan.faults.length === 0 },
+      job: {
+        givesUp: false,
+        isCalm: shared.plan.faults.length === 0,
+        joinsReplies: shared.plan.network.joinsReplies,
+      },
       // Counted, not drawn: no lock can depend on the value, and random ones would only add cases to a search through all choices.
       token: () => `${name}.${++member.tokens}`,
       jitterMs: (maxMs: number) => shared.stream('jitter', name).pick(Math.floor(maxMs) + 1),

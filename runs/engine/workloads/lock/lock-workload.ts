@@ -10,7 +10,6 @@ import { STORE } from '../../plan/lock-setup.ts'
 import type { LockWithClients } from '../../plan/lock-setup.ts'
 import type { Workload, WorkloadDefinition } from '../workload.ts'
 import { runClient } from './lock-client.ts'
-import { PROBES } from './lock-probes.ts'
 import { drawLockShape } from './lock-shape.ts'
 import { startLock } from './start-lock.ts'
 import { watchToldGrants } from './told-grants.ts'
@@ -50,8 +49,7 @@ export const workloadOfLock = (lock: AnyLock): Workload => ({
   aims: ({ clients }) => clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event }))),
   drawAim,
   drawShape: drawLockShape,
-  isExamined: lock.observedWork?.ms !== Infinity,
-  probes: PROBES,
+  search: 'lock',
   readEnding: (run, guarantee, witness) => READERS[guarantee]?.(run, witness, guarantee),
 })
 

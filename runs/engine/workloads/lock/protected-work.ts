@@ -131,12 +131,16 @@ export function* doWork(
   isRepeated: boolean,
 ): Process<StoreUse> {
   const { algorithm } = shared
-  const turn = client.member.script?.[client.member.roundsDone]
+  const { script, dueTurn, roundsDone } = client.member
+  const turn = script?.[dueTurn ?? roundsDone]
   const fails = isRepeated ? undefined : turn?.fails
   const planned = { hold, held, scriptedMs: turn?.workMs, writes: fails !== 'before-write' }
   const use = yield* (algorithm.work === undefined ? useStore : doOwnWork)(shared, client, planned)
   if (fails !== undefined) {
     const message = `an error ${planned.writes ? 'after' : 'before'} its write`
+    // Due work counts as done unless a fact says otherwise.
+    if (dueTurn !== undefined && !planned.writes)
+      yield* mark({ kind: 'write-skipped', hold, why: 'its work has failed' })
     algorithm.workControl?.fail?.(held, message)
     yield* note(`${WORK_THREW}${message}`)
   }

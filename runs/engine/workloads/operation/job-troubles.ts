@@ -9,6 +9,8 @@ import { statesEviction, WORST_POLICY } from '../../plan/eviction-policy.ts'
 import { groupsOf, STORE } from '../../plan/lock-setup.ts'
 import type { ScenarioPlan } from '../../plan/plan.ts'
 import type { StatedOptions } from '../../plan/service-options.ts'
+import { AIMED, laggingFailover, refusedWith } from '../aimed-faults.ts'
+import type { FaultAim } from '../aimed-faults.ts'
 import { longMsOf, overtakeMsOf, roundedUp } from './operation-times.ts'
 
 /** A request of a job, and how long its trouble holds it up. */
@@ -57,29 +59,27 @@ interface JobTrouble {
 const before = ({ client, nth }: Pick<TroubledRequest, 'client' | 'nth'>) =>
   ({ node: client, event: 'job-asks', nth }) as const
 
-export const pauseAt = (request: Omit<TroubledRequest, 'to'>): AnyFaultPlan => ({
-  kind: 'pause',
-  node: request.client,
+const aimOf = (request: TroubledRequest, fields?: Partial<FaultAim>): FaultAim => ({
+  client: request.client,
+  servers: request.to,
   at: before(request),
   forMs: request.forMs,
+  ...fields,
 })
+
+const after = (request: TroubledRequest, afterMs: number) => ({ ...before(request), afterMs })
+
+export const pauseAt = (request: Omit<TroubledRequest, 'to'>) =>
+  AIMED.pause(aimOf({ ...request, to: [] }))[0] as AnyFaultPlan
 
 /** Its code may go on to read a clock, or to open a connection. */
 const pauseAfter = (request: TroubledRequest): AnyFaultPlan => ({
   ...pauseAt(request),
-  at: { ...before(request), afterMs: 1 },
+  at: after(request, 1),
 })
 
 /** The server has answered by then. */
 export const ANSWERED_MS = 5
-
-const messagesAt = (request: TroubledRequest) =>
-  request.to.map(
-    (to) => ({ kind: 'message', at: before(request), from: request.client, to }) as const,
-  )
-
-const restartOf = (node: string, request: TroubledRequest) =>
-  ({ kind: 'crash', node, at: before(request), forMs: 1 }) as const
 
 const errorAt = (node: string): string =>
   node === STORE ? '500' : node.startsWith('redis') ? 'MISCONF' : '57014'
@@ -103,27 +103,26 @@ const JOB_TROUBLES = {
     ending: 'interrupted',
     kind: 'crash',
     under: 'client-crash',
-    faults: (one) => [{ kind: 'crash', node: one.client, at: before(one) }],
+    faults: (one) => AIMED.crash(aimOf(one)),
   },
   'reply-lost': {
     ending: 'interrupted',
     kind: 'message',
     under: 'lost-reply',
-    faults: (one) =>
-      messagesAt(one).map((sent) => ({ ...sent, from: sent.to, to: sent.from, action: 'lose' })),
+    faults: (one) => AIMED.replyLost(aimOf(one)),
   },
   lost: {
     ending: 'interrupted',
     kind: 'message',
     under: 'lost-reply',
-    faults: (one) => messagesAt(one).map((sent) => ({ ...sent, action: 'lose' })),
+    faults: (one) => AIMED.lost(aimOf(one)),
   },
   restart: {
     ending: 'interrupted',
     kind: 'crash',
     under: 'server-crash',
     pausesJob: true,
-    faults: (one, { durable }) => durable.map((node) => restartOf(node, one)),
+    faults: (one, { durable }) => AIMED.restart(aimOf(one, { servers: durable, forMs: 1 })),
   },
   'restart-after': {
     ending: 'interrupted',
@@ -132,30 +131,23 @@ const JOB_TROUBLES = {
     pausesJob: true,
     followsRequest: true,
     faults: (one, { durable }) =>
-      durable.map((node) => ({
-        ...restartOf(node, one),
-        at: { ...before(one), afterMs: ANSWERED_MS },
-      })),
+      AIMED.restart(aimOf(one, { servers: durable, at: after(one, ANSWERED_MS), forMs: 1 })),
   },
   refused: {
     ending: 'interrupted',
     kind: 'refuse',
     byNameOnly: true,
     faults: (one) =>
-      one.to.map((node) => ({
-        kind: 'refuse',
-        node,
-        error: errorAt(node),
-        at: before(one),
-        from: one.client,
-      })),
+      one.to.flatMap((node) =>
+        refusedWith(errorAt(node), aimOf(one, { servers: [node], forMs: 0 })),
+      ),
   },
   stop: {
     ending: 'interrupted',
     kind: 'stop',
     under: 'client-stop',
     byNameOnly: true,
-    faults: (one) => [{ kind: 'stop', node: one.client, at: before(one) }],
+    faults: (one) => AIMED.stop(aimOf(one, { forMs: 0 })),
   },
   pause: { ending: 'late', kind: 'pause', under: 'client-pause', faults: (one) => [pauseAt(one)] },
   'pause-after': {
@@ -169,15 +161,13 @@ const JOB_TROUBLES = {
     ending: 'late',
     kind: 'message',
     under: 'late-message',
-    faults: (one) => messagesAt(one).map((sent) => ({ ...sent, action: 'delay', byMs: one.forMs })),
+    faults: (one) => AIMED.late(aimOf(one)),
   },
   'cut-off': {
     ending: 'late',
     kind: 'partition',
     under: 'partition',
-    faults: (one) => [
-      { kind: 'partition', at: before(one), groups: [[one.client], [...one.to]], forMs: one.forMs },
-    ],
+    faults: (one) => AIMED.cutOff(aimOf(one)),
   },
   'empty-restart': {
     ending: 'forgets',
@@ -185,9 +175,7 @@ const JOB_TROUBLES = {
     under: 'server-loss',
     pausesJob: true,
     faults: (one, { ofLocks, stated }) =>
-      keepsData(stated)
-        ? []
-        : ofLocks.map((node) => ({ ...restartOf(node, one), losesDisk: true })),
+      keepsData(stated) ? [] : AIMED.emptyRestart(aimOf(one, { servers: ofLocks, forMs: 1 })),
   },
   eviction: {
     ending: 'evicted',
@@ -195,7 +183,7 @@ const JOB_TROUBLES = {
     under: 'eviction',
     byNameOnly: true,
     pausesJob: true,
-    faults: (one, { ofLocks }) => ofLocks.map((node) => ({ kind: 'evict', node, at: before(one) })),
+    faults: (one, { ofLocks }) => AIMED.evict(aimOf(one, { servers: ofLocks })),
     setting: () => ({ services: { redis: { eviction: WORST_POLICY } } }),
   },
   failover: {
@@ -206,10 +194,7 @@ const JOB_TROUBLES = {
     faults(one, { ofLocks, isSingleRedis, stated, lagMs }) {
       if (!isSingleRedis || ofLocks.length === 0 || stated['replication'] === 'none') return []
       const at = before({ ...one, nth: 1 })
-      return [
-        { kind: 'partition', groups: [['redis-1'], ['redis-2']], at, forMs: lagMs },
-        { kind: 'failover', to: 'redis-2', at: before(one) },
-      ]
+      return laggingFailover('redis', { at, forMs: lagMs }, before(one))
     },
     setting: ({ hasReplicas }) =>
       hasReplicas ? {} : { servers: 2, services: { redis: { replication: 'asynchronous' } } },
@@ -220,7 +205,7 @@ const JOB_TROUBLES = {
     under: 'clock-jump',
     pausesJob: true,
     faults: (one, { withClocks, jumpMs }) =>
-      withClocks.map((node) => ({ kind: 'clock', node, at: before(one), jumpMs })),
+      AIMED.clockJump(aimOf(one, { servers: withClocks, forMs: jumpMs })),
   },
 } as const satisfies Readonly<Record<string, JobTrouble>>
 

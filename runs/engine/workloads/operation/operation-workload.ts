@@ -79,9 +79,8 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
     },
     shrinksScripts: true,
     hasOwnTimes: true,
-    isExamined: true,
+    search: 'operation',
     randomRuns: RUNS_OF_OPERATION,
-    probes: [],
     namesByFault: true,
     failsByLimits: true,
     // A job that sends a mail cannot be made safe against a crash.

@@ -3,11 +3,13 @@
 import { ALMOST_OVER } from '#checkers'
 import { hasWrongClock } from '../../endings/failed-run.ts'
 import type { FailedRun, Revoked } from '../../endings/failed-run.ts'
+import { hindrancesOf, RACE_MS } from '../../endings/hindrances.ts'
 import { READERS } from '../../endings/hold-readers.ts'
+import { holdRecordsAt } from '../../endings/hold-records.ts'
 import type { HoldRecord } from '../../endings/hold-records.ts'
 import { omitted } from '../../plan/defaults.ts'
 import { withLaterFaults } from '../../plan/plan.ts'
-import { PROBES_WITH_DEFECTS } from '../lock/lock-probes.ts'
+import { isScripted } from '../../plan/work.ts'
 import { workloadOfLock } from '../lock/lock-workload.ts'
 import { startLock } from '../lock/start-lock.ts'
 import type { WorkloadDefinition } from '../workload.ts'
@@ -34,7 +36,14 @@ const interpret = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked 
   if (by.client === client && releasingMs <= atMs) {
     return { ...revoked, by: { client, hold: name, activity: 'releasing' } }
   }
-  const isOver = atMs - renewedMs >= ALMOST_OVER * run.nature.leaseMs || hasWrongClock(run, atMs)
+  // A deadline that the worker has computed counts from before its request was held up.
+  const sinceMs = Math.min(
+    renewedMs,
+    ...hindrancesOf(run, client, renewedMs - RACE_MS, renewedMs).map(({ fromMs }) => fromMs),
+  )
+  const isOver =
+    atMs - (run.nature.expiresOnServer ? renewedMs : sinceMs) >= ALMOST_OVER * run.nature.leaseMs ||
+    hasWrongClock(run, atMs)
   return isOver && by.activity !== 'releasing'
     ? { ...omitted(revoked, 'by'), cause: 'expired' }
     : revoked
@@ -47,8 +56,11 @@ export const queueWorkload: WorkloadDefinition = (lock, asked) => {
     ...workloadOfLock(lock),
     refusal: asked.due && 'it is a job queue, whose workers have no due times',
     start(context) {
-      const { clients, rounds } = context.resolved.plan
-      const group = { roundsLeft: clients * rounds, inboxes: new Map() }
+      const { clients, rounds, workload } = context.resolved.plan
+      const { scripts = [] } = workload
+      const own = scripts.slice(0, clients)
+      const roundsLeft = own.flat().length + (clients - own.length) * rounds
+      const group = { roundsLeft, inboxes: new Map() }
       return startLock(lock, context, (shared, ...client) => runWorker(shared, group, ...client))
     },
     ...(Number.isFinite(takeoverMs) && { timeScaleMs: () => takeoverMs }),
@@ -64,9 +76,18 @@ export const queueWorkload: WorkloadDefinition = (lock, asked) => {
     whyNoRequest: 'it is a job queue, whose workers take the job with no particular request',
     // Workers that poll without a delay would keep the search busy for hours.
     limitEventsMax: 50_000,
-    isExamined: false,
-    probes: PROBES_WITH_DEFECTS,
-    readEnding: (run, guarantee, witness) =>
-      READERS[guarantee]?.({ ...run, interpret, isHandedOut: true }, witness, guarantee),
+    search: 'queue',
+    readEnding(run, guarantee, witness) {
+      const ending = READERS[guarantee]?.(
+        { ...run, interpret, isHandedOut: true },
+        witness,
+        guarantee,
+      )
+      // A queue may put a failed job aside, and ignore further ones with its id.
+      const hasFailed = [...holdRecordsAt(run.facts, Infinity).values()].some(
+        (one) => one.hasFailed,
+      )
+      return ending?.way === 'job-stuck' && hasFailed && isScripted(run.plan) ? undefined : ending
+    },
   }
 }

@@ -6,10 +6,12 @@ import type { Ending } from '../../endings/endings.ts'
 import { hasWrongClock, serverFailure } from '../../endings/failed-run.ts'
 import type { FailedRun } from '../../endings/failed-run.ts'
 import type { FaultSpan } from '../../endings/hindrances.ts'
-import { holdNames, READERS, whoWasWithout } from '../../endings/hold-readers.ts'
+import { holdNames, READERS, stoppedCaller, whoWasWithout } from '../../endings/hold-readers.ts'
 import { holdRecordsAt, isGranted } from '../../endings/hold-records.ts'
 import type { HoldRecord } from '../../endings/hold-records.ts'
 import { endingBy } from '../../endings/limit-ways.ts'
+import { releaseFrees } from '../../endings/rules/release-frees.ts'
+import { defectBy } from '../../endings/rules/rule.ts'
 import { allRefused, endsTooSoon, outlastsPeriod, sharedDueTime, takenLate } from './due-once.ts'
 import { USUAL_LATE_MS } from './due-plans.ts'
 
@@ -132,6 +134,9 @@ const whyMissed = (run: DueRun, { events }: Witness): Ending => {
   if (blocker !== undefined && canOutlast && !hasWrongClock(run, toMs)) {
     return outlastsPeriod(blocker, toMs)
   }
+  const kept =
+    blocker?.hasFailed && releaseFrees.longWait?.(run, { blocker, waiter: undefined, endMs: toMs })
+  if (kept) return defectBy(releaseFrees, kept)
   const isLeftByFault = blocker !== undefined && carrier === 'connection' && run.spans.length > 0
   const sinceMs = fromMs - PERIODS_TO_RECOVER * run.everyMs
   return isLeftByFault || isDisturbed(run, sinceMs, toMs)
@@ -159,7 +164,8 @@ export const readWithDue = (
   witness: Witness,
 ): Ending | undefined => {
   if (guarantee === 'once') return dueWork(run, witness)
-  if (guarantee === 'deadlock-freedom') return whyMissed(run, witness)
+  if (guarantee === 'deadlock-freedom')
+    return stoppedCaller(run, witness) ?? whyMissed(run, witness)
   const ending = READERS[guarantee]?.(run, witness, guarantee)
   if (!run.isPerDueTime || !guarantee.startsWith('exclusion/')) return ending
   const holds = holdNames(witness)

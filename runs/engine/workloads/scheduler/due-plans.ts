@@ -31,10 +31,10 @@ export const USUAL_LATE_MS = 1_000
 /** Clients that ask again do so at most this often in a period, so that a nightly job needs no more events than another. */
 const ASKS_PER_PERIOD = 12
 /** Work may reach into the next period, but no further. */
-const WORK_PERIODS_MAX = 1.5
+export const WORK_PERIODS_MAX = 1.5
 
 /** A plan that was made without due times, with them. Its faults count from the first one. */
-const withDue = (plan: Plan, algorithm: AnyAlgorithm, due: Due): Plan => {
+export const withDue = (plan: Plan, algorithm: AnyAlgorithm, due: Due): Plan => {
   const { workload, rounds, horizonMs } = plan
   const { roundsWorkMs, workMs, retryMs } = workload
   const fitted = (ms: number): number => Math.min(ms, WORK_PERIODS_MAX * due.everyMs)
@@ -68,7 +68,7 @@ export const withDueTimes = (plan: Plan, algorithm: AnyAlgorithm, due: Due): Pla
 
 /** Timers of real machines fire together, or up to a second apart. */
 const LATE_MS = [0, 5, 50, 1_000] as const
-const LATE_PERIODS_MAX = 0.05
+export const LATE_PERIODS_MAX = 0.05
 /** A job that finds nothing to do. */
 const BRIEF_WORK_MS = 100
 /** Damage that lasts shows only some due times after its fault. */

@@ -112,7 +112,10 @@ function* takeTurn(scheduled: DueClient, dueMs: number): Process {
   const { asks = 'once', everyMs, done } = table
   const isOn = (): boolean =>
     timer.pendingMs === undefined && !timer.isOver && (asks === 'always' || !done.has(dueMs))
-  if (member.startMs > 0) yield* sleep(member.startMs)
+  member.dueTurn = (dueMs - table.firstMs) / everyMs
+  const earlyMs = (member.script?.[member.dueTurn]?.atMs ?? 0) - shared.world.kernel.nowMs
+  const lateMs = Math.max(member.startMs, earlyMs)
+  if (lateMs > 0) yield* sleep(lateMs)
   Object.assign(client.me, { due: { atMs: dueMs, everyMs } })
   while (!member.node.isStopping) {
     member.node.isWorking = true

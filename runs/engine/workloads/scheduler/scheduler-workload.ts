@@ -11,45 +11,25 @@ import type { Plan } from '../../plan/plan.ts'
 import { parametersOf } from '../../plan/resolve.ts'
 import { ttlOf } from '../../plan/ttl-parameter.ts'
 import type { Ttl } from '../../plan/ttl-parameter.ts'
-import { PROBES_WITH_DEFECTS } from '../lock/lock-probes.ts'
 import { workloadOfLock } from '../lock/lock-workload.ts'
 import { startLock } from '../lock/start-lock.ts'
-import type { Probe, Workload, WorkloadDefinition } from '../workload.ts'
+import type { Workload, WorkloadDefinition } from '../workload.ts'
 import { readWithDue } from './due-failures.ts'
 import {
   drawDuePlan,
   dueEndMs,
   firstDueMs,
-  OTHERS_LATE_MS,
   scaledToPeriod,
   USUAL_LATE_MS,
   withDueTimes,
 } from './due-plans.ts'
 import { runScheduledClient } from './scheduled-client.ts'
 
-const DUE_PROBES: readonly Probe[] = [
-  ...PROBES_WITH_DEFECTS,
-  { finds: 'repeated', under: 'client-pause' },
-  { finds: 'repeated', under: 'server-loss' },
-  { finds: 'missed', under: 'lost-reply' },
-]
-
 const LIMIT_OF_DEFECT: { readonly [Name in EndingName]?: WayName } = {
   'runs-twice': 'repeated',
   'misses-run': 'missed',
   'lasts-too-long': 'missed',
 }
-
-/** A client resumes in the next period: before the other one asks, and after that one has done the work. */
-const pausedOverDueTime = (nextMs: number): Probe => ({
-  finds: 'runs-twice',
-  under: 'client-pause',
-  aimed: {
-    name: 'paused-over-due-time',
-    plan: () => ({ workload: { startMs: [0, OTHERS_LATE_MS] } }),
-  },
-  pausesUntilMs: [nextMs + 1, nextMs + USUAL_LATE_MS / 2],
-})
 
 const causesIn = ({ clients, workload }: Plan): readonly string[] =>
   workload.startMs
@@ -96,8 +76,7 @@ export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {
   const isOptional = asked.due === undefined && lock.worksWithoutDue === true
   const drawn: Workload = {
     ...workloadOfLock(lock),
-    isExamined: false,
-    probes: DUE_PROBES,
+    search: 'scheduler',
     drawPlan(choice, setup, draw) {
       // A stream of its own, so that plans without due times stay the same.
       const stream = choice.stream('plan-of-due-times')
@@ -109,7 +88,6 @@ export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {
   return {
     ...drawn,
     settings: { due },
-    probes: [...DUE_PROBES, pausedOverDueTime(dueEndMs(lock, due, 1))],
     start(context) {
       const firstMs = firstDueMs(lock, due)
       const table = { ...due, firstMs, done: new Set<number>(), lastMs: new Map() }

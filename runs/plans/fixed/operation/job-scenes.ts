@@ -14,9 +14,9 @@ import {
   shortMsOf,
   withOperationLimits,
 } from '../../../engine/workloads/operation/operation-times.ts'
-import { COMMIT_MS } from '../fixed-scenes.ts'
 import { SECOND } from '../scene.ts'
 import type { JobOfRun } from '../../../engine/requests/job-requests.ts'
+import { slowCommits } from '../../../engine/workloads/aimed-faults.ts'
 
 /** Scenes, each of which is answered with its jobs. `onlyProgress`: it lasts longer than the invariant may allow. */
 export type JobScenes = Generator<
@@ -72,12 +72,12 @@ export const jobScene = (
 export const overtakingAt = (operation: Operation, { atMs, job }: JobStep, forMs: number): number =>
   Math.max(job.beganMs + 1, atMs + forMs - overtakeMsOf(operation) / 2)
 
-/** A SQL statement is not atomic: with slow commits, one job reads before another has committed. None without a database. */
+/** Slow commits from the second job on; none without a database. */
 export const slowCommitsOf = (operation: Operation): TroublePlan['faults'] =>
   groupsOf(operation, undefined).flatMap(({ service, nodes: [node = ''] }) => {
     const at = { node: SECOND, event: 'job-began' } as const
     const forMs = shortMsOf(operation)
-    return service === 'sql' ? { kind: 'disk', node, at, forMs, writeMs: COMMIT_MS } : []
+    return service === 'sql' ? slowCommits(node, at, forMs) : []
   })
 
 /** The plan of a scene, on the servers that the user has stated. */

@@ -5,11 +5,14 @@ import { onlyReads, shapeOfText } from '../../../engine/requests/job-requests.ts
 import { stepsOfJob } from './job-scenes.ts'
 import type { JobStep } from './job-scenes.ts'
 
+export const kindOfJobRequest = (request: { readonly text: string }): string =>
+  shapeOfText(request).replace(/^EVALSHA/, 'EVAL')
+
 /** The kinds of requests of a job. A client library sends the text of a script or a statement only once. */
 export const shapesOfJob = ({ requests }: ObservedJob): readonly string[] => [
   ...new Set(
     requests
-      .map((one) => shapeOfText(one).replace(/^EVALSHA/, 'EVAL'))
+      .map(kindOfJobRequest)
       .filter((shape) => !/^(?:PREPARE|SCRIPT|ROLLBACK)\b/i.test(shape)),
   ),
 ]

@@ -1,6 +1,6 @@
 /** The workers and the producer of a module that exports `register` and `add`: a job queue. */
 
-import type { ReleaseOutcome } from '#algorithms'
+import type { ReleaseOutcome, WorkControl } from '#algorithms'
 import { note, race, receive, sleep } from '#sim'
 import type { Mailbox, Process } from '#sim'
 import { callProgram, grantOf, messageOf, startProgram, watchLosses } from '../running-module.ts'
@@ -21,8 +21,11 @@ const RELEASE_MAX_MS = 1_000
 
 /** A call of the handler; its value is the job. */
 interface HandlerCall extends RealGrant {
-  /** Lets the handler return. */
+  /** Lets the handler return, or throw. */
   readonly finish: () => void
+  readonly reject: (error: unknown) => void
+  /** The message of the error that the plan lets it throw. */
+  failure?: string
 }
 
 interface WorkerSession {
@@ -57,8 +60,19 @@ function* produce(me: StartingClient, source: ProgramSource, everyMs: number): P
   }
 }
 
+const workControl: WorkControl<Me, HandlerCall> = {
+  *whyStop() {
+    return undefined
+  },
+  fail(held, message) {
+    held.failure = message
+  },
+  goesOn: () => false,
+}
+
 /** The steps of a worker, and the producer, which waits for `addEveryMs` after each job that it has added. */
 export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
+  workControl,
   jobs: [{ name: PRODUCER, run: (me: StartingClient) => produce(me, source, addEveryMs) }],
 
   *open(me: StartingClient): Process<WorkerSession> {
@@ -70,9 +84,9 @@ export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
     const calls = me.machine.mailbox<HandlerCall>()
     // With more than one parameter, some queues would pass a callback and wait for it.
     const handler = (job: unknown): Promise<unknown> =>
-      inside.promise((finish) => {
+      inside.promise((finish, reject) => {
         jobs.workerGoesOn()
-        calls.put({ ...grantOf(program.exports, job), finish })
+        calls.put({ ...grantOf(program.exports, job), finish, reject })
       })
     const lost = (why?: unknown): void => reportLoss(me.origin().hold, why)
     // Nothing waits for the result: many workers return a promise that settles when they are closed.
@@ -89,12 +103,13 @@ export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
     return yield* receive(session.calls)
   },
 
-  *release(me: Me, { finish }: HandlerCall): Process<ReleaseOutcome> {
+  *release(me: Me, { finish, reject, failure }: HandlerCall): Process<ReleaseOutcome> {
     const { program, jobs } = me.session
     const ended = me.machine.mailbox<'ok'>()
     const run = (): void => {
       jobs.whenWorkerGoesOn(() => ended.put('ok'))
-      finish()
+      if (failure === undefined) finish()
+      else reject(source.realm.inside.error(failure))
     }
     program.nodeProcess.inbox.put({ frame: { origin: me.origin() }, run })
     return (yield* receive(ended, RELEASE_MAX_MS)) ?? 'unknown'

@@ -1,14 +1,16 @@
-/** The scenes of a semaphore in which its holders differ. In all others, copies of one client take all permits. */
+/** The roots of a semaphore in which its holders differ. In all others, copies of one client take all permits. */
 
-import { progressOf } from '../random/draw.ts'
-import { RACE_MS } from '../../engine/endings/hindrances.ts'
-import type { LockSetup } from '../../engine/plan/lock-setup.ts'
-import type { ScriptTurn } from '../../engine/plan/plan.ts'
-import { FIRST } from './scene.ts'
-import type { Scene, SceneTimes } from './scene.ts'
+import { progressOf } from '../../random/draw.ts'
+import { RACE_MS } from '../../../engine/endings/hindrances.ts'
+import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
+import type { ScriptTurn } from '../../../engine/plan/plan.ts'
+import type { SearchedLock } from '../moves/move.ts'
+import { FIRST } from '../scene.ts'
+import type { Scene, SceneTimes } from '../scene.ts'
+import type { SearchRoot } from './root.ts'
 
 /** A race for the last permit, a release beside other holders, and a dead holder among live ones. */
-export function* permitScenes(times: SceneTimes, setup: LockSetup): Generator<Scene> {
+function* permitScenes(times: SceneTimes, setup: LockSetup): Generator<Scene> {
   const { permits } = setup.algorithm.semaphore ?? {}
   if (permits === undefined) return
   const { leaseMs, readyMs, heldMs, shortMs, usualMs } = times
@@ -34,3 +36,10 @@ export function* permitScenes(times: SceneTimes, setup: LockSetup): Generator<Sc
     faults: [{ kind: 'crash', node: FIRST, at: { node: FIRST, event: 'granted' } }],
   }
 }
+
+export const permitRoots = ({ times, setup }: SearchedLock): readonly SearchRoot[] =>
+  [...permitScenes(times, setup)].map((scene) => ({
+    name: 'permits',
+    scene,
+    ...(scene.faults === undefined && { first: {} }),
+  }))

@@ -1,0 +1,55 @@
+/** A lock that ends its own process, or whose release never returns, although nothing has gone wrong. */
+
+import type { FactEvent } from '#sim'
+import type { RunEnd, Witness } from './checker.ts'
+import { inMs } from './words.ts'
+
+/** After these, a lock may prefer to stop: a fault, failed work, or a hold that was lost. */
+const isExcuse = (fact: FactEvent): boolean =>
+  fact.kind === 'fault-began' ||
+  fact.kind === 'lost' ||
+  (fact.kind === 'note' && fact.text.startsWith('work threw ')) ||
+  (fact.kind === 'service-revoked' &&
+    (fact.cause === 'expired' || (fact.by !== undefined && fact.by.client !== fact.client)))
+
+const endedProcess = (facts: readonly FactEvent[]): Witness | undefined => {
+  const index = facts.findIndex((fact) => fact.kind === 'crashed' || isExcuse(fact))
+  const ended = facts[index]
+  if (ended?.kind !== 'crashed' || ended.why === undefined) return undefined
+  const asked = facts
+    .slice(0, index)
+    .findLast(({ kind, node }) => kind === 'acquiring' && node === ended.node)
+  return (
+    asked && {
+      events: [asked, ended],
+      proof: [
+        `${asked.node} asked for the lock at ${inMs(asked.atMs)}.`,
+        `Its own code ended its process at ${inMs(ended.atMs)}, without any fault: ${ended.why}.`,
+      ],
+    }
+  )
+}
+
+const hangingRelease = (
+  facts: readonly FactEvent[],
+  end: RunEnd,
+  boundMs: number,
+): Witness | undefined => {
+  if (end.why === 'finished' || facts.some((one) => one.kind === 'crashed' || isExcuse(one)))
+    return undefined
+  const returned = new Set(facts.flatMap((one) => (one.kind === 'released' ? one.hold : [])))
+  const call = facts.find((one) => one.kind === 'releasing' && !returned.has(one.hold))
+  if (call?.kind !== 'releasing' || (end.idle !== true && end.atMs - call.atMs < boundMs))
+    return undefined
+  return {
+    events: [...facts.filter((one) => one.kind === 'granted' && one.hold === call.hold), call],
+    proof: [
+      `${call.node} began to release the lock at ${inMs(call.atMs)}.`,
+      `The release of ${call.node} never returned, although there was no fault.`,
+    ],
+  }
+}
+
+/** The witness has two facts of one client: an attempt and the end of its process, or a grant and its release. */
+export const brokenCallIn = (facts: readonly FactEvent[], end: RunEnd, boundMs: number) =>
+  endedProcess(facts) ?? hangingRelease(facts, end, boundMs)

@@ -1,0 +1,43 @@
+/** A failure is new only if the search of the record went far enough to find it. An edit can change which runs fit the budget. */
+
+import { isDefect, isRegression } from '../../engine/endings/endings.ts'
+import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import { isCovered } from '../../explain/examine/defect-keys.ts'
+import type { Examined } from '../../explain/examine/examined.ts'
+import type { LockRecord } from '../../files/record-file.ts'
+import { asNote, isOnlyLocksimNew } from './examined-differences.ts'
+import type { LockTask } from './lock-task.ts'
+
+const isRecorded = (record: LockRecord, { guarantee, ending, key }: FailingRun): boolean => {
+  const { failures, brokenRules = [], guarantees, endings } = record
+  if (failures !== undefined)
+    return failures.some((one) => one.guarantee === guarantee && one.ending === ending)
+  if (key !== undefined) return isCovered(key, brokenRules)
+  const isNamed = !isRegression(ending) || endings?.some((name) => name === ending) !== false
+  return ending === 'long-work' || (guarantees[guarantee] === 'violated' && isNamed)
+}
+
+/** The failures that can be compared with the record, and a note for each of the others. */
+export const withinRecord = (task: LockTask, all: Examined) => {
+  const { record, budget, update } = task
+  const isOlder = isOnlyLocksimNew(task)
+  // Whoever asks for a deeper search wants to hear of its defects.
+  const isDeeper = (budget.effort ?? 1) > (record?.effort ?? 1)
+  const coveredRank = isOlder ? 0 : isDeeper ? Infinity : (record?.searchedRank ?? Infinity)
+  const isBeyond = (one: FailingRun): boolean =>
+    record !== undefined &&
+    !update &&
+    ((one.rank ?? 0) > coveredRank || (isOlder && !isDefect(one.ending) && !record.failures)) &&
+    !isRecorded(record, one)
+  const within = (some: readonly FailingRun[]) => some.filter((one) => !isBeyond(one))
+  const notes = [...all.defects, ...all.limits].filter(isBeyond).map(({ ending }) => {
+    const message = `the ${isDefect(ending) ? 'defect' : 'limit'} ${ending}; \`fuzz\` shows it`
+    return isOlder
+      ? asNote({ message })
+      : `the search went further than the recorded one, so this may be old: ${message}`
+  })
+  return {
+    examined: { ...all, defects: within(all.defects), limits: within(all.limits) },
+    beyond: [...new Set(notes)],
+  }
+}

@@ -1,0 +1,30 @@
+/** calls-return: without a fault or failed work, a lock does not end its process, and its release returns. */
+
+import { holdRecordsAt } from '../hold-records.ts'
+import { ownRequests } from './rule.ts'
+import type { Rule } from './rule.ts'
+
+export const callsReturn: Rule = {
+  name: 'calls-return',
+  demand: 'each call of the lock must return, and must not end the process',
+  stoppedCaller({ facts }, [first, last, ...more]) {
+    if (first === undefined || first.node !== last?.node || more.length > 0 || !('hold' in first))
+      return undefined
+    const hold = holdRecordsAt(facts, last.atMs).get(first.hold)
+    if (hold === undefined) return undefined
+    if (first.kind === 'granted' && last.kind === 'releasing') {
+      const text = `the release of ${hold.client} never returns`
+      return { name: 'never-returns', way: 'never-returns', ...ownRequests(hold, 'release'), text }
+    }
+    if (first.kind !== 'acquiring' || last.kind !== 'crashed' || last.why === undefined)
+      return undefined
+    const stage = hold.releasingMs ? 'release' : hold.enteredMs === undefined ? 'acquire' : 'work'
+    const text = `its own code ends the process of ${hold.client}: ${last.why}`
+    return {
+      name: 'ends-process',
+      way: 'ends-process',
+      ...ownRequests(hold, stage, last.atMs),
+      text,
+    }
+  },
+}

@@ -1,0 +1,258 @@
+/** The runner of all fixed runs: it judges each, collects the failures, and keeps the search within its budget. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { isLiveness } from '#checkers'
+import { SimulationError } from '#sim'
+import type { AnyFaultPlan } from '#sim'
+import { isDefect, isMiss } from '../../engine/endings/endings.ts'
+import type { Ending, EndingName } from '../../engine/endings/endings.ts'
+import { RACE_MS } from '../../engine/endings/hindrances.ts'
+import { given } from '../../engine/plan/defaults.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { isScripted } from '../../engine/plan/work.ts'
+import { traceRequests } from '../../engine/requests/traced-requests.ts'
+import type { TracedRun } from '../../engine/requests/traced-requests.ts'
+import { acceptedBy } from '../../engine/run/accepted-limits.ts'
+import { reportProgress } from '../../engine/run/job-progress.ts'
+import type { RunWithFacts } from '../../engine/run/recall.ts'
+import { isTimeUp } from '../../engine/run/time-up.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import type { Workload } from '../../engine/workloads/workload.ts'
+import { Frontier } from '../../plans/fixed/search/frontier.ts'
+import type { FixedRun, MakeRun, SearchRunner } from '../../plans/fixed/search/runner.ts'
+import { usualKindsOf } from '../../plans/random/kinds.ts'
+import { announceFailure } from '../diagnosis/announce.ts'
+import { diagnose } from '../diagnosis/diagnose.ts'
+import { hasFailure, withoutShadowed } from '../diagnosis/failing-run.ts'
+import type { FailingRun } from '../diagnosis/failing-run.ts'
+import { answeringCheckers, failuresIn } from '../diagnosis/hold-failures.ts'
+import { endingOf } from '../diagnosis/how-it-ended.ts'
+import { defectKeyOf, isCovered } from './defect-keys.ts'
+import { ENDED_EARLY, keysOf } from './examined.ts'
+import type { Examined, ExamineOptions } from './examined.ts'
+import { slowHandOvers } from './hand-over.ts'
+
+/** Deeper runs at an effort of 1. Real code is slower, and the first level of an operation already has pairs of pauses. */
+export const DEEPER_RUNS = { model: 120, realCode: 50, operation: 12 } as const
+
+/** A longer run counts as several. */
+const EVENTS_PER_RUN = 600
+/** A rank that has begun is completed, so that a record can say what it covers, unless that takes so many budgets. */
+const BUDGETS_MAX = 2
+/** The same for the ranks that a record or another version has covered. */
+const BUDGETS_TO_COMPARE = 6
+/** Deeper runs that only look like one defect are diagnosed so many times. */
+const LOOKALIKES_MAX = 12
+
+/** Any network has such delays, so they are no fault that a command could rule out. */
+const isJitter = (fault: AnyFaultPlan): boolean =>
+  fault.kind === 'message' && fault.action === 'delay' && (fault.byMs ?? 0) <= RACE_MS
+
+export class Examiner implements SearchRunner {
+  readonly frontier = new Frontier()
+  readonly kinds = new Map<string, boolean>()
+  readonly failures: FailingRun[] = []
+  /** The first error with which the code under test ended a process. */
+  endsProcess: string | null = null
+  private readonly counts = { runs: 0, cutOff: 0, depth: 0, spent: 0 }
+  private readonly missed = { unprobed: new Set<EndingName>(), unfinished: new Set<EndingName>() }
+  private readonly lookalikes = new Map<string, number>()
+  private whyIncomplete: string | undefined
+  private readonly algorithm: AnyAlgorithm
+  private readonly options: ExamineOptions
+  private readonly workload: Workload
+
+  constructor(algorithm: AnyAlgorithm, options: ExamineOptions) {
+    this.algorithm = algorithm
+    this.options = options
+    this.workload = workloadOf(algorithm, options)
+  }
+
+  get goesDeeper(): boolean {
+    return this.options.effort !== 0
+  }
+
+  /** Whether it has found what the command waits for. */
+  get isOver(): boolean {
+    const { endsAtDefect = false, accept } = this.options
+    const counts = ({ ending }: FailingRun): boolean =>
+      this.workload.failsByLimits
+        ? acceptedBy(this.algorithm, accept).every((name) => name !== ending)
+        : isDefect(ending)
+    return endsAtDefect && this.failures.some(counts)
+  }
+
+  allows({ faults, clocks, services }: Plan): boolean {
+    const { faults: asked, guarantee, service } = this.options
+    const kinds = asked ?? [...usualKindsOf(this.algorithm, service), 'refuse', 'disk']
+    return (
+      faults.every((fault) => kinds.includes(fault.kind) || isJitter(fault)) &&
+      (Object.keys(clocks).length === 0 || kinds.includes('clock')) &&
+      (services['sql']?.['pooler'] === undefined || (asked ?? guarantee) === undefined)
+    )
+  }
+
+  play<Done extends RunWithFacts>(run: FixedRun, make: MakeRun<Done>) {
+    const { seeks, rank = 0 } = run
+    if (this.isOver || (seeks !== undefined && this.isShown(seeks))) return undefined
+    if (isTimeUp()) {
+      if (rank === 0) this.whyIncomplete ??= ENDED_EARLY
+      if (rank === 0 && seeks !== undefined) this.missed.unfinished.add(seeks)
+      return undefined
+    }
+    const played = this.attempt(() => {
+      const done = make(run.plan, this.runOptions(run.plan))
+      return { ...done, showsDefect: this.take(done, run) }
+    })
+    if (played === undefined && seeks !== undefined) this.missed.unprobed.add(seeks)
+    return played
+  }
+
+  /** A run that measures is also made if its faults are ruled out, but is not judged then. */
+  measure(plan: Plan): TracedRun {
+    const traced = traceRequests(plan, this.runOptions(plan))
+    if (this.allows(plan)) this.take(traced, { plan })
+    return traced
+  }
+
+  /** Undefined if the code under test fails. */
+  attempt<Result>(work: () => Result): Result | undefined {
+    try {
+      return work()
+    } catch (error) {
+      if (!(error instanceof SimulationError)) throw error
+      this.whyIncomplete ??= `its own code failed in a fixed run: ${error.message}`
+      return undefined
+    }
+  }
+
+  /** Makes the first level, and deeper runs within the budget. */
+  search(usualRuns: number): Examined {
+    const { frontier, counts, failures, missed } = this
+    const { effort = 1, throughRank = 0 } = this.options
+    let begun = 0
+    const fits = (rank: number): boolean => {
+      const budgets = rank <= throughRank ? BUDGETS_TO_COMPARE : rank === begun ? BUDGETS_MAX : 1
+      return rank === 0 || (counts.spent < budgets * effort * usualRuns && !isTimeUp())
+    }
+    let rank = frontier.nextRank
+    for (; rank !== undefined && !this.isOver && fits(rank); rank = frontier.nextRank) {
+      begun = rank
+      frontier.playNext()
+    }
+    const open = (limits: ReadonlySet<EndingName>) =>
+      [...limits].filter((one) => !this.isShown(one))
+    const kept = withoutShadowed(failures)
+    return {
+      runs: counts.runs,
+      cutOff: counts.cutOff,
+      defects: kept.filter(({ ending }) => isDefect(ending)),
+      limits: kept.filter(({ ending }) => !isDefect(ending)),
+      unprobed: open(missed.unprobed),
+      unfinished: open(missed.unfinished),
+      search: {
+        effort,
+        depth: counts.depth,
+        requestKinds: this.kinds.size,
+        onlyAfterFault: [...this.kinds.values()].filter((isUsual) => !isUsual).length,
+        completeRank: effort === 0 ? 0 : Math.max(0, (rank ?? RANK_MAX + 1) - 1),
+        leftOut: frontier.size,
+      },
+      ...given({ whyIncomplete: this.whyIncomplete }),
+    }
+  }
+
+  /** Whether a run has shown this limit. A wait that is too long does not yet show what it does to the data. */
+  private isShown(limit: EndingName): boolean {
+    return this.failures.some(
+      ({ ending, guarantee }) => ending === limit && (limit === 'stuck' || !isLiveness(guarantee)),
+    )
+  }
+
+  private runOptions(plan: Plan) {
+    const { algorithm, options, workload } = this
+    // The search of an operation counts the verdicts of its invariant.
+    const asked = workload.namesByFault ? undefined : options.guarantee
+    return {
+      algorithm,
+      checkers: answeringCheckers(algorithm, asked, plan),
+      lines: 'none',
+    } as const
+  }
+
+  /** Returns whether the run shows a defect. */
+  private take(done: RunWithFacts, run: FixedRun): boolean {
+    const { counts } = this
+    const { why, remarks, events } = done.result
+    const { rank = 0, depth = 0, only } = run
+    // The profile must not depend on the budget.
+    if (rank === 0)
+      this.endsProcess ??= remarks.find(({ kind }) => kind === 'process-ended')?.reason ?? null
+    else counts.spent += Math.max(1, events / EVENTS_PER_RUN)
+    reportProgress('runs', ++counts.runs)
+    counts.depth = Math.max(counts.depth, depth)
+    if (why === 'event-budget') counts.cutOff++
+    const failures = failuresIn(done.result, done.facts, this.options.guarantee)
+    const isStuck = failures.some(({ guarantee }) => isLiveness(guarantee))
+    return [
+      ...failures.map((failure) => ({ failure, done })),
+      ...(isStuck ? [] : slowHandOvers(done, run, this.runOptions(run.plan))),
+    ]
+      .filter(
+        ({ failure }) =>
+          only === undefined ||
+          (isLiveness(failure.guarantee) || isMiss(failure.ending)) === (only === 'liveness'),
+      )
+      .map((one) => this.confirm({ ...one.failure, ...(rank > 0 && { rank }) }, one.done))
+      .includes(true)
+  }
+
+  private named({ guarantee, rank }: FailingRun, ending: Ending, plan: Plan): FailingRun {
+    const key = this.workload.namesByFault
+      ? `${guarantee}, ${ending.name}`
+      : defectKeyOf(ending, plan, rank)
+    return {
+      guarantee,
+      ending: ending.name,
+      plan,
+      ...given({ rank }),
+      ...(isDefect(ending.name) && { key }),
+    }
+  }
+
+  /** A timeline tells the story of a limit best, so it is kept beside a generated run. */
+  private isKnown(one: FailingRun): boolean {
+    const { failures } = this
+    if (one.key !== undefined) return isCovered(one.key, keysOf({ defects: failures }))
+    return hasFailure(
+      failures.filter(({ plan }) => isScripted(one.plan) || !isScripted(plan)),
+      one,
+    )
+  }
+
+  /** Keeps a new failure under the name that it has after its plan is reduced. Returns whether it is a defect. */
+  private confirm(failure: FailingRun, { result, facts }: RunWithFacts): boolean {
+    const { guarantee, plan, rank, isDefectOnly = false } = failure
+    const seen = endingOf(result, facts, guarantee)
+    if (this.isOver || seen === undefined) return false
+    if (this.isKnown(this.named(failure, seen, plan))) return isDefect(seen.name)
+    if (rank !== undefined) {
+      const look = `${guarantee} ${seen.way} ${plan.faults.map(({ kind }) => kind).join()}`
+      const tries = this.lookalikes.get(look) ?? 0
+      if (tries === LOOKALIKES_MAX) return false
+      this.lookalikes.set(look, tries + 1)
+    }
+    const target = { algorithm: this.algorithm, guarantee }
+    const found = diagnose(target, plan)
+    if (found === undefined || (isDefectOnly && !isDefect(found.ending.name))) return false
+    const named = this.named(failure, found.ending, found.plan)
+    if (!this.isKnown(named)) {
+      announceFailure(target, found)
+      this.failures.push(named)
+    }
+    return isDefect(named.ending)
+  }
+}
+
+/** Higher than the rank of any run. */
+const RANK_MAX = 99

@@ -1,0 +1,25 @@
+/** What a result without a defect is worth: what the search has tried, and what it has left out. */
+
+import { countOf, numeral } from '#checkers'
+import type { SearchSummary } from '../../explain/examine/examined.ts'
+
+const leftOutText = ({ effort, leftOut }: SearchSummary): string => {
+  if (effort === 0) return 'all runs beyond the first level; --effort 1 tries the likeliest'
+  if (leftOut === 0) return 'no run that the search knows; more --runs try other timings'
+  return `at least ${countOf(leftOut, 'less likely run')}; for more, use --effort ${5 * effort}`
+}
+
+/** Two lines; none if nothing was searched. */
+export const searchTexts = (search: SearchSummary | undefined): readonly string[] => {
+  if (search === undefined) return []
+  const { depth, requestKinds, onlyAfterFault } = search
+  const rare = onlyAfterFault === 0 ? '' : ` (${numeral(onlyAfterFault)} on rare paths)`
+  return [
+    `searched: ${countOf(requestKinds, 'kind')} of request${rare}, up to ${countOf(depth, 'move')} in a run`,
+    `left out: ${leftOutText(search)}`,
+  ]
+}
+
+/** The same in half a line, for a screen that is full. */
+export const briefSearchText = ({ depth, leftOut, effort }: SearchSummary): string =>
+  `${countOf(depth, 'move')} deep, ${effort === 0 ? 'the rest' : numeral(leftOut)} left out (see --effort)`

@@ -1,0 +1,99 @@
+/** The contract of a move, and the edits of a scene that moves consist of. */
+
+import type { AnyFaultPlan } from '#sim'
+import type { LockNature } from '../../../engine/endings/failed-run.ts'
+import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
+import type { ScriptTurn } from '../../../engine/plan/plan.ts'
+import type { Scene, SceneTimes } from '../scene.ts'
+import type { FixedRun } from '../search/runner.ts'
+import type { AttemptSite, HoldSite, Sites } from '../search/sites.ts'
+
+/** An edit must leave the run as it is up to its site, or the move would miss. */
+export type SceneEdit = (scene: Scene) => Scene
+
+/** A fault or a change of the workload, together with the clients that would suffer from it. */
+export interface Move extends Pick<FixedRun, 'seeks' | 'testsWakeUp' | 'only'> {
+  readonly name: string
+  /** Tells apart the moves of one name at one site. */
+  readonly variant?: string | number
+  /** Beyond the first level, it comes so many ranks after the likeliest moves. */
+  readonly cost: number
+  readonly edits: readonly SceneEdit[]
+  /** Whether its run gets no children. */
+  readonly isLeaf?: boolean
+  /** A pause or a delay. Its run shows where else it can end. */
+  readonly holdUp?: {
+    readonly fromMs: number
+    readonly forMs: number
+    faults(forMs: number): readonly AnyFaultPlan[]
+  }
+}
+
+/** The lock that is searched. */
+export interface SearchedLock {
+  readonly setup: LockSetup
+  readonly nature: LockNature
+  readonly times: SceneTimes
+}
+
+/** The run whose sites get the moves. */
+export interface ParentRun extends SearchedLock {
+  readonly scene: Scene
+  readonly sites: Sites
+}
+
+export const moveOf = (name: string, cost: number, ...edits: readonly SceneEdit[]): Move => ({
+  name,
+  cost,
+  edits,
+})
+
+export const leaf = (move: Move): Move => ({ ...move, isLeaf: true })
+
+export const inject =
+  (faults: readonly AnyFaultPlan[]): SceneEdit =>
+  (scene) => ({ ...scene, faults: [...(scene.faults ?? []), ...faults] })
+
+export const amend =
+  (fields: Partial<Scene>): SceneEdit =>
+  (scene) => ({ ...scene, ...fields })
+
+/** A further client asks. */
+export const arrive =
+  (job: ScriptTurn): SceneEdit =>
+  (scene) => ({ ...scene, scripts: [...scene.scripts, [job]] })
+
+const editScript =
+  ({ who, turn }: AttemptSite, edit: (jobs: ScriptTurn[]) => ScriptTurn[]): SceneEdit =>
+  (scene) => {
+    const jobs = scene.scripts[who] ?? []
+    const length = Math.max(jobs.length, turn + 1)
+    const filled = Array.from({ length }, (_, index) => jobs[index] ?? {})
+    return { ...scene, scripts: scene.scripts.with(who, edit(filled)) }
+  }
+
+export const changeJob = (attempt: AttemptSite, fields: ScriptTurn): SceneEdit =>
+  editScript(attempt, (jobs) => jobs.with(attempt.turn, { ...jobs[attempt.turn], ...fields }))
+
+/** After this job, its client does these and no others. */
+export const followWith = (attempt: AttemptSite, ...next: readonly ScriptTurn[]): SceneEdit =>
+  editScript(attempt, (jobs) => [...jobs.slice(0, attempt.turn + 1), ...next])
+
+/** The read and the write of the work take a round trip each. */
+const STORE_MS = 4
+
+/** The holder begins to release at this time. */
+export const endWorkAt = (hold: HoldSite, atMs: number): SceneEdit =>
+  changeJob(hold, { workMs: Math.max(1, atMs - hold.enteredMs - STORE_MS) })
+
+/** The next client has the lock by then, and still works. */
+export const beyondLease = ({ leaseMs }: SceneTimes): number => Math.ceil(1.3 * leaseMs)
+
+/** Longer than the usual timeouts. */
+export const outageMs = (times: SceneTimes): number => Math.max(beyondLease(times), 15_000)
+
+/** Longer than all retries of a client with its default settings. */
+export const LONG_OUTAGE_MS = 100_000
+
+/** More than a pool has connections by default. */
+export const MANY_HOLDS = 12

@@ -1,0 +1,254 @@
+/** The moves at a request: each fault that it can meet, and what other clients do right beside it. */
+
+import { majorityOf } from '#sim'
+import { RACE_MS } from '../../../engine/endings/hindrances.ts'
+import { isRead } from '../../../engine/requests/traced-requests.ts'
+import { AIMED, refusedWith } from '../../../engine/workloads/aimed-faults.ts'
+import type { FaultAim } from '../../../engine/workloads/aimed-faults.ts'
+import { hasWaiter, holderBeside } from '../search/sites.ts'
+import type { HoldSite, RequestSite } from '../search/sites.ts'
+import {
+  amend,
+  arrive,
+  beyondLease,
+  changeJob,
+  endWorkAt,
+  followWith,
+  inject,
+  leaf,
+  LONG_OUTAGE_MS,
+  moveOf,
+  outageMs,
+} from './move.ts'
+import type { Move, ParentRun, SceneEdit } from './move.ts'
+
+/** When a fault begins, in ms after the request is sent. A message takes 1 ms. */
+const [UNSENT, UNDER_WAY, EXECUTED, ANSWERED] = [-0.125, 0.5, 1.5, 2.5]
+
+const RESTART_MAX_MS = 2_500
+
+const lengthsOf = ({ times }: ParentRun) => ({
+  none: 0,
+  race: RACE_MS,
+  restart: Math.min(Math.ceil(times.leaseMs / 10), RESTART_MAX_MS),
+  slow: Math.ceil(0.3 * times.leaseMs),
+  lease: beyondLease(times),
+  outage: outageMs(times),
+  long: LONG_OUTAGE_MS,
+})
+
+interface RequestFault {
+  readonly fault: keyof typeof AIMED
+  readonly begins: number
+  readonly length?: keyof ReturnType<typeof lengthsOf>
+  readonly cost: number
+  /** `some`: also at a minority and a majority of a quorum. `alone`: also without a rival. `idle`: also without a next job. `shorter`: also with other ends. */
+  readonly also?: readonly ('some' | 'alone' | 'idle' | 'shorter')[]
+  readonly keepsData?: true
+}
+
+const REQUEST_FAULTS: Readonly<Record<string, RequestFault>> = {
+  crash: { fault: 'crash', begins: EXECUTED, cost: 0 },
+  pause: { fault: 'pause', begins: EXECUTED, length: 'lease', cost: 1, also: ['shorter'] },
+  lost: { fault: 'lost', begins: UNSENT, cost: 1, also: ['idle'] },
+  'reply-lost': { fault: 'replyLost', begins: UNDER_WAY, cost: 1, also: ['some', 'alone', 'idle'] },
+  late: {
+    fault: 'late',
+    begins: UNSENT,
+    length: 'lease',
+    cost: 0,
+    also: ['some', 'alone', 'shorter'],
+  },
+  'reply-slow': { fault: 'replyLate', begins: UNDER_WAY, length: 'slow', cost: 4 },
+  'reply-late': { fault: 'replyLate', begins: UNDER_WAY, length: 'lease', cost: 4, also: ['some'] },
+  restart: {
+    fault: 'restart',
+    begins: UNDER_WAY,
+    length: 'restart',
+    cost: 4,
+    also: ['alone', 'idle'],
+    keepsData: true,
+  },
+  outage: {
+    fault: 'restart',
+    begins: UNDER_WAY,
+    length: 'outage',
+    cost: 5,
+    also: ['some'],
+    keepsData: true,
+  },
+  'long-outage': { fault: 'restart', begins: UNDER_WAY, length: 'long', cost: 7, keepsData: true },
+  'empty-restart': { fault: 'restart', begins: ANSWERED, length: 'race', cost: 6 },
+}
+
+/** The names of the moves by which a request meets one fault. */
+export const FAULT_MOVES = [...Object.keys(REQUEST_FAULTS), 'race', 'refused']
+
+/** A variant comes so many ranks after its move. */
+const VARIANT_COST = 3
+
+/** It hits all servers that get this kind of request in the call, also if they are asked in turn. */
+export const aimAt = (site: RequestSite, afterMs: number, forMs = 0): FaultAim => {
+  const alike = site.attempt.requests.filter(({ kind }) => kind === site.kind)
+  const servers = [...new Set(alike.flatMap(({ sent }) => sent.map(({ to }) => to)))]
+  return { client: site.attempt.client, servers, at: Math.max(0, site.atMs + afterMs), forMs }
+}
+
+/** What a failed attempt leaves behind shows only if its client does not ask again at once. */
+const giveUp = ({ attempt }: RequestSite): readonly SceneEdit[] =>
+  attempt.earlier?.turn === attempt.turn ? [] : [changeJob(attempt, { once: true })]
+
+/** Who would suffer from a fault of this length: the job itself, the next job of its client, and a rival. */
+const sufferers = (site: RequestSite, { times, sites }: ParentRun, forMs: number) => {
+  const { leaseMs, shortMs, usualMs } = times
+  const { attempt, atMs, phase } = site
+  const overMs = atMs + forMs
+  const back = (ms: number) => ({ atMs: ms + leaseMs / 4, workMs: shortMs })
+  const { releasingMs } = (phase === 'acquire' && holderBeside(sites, site)) || {}
+  if (releasingMs !== undefined)
+    return [...giveUp(site), followWith(attempt, back(overMs + leaseMs)), arrive(back(releasingMs))]
+  return [
+    ...(phase === 'acquire'
+      ? [...giveUp(site), changeJob(attempt, { workMs: 1.2 * usualMs })]
+      : []),
+    ...(phase === 'renewal' ? [endWorkAt(attempt as HoldSite, overMs + 2 * leaseMs)] : []),
+    followWith(attempt, back(overMs)),
+    ...(hasWaiter(sites, attempt, atMs) ? [] : [arrive({ atMs: atMs + 2, workMs: usualMs })]),
+  ]
+}
+
+/** Another process would repair what this one cannot, such as a script that the server has lost. */
+const sufferAlone = (site: RequestSite, { times }: ParentRun) => [
+  ...giveUp(site),
+  followWith(site.attempt, { atMs: site.atMs + 1.1 * times.leaseMs, workMs: times.usualMs }),
+]
+
+function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
+  const lengths = lengthsOf(parent)
+  const all = aimAt(site, 0)
+  const most = majorityOf(all.servers.length)
+  const subsets = all.servers.length > 2 ? [all.servers.slice(most), all.servers.slice(-most)] : []
+  for (const [name, row] of Object.entries(REQUEST_FAULTS)) {
+    const { begins, length = 'none', cost, also = [], keepsData } = row
+    const fault: (aim: FaultAim) => ReturnType<typeof refusedWith> = AIMED[row.fault]
+    const aim = { ...all, at: Math.max(0, site.atMs + begins), forMs: lengths[length] }
+    const settings = keepsData ? [amend({ keepsData })] : []
+    const edits = [...settings, ...sufferers(site, parent, aim.forMs)]
+    if (also.includes('shorter')) {
+      const faults = (forMs: number) => fault({ ...aim, forMs })
+      yield { name, cost, edits, holdUp: { fromMs: aim.at, forMs: aim.forMs, faults } }
+    } else yield moveOf(name, cost, ...edits, inject(fault(aim)))
+    for (const servers of also.includes('some') ? subsets : []) {
+      const move = moveOf(name, cost + VARIANT_COST, ...edits, inject(fault({ ...aim, servers })))
+      yield { ...move, variant: servers.length }
+    }
+    // A lease that nobody renews ends anyway. Anything else may stay until the next job of its process repairs it.
+    if (
+      also.includes('idle') &&
+      parent.times.lasts &&
+      site.phase === (row.fault === 'replyLost' ? 'acquire' : 'release')
+    )
+      yield {
+        ...moveOf(
+          'idle',
+          cost + VARIANT_COST,
+          ...edits,
+          followWith(site.attempt),
+          inject(fault(aim)),
+        ),
+        variant: name,
+      }
+    if (also.includes('alone') && parent.scene.scripts.length === 1) {
+      const alone = [...settings, ...sufferAlone(site, parent), inject(fault(aim))]
+      yield { ...moveOf('alone', cost + VARIANT_COST, ...alone), variant: name }
+    }
+  }
+}
+
+/** The errors with which a healthy server can refuse this request of real code. */
+const errorsFor = ({ sent: [request], attempt }: RequestSite): readonly string[] => {
+  const { shape } = request
+  if (!shape.startsWith('query ')) {
+    if (isRead(request)) return ['LOADING']
+    return shape.startsWith('evalsha ') ? ['MISCONF', 'NOSCRIPT'] : ['MISCONF']
+  }
+  // These never wait, so no timeout cancels them.
+  if (/^query \s*(?:begin|start|rollback|set)\b|advisory_unlock/i.test(shape)) return []
+  const hasSnapshot = attempt.requests.some(({ sent }) =>
+    sent.some((one) => /serializable|repeatable read/i.test(one.shape)),
+  )
+  return [
+    ...(/^query \s*(?:commit|end)\b/i.test(shape) ? [] : ['57014']),
+    ...(hasSnapshot ? ['40001'] : []),
+  ]
+}
+
+/** The holder releases while this client waits. */
+function* besideHolder(site: RequestSite, holder: HoldSite, parent: ParentRun): Generator<Move> {
+  const { attempt, atMs, sent } = site
+  const { leaseMs, shortMs, usualMs, fullMs } = parent.times
+  const { enteredMs, releasingMs = 0, revoked } = holder
+  const freesAfterMs = Math.min(RACE_MS, (revoked?.atMs ?? releasingMs) - releasingMs)
+  const between = endWorkAt(holder, (sent[0].handledMs ?? atMs) + 1 - freesAfterMs)
+  yield { ...moveOf('work-ends', 0, between), testsWakeUp: true }
+  const soon = endWorkAt(holder, atMs + RACE_MS / 8)
+  yield moveOf('overtaken', 1, soon, inject(AIMED.pause(aimAt(site, EXECUTED, RACE_MS))))
+  // The request arrives when a later one of the same client has got the lock.
+  const { slow } = lengthsOf(parent)
+  yield moveOf(
+    'slow',
+    2,
+    soon,
+    changeJob(attempt, { workMs: usualMs }),
+    arrive({ atMs: atMs + slow + RACE_MS, workMs: shortMs }),
+    inject(AIMED.late(aimAt(site, UNSENT, slow))),
+  )
+  if (site.previous !== undefined) return
+  const next = arrive({ atMs: enteredMs + fullMs + 0.3 * leaseMs, workMs: shortMs })
+  yield moveOf('gives-up', 2, changeJob(holder, { workMs: fullMs }), ...giveUp(site), next)
+}
+
+/** The hold ends while its own request is under way. */
+function* besideOwnEnd(site: RequestSite, { times, scene }: ParentRun): Generator<Move> {
+  const { atMs, phase } = site
+  const hold = site.attempt as HoldSite
+  const next = arrive({ atMs: atMs + times.leaseMs / 2, workMs: times.shortMs })
+  const ends = phase === 'renewal' ? [endWorkAt(hold, atMs + RACE_MS / 8)] : []
+  const lateReply = inject(AIMED.replyLate(aimAt(site, UNDER_WAY, RACE_MS)))
+  if (scene.isShared === true && scene.scripts.length === 1) {
+    const sibling = arrive({ atMs: atMs + RACE_MS / 4, workMs: times.fullMs })
+    yield moveOf('next-job', 1, ...ends, sibling, next, lateReply)
+  }
+  if (phase !== 'renewal') return
+  for (const ms of [-1, 1])
+    yield { ...moveOf('work-ends', 1, endWorkAt(hold, atMs + ms), next), variant: ms }
+  yield moveOf('overtaken', 1, ...ends, next, lateReply)
+}
+
+export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
+  const { atMs, phase, previous } = site
+  const holder = phase === 'acquire' ? holderBeside(parent.sites, site) : undefined
+  if (holder !== undefined) yield* besideHolder(site, holder, parent)
+  if (phase === 'renewal' || phase === 'release') yield* besideOwnEnd(site, parent)
+  if (previous !== undefined) {
+    const rival = arrive({ atMs, workMs: parent.times.usualMs })
+    if (phase === 'acquire' && holder === undefined) yield moveOf('joins', 3, rival)
+    yield moveOf('race', 0, rival, inject(AIMED.pause(aimAt(site, UNSENT, RACE_MS))))
+  }
+  yield* faultMoves(site, parent)
+  if (phase === 'acquire' && previous === undefined && parent.scene.scripts.length === 1) {
+    // Nothing tells a client without a timeout that its reply will never come.
+    const faults = [
+      ...AIMED.replyLate(aimAt(site, UNDER_WAY, RACE_MS)),
+      ...AIMED.serverPowerLoss(aimAt(site, ANSWERED, lengthsOf(parent).restart)),
+    ]
+    yield leaf({
+      ...moveOf('limit', 12, amend({ keepsData: true }), inject(faults)),
+      seeks: 'stuck',
+    })
+  }
+  for (const error of parent.setup.algorithm.isRealCode === true ? errorsFor(site) : []) {
+    const refusal = inject(refusedWith(error, aimAt(site, UNDER_WAY)))
+    yield { ...moveOf('refused', 1, ...sufferers(site, parent, 0), refusal), variant: error }
+  }
+}

@@ -1,0 +1,113 @@
+/** The roots of a lock, a wrapper, a leader or a semaphore. */
+
+import { RACE_MS } from '../../../engine/endings/hindrances.ts'
+import type { TracedRun } from '../../../engine/requests/traced-requests.ts'
+import { MANY_HOLDS } from '../moves/move.ts'
+import type { SearchedLock } from '../moves/move.ts'
+import { FAULT_MOVES } from '../moves/request-moves.ts'
+import { FIRST } from '../scene.ts'
+import { permitRoots } from './permit-roots.ts'
+import { splitVotes } from './quorum-roots.ts'
+import type { SearchRoot } from './root.ts'
+
+/** PostgreSQL accepts 100 connections by default. */
+const CROWDS = [MANY_HOLDS, 32, 96]
+
+/** The number of jobs that have got a connection and still use it when the first work ends. */
+const connectedIn = ({ facts, requests }: TracedRun): number => {
+  const endMs = facts.find(({ kind }) => kind === 'releasing' || kind === 'denied')?.atMs ?? 0
+  const isRefused = facts.some(({ kind, atMs }) => kind === 'denied' && atMs === endMs)
+  return isRefused
+    ? 0
+    : new Set(requests.flatMap(({ atMs, hold }) => (atMs < endMs ? hold : []))).size
+}
+
+/** More and more jobs at once in one process, until they have fewer connections than jobs. Clients of Redis share one. */
+const crowd = (lock: SearchedLock, [length = 0, ...larger]: readonly number[]): SearchRoot => ({
+  name: 'crowd',
+  scene: {
+    scripts: Array.from({ length }, () => [{ atMs: lock.times.readyMs, workMs: 10, once: true }]),
+    isCrowded: true,
+  },
+  larger: (run) =>
+    larger.length > 0 && 'sql' in lock.setup.algorithm.needs && connectedIn(run) >= length
+      ? crowd(lock, larger)
+      : undefined,
+})
+
+export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Generator<SearchRoot> {
+  const { leaseMs, readyMs: atMs, heldMs, shortMs, usualMs, fullMs, lasts } = lock.times
+  const { sharesProcess, isRealCode, transaction } = lock.setup.algorithm
+  const [brief, usual] = [
+    { atMs, workMs: shortMs },
+    { atMs, workMs: usualMs },
+  ]
+  const waiter = [{ atMs: heldMs, workMs: shortMs }]
+  const atOnce = { scripts: [[brief, brief], [brief, brief], [brief]] }
+  const alone = { scripts: [[brief]] }
+  const renewing = { scripts: [[{ atMs, workMs: fullMs }]] }
+  const waiting = { scripts: [[usual], waiter] }
+
+  yield* permitRoots(lock)
+  yield { name: 'at once', scene: atOnce, first: {} }
+  const work = transaction ? ['refused', 'pause', 'reply-lost', 'late'] : ['refused']
+  yield {
+    name: 'alone',
+    scene: alone,
+    first: { acquire: 'all', work, release: 'all', hold: 'all', end: 'all' },
+  }
+  if (lasts)
+    yield {
+      name: 'alone',
+      scene: renewing,
+      first: { renewal: [...FAULT_MOVES, 'work-ends', 'overtaken'] },
+    }
+  const whileHeld = [
+    'work-ends',
+    'gives-up',
+    'overtaken',
+    'slow',
+    'crash',
+    'lost',
+    'reply-lost',
+    'reply-slow',
+    'restart',
+    'refused',
+  ]
+  yield { name: 'waiter', scene: waiting, focus: 1, first: { acquire: whileHeld, hold: ['long'] } }
+  const rival = [{ atMs: heldMs + RACE_MS, workMs: usualMs }]
+  yield {
+    name: 'rivals',
+    scene: { scripts: [[usual], rival, rival, rival] },
+    focus: 1,
+    first: { acquire: ['race'] },
+  }
+  yield {
+    name: 'heir',
+    scene: {
+      scripts: [[usual], [{ atMs: heldMs + 1.3 * leaseMs, workMs: usualMs }]],
+      faults: [{ kind: 'crash', node: FIRST, at: { node: FIRST, event: 'granted' } }],
+    },
+    isState: true,
+    focus: 1,
+    first: { acquire: ['race', 'crash', 'pause'], hold: ['long', 'tie'] },
+  }
+  yield* splitVotes(lock, voters)
+  if (sharesProcess !== true) return
+
+  const [name, isShared] = ['one process', true]
+  yield { name, scene: { ...atOnce, isShared } }
+  yield {
+    name,
+    scene: { ...alone, isShared },
+    first: { release: ['next-job'], hold: ['too-long', 'frozen'] },
+  }
+  if (lasts) yield { name, scene: { ...renewing, isShared }, first: { renewal: ['next-job'] } }
+  yield {
+    name,
+    scene: { ...waiting, isShared },
+    focus: 1,
+    first: { acquire: ['gives-up'], hold: ['long'] },
+  }
+  if (isRealCode === true) yield crowd(lock, CROWDS)
+}

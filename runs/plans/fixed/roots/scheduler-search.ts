@@ -1,0 +1,148 @@
+/** The search of a scheduler. Each job of a script is one due time, and the edges of a period are sites. */
+
+import type { AnyAlgorithm, Due } from '#algorithms'
+import type { LockNature } from '../../../engine/endings/failed-run.ts'
+import { RACE_MS } from '../../../engine/endings/hindrances.ts'
+import { given } from '../../../engine/plan/defaults.ts'
+import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
+import { WORK_FAILURES } from '../../../engine/plan/plan.ts'
+import type { Plan } from '../../../engine/plan/plan.ts'
+import { AIMED } from '../../../engine/workloads/aimed-faults.ts'
+import {
+  firstDueMs,
+  LATE_PERIODS_MAX,
+  OTHERS_LATE_MS,
+  scaledToPeriod,
+  USUAL_LATE_MS,
+  withDue,
+  WORK_PERIODS_MAX,
+} from '../../../engine/workloads/scheduler/due-plans.ts'
+import type { ClassOverrides } from '../../scenarios/index.ts'
+import { endWorkAt, inject, moveOf } from '../moves/move.ts'
+import { declaredTimes, faultsEndMs, planScene } from '../scene.ts'
+import type { Scene } from '../scene.ts'
+import type { WorkloadSearch } from './root.ts'
+
+const ROUNDS_AFTER = 2
+/** Each period costs a request of each client. */
+const ROUNDS_MAX = 14
+
+/** A client that would ask too late for its due time is only late by the usual amount. */
+const planWithDue = (lock: AnyAlgorithm, scene: Scene, due: Due, options: ClassOverrides): Plan => {
+  const firstMs = firstDueMs(lock, due)
+  const scripts = scene.scripts.length > 1 ? scene.scripts : [...scene.scripts, []]
+  const startMs = scripts.map(([job]) => {
+    const lateMs = Math.round((job?.atMs ?? Infinity) - firstMs)
+    return lateMs <= latestMsOf(due) ? lateMs : latestMsOf(due)
+  })
+  const fitted = scripts.map((jobs) =>
+    jobs.map(({ workMs, fails }) =>
+      // Work that fails after its write may rightly be done again.
+      given({
+        workMs: workMs && Math.min(workMs, WORK_PERIODS_MAX * due.everyMs),
+        fails: fails && WORK_FAILURES[0],
+      }),
+    ),
+  )
+  const plan = planScene(lock, { ...scene, scripts: fitted }, options)
+  const disturbed = Math.ceil((faultsEndMs(scene) - firstMs) / due.everyMs)
+  const rounds = Math.min(
+    ROUNDS_MAX,
+    Math.max(disturbed + ROUNDS_AFTER, 1 + ROUNDS_AFTER, ...fitted.map(({ length }) => length + 1)),
+  )
+  const timed = {
+    ...plan,
+    rounds,
+    workload: { ...plan.workload, startMs },
+    horizonMs: plan.progressWithinMs + due.everyMs,
+  }
+  return { ...withDue(timed, lock, due), faults: plan.faults }
+}
+
+const latestMsOf = ({ everyMs }: Due): number =>
+  Math.floor(Math.min(USUAL_LATE_MS / 2, LATE_PERIODS_MAX * everyMs))
+
+export const schedulerSearch = (
+  usual: LockSetup,
+  nature: LockNature,
+  due: Due,
+  options: ClassOverrides,
+): WorkloadSearch => {
+  const { algorithm } = usual
+  const setup = scaledToPeriod(usual, due)
+  const atMs = firstDueMs(algorithm, due)
+  const times = declaredTimes(setup, nature, atMs, RACE_MS / 2)
+  const turnAt = (ms: number): number => Math.max(0, Math.floor((ms - atMs) / due.everyMs))
+  const edgeAfter = (ms: number): number => atMs + (turnAt(ms) + 1) * due.everyMs
+  const brief = [{ atMs, workMs: times.shortMs }]
+  const faults = [
+    'joins',
+    'race',
+    'crash',
+    'pause',
+    'lost',
+    'reply-lost',
+    'late',
+    'restart',
+    'refused',
+    'over-edge',
+  ]
+  const refused = { scripts: [brief, [{ atMs: atMs + OTHERS_LATE_MS }]] }
+  return {
+    setup,
+    nature,
+    times,
+    turnAt,
+    planOf: (scene) => planWithDue(algorithm, scene, due, options),
+    without: [
+      'alone',
+      'idle',
+      'gives-up',
+      'after-expiry',
+      'after-timeouts',
+      'again-later',
+      'same-tick',
+    ],
+    roots: [
+      { name: 'brief', scene: { scripts: [[{ atMs, workMs: 1 }]] }, first: {} },
+      {
+        name: 'first',
+        scene: { scripts: [brief] },
+        first: { acquire: faults, release: faults, hold: 'all', end: 'all' },
+      },
+      {
+        name: 'first',
+        scene: { scripts: [[{ atMs, workMs: times.fullMs }]] },
+        first: { renewal: [...faults, 'work-ends'] },
+      },
+      {
+        name: 'refused',
+        scene: refused,
+        focus: 1,
+        first: { acquire: ['work-ends', 'overtaken', 'crash', 'refused', 'over-edge'] },
+      },
+    ],
+    /** The client resumes in the next period: before another one asks, and after that one has done the work. */
+    *atRequest(site) {
+      const { client } = site.attempt
+      // By its step, so that the pause falls between reading the clock and sending the request.
+      const before = { node: client, step: site.sent[0].step ?? 1 }
+      for (const afterMs of [1, 2 * latestMsOf(due)]) {
+        const forMs = Math.ceil(edgeAfter(site.atMs) + afterMs - site.atMs)
+        for (const [index, at] of [before, site.atMs + 1].entries()) {
+          const pause = inject(AIMED.pause({ client, servers: [], at, forMs }))
+          yield { ...moveOf('over-edge', 1 + 2 * index, pause), variant: `${index} ${afterMs}` }
+        }
+      }
+    },
+    /** The work ends just before the next due time, or just after it. That due time may be skipped. */
+    *atHold(hold) {
+      for (const ms of usual.holdMaxMs >= 2 * due.everyMs ? [-RACE_MS, RACE_MS] : [])
+        yield {
+          ...moveOf('until-edge', 2, endWorkAt(hold, edgeAfter(hold.enteredMs) + ms)),
+          variant: ms,
+          only: 'safety',
+        }
+    },
+  }
+}

@@ -1,0 +1,42 @@
+/** The contract between the search of a workload, which plans fixed runs, and the runner, which judges them. */
+
+import type { EndingName } from '../../../engine/endings/endings.ts'
+import type { Plan } from '../../../engine/plan/plan.ts'
+import type { RunWithFacts } from '../../../engine/run/recall.ts'
+import type { RunOptions } from '../../../engine/run/run-plan.ts'
+import type { AnyAlgorithm } from '#algorithms'
+import type { Frontier } from './frontier.ts'
+
+export interface FixedRun {
+  readonly plan: Plan
+  /** Its rank in the search, and the number of moves from its root; 0 if left out. */
+  readonly rank?: number
+  readonly depth?: number
+  /** Set if it only looks for this limit, and is needless once that is known. */
+  readonly seeks?: EndingName | undefined
+  /** Set if only these guarantees count in it. */
+  readonly only?: 'safety' | 'liveness' | undefined
+  /** Whether a release in it is aimed between two requests of a waiter. */
+  readonly testsWakeUp?: boolean | undefined
+}
+
+/** Makes a run with as much of its trace as its search needs. */
+export type MakeRun<Done> = (
+  plan: Plan,
+  options: Pick<RunOptions, 'checkers' | 'lines'> & { readonly algorithm: AnyAlgorithm },
+) => Done
+
+export interface SearchRunner {
+  readonly frontier: Frontier
+  /** Whether any run beyond the first level may follow. */
+  readonly goesDeeper: boolean
+  /** The kinds of requests that got a move, each with whether a run without faults has sent it. */
+  readonly kinds: Map<string, boolean>
+  /** Whether the command allows the faults and settings of a plan. */
+  allows(plan: Plan): boolean
+  /** Makes and judges a run; undefined if it was left out, or the code under test failed. */
+  play<Done extends RunWithFacts>(
+    run: FixedRun,
+    make: MakeRun<Done>,
+  ): (Done & { readonly showsDefect: boolean }) | undefined
+}
