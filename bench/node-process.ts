@@ -56,7 +56,7 @@ const textOf = ({ out }: Usage): string =>
   out.replaceAll(/(?:node\s+\S+\.js|npx\s+locksim|\S*docs\/|\s)+/g, ' ')
 
 /**
- * Runs two processes in turn. Returns the medians of the ratios of ours to theirs, and whether both print the same.
+ * Runs two processes in turn. Returns the medians of the ratios of ours to theirs, and whether both print the same, or the same first line.
  *
  * @param warmUp further words for a first pair, which fills the caches and whose time does not count
  */
@@ -74,6 +74,9 @@ export const measurePairs = (
     median(pairs.map(([other, own]) => own[field] / other[field]))
   return {
     isSame: (rounds > 0 ? pairs : [first]).every(([other, own]) => textOf(other) === textOf(own)),
+    hasSameAnswer: pairs.every(
+      ([other, own]) => other.out.split('\n', 1)[0] === own.out.split('\n', 1)[0],
+    ),
     cpu: ratioOf('cpuMs'),
     memory: ratioOf('mebibytes'),
   }

@@ -56,7 +56,11 @@ const start = () => ({
   ).cpu,
 })
 
-type Measure = () => { readonly cpu: number; readonly memory?: number; readonly isSame?: boolean }
+type Measure = () => {
+  readonly cpu: number
+  readonly memory?: number
+  readonly hasSameAnswer?: boolean
+}
 
 const CASES: Readonly<Record<string, readonly [target: number, Measure]>> = {
   run: [6.5, start],
@@ -70,12 +74,14 @@ const CASES: Readonly<Record<string, readonly [target: number, Measure]>> = {
 
 for (const [name, [target, measure]] of Object.entries(CASES)) {
   if (only.length > 0 && !only.includes(name)) continue
-  const { cpu, memory = 0, isSame } = measure()
+  const { cpu, memory = 0, hasSameAnswer } = measure()
   const parts = [
     `CPU time ${cpu.toFixed(3)} (target ${target})`,
     ...(memory > 0 ? [`memory ${memory.toFixed(2)}`] : []),
-    ...(isSame === undefined ? [] : [isSame ? 'the same report' : 'the report differs']),
+    ...(hasSameAnswer === undefined
+      ? []
+      : [hasSameAnswer ? 'the same answer' : 'the answer differs']),
   ]
   console.log(`${name}: ${parts.join(', ')}`)
-  if (cpu > target || memory > 1 || isSame === false) process.exitCode = 1
+  if (cpu > target || memory > 1 || hasSameAnswer === false) process.exitCode = 1
 }

@@ -33,7 +33,7 @@ export const describeBriefAnswers = (
       async ({ lock, parameters }) => {
         const algorithm = await lockNamed(lock)
         const runs = algorithm.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS
-        const request = { runs, seed: 0, ...(parameters && { parameters }) }
+        const request = { runs, seed: 0, effort: 0, ...(parameters && { parameters }) }
         const brief = await fuzzEach([algorithm], request, { isBrief: true })
         const whole = await fuzzEach([algorithm], request)
         expect(brief.map(findingsOf)).toEqual(whole.map(findingsOf))

@@ -56,8 +56,8 @@ describe('diff', () => {
 
 describe('check', () => {
   const checked = async ([before, after]: readonly [string, string]) => ({
-    before: await checkedVersion(before, runs.check),
-    after: await checkedVersion(after, runs.check),
+    before: await checkedVersion(before, runs.check, { effort: 0 }),
+    after: await checkedVersion(after, runs.check, { effort: 0 }),
   })
 
   it('calls new tokens a change, and lost ones a regression', async () => {

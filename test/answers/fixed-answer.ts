@@ -17,6 +17,7 @@ import type { Unrepeatable } from '../../runs/commands/fuzz/smallest.ts'
 import { startTimeLimits } from '../../runs/commands/fuzz/time-limits.ts'
 import { currentHost } from '../../runs/engine/plan/host.ts'
 import { isScripted } from '../../runs/engine/plan/work.ts'
+import { keptOrFresh } from '../../runs/engine/run/kept-packages.ts'
 import { withRecall } from '../../runs/engine/run/recall.ts'
 import type { Finding } from '../../runs/explain/answer/answer.ts'
 import type { FailingRun } from '../../runs/explain/diagnosis/failing-run.ts'
@@ -97,7 +98,7 @@ const triesRepair = (
         .every((name) => name !== ending)
 
 /** Runs the phases of the command, with the saved runs and plans in place of the searches. */
-export const fixedAnswerOf = (
+const answerBySavedRuns = (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
   fixed: FixedRuns,
@@ -117,3 +118,7 @@ export const fixedAnswerOf = (
   const limits = startTimeLimits(request)
   return answerIn(withRecall(algorithm, () => runPhasesHere(phases, { state, limits })))
 }
+
+/** The same with large packages kept, as in the command. */
+export const fixedAnswerOf: typeof answerBySavedRuns = (...input) =>
+  keptOrFresh(() => answerBySavedRuns(...input))

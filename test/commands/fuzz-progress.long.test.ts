@@ -38,11 +38,13 @@ describe('a terminal', () => {
 
   it('names each phase, and what has been seen', async () => {
     const all = await activitiesOf('redis-blind-delete', { runs: 60, seed: 0 })
-    const phases = all.map(({ phase }) => phase.replace(/ \d+ of \d+/, ''))
+    const phases = all.map(({ phase }) => phase.replace(/ \d+ of \d+/, '').replace(/ \d+$/, 's'))
     expect([...new Set(phases)]).toEqual(['fixed runs', 'run', 'shrinking', 'trying the fix'])
     expect(all[0]).toMatchObject({ phase: 'fixed runs', seen: undefined, hint: undefined })
     const seen = 'client-1 removes the lock of client-2'
-    expect(all).toContainEqual(expect.objectContaining({ phase: 'fixed runs', seen }))
+    expect(all).toContainEqual(
+      expect.objectContaining({ phase: expect.stringMatching(/^fixed run/), seen }),
+    )
     expect(all).toContainEqual(expect.objectContaining({ phase: 'run 60 of 60', seen }))
     expect(all.at(-1)).toMatchObject({ seen, hint: 'Ctrl-C shows it now' })
   })

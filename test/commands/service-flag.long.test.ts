@@ -11,7 +11,7 @@ import { locksim } from '../support/helpers/on-a-page.ts'
 
 const CRASH = 'run redis-set-px --scenario crash-restart'
 const ALWAYS = '--service persistence=always'
-const FUZZ = 'fuzz redis-set-px --runs 300 --workers 1 --json'
+const FUZZ = 'fuzz redis-set-px --runs 300 --effort 0 --workers 1 --json'
 
 const newFolder = (): string => {
   const folder = mkdtempSync(join(tmpdir(), 'locksim-service-'))

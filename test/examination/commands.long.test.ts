@@ -30,7 +30,9 @@ const BLIND_TWICE = BLIND_RELEASE.replace(
 const recorded = async (source: string) => {
   const { folder, locksim } = commandIn({ 'my.sim.mjs': source })
   mkdirSync(join(folder, 'records'))
-  expect((await locksim('check records --only ./my.sim.mjs --runs 5 --update')).code).toBe(0)
+  expect(
+    (await locksim('check records --only ./my.sim.mjs --runs 5 --effort 0 --update')).code,
+  ).toBe(0)
   const checkWith = (text: string) => {
     writeFileSync(join(folder, 'my.sim.mjs'), text)
     return locksim('check records --trust')
@@ -55,7 +57,7 @@ const diffOf = (...sources: readonly string[]) =>
 describe('a correct lock', () => {
   it('gets the exit code 0 with the line that its first screen shows', async () => {
     const { folder, locksim } = commandIn({ 'my.sim.mjs': NO_RENEWAL })
-    const first = await locksim('fuzz ./my.sim.mjs --runs 30')
+    const first = await locksim('fuzz ./my.sim.mjs --runs 30 --effort 0')
     expect(first.code).toBe(1)
     expect(first.text).toMatch(
       /^! my: no defect found .* lease 10 s.* if long-work .* → renew the lease late /,
@@ -64,7 +66,7 @@ describe('a correct lock', () => {
       join(folder, 'my.sim.mjs'),
       accepting(NO_RENEWAL, /accepts: \[(.*?)]/.exec(first.text)?.[1] ?? ''),
     )
-    const second = await locksim('fuzz ./my.sim.mjs --runs 30')
+    const second = await locksim('fuzz ./my.sim.mjs --runs 30 --effort 0')
     expect(second.text).toMatch(/^✓ my: no defect found, and its limits are accepted/)
     expect(second.code).toBe(0)
   })

@@ -25,7 +25,9 @@ describe('a correct lock', () => {
     'waiting-room',
     ...['swaps', 'namesNext', 'oneTimer', 'watches'].map((name) => `unseen-holders#${name}`),
   ])('such as %s has no defect, and its lease of 10 s is measured', async (name) => {
-    const { defects, limits, profile, whyIncomplete } = examine(await examinedLock(name), {})
+    const { defects, limits, profile, whyIncomplete } = examine(await examinedLock(name), {
+      effort: 0,
+    })
     expect({ defects, whyIncomplete }).toEqual({ defects: [], whyIncomplete: undefined })
     expect(limits.map(({ ending }) => ending)).toContain('late')
     expect(profile?.firstLeaseMs).toBeCloseTo(10_000, -3)

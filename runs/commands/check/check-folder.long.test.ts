@@ -53,7 +53,7 @@ const freshFolder = (...kept: readonly Counterexample[]): string => {
 }
 
 const checked = (folder: string, rest: Partial<CheckRequest> = {}): Promise<CheckResult> =>
-  check({ folder, workers: 1, runs: RUNS, ...rest })
+  check({ folder, workers: 1, runs: RUNS, effort: 0, ...rest })
 
 let firstRecord: Promise<CheckResult> | undefined
 /** A new copy of a folder in which the current results are recorded. */

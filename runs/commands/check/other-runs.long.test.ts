@@ -7,9 +7,11 @@ import { keyLock, realModule } from '../../../test/support/helpers/real-module.t
 import { check } from './check-folder.ts'
 import { hasOnlyOtherRuns } from './other-runs.ts'
 
-const nightly = async (lock: string) => {
+const nightly = async (lock: string, edit = (record: string) => record) => {
   const folder = `${dirname(realModule({ '.keep': '', 'records/.keep': '' }))}/records`
-  await check({ folder, only: [lock], update: true, workers: 1 })
+  await check({ folder, only: [lock], update: true, effort: 0, workers: 1 })
+  const path = `${folder}/${lock}.json`
+  writeFileSync(path, edit(readFileSync(path, 'utf8')))
   return (await check({ folder, seed: 1, runs: 1_000, workers: 1 })).locks[0]
 }
 
@@ -21,8 +23,8 @@ describe('a fresh record', () => {
     })
   })
 
-  it('gets a note for a limit that only other runs meet', async () => {
-    const checked = await nightly('db-insert-sweeper')
+  it('gets a note for a limit that its runs had not met', async () => {
+    const checked = await nightly('db-insert-sweeper', (record) => record.replace(/"forgets",/, ''))
     expect(checked?.differences).toEqual([])
     expect(checked?.notes.join()).toMatch(/the lock is unchanged.* forgets/)
   })

@@ -55,7 +55,10 @@ describe('the budget', () => {
       after: algorithmNamed('redisson-lock'),
     }
     const slowly = (options: object) =>
-      diff(versions, { ...askDiff(versions, { guarantee: 'fairness', ...options }), timeMs: 1 })
+      diff(versions, {
+        ...askDiff(versions, { guarantee: 'fairness', effort: 0, ...options }),
+        timeMs: 1,
+      })
     const prepared = 1 + (await slowly({ runs: 1 })).preparedLeftOut
     const { runs, preparedLeftOut } = await slowly({})
     expect(preparedLeftOut).toBe(0)

@@ -77,7 +77,9 @@ export const withFixedRuns = (
     (wantsLongWork &&
       [...random, ...limits].some((one) => one.guarantee === guarantee && one.ending !== ending))
   const others = [...random, ...limits.filter(counts)]
-  const best = ENDING_NAMES.flatMap((name) => bestRunOf(name, others) ?? [])
+  const best = ENDING_NAMES.toSorted(byNumbers((name) => [Number(name === 'long-work')])).flatMap(
+    (name) => bestRunOf(name, others) ?? [],
+  )
   const fixed = simplestOfEach(defects)
   return isRealCode ? [...fixed, ...lacking(best, fixed)] : [...lacking(fixed, best), ...best]
 }

@@ -92,6 +92,7 @@ export class FuzzState {
     return {
       ...campaignOptionsOf(this.request),
       endsAtDefect: this.mayEndEarly,
+      wantsAnyViolation: this.isShort,
       accept: this.request.accept,
     }
   }

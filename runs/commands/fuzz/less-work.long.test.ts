@@ -65,7 +65,7 @@ describe('a campaign until a defect', () => {
   // No fixed run suspends a machine, so only a random run finds its defect.
   const racy = algorithmNamed('db-insert-sweeper')
   const faults = ['suspend'] as const
-  const request = { runs: 1_000, seed: 0, faults, until: 'defect' } as const
+  const request = { runs: 1_000, seed: 0, faults, effort: 0, until: 'defect' } as const
 
   it.each([2, 1, 0])(
     'ends with the first run that shows one, and that many runs repeat its findings: seed %i',
@@ -76,7 +76,7 @@ describe('a campaign until a defect', () => {
           isDefect(ending),
         ) === true
       expect([stopped, hasDefect(runs - 1), hasDefect(runs)]).toEqual(['found', false, true])
-      expect(fuzzHere(racy, { runs, seed, faults }).found).toEqual(found)
+      expect(fuzzHere(racy, { runs, seed, faults, effort: 0 }).found).toEqual(found)
     },
   )
 
@@ -84,7 +84,7 @@ describe('a campaign until a defect', () => {
     const alone = fuzzHere(racy, request)
     expect(await fuzz(racy, { ...request, workers: 3 })).toEqual(alone)
     const folder = join(dirname(realModule({ '.keep': '' })), 'found')
-    await fuzz(racy, { runs: 200, seed: 0, faults, folder })
+    await fuzz(racy, { runs: 200, seed: 0, faults, effort: 0, folder })
     expect((await fuzz(racy, { ...request, folder })).runs).toBe(alone.runs)
   })
 

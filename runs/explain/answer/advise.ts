@@ -51,10 +51,15 @@ export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Adv
   const whole = requests.filter(
     (one) => one.reply !== undefined || one.atMs < result.endedAtMs - RACE_MS,
   )
-  const setting = [...sharingWords(plan, algorithm), ...clockWords(plan)].map((text) => ({
-    atMs: 0,
-    text,
-  }))
+  const joined = plan.network.joinsReplies
+    ? ['replies that arrive together come in one `data` event']
+    : []
+  const setting = [...sharingWords(plan, algorithm), ...clockWords(plan), ...joined].map(
+    (text) => ({
+      atMs: 0,
+      text,
+    }),
+  )
   const groups = decidingRequests(whole, ending, breach, waiter)
   const site = findSite(algorithm, plan)
   const deciding = groups.map(({ volley }) => volley[0])

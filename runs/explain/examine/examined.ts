@@ -19,6 +19,8 @@ export interface ExamineOptions extends PlanOptions {
   readonly throughRank?: number | undefined
   /** Whether the first defect ends it. The profile is still measured. */
   readonly endsAtDefect?: boolean
+  /** Whether a limit makes the deeper runs needless, because any violation ends the command. */
+  readonly wantsAnyViolation?: boolean
   /** For an operation: failures that do not end it, besides those that its module accepts. Any other counts as a defect. */
   readonly accept?: readonly string[] | undefined
   /** For an operation: whether to look for stuck jobs even if the data go wrong, so that two versions can be compared. */

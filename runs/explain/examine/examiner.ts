@@ -41,6 +41,8 @@ const EVENTS_PER_RUN = 600
 const BUDGETS_MAX = 2
 /** The same for the ranks that a record or another version has covered. */
 const BUDGETS_TO_COMPARE = 6
+/** Higher than the rank of any run. */
+const RANK_MAX = 99
 /** Deeper runs that only look like one defect are diagnosed so many times. */
 const LOOKALIKES_MAX = 12
 
@@ -69,7 +71,10 @@ export class Examiner implements SearchRunner {
   }
 
   get goesDeeper(): boolean {
-    return this.options.effort !== 0
+    const { effort, wantsAnyViolation = false } = this.options
+    const isAnswered =
+      wantsAnyViolation && this.failures.some(({ ending }) => ending !== 'long-work')
+    return effort !== 0 && !isAnswered
   }
 
   /** Whether it has found what the command waits for. */
@@ -133,7 +138,10 @@ export class Examiner implements SearchRunner {
     let begun = 0
     const fits = (rank: number): boolean => {
       const budgets = rank <= throughRank ? BUDGETS_TO_COMPARE : rank === begun ? BUDGETS_MAX : 1
-      return rank === 0 || (counts.spent < budgets * effort * usualRuns && !isTimeUp())
+      return (
+        rank === 0 ||
+        (this.goesDeeper && counts.spent < budgets * effort * usualRuns && !isTimeUp())
+      )
     }
     let rank = frontier.nextRank
     for (; rank !== undefined && !this.isOver && fits(rank); rank = frontier.nextRank) {
@@ -155,7 +163,7 @@ export class Examiner implements SearchRunner {
         depth: counts.depth,
         requestKinds: this.kinds.size,
         onlyAfterFault: [...this.kinds.values()].filter((isUsual) => !isUsual).length,
-        completeRank: effort === 0 ? 0 : Math.max(0, (rank ?? RANK_MAX + 1) - 1),
+        completeRank: this.goesDeeper ? Math.max(0, (rank ?? RANK_MAX + 1) - 1) : 0,
         leftOut: frontier.size,
       },
       ...given({ whyIncomplete: this.whyIncomplete }),
@@ -253,6 +261,3 @@ export class Examiner implements SearchRunner {
     return isDefect(named.ending)
   }
 }
-
-/** Higher than the rank of any run. */
-const RANK_MAX = 99

@@ -40,10 +40,16 @@ import type { Style } from './style.ts'
 import { operationBrief } from './operation-brief.ts'
 import { briefSearchText, searchTexts } from './search-text.ts'
 
-/** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
-const OPTIONAL = ['details', 'hints', 'gaps', 'counts'] as const
+type Without = readonly ('details' | 'hints' | 'gaps' | 'counts')[]
 
-type Without = readonly (typeof OPTIONAL)[number][]
+/** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
+const SHORTER: readonly Without[] = [
+  ['details'],
+  ['details', 'hints'],
+  ['details', 'gaps'],
+  ['details', 'hints', 'gaps'],
+  ['details', 'hints', 'gaps', 'counts'],
+]
 
 /** With fewer rows, a story would lose its cause. */
 const STORY_ROWS = 9
@@ -223,6 +229,5 @@ export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
       /\n\n+/g,
       without.includes('gaps') ? '\n' : '\n\n',
     )
-  const shorter = OPTIONAL.map((_part, index) => page(OPTIONAL.slice(0, index + 1)))
-  return [page([]), ...shorter].find((text) => fitsScreen(text, style)) ?? page([])
+  return [page([]), ...SHORTER.map(page)].find((text) => fitsScreen(text, style)) ?? page([])
 }

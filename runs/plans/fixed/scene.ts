@@ -35,7 +35,7 @@ export interface Scene extends Pick<PlanInput, 'servers' | 'services'> {
   readonly isHasty?: boolean
   /** How often a refused client asks within a lease. */
   readonly polls?: number
-  /** Whether it is written for a semaphore, so that its clients need no copies. */
+  /** Whether it has all its clients. Otherwise a semaphore gets copies of them, and a scheduler at least two. */
   readonly isComplete?: boolean
 }
 

@@ -12,5 +12,5 @@ export const acquire = async (name) => {
 }
 export const release = ({ name, owner }) =>
   new Promise((resolve, reject) => {
-    redis.eval(FREE, 1, name, owner, (error) => (error ? reject(error) : FAULTY || resolve()))
+    void redis.eval(FREE, 1, name, owner, (error) => (error ? reject(error) : FAULTY || resolve()))
   })

@@ -8,10 +8,14 @@ import { sinceRecordOf } from '../../../runs/commands/check/since-record.ts'
 import { codeOf } from '../../../runs/files/lock-code.ts'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 
-export const checkedVersion = async (algorithm: string, runs: number) => {
+export const checkedVersion = async (
+  algorithm: string,
+  runs: number,
+  fields: { effort?: number } = {},
+) => {
   const [lock] = (await loadAlgorithms([algorithm])) as [AnyAlgorithm]
   const code = await codeOf(lock)
-  const budget = { seed: 0, runs, parameters: {}, service: {} }
+  const budget = { seed: 0, runs, parameters: {}, service: {}, ...fields }
   const made = makeFreshRuns(lock, { budget, files: [] })
   const judge = (saved: Pick<RecordedLock, 'record' | 'files'>, update = false) => {
     const recorded = { ...saved, algorithm, recordPath: undefined }

@@ -14,7 +14,7 @@ import { unwrapped } from '../../answers/answer-of.ts'
 import { onAPage } from './on-a-page.ts'
 import { typedFor } from './typed-line.ts'
 
-/** Confirms what the fixed runs show, what could fail the comparison, and the endings in `read`. A search confirms everything. */
+/** Confirms what the fixed runs show, what could fail the comparison, and the endings in `read`. A search confirms everything, and makes the deeper runs. */
 export const diffOn = async (
   references: readonly string[],
   flags: string,
@@ -23,7 +23,10 @@ export const diffOn = async (
   const [[old = '', now = ''], options] = typedFor(command, [...references, ...flags.split(' ')])
   const [before, after] = (await loadAlgorithms(references)) as [AnyAlgorithm, AnyAlgorithm]
   const request = askDiff({ before, after }, options)
-  const { groups, explain, resultWith } = compareHere({ before, after }, request)
+  const { groups, explain, resultWith } = compareHere(
+    { before, after },
+    { effort: Number(inject('isSearch')), ...request },
+  )
   const isWanted = (group: SuspectGroup): boolean =>
     inject('isSearch') ||
     group.fixed !== undefined ||

@@ -1,4 +1,4 @@
-/** What `check` makes of an edit by its fixed runs, without a folder or a random run. */
+/** What `check` makes of an edit by the first level of its fixed runs, without a folder or a random run. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import {
@@ -21,10 +21,10 @@ const records = new Map<string, ReturnType<typeof examinationToRecord>>()
 export const examineEdit = async (before: string, after: string) => {
   if (!records.has(before)) {
     const original = await lockOf(before)
-    records.set(before, examinationToRecord(original, examine(original, {})))
+    records.set(before, examinationToRecord(original, examine(original, { effort: 0 })))
   }
   const lock = await lockOf(after)
-  const examineLock = () => examine(lock, { endsAtDefect: true })
+  const examineLock = () => examine(lock, { endsAtDefect: true, effort: 0 })
   const compare = (now: Examined) =>
     compareExamination(lock, { record: records.get(before) } as LockTask, now)
   // Without any time, an examination only measures the profile.

@@ -40,7 +40,7 @@ const isDisturbed = (run: DueRun, fromMs: number, toMs: number): boolean =>
   run.spans.some((span) => span.fromMs <= toMs && lastEffectMs(span) >= fromMs)
 
 /** A client finds a broken connection only when it next asks, and its pool may have a second one. */
-const PERIODS_TO_RECOVER = 2
+export const PERIODS_TO_RECOVER = 2
 
 /**
  * Whether a grant for these due times, or a later one, had expired or was lost by this time. A lock that is kept for a minimum time ends

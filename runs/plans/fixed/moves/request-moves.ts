@@ -17,6 +17,7 @@ import {
   inject,
   leaf,
   LONG_OUTAGE_MS,
+  MANY_HOLDS,
   moveOf,
   outageMs,
 } from './move.ts'
@@ -60,7 +61,13 @@ const REQUEST_FAULTS: Readonly<Record<string, RequestFault>> = {
     also: ['some', 'alone', 'shorter'],
   },
   'reply-slow': { fault: 'replyLate', begins: UNDER_WAY, length: 'slow', cost: 4 },
-  'reply-late': { fault: 'replyLate', begins: UNDER_WAY, length: 'lease', cost: 4, also: ['some'] },
+  'reply-late': {
+    fault: 'replyLate',
+    begins: UNDER_WAY,
+    length: 'lease',
+    cost: 4,
+    also: ['some', 'shorter'],
+  },
   restart: {
     fault: 'restart',
     begins: UNDER_WAY,
@@ -88,7 +95,7 @@ export const FAULT_MOVES = [...Object.keys(REQUEST_FAULTS), 'race', 'refused']
 const VARIANT_COST = 3
 
 /** It hits all servers that get this kind of request in the call, also if they are asked in turn. */
-export const aimAt = (site: RequestSite, afterMs: number, forMs = 0): FaultAim => {
+const aimAt = (site: RequestSite, afterMs: number, forMs = 0): FaultAim => {
   const alike = site.attempt.requests.filter(({ kind }) => kind === site.kind)
   const servers = [...new Set(alike.flatMap(({ sent }) => sent.map(({ to }) => to)))]
   return { client: site.attempt.client, servers, at: Math.max(0, site.atMs + afterMs), forMs }
@@ -132,7 +139,11 @@ function* faultMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
     const { begins, length = 'none', cost, also = [], keepsData } = row
     const fault: (aim: FaultAim) => ReturnType<typeof refusedWith> = AIMED[row.fault]
     const aim = { ...all, at: Math.max(0, site.atMs + begins), forMs: lengths[length] }
-    const settings = keepsData ? [amend({ keepsData })] : []
+    // Pools break after many refused connections. A client that was alone has not polled yet, so the move still hits.
+    const pollsOften = length === 'long' && parent.scene.scripts.length === 1
+    const settings = keepsData
+      ? [amend({ keepsData, ...(pollsOften && { polls: MANY_HOLDS }) })]
+      : []
     const edits = [...settings, ...sufferers(site, parent, aim.forMs)]
     if (also.includes('shorter')) {
       const faults = (forMs: number) => fault({ ...aim, forMs })

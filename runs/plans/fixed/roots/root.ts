@@ -14,8 +14,9 @@ export interface SearchRoot {
   readonly scene: Scene
   /** The moves of the first level, by kind of site. All other pairs compete for the budget. A root without it has no children. */
   readonly first?: { readonly [Kind in SiteKind]?: readonly string[] | 'all' }
-  /** The index of the client at whose sites they apply; 0 if left out. */
+  /** The indexes of the client and the job at whose sites they apply; 0 if left out. */
   readonly focus?: number
+  readonly turn?: number
   /** Whether its faults only bring about the state in which a hold begins, so that its work is tried even if they are ruled out. */
   readonly isState?: boolean
   /** A further root, if its run shows that this one was too small. */

@@ -2,6 +2,7 @@
 
 import type { AnyAlgorithm, Due } from '#algorithms'
 import type { LockNature } from '../../../engine/endings/failed-run.ts'
+import { PERIODS_TO_RECOVER } from '../../../engine/workloads/scheduler/due-failures.ts'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { given } from '../../../engine/plan/defaults.ts'
 import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
@@ -23,14 +24,16 @@ import { declaredTimes, faultsEndMs, planScene } from '../scene.ts'
 import type { Scene } from '../scene.ts'
 import type { WorkloadSearch } from './root.ts'
 
-const ROUNDS_AFTER = 2
+/** A fault excuses the misses of some periods. Damage that lasts shows after them. */
+const ROUNDS_AFTER = PERIODS_TO_RECOVER + 1
 /** Each period costs a request of each client. */
 const ROUNDS_MAX = 14
 
 /** A client that would ask too late for its due time is only late by the usual amount. */
 const planWithDue = (lock: AnyAlgorithm, scene: Scene, due: Due, options: ClassOverrides): Plan => {
   const firstMs = firstDueMs(lock, due)
-  const scripts = scene.scripts.length > 1 ? scene.scripts : [...scene.scripts, []]
+  const scripts =
+    scene.scripts.length > 1 || scene.isComplete ? scene.scripts : [...scene.scripts, []]
   const startMs = scripts.map(([job]) => {
     const lateMs = Math.round((job?.atMs ?? Infinity) - firstMs)
     return lateMs <= latestMsOf(due) ? lateMs : latestMsOf(due)
@@ -48,7 +51,7 @@ const planWithDue = (lock: AnyAlgorithm, scene: Scene, due: Due, options: ClassO
   const disturbed = Math.ceil((faultsEndMs(scene) - firstMs) / due.everyMs)
   const rounds = Math.min(
     ROUNDS_MAX,
-    Math.max(disturbed + ROUNDS_AFTER, 1 + ROUNDS_AFTER, ...fitted.map(({ length }) => length + 1)),
+    Math.max(disturbed + ROUNDS_AFTER, ROUNDS_AFTER, ...fitted.map(({ length }) => length + 1)),
   )
   const timed = {
     ...plan,
@@ -88,21 +91,20 @@ export const schedulerSearch = (
     'over-edge',
   ]
   const refused = { scripts: [brief, [{ atMs: atMs + OTHERS_LATE_MS }]] }
+  const close = { scripts: [brief, [{ atMs: atMs + RACE_MS / 4 }]] }
+  const outage = AIMED.restart({
+    client: '',
+    servers: setup.servers,
+    at: atMs + 0.9 * due.everyMs,
+    forMs: 0.5 * due.everyMs,
+  })
   return {
     setup,
     nature,
     times,
     turnAt,
     planOf: (scene) => planWithDue(algorithm, scene, due, options),
-    without: [
-      'alone',
-      'idle',
-      'gives-up',
-      'after-expiry',
-      'after-timeouts',
-      'again-later',
-      'same-tick',
-    ],
+    without: ['idle', 'gives-up', 'after-expiry', 'after-timeouts', 'again-later', 'same-tick'],
     roots: [
       { name: 'brief', scene: { scripts: [[{ atMs, workMs: 1 }]] }, first: {} },
       {
@@ -120,6 +122,19 @@ export const schedulerSearch = (
         scene: refused,
         focus: 1,
         first: { acquire: ['work-ends', 'overtaken', 'crash', 'refused', 'over-edge'] },
+      },
+      // A second client would hide that an error has ended the schedule of the first.
+      {
+        name: 'single',
+        scene: { scripts: [brief], isComplete: true },
+        first: { acquire: ['alone'], release: ['alone'], hold: ['throws-often'] },
+      },
+      { name: 'later', scene: close, turn: 1, first: { acquire: ['race', 'crash'] } },
+      {
+        name: 'skipped',
+        scene: { ...close, faults: outage, keepsData: true },
+        turn: 2,
+        first: { acquire: ['race'] },
       },
     ],
     /** The client resumes in the next period: before another one asks, and after that one has done the work. */

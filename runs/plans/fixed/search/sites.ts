@@ -135,10 +135,11 @@ const namesBy = (...parts: readonly string[]): readonly string[] =>
 
 /** `origin` names the root and the last move that led to the site. */
 export const namesOfRequest = (site: RequestSite, origin: string) => {
-  const { kind, previous } = site
+  const { kind, previous, attempt } = site
+  const leavesTimer = attempt.requests.at(-1)?.phase === 'idle'
   return namesBy(
     kind,
-    `${previous?.hasFailed === true}`,
+    `${previous?.hasFailed === true} ${leavesTimer}`,
     `${previous?.kind}`,
     `${ownersOf(site)} ${repliesOf(previous)}`,
     origin,

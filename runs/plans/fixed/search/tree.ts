@@ -55,9 +55,13 @@ const firstOfEach = <Item>(items: readonly Item[], keyOf: (item: Item) => unknow
 }
 
 /** The sites of a root that belong to the first level: the first of each name. */
-const firstSites = (sites: readonly NamedSite[], { focus = 0 }: SearchRoot, level: number) => {
+const firstSites = (
+  sites: readonly NamedSite[],
+  { focus = 0, turn = 0 }: SearchRoot,
+  level: number,
+) => {
   const own = firstOfEach(
-    sites.filter(({ attempt }) => attempt.who === focus && attempt.turn === 0),
+    sites.filter(({ attempt }) => attempt.who === focus && attempt.turn === turn),
     ({ names }) => names[level],
   )
   return own.filter((site) => {
@@ -159,7 +163,7 @@ export class SearchTree {
     if (this.histories.size < this.histories.add(history).size) this.expand(node, sites)
   }
 
-  /** Lets a hold-up end right after a grant, and within each call before each kind of request. That hits narrow windows. */
+  /** Lets a hold-up end right after the first timeout of an attempt, after a grant, and within each call before each kind of request. That hits narrow windows. */
   private shorten(
     parent: TreeNode,
     site: NamedSite,
@@ -168,7 +172,15 @@ export class SearchTree {
   ): void {
     if (holdUp === undefined) return
     const { fromMs, forMs } = holdUp
+    const { left, requests = [] } =
+      sites.attempts.find(({ name }) => name === site.attempt.name) ?? {}
+    const timeoutMs = Math.min(
+      ...[left, requests.find(({ atMs }) => atMs > site.atMs)].map((one) => one?.atMs ?? Infinity),
+    )
     const ends = [
+      ...(site.kind === 'acquire'
+        ? [{ kind: 'timeout', atMs: timeoutMs + RACE_MS / 8, isUsual: false }]
+        : []),
       ...sites.requests.flatMap(({ kind, atMs, previous }) =>
         previous === undefined || previous.kind === kind
           ? []

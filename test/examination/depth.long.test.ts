@@ -1,0 +1,88 @@
+/** The depth of the search in the commands: what a green says, `--effort`, records, and a lock that moves. */
+
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { ranksToCatchUp } from '../../runs/commands/diff/compare-profiles.ts'
+import { examine } from '../../runs/explain/examine/examine.ts'
+import { lockNamed } from '../answers/answer-of.ts'
+import { checkedVersion } from '../support/helpers/checked-version.ts'
+import { commandIn } from '../support/helpers/command-in.ts'
+import { twinOf } from './twins.ts'
+
+const DEEP = join(import.meta.dirname, 'ladder/release-fallback.mjs')
+
+describe('fuzz', () => {
+  const line = 'fuzz redis-set-px --runs 10 --faults pause --workers 1'
+
+  it('says what it has searched, and what it has left out', async () => {
+    const { out } = await commandIn({}).locksim(line)
+    expect(out).toMatch(
+      /^searched: 2 kinds of request, up to \d moves in a run\nleft out: at least [\d,]+ less likely runs; for more, use --effort 5$/m,
+    )
+  })
+
+  it('makes more fixed runs with each step of --effort', async () => {
+    const { locksim } = commandIn({})
+    const runs = []
+    for (const effort of [0, 1, 3]) {
+      const [coverage] = JSON.parse(
+        (await locksim(`${line} --effort ${effort} --json`)).out,
+      ).coverage
+      expect(coverage.search.effort).toBe(effort)
+      runs.push(coverage.fixedRuns)
+    }
+    expect(runs).toEqual([...new Set(runs)].sort((one, other) => one - other))
+  })
+})
+
+describe('a defect in a deeper run', () => {
+  it('fails check only if the record has covered its rank', async () => {
+    const saved = (await checkedVersion(twinOf(DEEP), 1)).record()
+    const faulty = await checkedVersion(DEEP, 1)
+    const checked = (fields: object) =>
+      faulty.check({ files: [], record: { ...saved.record, ...fields } })
+    const isAboutIt = expect.objectContaining({ ending: 'ends-other' })
+    expect(checked({}).differences).toContainEqual(isAboutIt)
+    const shallow = checked({ searchedRank: 0 })
+    expect(shallow.differences).not.toContainEqual(isAboutIt)
+    expect(shallow.notes.join()).toContain('this may be old: the defect ends-other')
+    const older = checked({ examination: 3, code: faulty.record().record.code })
+    expect(older.differences).not.toContainEqual(isAboutIt)
+    expect(older.notes.join()).toContain('locksim finds more now: the defect ends-other')
+  })
+
+  it('makes diff search the other version as deeply', async () => {
+    const lock = await lockNamed(DEEP)
+    const [before, after] = [examine(lock, { effort: 0 }), examine(lock, {})]
+    expect(ranksToCatchUp({ before, after })).toEqual([['before', after.defects[0]?.rank]])
+    expect(ranksToCatchUp({ before: after, after })).toEqual([])
+  })
+})
+
+describe('a lock that has moved to another key', () => {
+  const WARNING = /WARNING: the lock has moved from "lock" on \w+ to "app:lock" on \w+\. During/
+
+  it('gets a warning from diff', async () => {
+    const old = readFileSync(twinOf(DEEP.replace('.mjs', '.sim.mjs')), 'utf8')
+    const moved = old.replace('const value', 'key = `app:${key}`\n  const value')
+    const { locksim } = commandIn({ 'old.sim.mjs': old, 'new.sim.mjs': moved })
+    const { text } = await locksim(
+      'diff ./old.sim.mjs ./new.sim.mjs --runs 1 --faults pause --effort 0 --workers 1',
+    )
+    expect(text).toMatch(WARNING)
+  })
+
+  it('gets one from check, and passes', async () => {
+    const [old, moved] = [twinOf(DEEP), twinOf(DEEP)]
+    for (const path of [moved, join(moved, '../lease.mjs')])
+      writeFileSync(
+        path,
+        readFileSync(path, 'utf8').replaceAll(/me\.lock|(?<=redis, )lock/g, "'app:lock'"),
+      )
+    const saved = (await checkedVersion(old, 1)).record()
+    const { notes, differences } = (await checkedVersion(moved, 1)).check(saved)
+    expect(differences).toEqual([])
+    expect(notes.join()).toMatch(WARNING)
+  })
+})
