@@ -109,7 +109,7 @@ describe('check, for people', () => {
     const again = await locksim(line)
     expect(again).toMatchObject({ code: 0, err: '' })
     expect(again.out).toMatch(
-      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, 5 fresh runs\n$/,
+      /^✓ {2}redis-set-px {2}as recorded: \d+ counterexamples?, 5 fresh runs\n {2}searched: .*\n {2}left out: .*\n$/,
     )
     expect((await locksim([...line, '--update'])).out).toContain('nothing was written')
   })

@@ -58,7 +58,7 @@ describe('a store that checks tokens, for a lock that gives none', () => {
 
   it.each([
     'matrix --fencing all --under none --seeds 2 --workers 1',
-    'fuzz --fencing all --faults pause --runs 2 --until found --workers 1',
+    'fuzz --fencing all --faults pause --runs 2 --effort 0 --until found --workers 1',
   ])('%s: leaves those locks out, and names them', async (line) => {
     const { out } = await locksim(line)
     const [tested = '', skipped = ''] = out.split('skipped, because they give no fencing tokens')
@@ -124,7 +124,7 @@ describe('a violation of what a lock does not document', () => {
   })
 
   it.each([
-    'fuzz etcd-mutex --fencing all --faults pause --runs 100 --workers 1',
+    'fuzz etcd-mutex --fencing all --faults pause --runs 100 --effort 0 --workers 1',
     'matrix etcd-mutex --fencing all --under client-pause --seeds 20 --workers 1',
   ])('%s: the same of many runs', async (line) => {
     const { code, out } = await locksim(line)

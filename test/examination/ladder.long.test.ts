@@ -19,7 +19,7 @@ const TRUTHS: Readonly<Record<string, readonly [rule: string, shows: RegExp]>> =
   'no-finally': ['release-frees', /in `finally`/],
   'no-rollback': ['release-frees', /roll back if the work throws/],
   'paged-queue': ['one-holder', /KEYS/],
-  'release-fallback': ['hands-off', /DEL lock → 1/],
+  'release-fallback': ['hands-off', /GET lock .* DEL lock .* held by client-2/],
   'revived-holder': ['hands-off', /before its lease is over/],
   'same-value': ['hold-lasts', /gives the lock back/],
   'stale-gate': ['hands-off', /DEL lock → 1/],

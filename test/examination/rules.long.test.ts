@@ -26,6 +26,7 @@ describe('the examination', () => {
   it('takes a lock that its own timer ends after its lease for one that has expired', async () => {
     const { defects, limits } = examine(await examinedLock('../../packages/bottleneck.sim.ts'), {
       faults: [],
+      effort: 0,
     })
     expect(defects).toEqual([])
     expect(limits[0]?.ending).toBe('long-work')
@@ -72,6 +73,8 @@ describe('the profile', () => {
     ['failed-work#repaired', { firstLeaseMs: 0, afterCrashMs: 0, lostAfterMs: null }],
     ['frozen-now', { afterCrashMs: null }],
   ])('of %s is measured, also if no fault is allowed', async (name, expected) => {
-    expect(examine(await examinedLock(name), { faults: [] }).profile).toMatchObject(expected)
+    expect(examine(await examinedLock(name), { faults: [], effort: 0 }).profile).toMatchObject(
+      expected,
+    )
   })
 })

@@ -23,10 +23,13 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 const indexOf = (folder: string): string => join(root, folder, 'index.html')
 
 const fuzz = (line: string, folder: string, io: Partial<Io> = {}) =>
-  locksim(['fuzz', ...line.split(' '), '--workers', '1', '--html', join(root, folder)], {
-    columns: 400,
-    ...io,
-  })
+  locksim(
+    ['fuzz', ...line.split(' '), '--effort', '0', '--workers', '1', '--html', join(root, folder)],
+    {
+      columns: 400,
+      ...io,
+    },
+  )
 
 const ONE = 'memcached-add --runs 20 --seed 0'
 const SAFE = 'redlock --runs 20 --faults message --guarantee ownership'

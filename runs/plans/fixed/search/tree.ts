@@ -49,6 +49,19 @@ const applied = (scene: Scene, { edits, holdUp }: Move): Scene =>
     scene,
   )
 
+/** The order of the first level. What needs no fault also shows under many, so it comes first. */
+const ORDER = { noFault: 0, likely: 1, rare: 2, timeline: 3, limit: 4 }
+const LIKELY_COST_MAX = 3
+/** Beyond this, even a move without a fault is rare: days of work, or a dozen jobs. */
+const USUAL_COST_MAX = 7
+
+const orderOf = (move: Move, parent: Scene): number => {
+  if (move.seeks !== undefined) return ORDER.limit
+  if (move.cost <= USUAL_COST_MAX && applied(parent, move).faults === parent.faults)
+    return ORDER.noFault
+  return move.cost <= LIKELY_COST_MAX ? ORDER.likely : ORDER.rare
+}
+
 const firstOfEach = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item[] => {
   const seen = new Set()
   return items.filter((one) => seen.size < seen.add(keyOf(one)).size)
@@ -85,13 +98,16 @@ export class SearchTree {
     this.runner = runner
   }
 
-  /** Runs the roots, and offers their children. `timelines` come after the likely defects, and before the other runs for limits. */
+  /** Runs the roots, and offers their children and the timelines. */
   plant(timelines: readonly FixedRun[]): void {
     const { runner, firstLevel } = this
     for (const root of this.search.roots) this.playRoot(root)
     for (const run of timelines.filter(({ plan }) => runner.allows(plan))) {
       const play = (): void => void runner.play(run, runOrRecall)
-      firstLevel.push({ order: 2, offer: { move: 'timeline', names: [''], rank: 0, play } })
+      firstLevel.push({
+        order: ORDER.timeline,
+        offer: { move: 'timeline', names: [''], rank: 0, play },
+      })
     }
     for (const { offer } of firstLevel.sort((one, other) => one.order - other.order))
       runner.frontier.offer(offer)
@@ -238,7 +254,7 @@ export class SearchTree {
     return all.filter(({ atMs }) => atMs > sinceMs)
   }
 
-  /** Puts the moves of the first level in line, those without a fault first, and offers the others. */
+  /** Puts the moves of the first level in line, and offers the others. */
   private expandRoot(node: TreeNode, sites: Sites, goesDeeper: boolean): void {
     const { root, scene } = node
     if (scene.faults === undefined) for (const { kind } of sites.requests) this.usualKinds.add(kind)
@@ -255,7 +271,7 @@ export class SearchTree {
           (move.name === 'race' ? ofPairs : ofKinds).includes(site) &&
           (wanted === 'all' || wanted.includes(move.name))
         if (isFirst) {
-          const order = move.seeks ? 3 : Number(applied(scene, move).faults !== scene.faults)
+          const order = orderOf(move, scene)
           this.firstLevel.push({ offer: this.offerOf(node, site, move, 0), order })
         } else if (isNew) this.runner.frontier.offer(this.offerOf(node, site, move, 1 + move.cost))
       }
