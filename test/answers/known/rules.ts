@@ -52,7 +52,7 @@ const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   ['leader#byEvents', 'dead-holder', /never-expires.* SETNX leader/],
   ['leader#byFlag', 'dead-holder', /never-expires.* SETNX leader/],
   ['elections#neverDeposed', 'is-told', /a call of deposed\(\)/],
-  ['elections#leadsOnError', 'one-holder', /→ OOM/],
+  ['elections#leadsOnError', 'one-holder', /→ MISCONF/],
   ['elections#asksOnce', 'recovers', /never get the free lock/],
   ['redis-8#fieldFreesAny', 'hands-off', /before: held by client-2 until \S+ s; after: free/],
   ['redis-8#fieldRenewsAny', 'hands-off', /renews-other/],
