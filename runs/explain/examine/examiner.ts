@@ -99,7 +99,8 @@ export class Examiner implements SearchRunner {
 
   play<Done extends RunWithFacts>(run: FixedRun, make: MakeRun<Done>) {
     const { seeks, rank = 0 } = run
-    if (this.isOver || (seeks !== undefined && this.isShown(seeks))) return undefined
+    if (this.isOver || (seeks !== undefined && this.isShown(seeks, this.rivalsOf(run.plan))))
+      return undefined
     if (isTimeUp()) {
       if (rank === 0) this.whyIncomplete ??= ENDED_EARLY
       if (rank === 0 && seeks !== undefined) this.missed.unfinished.add(seeks)
@@ -171,8 +172,8 @@ export class Examiner implements SearchRunner {
   }
 
   /** Whether a run has shown this limit. A wait that is too long does not yet show what it does to the data. */
-  private isShown(limit: EndingName): boolean {
-    return this.failures.some(
+  private isShown(limit: EndingName, failures: readonly FailingRun[] = this.failures): boolean {
+    return failures.some(
       ({ ending, guarantee }) => ending === limit && (limit === 'stuck' || !isLiveness(guarantee)),
     )
   }
@@ -228,14 +229,16 @@ export class Examiner implements SearchRunner {
     }
   }
 
-  /** A timeline tells the story of a limit best, so it is kept beside a generated run. */
+  /** The failures that make a plan needless. A timeline tells a limit better than a generated run, but real code is slow to shrink. */
+  private rivalsOf(plan: Plan): readonly FailingRun[] {
+    const isPreferred = !isScripted(plan) && this.algorithm.isRealCode !== true
+    return isPreferred ? this.failures.filter((one) => !isScripted(one.plan)) : this.failures
+  }
+
   private isKnown(one: FailingRun): boolean {
     const { failures } = this
     if (one.key !== undefined) return isCovered(one.key, keysOf({ defects: failures }))
-    return hasFailure(
-      failures.filter(({ plan }) => isScripted(one.plan) || !isScripted(plan)),
-      one,
-    )
+    return hasFailure(this.rivalsOf(one.plan), one)
   }
 
   /** Keeps a new failure under the name that it has after its plan is reduced. Returns whether it is a defect. */

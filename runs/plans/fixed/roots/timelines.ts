@@ -1,4 +1,4 @@
-/** The published timelines as roots without children. A limit that one of them shows gets the story that people know. */
+/** The published timelines as roots without children. With them, a limit of a model gets the story that people know. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { EndingName } from '../../../engine/endings/endings.ts'
