@@ -90,7 +90,7 @@ describe('a campaign until a defect', () => {
 
   it('makes all runs if the lock has only limits', async () => {
     expect(await fuzz(correct, { ...request, runs: 450, workers: 2 })).toEqual(
-      fuzzHere(correct, { runs: 450, seed: 0, faults }),
+      fuzzHere(correct, { runs: 450, seed: 0, faults, effort: 0 }),
     )
   })
 })

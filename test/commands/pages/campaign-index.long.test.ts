@@ -103,7 +103,9 @@ describePages('the index of a campaign', (pages) => {
       'Coverage (evidence, not proof)',
     ])
     for (const text of await page.locator('.fix').allInnerTexts()) expect(text).toContain('tried')
-    expect(await page.locator('.again code').innerText()).toBe(`npx --no locksim fuzz ${ONE}`)
+    expect(await page.locator('.again code').innerText()).toBe(
+      `npx --no locksim fuzz ${ONE} --effort 0`,
+    )
     expect(await page.locator('svg.chart:visible').count()).toBe(1)
   })
 
