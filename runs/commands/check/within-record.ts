@@ -21,7 +21,7 @@ const isRecorded = (record: LockRecord, { guarantee, ending, key }: FailingRun):
 export const withinRecord = (task: LockTask, all: Examined) => {
   const { record, budget, update } = task
   const isOlder = isOnlyLocksimNew(task)
-  // Whoever asks for a deeper search wants to hear of its defects.
+  // With more effort than recorded, every defect that the search finds counts.
   const isDeeper = (budget.effort ?? 1) > (record?.effort ?? 1)
   const coveredRank = isOlder ? 0 : isDeeper ? Infinity : (record?.searchedRank ?? Infinity)
   const isBeyond = (one: FailingRun): boolean =>

@@ -101,7 +101,7 @@ export const faultsEndMs = ({ faults = [] }: Scene): number =>
     ...faults.map((one) => (typeof one.at === 'number' ? one.at : 0) + lengthOfFault(one)),
   )
 
-/** When all work and all faults of a scene are over, if nobody waits in vain. */
+/** When all work and all faults of a scene are over, if no client waits for a free lock. */
 const lengthOf = (scene: Scene, ownWorkMs = 0): number => {
   const turns = scene.scripts.flat()
   const lastMs = Math.max(faultsEndMs(scene), ...turns.map(({ atMs = 0 }) => atMs))
