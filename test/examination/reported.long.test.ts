@@ -1,6 +1,8 @@
 /** Faulty locks after public reports, against the fixed runs. `twins.search.test.ts` has whole campaigns. */
 
 import { expect, it } from 'vitest'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { lockNamed } from '../answers/answer-of.ts'
 import { faultyLocksIn, twinOf } from './twins.ts'
@@ -23,4 +25,12 @@ it.each(LOCKS)('the fixed runs show what is wrong with %s', async (name, path) =
 
 it.each(LOCKS)('the first level does not accuse the twin of %s', async (_name, path) => {
   expect(examine(await lockNamed(twinOf(path)), { effort: 0 }).defects).toEqual([])
+})
+
+it('a statement that begins to wait for a row is not blamed for a commit in the same instant', async () => {
+  const algorithm = await lockNamed(twinOf(new Map(LOCKS).get('schedule-moves-back') ?? ''))
+  const workload = { startMs: [1, 0], workMs: 60_000 }
+  const plan = { algorithm: algorithm.name, seed: 3, clients: 3, rounds: 2, workload }
+  const { verdicts } = run(parsePlan({ format: 'locksim-plan/1', ...plan }), { algorithm })
+  expect(verdicts.find(({ guarantee }) => guarantee === 'ownership')?.verdict).not.toBe('violated')
 })
