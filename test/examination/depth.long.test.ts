@@ -37,7 +37,7 @@ describe('fuzz', () => {
 })
 
 describe('a defect in a deeper run', () => {
-  it('fails check only if the record has covered its rank', async () => {
+  it('fails check only if the record has covered its rank, and lacks its name', async () => {
     const saved = (await checkedVersion(twinOf(DEEP), 1)).record()
     const faulty = await checkedVersion(DEEP, 1)
     const checked = (fields: object) =>
@@ -47,6 +47,9 @@ describe('a defect in a deeper run', () => {
     const shallow = checked({ searchedRank: 0 })
     expect(shallow.differences).not.toContainEqual(isAboutIt)
     expect(shallow.notes.join()).toContain('this may be old: the defect ends-other')
+    const named = checked({ endings: ['ends-other'] })
+    expect(named.differences).not.toContainEqual(isAboutIt)
+    expect(named.notes.join()).toContain('this may be old: the defect ends-other')
     const older = checked({ examination: 3, code: faulty.record().record.code })
     expect(older.differences).not.toContainEqual(isAboutIt)
     expect(older.notes.join()).toContain('locksim finds more now: the defect ends-other')

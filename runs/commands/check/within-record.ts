@@ -3,6 +3,7 @@
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { isCovered } from '../../explain/examine/defect-keys.ts'
+import { isDeepVariant } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import { asNote, isOnlyLocksimNew } from './examined-differences.ts'
@@ -24,17 +25,19 @@ export const withinRecord = (task: LockTask, all: Examined) => {
   // With more effort than recorded, every defect that the search finds counts.
   const isDeeper = (budget.effort ?? 1) > (record?.effort ?? 1)
   const coveredRank = isOlder ? 0 : isDeeper ? Infinity : (record?.searchedRank ?? Infinity)
+  const mayBeOld = (one: FailingRun): boolean =>
+    isDeepVariant(one, record?.endings ?? []) || (isOlder && !isDefect(one.ending))
   const isBeyond = (one: FailingRun): boolean =>
     record !== undefined &&
     !update &&
-    ((one.rank ?? 0) > coveredRank || (isOlder && !isDefect(one.ending) && !record.failures)) &&
+    ((one.rank ?? 0) > coveredRank || (!record.failures && mayBeOld(one))) &&
     !isRecorded(record, one)
   const within = (some: readonly FailingRun[]) => some.filter((one) => !isBeyond(one))
   const notes = [...all.defects, ...all.limits].filter(isBeyond).map(({ ending }) => {
     const message = `the ${isDefect(ending) ? 'defect' : 'limit'} ${ending}; \`fuzz\` shows it`
     return isOlder
       ? asNote({ message })
-      : `the search went further than the recorded one, so this may be old: ${message}`
+      : `the recorded search made other runs, so this may be old: ${message}`
   })
   return {
     examined: { ...all, defects: within(all.defects), limits: within(all.limits) },

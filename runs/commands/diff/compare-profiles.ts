@@ -10,7 +10,7 @@ import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { hasFailure } from '../../explain/diagnosis/failing-run.ts'
-import { defectsBeyond, keysOf } from '../../explain/examine/examined.ts'
+import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import { otherSide, SIDES } from './compare.ts'
 import type { Side, Versions } from './compare.ts'
 import { fencingFor } from './version-plan.ts'
@@ -28,7 +28,7 @@ export const ranksToCatchUp = (examined: Readonly<Record<Side, Examined>>) =>
   SIDES.flatMap((side) => {
     const [own, other] = [examined[side], examined[otherSide(side)]]
     const lacking = [
-      ...defectsBeyond(other, keysOf(own)),
+      ...defectsOnlyIn(other, own),
       ...other.limits.filter((one) => !hasFailure(own.limits, one)),
     ]
     const rank = Math.max(0, ...lacking.map((one) => one.rank ?? 0))

@@ -5,7 +5,7 @@ import type { EndingName } from '../../engine/endings/endings.ts'
 import { compareFailures } from '../../explain/answer/compare-answers.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { NO_FAULT } from '../../explain/examine/defect-keys.ts'
-import { defectsBeyond, keysOf } from '../../explain/examine/examined.ts'
+import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import { longWorkChange } from '../../plans/fixed/profile.ts'
 import {
@@ -100,7 +100,7 @@ const newLongWork = ({ before, after }: DiffEvidence['examined']): readonly Fail
 
 const groupsOfFixedRuns = ({ examined }: DiffEvidence, failing: Side): readonly SuspectGroup[] =>
   [
-    ...defectsBeyond(examined[failing], keysOf(examined[otherSide(failing)])),
+    ...defectsOnlyIn(examined[failing], examined[otherSide(failing)]),
     ...(failing === 'after' ? newLongWork(examined) : []),
   ].map((fixed) => ({
     failing,

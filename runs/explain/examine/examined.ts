@@ -2,6 +2,7 @@
 
 import * as v from 'valibot'
 import type { GuaranteeName } from '#checkers'
+import { isDefect } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
 import { isCovered } from './defect-keys.ts'
 import type { LockProfile } from '../../plans/fixed/profile.ts'
@@ -101,6 +102,16 @@ export const defectsBeyond = (
   const added = defects.filter(({ key = '' }) => !isCovered(key, known))
   const placeOf = ({ key = '' }: FailingRun): string => key.split(',', 2).join()
   return added.filter((one) => added.find((other) => placeOf(other) === placeOf(one)) === one)
+}
+
+/** Whether only a deeper run shows a defect whose name is known. One flaw can break several rules, and any edit changes which the search meets. */
+export const isDeepVariant = ({ rank, ending }: FailingRun, names: readonly unknown[]): boolean =>
+  rank !== undefined && isDefect(ending) && names.includes(ending)
+
+/** The defects of one version that the other lacks. */
+export const defectsOnlyIn = (one: Examined, other: Examined): readonly FailingRun[] => {
+  const names = other.defects.map(({ ending }) => ending)
+  return defectsBeyond(one, keysOf(other)).filter((defect) => !isDeepVariant(defect, names))
 }
 
 export const keysOf = ({ defects }: Pick<Examined, 'defects'>): readonly string[] =>

@@ -90,10 +90,14 @@ describe('a lock, compared with a copy that sends one harmless request more', ()
     expect(comparedWith(askingLater, name, plans)).toEqual(NO_WORSE)
   })
 
-  it.each(['redis-set-px', 'redisson-fenced', 'redlock', 'db-two-way-sync', 'memcached-add'])(
-    'before it releases the lock: %s is no worse',
-    (name) => {
-      expect(comparedWith(releasingLater, name, plans)).toEqual(NO_WORSE)
-    },
-  )
+  it.each([
+    'redis-set-px',
+    'redis-setnx-getset',
+    'redisson-fenced',
+    'redlock',
+    'db-two-way-sync',
+    'memcached-add',
+  ])('before it releases the lock: %s is no worse', (name) => {
+    expect(comparedWith(releasingLater, name, plans)).toEqual(NO_WORSE)
+  })
 })

@@ -57,7 +57,8 @@ const USUAL_COST_MAX = 7
 
 const orderOf = (move: Move, parent: Scene): number => {
   if (move.seeks !== undefined) return ORDER.limit
-  if (move.cost <= USUAL_COST_MAX && applied(parent, move).faults === parent.faults)
+  const { faults, clocks } = applied(parent, move)
+  if (move.cost <= USUAL_COST_MAX && faults === parent.faults && clocks === parent.clocks)
     return ORDER.noFault
   return move.cost <= LIKELY_COST_MAX ? ORDER.likely : ORDER.rare
 }
@@ -174,9 +175,15 @@ export class SearchTree {
     // The children of a defect would show it again.
     if (run === undefined || run.showsDefect || run.result.why === 'event-budget') return
     const sites = sitesOf(run, scene, this.search.turnAt)
-    this.shorten(parent, site, move, sites)
-    const history = `${node.root.name} ${historyOf(sites)}`
-    if (this.histories.size < this.histories.add(history).size) this.expand(node, sites)
+    const offerChildren = (): void => {
+      if (!runner.goesDeeper) return
+      this.shorten(parent, site, move, sites)
+      const history = `${node.root.name} ${historyOf(sites)}`
+      if (this.histories.size < this.histories.add(history).size) this.expand(node, sites)
+    }
+    // The first level often ends the search, so the children of its runs are worked out after it.
+    if (rank > 0) offerChildren()
+    else runner.frontier.offer({ move: 'children', names: [''], rank, play: offerChildren })
   }
 
   /** Lets a hold-up end right after the first timeout of an attempt, after a grant, and within each call before each kind of request. That hits narrow windows. */
