@@ -98,6 +98,8 @@ export interface Outbox {
    * whether a grant depends on them.
    */
   prolonged?(by: Origin, without: unknown): void
+  /** States that the server will end a session after this time, even if it is in use. The search lets work last that long. */
+  deadline?(afterMs: number): void
   /** States a fact. Only the protected store and the participants of a commit protocol use it. */
   fact(fact: StoreFact | CommitFact): void
 }

@@ -403,6 +403,10 @@ export class Server implements Outbox {
     this.isChangeSeen = true
   }
 
+  deadline(afterMs: number): void {
+    this.world.config.observer.deadline?.(afterMs)
+  }
+
   prolonged(by: Origin, without: unknown): void {
     this.prolongations ??= []
     this.prolongations.push([by, without])

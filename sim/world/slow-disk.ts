@@ -105,6 +105,10 @@ export class SlowDisk implements Outbox {
     this.server.nextCommand()
   }
 
+  deadline(afterMs: number): void {
+    this.server.deadline(afterMs)
+  }
+
   prolonged(by: Origin, without: unknown): void {
     this.server.prolonged(by, without)
   }

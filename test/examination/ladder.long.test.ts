@@ -12,6 +12,7 @@ import { faultyLocksIn, twinOf } from './twins.ts'
 
 /** The rule of each defect, and what its screen shows. */
 const TRUTHS: Readonly<Record<string, readonly [rule: string, shows: RegExp]>> = {
+  'error-count': ['hold-lasts', /go on after a renewal that failed/],
   'handle-map': ['release-frees', /No fault is needed.* in one `data` event/],
   'late-throw': ['calls-return', /ends the process of client-1: .*TypeError/],
   'lost-callback': ['calls-return', /the release of client-1 never returns/],
@@ -20,12 +21,14 @@ const TRUTHS: Readonly<Record<string, readonly [rule: string, shows: RegExp]>> =
   'no-rollback': ['release-frees', /roll back if the work throws/],
   'paged-queue': ['one-holder', /KEYS/],
   'release-fallback': ['hands-off', /GET lock .* DEL lock .* held by client-2/],
+  'retry-no-heartbeat': ['hold-lasts', /MISCONF.* renew the lease in every hold/],
   'revived-holder': ['hands-off', /before its lease is over/],
   'same-value': ['hold-lasts', /gives the lock back/],
   'stale-gate': ['hands-off', /DEL lock → 1/],
   'takeover-no-heartbeat': ['hold-lasts', /renew the lease in every hold/],
   'ticket-gap': ['one-holder', /INCR/],
   timeouts: ['hold-lasts', /ends 90 s into its work.* idle_session_timeout=0/],
+  'transaction-deadline': ['hold-lasts', /ends 1,800 s into its work.* transaction_timeout/],
 }
 
 const NEED_NO_FAULT = [
@@ -35,6 +38,7 @@ const NEED_NO_FAULT = [
   'no-rollback',
   'takeover-no-heartbeat',
   'timeouts',
+  'transaction-deadline',
 ]
 
 const ladder = (name: string) => lockNamed(`../../examination/ladder/${name}`)

@@ -71,7 +71,7 @@ export const HINTS = {
   closeAfterError:
     'after an error or a timeout, stop retrying and close that connection (in pg: client.release(true))',
   noIdleTimeout:
-    'keep its connection out of the pool until the release; set idle_session_timeout=0 and idle_in_transaction_session_timeout=0 on it, or send SELECT 1 as a heartbeat',
+    'keep its connection out of the pool until the release; set idle_session_timeout=0 and idle_in_transaction_session_timeout=0 on it, or send SELECT 1 as a heartbeat; remove any transaction_timeout',
 } as const
 
 /** Only models get these: for a driver that repeats requests, and for other servers. */

@@ -44,6 +44,8 @@ export interface TracedRequest {
 
 export interface TracedRun extends RunWithFacts {
   readonly requests: readonly TracedRequest[]
+  /** The longest timeout of a server that no heartbeat can put off; 0 if there is none. */
+  readonly deadlineMs: number
 }
 
 const VALUES = /'[^']*'|[\da-f-]{8,}|\d+/g
@@ -138,11 +140,13 @@ export const traceRequests = (
     ? followPermits(requests, leaseOf(options.algorithm, plan.parameters))
     : followEffects(requests)
   let origin: Origin | undefined
+  let deadlineMs = 0
   const steps = new Map<string, number>()
   const result = run(plan, {
     ...options,
     ...(countsSteps && { step: (node: string, step: number) => void steps.set(node, step) }),
     requested: (by) => void (origin = by),
+    deadline: (afterMs) => void (deadlineMs = Math.max(deadlineMs, afterMs)),
     fact(fact) {
       facts.push(fact)
       stages.see(fact)
@@ -167,7 +171,7 @@ export const traceRequests = (
   })
   for (const [message, reply] of answersOf(events))
     Object.assign(requests.get(message) ?? {}, { reply })
-  return { result, facts, requests: [...requests.values()] }
+  return { result, facts, requests: [...requests.values()], deadlineMs }
 }
 
 /** Whether its client got an answer from the server. */

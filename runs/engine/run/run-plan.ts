@@ -56,6 +56,8 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly requested?: (origin: Origin) => void
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
+  /** Called when a server sets a timeout that no heartbeat can put off. */
+  readonly deadline?: (afterMs: number) => void
   /** The checkers; all if left out. The list may contain your own. */
   readonly checkers?: readonly Checker<Guarantee>[]
   /** The lock itself, if it is not built-in. */
@@ -161,6 +163,7 @@ const simulate = <Guarantee extends string>(
       stepped: (server, input) => workload.stepped?.(server, input),
       handled: (server) => workload.handled?.(server),
       stopNoticed: () => options.stopNoticed?.(),
+      deadline: (afterMs) => options.deadline?.(afterMs),
       ...(options.record === undefined ? {} : { record: masking(algorithm.mask, options.record) }),
     },
   })

@@ -32,6 +32,8 @@ const POLLS = 50
 const DAYS_MS = 8 * 86_400_000
 /** The events that such a time may cost. */
 const PATIENT_EVENTS = 600
+/** Work may cost so many times as much to reach a deadline that a server has set. */
+const DEADLINE_FACTOR = 40
 
 const votersIn = ({ requests }: TracedRun): readonly string[] => {
   const taking = requests.filter(({ client, stage }) => client === FIRST && stage === 'acquire')
@@ -152,9 +154,13 @@ export const measureProfile = (
     survivesMinority: survivesMinority(trace, times, voters),
     takesLost: alone.result.algorithm.realCode?.takesLost,
   })
-  const endlessMs = times.lasts
+  const patientMs = times.lasts
     ? affordableMs(trace, longWorkMs, (workMs) => ({ scripts: [[{ atMs: readyMs, workMs }]] }))
     : 0
+  const endlessMs = Math.max(
+    patientMs,
+    Math.min(alone.deadlineMs + 2 * leaseMs, DEADLINE_FACTOR * patientMs),
+  )
   const idleMs = affordableMs(trace, longWorkMs, (atMs) => ({ scripts: [[...brief, { atMs }]] }))
   const { renewsAfterMs } = profile
   return {

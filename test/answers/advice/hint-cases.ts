@@ -268,6 +268,7 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
     undoing(withPoolOptions(SESSION, 'query_timeout: 5_000'), ['release(true)', 'release()']),
   ],
   noIdleTimeout: [
+    { before: withSettings(XACT, 'transaction_timeout=10s'), after: XACT, run: LONG_WORK },
     { before: IDLE, after: (advice) => withSettings(SESSION, advice), run: LONG_WORK },
     {
       before: withSettings(XACT, 'idle_in_transaction_session_timeout=10s'),

@@ -43,8 +43,13 @@ const afterSignal = (
 }
 
 const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
-  const { client } = lost.hold
-  if (hindrancesOfLease(run, lost).length > 0) {
+  const { client, grantedMs = 0 } = lost.hold
+  // An error before the grant has not hit a renewal.
+  if (
+    hindrancesOfLease(run, lost).some(
+      ({ fault, toMs }) => fault.kind !== 'refuse' || toMs >= grantedMs,
+    )
+  ) {
     return {
       name: 'not-renewed',
       way: 'renewal-stopped',

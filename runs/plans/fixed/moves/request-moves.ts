@@ -194,6 +194,38 @@ const errorsFor = ({ sent: [request], attempt }: RequestSite): readonly string[]
   ]
 }
 
+/** The mildest way in which a request can fail: an error if its code can get one, or else a loss. */
+const failure = (site: RequestSite, { setup }: ParentRun, laterMs = 0): SceneEdit => {
+  const error = setup.algorithm.isRealCode === true ? errorsFor(site)[0] : undefined
+  return inject(
+    error === undefined
+      ? AIMED.lost(aimAt(site, UNSENT + laterMs))
+      : refusedWith(error, aimAt(site, UNDER_WAY + laterMs)),
+  )
+}
+
+/** As many as code usually tolerates before it gives up. */
+const REPEATED_FAILURES = 5
+
+/** The client gets over a failed request before any rival asks, and then has to keep the lock. */
+function* recoveries(site: RequestSite, parent: ParentRun): Generator<Move> {
+  const { attempt, atMs, phase } = site
+  const { leaseMs, shortMs, fullMs } = parent.times
+  const rivalAt = (ms: number) => arrive({ atMs: atMs + ms, workMs: shortMs })
+  if (phase === 'acquire') {
+    const long = changeJob(attempt, { workMs: fullMs })
+    yield moveOf('recovers', 4, long, rivalAt(0.9 * fullMs), failure(site, parent))
+  } else if (phase === 'renewal') {
+    // A lease lies between two failures, so each of them alone is harmless.
+    const failures = Array.from({ length: REPEATED_FAILURES }, (_, index) =>
+      failure(site, parent, index * leaseMs),
+    )
+    const overMs = (REPEATED_FAILURES + 0.5) * leaseMs
+    const long = endWorkAt(attempt as HoldSite, atMs + overMs + leaseMs / 4)
+    yield leaf(moveOf('recovers', 8, long, rivalAt(overMs), ...failures))
+  }
+}
+
 /** The holder releases while this client waits. */
 function* besideHolder(site: RequestSite, holder: HoldSite, parent: ParentRun): Generator<Move> {
   const { attempt, atMs, sent } = site
@@ -247,6 +279,7 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
     yield moveOf('race', 0, rival, inject(AIMED.pause(aimAt(site, UNSENT, RACE_MS))))
   }
   yield* faultMoves(site, parent)
+  if (parent.scene.scripts.length === 1) yield* recoveries(site, parent)
   if (phase === 'acquire' && previous === undefined && parent.scene.scripts.length === 1) {
     // Nothing tells a client without a timeout that its reply will never come.
     const faults = [

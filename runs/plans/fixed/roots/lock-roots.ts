@@ -60,7 +60,7 @@ export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Gener
     yield {
       name: 'alone',
       scene: renewing,
-      first: { renewal: [...FAULT_MOVES, 'work-ends', 'overtaken'] },
+      first: { renewal: [...FAULT_MOVES, 'recovers', 'work-ends', 'overtaken'] },
     }
   const whileHeld = [
     'work-ends',

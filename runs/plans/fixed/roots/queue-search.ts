@@ -67,7 +67,7 @@ export const queueSearch = (
       {
         name: 'alone',
         scene: { scripts: [[{ workMs: times.fullMs }]] },
-        first: { renewal: [...faults, 'overtaken'] },
+        first: { renewal: [...faults, 'recovers', 'overtaken'] },
       },
       {
         name: 'heir',

@@ -115,7 +115,7 @@ export const schedulerSearch = (
       {
         name: 'first',
         scene: { scripts: [[{ atMs, workMs: times.fullMs }]] },
-        first: { renewal: [...faults, 'work-ends'] },
+        first: { renewal: [...faults, 'recovers', 'work-ends'] },
       },
       {
         name: 'refused',

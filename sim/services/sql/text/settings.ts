@@ -1,5 +1,6 @@
 /** The settings of a session (manual, runtime-config-client): SET, RESET and SHOW. */
 
+import { startTransactionTimeout } from '../transactions.ts'
 import type { Session } from '../memory.ts'
 import { isolationOf, timeoutsOf } from '../options.ts'
 import type { Running, Variables } from './backend.ts'
@@ -171,7 +172,7 @@ export const applySettings = (running: Running): void => {
     session.transaction === 'open' &&
     [transactionMs, session.transactionEndMs].includes(Infinity)
   ) {
-    session.transactionEndMs = state.nowMs + transactionMs
+    startTransactionTimeout(state, session)
   }
   // Behind a pooler the keepalive of the server watches only the pooler.
   if (state.pool === undefined) applyKeepalive(running)
