@@ -1,5 +1,6 @@
 /** The options that several commands have, as the arguments that declare them. */
 
+import { EFFORT_MAX } from '../../runs/explain/examine/effort.ts'
 import { oneOfWords } from '../../runs/plans/random/request.ts'
 import { readDue } from '../../runs/engine/plan/workload-settings.ts'
 import { FENCING } from '../../runs/engine/plan/plan.ts'
@@ -21,7 +22,7 @@ export const WORKERS_FLAG = [
 export const EFFORT_FLAG = [
   '--effort <n>',
   'search deeper: n times the usual budget (default: 1)',
-  wholeNumber(0, 1_000),
+  wholeNumber(0, EFFORT_MAX),
 ] as const
 
 export const ISOLATE_FLAG = [

@@ -4,8 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { ranksToCatchUp } from '../../runs/commands/diff/compare-profiles.ts'
+import { parsePlan } from '../../runs/engine/plan/plan.ts'
+import { runOrRecall } from '../../runs/engine/run/recall.ts'
+import { Examiner } from '../../runs/explain/examine/examiner.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
-import { lockNamed } from '../answers/answer-of.ts'
+import { lockNamed, wholeAnswerOf } from '../answers/answer-of.ts'
 import { checkedVersion } from '../support/helpers/checked-version.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 import { twinOf } from './twins.ts'
@@ -19,6 +22,15 @@ describe('fuzz', () => {
     const { out } = await commandIn({}).locksim(line)
     expect(out).toMatch(
       /^searched: 2 kinds of request, up to \d moves in a run\nleft out: at least [\d,]+ less likely runs; for more, use --effort 5$/m,
+    )
+  })
+
+  it('refuses an effort that could fill its memory, as does the library', async () => {
+    const { err } = await commandIn({}).locksim(`${line} --effort 26`)
+    expect(err).toMatch(/0\s+to\s+25/)
+    const lock = await lockNamed('redis-set-px')
+    expect(() => wholeAnswerOf(lock, { runs: 1, effort: 26 })).toThrow(
+      'effort: found 26, expected an integer, 0 to 25',
     )
   })
 
@@ -61,6 +73,24 @@ describe('a defect in a deeper run', () => {
     expect(ranksToCatchUp({ before, after })).toEqual([['before', after.defects[0]?.rank]])
     expect(ranksToCatchUp({ before: after, after })).toEqual([])
   })
+})
+
+it('a client that polls has not slept through a release, whatever fault came before', async () => {
+  const lock = await lockNamed(twinOf(join(DEEP, '../error-count.sim.mjs')))
+  const scripts = [[{ workMs: 1_000 }], [{ atMs: 1_022, workMs: 9_956 }], [{ atMs: 11_012 }]]
+  const plan = parsePlan({
+    format: 'locksim-plan/1',
+    algorithm: lock.name,
+    seed: 0,
+    clients: 3,
+    workload: { retryMs: 2_500, clientsPerProcess: 2, scripts },
+    network: { latencyMs: { minMs: 1, maxMs: 1 } },
+    faults: [
+      { kind: 'message', at: 1_012.5, from: 'redis', to: 'client-1', action: 'delay', byMs: 40 },
+    ],
+  })
+  const played = new Examiner(lock, {}).play({ plan, testsWakeUp: true }, runOrRecall)
+  expect(played?.showsDefect).toBe(false)
 })
 
 describe('a lock that has moved to another key', () => {

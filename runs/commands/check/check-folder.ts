@@ -1,6 +1,7 @@
 /** Checks a folder: compares every lock in it with its recorded results, and reports any difference. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { checkEffort } from '../../explain/examine/effort.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
 import { filesOf } from '../../engine/plan/loaded.ts'
@@ -127,6 +128,7 @@ const statedInFiles = ({ algorithm, files }: RecordedLock): StatedOptions => {
 const budgetOf = (request: CheckRequest, lock: RecordedLock): Budget => {
   const { record } = lock
   const { seed, runs, service, effort = record?.effort ?? 1 } = request
+  checkEffort(effort)
   const stated = { ...(record === undefined ? statedInFiles(lock) : record.service), ...service }
   return {
     seed: seed ?? record?.seed ?? 0,

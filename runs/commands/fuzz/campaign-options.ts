@@ -2,6 +2,7 @@
 
 import * as v from 'valibot'
 import { guaranteeNames } from '#checkers'
+import { checkEffort } from '../../explain/examine/effort.ts'
 import { FAULT_KINDS } from '../../plans/random/kinds.ts'
 import type { CampaignOptions, PlanSource } from './campaign.ts'
 import { given } from '../../engine/plan/defaults.ts'
@@ -31,10 +32,13 @@ export const CAMPAIGN_OPTION_NAMES = Object.fromEntries(
 ) as OptionNames<CampaignOptions>
 
 /** These options of a request, and nothing else: the rest cannot always be saved or sent to a thread. */
-export const campaignOptionsOf = (request: CampaignOptions): CampaignOptions => ({
-  ...given(Object.fromEntries(CAMPAIGN_OPTIONS.map((name) => [name, request[name]]))),
-  seed: request.seed,
-})
+export const campaignOptionsOf = (request: CampaignOptions): CampaignOptions => {
+  checkEffort(request.effort)
+  return {
+    ...given(Object.fromEntries(CAMPAIGN_OPTIONS.map((name) => [name, request[name]]))),
+    seed: request.seed,
+  }
+}
 
 /** The part of a request that determines the plans. */
 export const sourceOf = (request: CampaignOptions): PlanSource => {

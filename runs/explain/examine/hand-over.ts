@@ -51,7 +51,9 @@ export const slowHandOvers = (
       .map((failure) => ({ failure: { ...failure, isDefectOnly: true }, done: strict }))
   }
   const handOverMs = HAND_OVER_LEASES * leaseOf(algorithm, plan.parameters)
-  const sleeps = testsWakeUp === true && WAKE_UP_MS < handOverMs ? within(WAKE_UP_MS) : []
+  // With an earlier fault, the diagnosis could not tell a missed release from slow polling.
+  const isAimed = testsWakeUp === true && plan.faults.length === 0
+  const sleeps = isAimed && WAKE_UP_MS < handOverMs ? within(WAKE_UP_MS) : []
   return [
     ...within(handOverMs),
     ...sleeps.filter(({ failure }) => failure.ending === 'nobody-gets-it'),

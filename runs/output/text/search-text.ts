@@ -1,12 +1,17 @@
 /** What a result without a defect is worth: what the search has tried, and what it has left out. */
 
 import { countOf, numeral } from '#checkers'
+import { EFFORT_MAX } from '../../explain/examine/effort.ts'
 import type { SearchSummary } from '../../explain/examine/examined.ts'
 
 const leftOutText = ({ effort, leftOut }: SearchSummary): string => {
   if (effort === 0) return 'all runs beyond the first level; --effort 1 tries the likeliest'
   if (leftOut === 0) return 'no run that the search knows; more --runs try other timings'
-  return `at least ${countOf(leftOut, 'less likely run')}; for more, use --effort ${5 * effort}`
+  const more =
+    effort < EFFORT_MAX
+      ? `for more, use --effort ${Math.min(5 * effort, EFFORT_MAX)}`
+      : 'more --runs try other timings'
+  return `at least ${countOf(leftOut, 'less likely run')}; ${more}`
 }
 
 /** Two lines; none if nothing was searched. */

@@ -1,4 +1,4 @@
-// Elections with a lease of 9 s. `correct` and `byDeadline` have no defect; the names of the others tell theirs.
+// Elections with a lease of 9 s. `correct` and `byDeadline` pass at the usual effort; the names of the others tell their defect. Only a deeper search shows that LEAD takes a lost lock again without a call of deposed().
 import { Redis } from 'ioredis'
 
 const redis = new Redis('redis://redis').on('error', () => {})
