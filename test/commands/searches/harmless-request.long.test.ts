@@ -63,9 +63,13 @@ const comparedWith = (
   change: (lock: AnyLock) => AnyLock,
   name: string,
   runs: number,
+  effort = inject('isSearch') ? 1 : 0,
 ): typeof NO_WORSE => {
   const before = algorithmNamed(name) as AnyLock
-  const result = worseHere({ before, after: change(before) }, { seed: inject('seed'), runs })
+  const result = worseHere(
+    { before, after: change(before) },
+    { seed: inject('seed'), runs, effort },
+  )
   const { exitCode } = diffOutcome(result)
   return { errors: result.sums.after.errors, worse: result.found, exitCode }
 }
@@ -90,14 +94,14 @@ describe('a lock, compared with a copy that sends one harmless request more', ()
     expect(comparedWith(askingLater, name, plans)).toEqual(NO_WORSE)
   })
 
-  it.each([
-    'redis-set-px',
-    'redis-setnx-getset',
-    'redisson-fenced',
-    'redlock',
-    'db-two-way-sync',
-    'memcached-add',
-  ])('before it releases the lock: %s is no worse', (name) => {
-    expect(comparedWith(releasingLater, name, plans)).toEqual(NO_WORSE)
+  it.each(['redis-set-px', 'redisson-fenced', 'redlock', 'db-two-way-sync', 'memcached-add'])(
+    'before it releases the lock: %s is no worse',
+    (name) => {
+      expect(comparedWith(releasingLater, name, plans)).toEqual(NO_WORSE)
+    },
+  )
+
+  it('is no worse if that leads the search to a deeper variant of its defect', () => {
+    expect(comparedWith(releasingLater, 'redis-setnx-getset', plans, 1)).toEqual(NO_WORSE)
   })
 })

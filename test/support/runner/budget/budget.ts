@@ -15,7 +15,7 @@ interface SuiteBudget extends Pick<TestCost, (typeof LIMITED)[number]> {
 /** A new test takes its time from another one. Raise a number only with the reason in the commit. */
 const BUDGETS: readonly SuiteBudget[] = [
   { projects: ['quick'], events: 1_030_000, processes: 6, threads: 3 },
-  { projects: ['long', 'isolated'], events: 280_000_000, processes: 414, threads: 350 },
+  { projects: ['long', 'isolated'], events: 241_000_000, processes: 414, threads: 350 },
 ]
 
 const SHOWN = 10
