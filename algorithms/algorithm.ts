@@ -1,6 +1,6 @@
 /** The interface of a lock: how a client acquires and releases it, which services it needs, and what it claims. */
 
-import type { Machine, Origin, Process } from '#sim'
+import type { FactOf, Machine, Observer, Origin, Process } from '#sim'
 import type { AlgorithmBase, ClientsOf, Needs, Views } from './base.ts'
 import type { ParameterDefinitions, ParameterValues } from './parameters.ts'
 import type { AnyProtocol } from './protocol.ts'
@@ -288,6 +288,10 @@ export interface Algorithm<
   readonly realCode?: RealCodeNotes
   /** @internal Set for real code whose searches can keep packages from one process to the next. */
   readonly largePackages?: LargePackages
+  /** @internal Set for real code on PostgreSQL, and called for each run. */
+  readonly watchReplies?: () => ReplyWatch
+  /** @internal The nodes that are the `readReplicas` of real code. */
+  readonly readReplicas?: readonly string[]
   /** @internal Called before each run, for a lock that locksim has made of another. */
   readonly beforeRun?: (() => void) | undefined
   /** @internal Set for real code that declares several permits. */
@@ -409,3 +413,19 @@ export const givesOf = (algorithm: AnyAlgorithm, parameters: object): Gives =>
 /** Its lease; Infinity if it has none. */
 export const leaseMsOf = (algorithm: AnyAlgorithm, parameters: object): number =>
   isProtocol(algorithm) ? Infinity : algorithm.leaseMs(parameters as never)
+
+/** Something that real code does and the verdicts do not cover. */
+export interface Caveat {
+  /** The same in each run that meets it. */
+  readonly key: string
+  /** A sentence; with the line of the code, if the run names lines. */
+  readonly text: string
+}
+
+/** What the replies of one run show about real code, beyond its verdicts. */
+export interface ReplyWatch {
+  readonly see: NonNullable<Observer['answered']>
+  /** What the servers have refused this job so far. */
+  errorsOf(hold: string): Pick<FactOf<'job-ended'>, 'codes' | 'deadlock'>
+  caveats(): readonly Caveat[]
+}

@@ -1,6 +1,6 @@
 /** The interface of an operation: a job of an application, with an invariant on its data. */
 
-import type { Process, TraceEvent } from '#sim'
+import type { Process, StallPoints, TraceEvent } from '#sim'
 import type { AnyAlgorithm, Client } from './algorithm.ts'
 import type { Needs } from './base.ts'
 
@@ -39,6 +39,8 @@ export interface ObservedRequest {
   readonly atMs: number
   readonly to: string
   readonly text: string
+  /** Where it can stall inside PostgreSQL. Known only from a full trace. */
+  readonly stallPoints?: StallPoints | undefined
 }
 
 /** A job in a run in which one process does one job after the other. */

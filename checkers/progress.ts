@@ -16,7 +16,7 @@ const stalled = (from: FactEvent, to: FactEvent, text: string): Finding =>
 /** The facts before the first fault that is more than a short delay. */
 const calmPart = (facts: readonly FactEvent[], { raceMs }: OperationTimes) => {
   const isShort = ({ what, fault, atMs }: FactOf<'fault-began'>): boolean =>
-    (what === 'pause' || what === 'disk') &&
+    ['pause', 'disk', 'stall', 'lag'].includes(what) &&
     facts.some(
       (one) => one.kind === 'fault-ended' && one.fault === fault && one.atMs <= atMs + raceMs,
     )
@@ -49,6 +49,25 @@ const findStall = (facts: readonly FactEvent[], { leasesMs, jobMs }: OperationTi
   return undefined
 }
 
+/** A job that PostgreSQL has aborted, and that has not tried again. */
+const findDeadlock = (facts: readonly FactEvent[]): Finding | undefined => {
+  const ended = facts.find((one) => one.kind === 'job-ended' && one.deadlock)
+  if (ended?.kind !== 'job-ended') return undefined
+  const { deadlock = [], n } = ended
+  const jobs = deadlock.map(({ hold }) =>
+    facts.find((one): one is FactOf<'job-began'> => one.kind === 'job-began' && one.hold === hold),
+  )
+  const proof = deadlock.map(
+    ({ statement, lock }, at) =>
+      `Job ${jobs[at]?.n} waited behind job ${jobs[(at + 1) % jobs.length]?.n} for ${lock}: ${statement}.`,
+  )
+  return violated(
+    `PostgreSQL aborted job ${n} in a deadlock (40P01)`,
+    {},
+    { events: [jobs[0] ?? ended, ended], proof },
+  )
+}
+
 const STIRRING = ['job-began', 'job-ended', 'fault-began', 'fault-ended', 'jobs-over']
 
 /** The verdict on job 2, if it runs alone and long after the last fault. */
@@ -75,7 +94,7 @@ export const progress = defineChecker({
   kind: 'liveness',
   occasional: true,
   summary:
-    'without a fault, jobs never wait for a lease to expire; after one, the next job gets through',
+    'without a fault, jobs neither deadlock nor wait for a lease to expire; after one, the next job gets through',
   source: 'the module of the operation',
   sees: [],
   start: ({ operation }, { facts, clients }) => ({
@@ -83,7 +102,8 @@ export const progress = defineChecker({
     end() {
       if (operation === undefined) return notOffered('it has no `job`')
       const calm = calmPart(facts, operation)
-      const found = findStall(calm, operation) ?? judgeRecovery(facts, operation)
+      const found =
+        findDeadlock(calm) ?? findStall(calm, operation) ?? judgeRecovery(facts, operation)
       if (found !== undefined) return found
       if (calm.length < facts.length) return untested('no job ran alone, long after the faults')
       if (clients.began() === undefined) return untested('one job at a time')

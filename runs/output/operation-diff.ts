@@ -4,6 +4,7 @@ import type { FoundDifference } from '../commands/diff/diff-jobs.ts'
 import { failuresOf } from '../commands/diff/diff-outcome.ts'
 import type { DiffResult } from '../commands/diff/diff-versions.ts'
 import { noteOn, unaccepted } from '../commands/diff/job-failures.ts'
+import { jobErrorNotes } from '../engine/requests/job-errors.ts'
 import { hasFailure } from '../explain/diagnosis/failing-run.ts'
 import type { NamedFailure } from '../explain/diagnosis/failing-run.ts'
 
@@ -25,6 +26,7 @@ export const operationWarnings = ({ operations }: DiffResult): readonly string[]
   const since = old?.weakness === undefined ? 'new' : 'as before'
   return [
     ...(weakness === undefined ? [] : [`${since}: ${weakness}`]),
+    ...(operations?.after.caveats ?? []),
     ...(dropped.length === 0 ? [] : [`faults that are no longer tried: ${dropped.join(', ')}`]),
     ...(leftOut.length === 0 ? [] : [`the sweep left out ${leftOut.join('; ')}`]),
   ]
@@ -43,6 +45,7 @@ export const operationChanges = (result: DiffResult): readonly string[] => {
     ...noteOn('new, but accepted', namesIn(changes.filter((one) => !hidden.includes(one)))),
     // Otherwise the conclusion says so.
     ...noteOn('it still fails', isWorse ? remainingFailures(result) : []),
+    ...jobErrorNotes(result.operations?.after.sweep?.errors),
     ...operationWarnings(result),
   ]
 }

@@ -234,3 +234,11 @@ export const drawLength = (stream: Stream, { leaseMs, outlastsLease }: FaultTarg
 /** Draws a client or a server of the lock. */
 export const anyNode = (stream: Stream, targets: FaultTargets): string =>
   pickOne(stream, [...targets.clients, ...targets.groups.flatMap(({ nodes }) => nodes)])
+
+/** The first is the primary when a run begins. */
+export const sqlServersOf = ({ groups }: Pick<FaultTargets, 'groups'>): readonly string[] =>
+  groups.find(({ definition }) => definition.name === 'sql')?.nodes ?? []
+
+/** Whether a client runs in the process that the field `from` of a fault names. Without that field, all do. */
+export const isInProcessOf = (world: World, from: string | undefined, client: string): boolean =>
+  from === undefined || world.node(from).process.clients.some(({ name }) => name === client)

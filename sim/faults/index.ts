@@ -6,11 +6,13 @@ import { disk } from './disk.ts'
 import { evict } from './evict.ts'
 import { failover } from './failover.ts'
 import type { FaultKind, FaultPlan } from './fault.ts'
+import { lag } from './lag.ts'
 import { message } from './message.ts'
 import { partition } from './partition.ts'
 import { pause } from './pause.ts'
 import { refuse } from './refuse.ts'
 import { shutdown } from './shutdown.ts'
+import { stall } from './stall.ts'
 import { stop } from './stop.ts'
 import { suspend } from './suspend.ts'
 
@@ -23,6 +25,7 @@ export {
   drawMomentAfter,
   pickMs,
   pickOne,
+  sqlServersOf,
 } from './fault.ts'
 export type { Aim, FaultTargets, FaultEffect, FaultKind, FaultPlan, HoldUp } from './fault.ts'
 export type { Form } from './fields.ts'
@@ -44,6 +47,8 @@ const registry = {
   refuse,
   evict,
   shutdown,
+  stall,
+  lag,
 }
 
 /** Any fault that a plan can state. */

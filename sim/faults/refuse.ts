@@ -3,7 +3,16 @@
 import * as v from 'valibot'
 import type { Refuses } from '../services/index.ts'
 import { store } from '../services/store.ts'
-import { common, defineFault, drawLength, drawMoment, lasting, nodeName, pickOne } from './fault.ts'
+import {
+  common,
+  defineFault,
+  drawLength,
+  drawMoment,
+  isInProcessOf,
+  lasting,
+  nodeName,
+  pickOne,
+} from './fault.ts'
 import { lastingWords, lengthWords, sinceWords } from './words.ts'
 
 const schema = v.strictObject({
@@ -44,14 +53,12 @@ export const refuse = defineFault<Plan>({
   begin(world, { node, error, forMs, from }, tookEffect) {
     const server = world.serverOn(world.node(node))
     if (server === undefined) return undefined
-    const senders =
-      from === undefined ? undefined : world.node(from).process.clients.map(({ name }) => name)
     let hasRefused = false
     const end = (): void => {
       server.refusing = server.refusing.filter((each) => each !== refuses)
     }
     const refuses: Refuses = (possible, { client }, isState = false) => {
-      if (possible !== error || senders?.includes(client) === false) return false
+      if (possible !== error || !isInProcessOf(world, from, client)) return false
       if (forMs === undefined) {
         if (isState) return false
         end()

@@ -118,6 +118,7 @@ describe('a drawn fault', () => {
         definition: services.zookeeper,
         nodes: ['zookeeper-1', 'zookeeper-2', 'zookeeper-3'],
       },
+      { definition: services.sql, nodes: ['database-1', 'database-2'] },
     ],
     stores: ['store'],
     leaseMs: 10_000,
@@ -183,6 +184,8 @@ describe('a drawn fault', () => {
       'disk',
       'evict',
       'shutdown',
+      'stall',
+      'lag',
     ])
   })
 })

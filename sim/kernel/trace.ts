@@ -78,6 +78,21 @@ const owner = { client: text, hold: text }
 /** The fencing token, if the lock issues one. */
 const token = v.exactOptional(number)
 const releaseOutcome = v.picklist(['ok', 'not-held', 'unknown'])
+const lockWait = v.object({
+  ...hold,
+  /** The statement that waits. */
+  statement: text,
+  /** What it waits for: `the row (id)=(1) of tickets`, `advisory lock 7`. */
+  lock: text,
+  /** The table, if that is a row. */
+  table: v.exactOptional(text),
+  /** Set if the check of a foreign key asks for the lock. */
+  isForeignKey: v.exactOptional(flag),
+})
+
+/** A statement in the cycle of a deadlock. */
+export type LockWait = Readonly<v.InferOutput<typeof lockWait>>
+
 const ofFault = {
   fault: number,
   /** The kind of the fault. */
@@ -272,6 +287,10 @@ export const FACTS = {
     outcome: v.picklist(['ok', 'failed', 'unknown']),
     /** The beginning of its value as JSON, or the message of its error. */
     text,
+    /** The SQLSTATEs with which its statements have failed, in order. */
+    codes: v.exactOptional(v.array(text)),
+    /** Set if PostgreSQL aborted it in a deadlock, and it did not try again. It is the first, and each waits for the next. */
+    deadlock: v.exactOptional(v.array(lockWait)),
   },
   /** A job has given a key of Redis its first TTL. */
   'key-leased': { ...owner, key: text, ttlMs: number },

@@ -84,6 +84,8 @@ export interface Machine {
 export interface Line {
   /** Of the client's process. */
   readonly memory: Memory
+  /** The host and port that the client has connected to. */
+  readonly endpoint?: string
   /** Sends a request to the model. Replies come in the order of the requests. `words` are the command as the client wrote it. */
   ask(body: unknown, done: (reply: Reply<unknown>) => void, words?: readonly string[]): void
   /** Sends bytes to the client, one character each. */

@@ -110,6 +110,12 @@ export interface Outbox {
  */
 export type Refuses = (error: string, connection: Connection, isState?: boolean) => boolean
 
+/** A place inside a statement at which others can overtake it. */
+export type StallPoint = 'snapshot' | 'lock'
+
+/** For how long the fault `stall` holds up the current request of a connection at this point; mostly 0. */
+export type Stalls = (point: StallPoint, connection: Connection) => number
+
 /** The settings of a server when it is created. */
 export interface ServerConfig<Options> {
   /** This server's index in its group. */
@@ -129,6 +135,8 @@ export interface ServerConfig<Options> {
   readonly writeMs?: (() => number) | undefined
   /** For a service with `refusals`; never true if left out. */
   readonly refuses?: Refuses | undefined
+  /** @internal Always 0 if left out. */
+  readonly stalls?: Stalls | undefined
 }
 
 /** The client's end of a connection to one server. The typed client of a service uses it. */

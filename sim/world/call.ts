@@ -38,7 +38,7 @@ export class Call implements Target, RequestInput<unknown> {
   connection: ClientConnection
   private readonly world: World
   /** The line of the lock's code that sent it, if known. */
-  private readonly source: string | undefined
+  readonly source: string | undefined
   private readonly waiter: Waiter
   private readonly tag: number
   private readonly deadlineMs: number

@@ -20,6 +20,7 @@ import type {
   Refuses,
   RequestInput,
   ServerConfig,
+  Stalls,
 } from '../services/index.ts'
 import type { Clock } from './clock.ts'
 import { Call } from './call.ts'
@@ -96,7 +97,11 @@ export class Server implements Outbox {
   slowDisk: SlowDisk | undefined
   /** The faults that currently make it refuse requests. */
   refusing: readonly Refuses[] = []
+  /** Those that currently hold up its statements. */
+  stalling: readonly Stalls[] = []
   view: unknown
+  /** Set while it lags: the messages of other servers that it has yet to handle. */
+  private peerBacklog: Input<unknown, unknown>[] | undefined
   private readonly world: World
   private readonly config: ServerConfig<unknown>
   private state: unknown
@@ -138,7 +143,9 @@ export class Server implements Outbox {
     const writeMs = (): number => this.slowDisk?.write() ?? 0
     const refuses: Refuses = (error, connection, isState) =>
       this.refusing.length > 0 && this.refusing.some((each) => each(error, connection, isState))
-    this.config = { index, size, options, choice, wallMs, writeMs, refuses }
+    const stalls: Stalls = (point, connection) =>
+      this.stalling.reduce((ms, each) => ms + each(point, connection), 0)
+    this.config = { index, size, options, choice, wallMs, writeMs, refuses, stalls }
     this.lose()
     this.alarm = new Alarm(world.kernel, node, which, () => this.ring())
     if (service.wakeAtWallMs !== undefined) {
@@ -237,6 +244,16 @@ export class Server implements Outbox {
     else this.node.defer({ fire: () => this.tell(input) }, 0, undefined)
   }
 
+  /** Returns the function that lets it handle them; undefined if they are held already. */
+  holdPeerMessages(): (() => void) | undefined {
+    if (this.peerBacklog !== undefined) return undefined
+    const backlog = (this.peerBacklog = [])
+    return () => {
+      this.peerBacklog = undefined
+      for (const input of backlog) this.tell(input)
+    }
+  }
+
   /** Prepares its promotion; false if it must not be promoted. */
   takeOver(): boolean {
     const { service, state, group, world } = this
@@ -282,6 +299,7 @@ export class Server implements Outbox {
       throw this.misuse('out.reply takes ok(value) or refused(code) as the answer')
     }
     this.assertUp()
+    this.world.config.observer.answered?.(request, reply)
     request.answer(reply)
   }
 
@@ -315,7 +333,9 @@ export class Server implements Outbox {
           body: message,
         })
       }
-      other.take({ kind: 'peer', from: this.index, body: message })
+      const input = { kind: 'peer', from: this.index, body: message } as const
+      if (other.peerBacklog === undefined) other.take(input)
+      else other.peerBacklog.push(input)
     }
     new PeerMessage(
       this.world,

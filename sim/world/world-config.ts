@@ -5,13 +5,14 @@ import type {
   FactEvent,
   FactKind,
   Origin,
+  Reply,
   RevokeCause,
   TraceEvent,
 } from '../kernel/index.ts'
 import type { Latency } from './network.ts'
 import type { ClockConfig } from './node.ts'
 import type { Server } from './server.ts'
-import type { Input } from '../services/index.ts'
+import type { Input, RequestInput } from '../services/index.ts'
 
 /** Receives the events of a run. */
 export interface Observer {
@@ -28,6 +29,13 @@ export interface Observer {
   requested?(by: Origin): void
   /** A server whose lease ends are compared is about to handle a request. The function that this returns is called afterwards. */
   handling?(server: Server, by: Origin): (() => void) | undefined
+  /** A server sends a reply. `source` is the line that sent the request, if the run names lines. */
+  readonly answered?:
+    | ((
+        request: RequestInput<unknown> & { readonly source?: string | undefined },
+        reply: Reply<unknown>,
+      ) => void)
+    | undefined
   /** A server has handled an input. */
   stepped?(server: Server, input: Input<unknown, unknown>): void
   /** A request gave more time to data of other clients; `without` is the server's view without them. */

@@ -134,13 +134,14 @@ export const lockIn = (matcher: string, received: unknown): AnyAlgorithm => {
   )
 }
 
-/** A matcher that passes prints no message, so a weak invariant needs a warning. */
+/** A matcher that passes prints no message, so a weak invariant and each caveat need a warning. */
 export const warnIfWeak = (
   { name }: AnyAlgorithm,
   examination?: FuzzResult['examination'],
 ): void => {
   const { weakness } = examination?.sweep ?? {}
-  if (weakness !== undefined) warn(printable(`${name}: ${weakness}`))
+  for (const text of [weakness ?? [], examination?.caveats ?? []].flat())
+    warn(printable(`${name}: ${text}`))
 }
 
 /** Whether at least one of the requested kinds of faults took effect. */

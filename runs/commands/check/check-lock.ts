@@ -10,6 +10,7 @@ import { runNaming } from '../fuzz/name-failures.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import type { CampaignSum } from '../fuzz/sum.ts'
 import { currentHost } from '../../engine/plan/host.ts'
+import { jobErrorNotes } from '../../engine/requests/job-errors.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { withPackages } from '../../engine/run/kept-packages.ts'
 import { decides, isClaimed, isDoubtful } from '../../engine/run/outcome.ts'
@@ -267,7 +268,12 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   const { inputs = [], warnings = [] } = algorithm.realCode ?? {}
   return {
     algorithm: task.algorithm,
-    caveats: [...inputs, ...warnings],
+    caveats: [
+      ...inputs,
+      ...warnings,
+      ...(made.examined.caveats ?? []),
+      ...jobErrorNotes(made.examined.sweep?.errors),
+    ],
     budget,
     files,
     edits,

@@ -52,6 +52,12 @@ export const comparedProfiles = (
     ...placeChanges(before.place, after.place),
     ...profileChanges(before.profile, after.profile),
     ...releaseChanges(versions),
+    // The report on an operation has them among its warnings.
+    ...(after.sweep ? [] : (after.caveats ?? [])).map((text): ProfileChange => ({
+      text,
+      guarantee: 'exclusion/effect',
+      weight: 'note',
+    })),
   ].map((change) => {
     const isAsked = asked === undefined || explainedBy(asked) === change.guarantee
     const isAllowed =

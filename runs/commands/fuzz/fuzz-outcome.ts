@@ -114,6 +114,7 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
   const { weakness } = (outcome.exitCode !== EXIT.broken && result.examination.sweep) || {}
   const warnings = [
     ...(weakness === undefined ? [] : [weakness]),
+    ...(result.examination.caveats ?? []),
     ...warningsOn(result.algorithm, effect && untested.includes('exclusion/effect')),
   ]
   const isWhole = (stopped === 'runs' || stopped === 'time') && warnings.length === 0

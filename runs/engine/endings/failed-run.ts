@@ -51,6 +51,7 @@ export interface FailedRun {
   readonly spans: readonly FaultSpan[]
   /** Whether a server that crashes keeps what it has acknowledged. */
   readonly isDurable: boolean
+  /** The replicas of real code do not count. */
   readonly hasOneServer: boolean
   /** The way in which these servers lose data. */
   readonly forgetting: WayName

@@ -75,7 +75,8 @@ export const RACE_MS = 40
 
 /** Whether a fault only makes things late. */
 export const isDelay = (fault: AnyFaultPlan): boolean =>
-  fault.kind === 'pause' || (fault.kind === 'message' && fault.action === 'delay')
+  ['pause', 'stall', 'lag'].includes(fault.kind) ||
+  (fault.kind === 'message' && fault.action === 'delay')
 
 /** Whether a fault leaves every connection as it is, or closes it at both ends. */
 export const leavesNoDeadConnection = (fault: AnyFaultPlan): boolean =>

@@ -54,6 +54,7 @@ const WAYS = {
 /** The failures of an operation. */
 const JOB_WAYS = {
   'job-race': { name: 'race', what: () => 'nothing fails' },
+  'job-deadlock': { name: 'race', what: () => 'nothing fails' },
   'job-interrupted': {
     name: 'interrupted',
     what: () => 'a connection breaks or a process crashes',

@@ -11,6 +11,16 @@ import { optionsInRun } from './service-options.ts'
 export const hasOwnReplicas = ({ realCode }: AnyAlgorithm): boolean =>
   realCode?.awaitedReplicas !== undefined
 
+const checkReadReplicas = (setup: LockSetup, plan: Plan): void => {
+  const { name, readReplicas } = setup.algorithm
+  if (readReplicas === undefined) return
+  const group = setup.groups.find(({ nodes }) => readReplicas.every((node) => nodes.includes(node)))
+  if (group !== undefined && optionsInRun(setup, plan, group)['replication'] !== 'none') return
+  throw new InputError(
+    `${name} has readReplicas, so it needs ${readReplicas.length + 1} servers with replication; leave out ${group ? 'replication=none' : '--servers'}`,
+  )
+}
+
 /**
  * Refuses a plan in which nobody could get the lock.
  *
@@ -18,6 +28,7 @@ export const hasOwnReplicas = ({ realCode }: AnyAlgorithm): boolean =>
  */
 export const checkReplicas = (setup: LockSetup, plan: Plan): void => {
   const { name, realCode: { awaitedReplicas = 0 } = {} } = setup.algorithm
+  checkReadReplicas(setup, plan)
   if (awaitedReplicas === 0) return
   const group = setup.groups[0] as ServerGroup
   const { replication } = optionsInRun(setup, plan, group)

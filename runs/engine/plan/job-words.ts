@@ -85,6 +85,7 @@ export const jobFaultWords = (
       `\0 from ${node} to ${to}`,
     )
     .replace(`the first message from ${to} to ${node} before`, `the reply of ${to} to`)
+    .replace(/^a statement( of .* stalled .*), before \0.*/, '\0$1')
     .replace('made \0', 'sent \0')
     .replace(/^(the first .*) before \0/, '$1 after \0')
     .replace(words.startsWith(node) ? `\0 of ${node}` : '\0', '\0')

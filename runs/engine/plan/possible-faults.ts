@@ -1,6 +1,6 @@
 /** Faults that only some servers can have: what a node of a run can do, and why a plan asks for too much. */
 
-import { evictingServers, serversWithShutdown, services } from '#sim'
+import { evictingServers, serversWithShutdown, services, sqlServersOf } from '#sim'
 import type { AnyFaultPlan, AnyService } from '#sim'
 import { didYouMean } from './errors.ts'
 import { STORE } from './lock-setup.ts'
@@ -35,12 +35,23 @@ export const whyImpossible = (
   if (fault.kind === 'shutdown' && !serversWithShutdown(setup).includes(fault.node)) {
     return `"shutdown" is for Redis and SQL servers, and ${fault.node} is not one; use "stop" for a client, or "crash"`
   }
-  if (fault.kind !== 'refuse') return undefined
-  const { node, error, from } = fault
+  if (
+    fault.kind === 'lag' &&
+    !(sqlServersOf(setup).length > 1 && sqlServersOf(setup).includes(fault.node))
+  ) {
+    return `"lag" is for replicas of a SQL server, and ${fault.node} is not one; real code names them in readReplicas`
+  }
+  if (fault.kind !== 'refuse' && fault.kind !== 'stall') return undefined
+  const { node, from } = fault
   const servers = [...setup.servers, STORE]
   if (from !== undefined && servers.includes(from)) {
-    return `${from} is a server, and "from" names the client whose requests are refused`
+    return `${from} is a server, and "from" names the client whose requests ${fault.kind === 'stall' ? 'stall' : 'are refused'}`
   }
+  if (fault.kind === 'stall')
+    return sqlServersOf(setup).includes(node)
+      ? undefined
+      : `"stall" is for PostgreSQL servers, and ${node} is not one; use "pause" for a whole process`
+  const { error } = fault
   const errors = refusalsOf(setup, plan, node)
   if (errors.includes(error)) return undefined
   const mistake = `${node} cannot refuse a request with "${error}"`

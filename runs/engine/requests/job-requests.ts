@@ -5,6 +5,7 @@ import type { FactOf, TraceEvent } from '#sim'
 import { senderOf } from '../plan/job-words.ts'
 import { isClient } from '../plan/lock-setup.ts'
 import { answersOf } from './message-rows.ts'
+import { sqlReplyOf } from './sql-text.ts'
 
 /** A request in a full trace. Those of `setup` and `invariant` have the name of their node as their hold. */
 export interface JobRequest {
@@ -51,6 +52,8 @@ export const jobsIn = (facts: readonly TraceEvent[]): readonly JobOfRun[] => {
   const readyMs = facts.find(({ kind }) => kind === 'data-prepared')?.atMs ?? 0
   const jobs: (JobOfRun & { requests: ObservedRequest[] })[] = []
   const counts = new Map<string, number>()
+  const traced = facts.some(({ kind }) => kind === 'reply-sent') ? jobRequestsIn(facts) : []
+  const replies = new Map(traced.map(({ asked, answered }) => [asked, answered]))
   for (const fact of facts) {
     const { node: client } = fact
     const atMs = fact.atMs - readyMs
@@ -63,7 +66,10 @@ export const jobsIn = (facts: readonly TraceEvent[]): readonly JobOfRun[] => {
       const nth = (counts.get(client) ?? 0) + 1
       counts.set(client, nth)
       const { to, text } = fact
-      jobs.findLast((job) => job.client === client)?.requests.push({ nth, atMs, to, text })
+      const { stallPoints } = sqlReplyOf(replies.get(fact))
+      jobs
+        .findLast((job) => job.client === client)
+        ?.requests.push({ nth, atMs, to, text, ...(stallPoints && { stallPoints }) })
     }
   }
   return jobs

@@ -1,5 +1,7 @@
 /** A request of real code to PostgreSQL as text: its SQL in one line, with the values in place of `$1`, `$2` …. */
 
+import type { SqlReply } from '#sim'
+
 /** A query as it is in a trace. */
 export interface SqlQuery {
   readonly kind: 'query'
@@ -54,3 +56,7 @@ export const briefSqlText = (query: SqlQuery): string => {
   const tail = text.slice(-half - 1).replace(/^\S* /, '')
   return `${head} … ${tail}`
 }
+
+/** The fields of a reply in a trace; none unless it is from PostgreSQL. */
+export const sqlReplyOf = (sent: { readonly body?: unknown } | undefined): Partial<SqlReply> =>
+  (sent?.body as { readonly value?: SqlReply } | undefined)?.value ?? {}

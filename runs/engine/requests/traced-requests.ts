@@ -1,7 +1,7 @@
 /** Runs a plan, and follows each request to the lock's servers: its hold, its reply and its effect. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { FactEvent, FactKind, Origin, TraceEvent } from '#sim'
+import type { FactEvent, FactKind, Origin, StallPoints, TraceEvent } from '#sim'
 import type { HoldStage } from '../endings/endings.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -11,6 +11,7 @@ import { run } from '../run/run-plan.ts'
 import type { RunOptions } from '../run/run-plan.ts'
 import { answersOf, isUpkeep } from './message-rows.ts'
 import { followPermits } from './permit-effects.ts'
+import { sqlReplyOf } from './sql-text.ts'
 
 /** Who has the lock on one server, and until when, if the server knows that. */
 export interface LockState {
@@ -34,6 +35,7 @@ export interface TracedRequest {
   /** The step of its client that sends it, if steps are counted. */
   readonly step?: number | undefined
   reply?: string
+  stallPoints?: StallPoints | undefined
   /** When the server executed it, and the lock on that server before and after. */
   handledMs?: number
   before?: LockState | undefined
@@ -154,6 +156,8 @@ export const traceRequests = (
     record(event) {
       events.push(event)
       seeEffect(event)
+      const answered = event.kind === 'reply-sent' ? requests.get(event.message) : undefined
+      if (answered && 'body' in event) answered.stallPoints ??= sqlReplyOf(event).stallPoints
       if (event.kind !== 'request-sent' || origin === undefined) return
       const { atMs, node: client, to, body, source: line, message } = event
       if (to === STORE || isUpkeep(body)) return

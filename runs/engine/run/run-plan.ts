@@ -24,7 +24,7 @@ import type {
   StopReason,
   TraceEvent,
 } from '#sim'
-import type { AnyAlgorithm } from '#algorithms'
+import type { AnyAlgorithm, Caveat } from '#algorithms'
 import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { heartbeat } from './heartbeat.ts'
 import { judge } from './judge.ts'
@@ -90,6 +90,8 @@ export interface RunResult<Guarantee extends string = GuaranteeName> extends Jud
   readonly costs: Costs
   /** Likely mistakes in the lock's code that no guarantee covers, such as a release that never returns. */
   readonly remarks: readonly Remark[]
+  /** Where real code has met an intended difference from real servers; left out if nowhere. */
+  readonly caveats?: readonly Caveat[]
 }
 
 const EXACT: ClockConfig = { offsetMs: 0, driftPpm: 0 }
@@ -128,6 +130,7 @@ const simulate = <Guarantee extends string>(
   const setup = setupOf(resolved)
   const choice = options.choice ?? randomChoice(plan.seed)
   const facts: FactEvent[] = []
+  const replies = algorithm.watchReplies?.()
   const living = new Set(clients)
   // Whether the fault that crashes a node right now will restart it.
   let revives = false
@@ -161,6 +164,7 @@ const simulate = <Guarantee extends string>(
       handling: (server, by) => workload.handling?.(server, by),
       prolonged: (server, by, without) => workload.prolonged?.(server, by, without),
       stepped: (server, input) => workload.stepped?.(server, input),
+      answered: replies?.see,
       handled: (server) => workload.handled?.(server),
       stopNoticed: () => options.stopNoticed?.(),
       deadline: (afterMs) => options.deadline?.(afterMs),
@@ -183,6 +187,7 @@ const simulate = <Guarantee extends string>(
     world,
     resolved,
     clients: nodes,
+    replies,
     services: (node) =>
       Object.fromEntries(
         groups.map(({ service, definition }) => [service, world.clientOf(definition, node)]),
@@ -221,6 +226,7 @@ const simulate = <Guarantee extends string>(
     faultsOverAtMs: injection.overAtMs(),
   }
   const faultsOverAtMs = end.faultsOverAtMs === Infinity ? null : end.faultsOverAtMs
+  const caveats = replies?.caveats() ?? []
   return {
     plan,
     algorithm,
@@ -240,6 +246,7 @@ const simulate = <Guarantee extends string>(
       facts,
       end,
     ),
+    ...(caveats.length > 0 && { caveats }),
   }
 }
 

@@ -1,6 +1,6 @@
 /** The table of faults that can be aimed at a client and its servers. The fixed runs of every workload use it. */
 
-import type { AnyFaultPlan, Moment } from '#sim'
+import type { AnyFaultPlan, Moment, StallPoint, StallPoints } from '#sim'
 
 /** Whom a fault hits, when, and for how long. */
 export interface FaultAim {
@@ -41,6 +41,7 @@ export const AIMED = {
   serverPowerLoss: (aim) => crashes(aim).map((one) => ({ ...one, silent: true })),
   emptyRestart: (aim) => crashes(aim).map((one) => ({ ...one, losesDisk: true })),
   diskStall: ({ servers, at, forMs }) => servers.map((node) => ({ kind: 'disk', node, at, forMs })),
+  lag: ({ servers, at, forMs }) => servers.map((node) => ({ kind: 'lag', node, at, forMs })),
   evict: ({ servers, at }) => servers.map((node) => ({ kind: 'evict', node, at })),
   clockJump: ({ servers, at, forMs }) =>
     servers.map((node) => ({ kind: 'clock', node, at, jumpMs: forMs })),
@@ -77,3 +78,38 @@ export const slowCommits = (node: string, at: Moment, forMs: number): AnyFaultPl
   forMs,
   writeMs: COMMIT_MS,
 })
+
+/** Of the locks of a long statement, so many at each end are tried. */
+const LOCKS_AT_END = 2
+const SNAPSHOTS_MAX = 4
+
+/** A place inside a statement. */
+export interface StallAt {
+  readonly after: StallPoint
+  readonly nth?: number
+}
+
+/** The points of these requests at which the search lets them stall, the likeliest first. */
+export const stallsIn = (
+  requests: readonly { readonly stallPoints?: StallPoints | undefined }[],
+): readonly StallAt[] =>
+  (['snapshot', 'lock'] as const).flatMap((after) => {
+    const length = requests.reduce((sum, { stallPoints }) => sum + (stallPoints?.[after] ?? 0), 0)
+    const isTried = (nth: number): boolean =>
+      after === 'snapshot'
+        ? nth <= SNAPSHOTS_MAX
+        : nth <= LOCKS_AT_END || nth > length - LOCKS_AT_END || nth === Math.ceil(length / 2)
+    return Array.from({ length }, (_, index) => index + 1)
+      .filter(isTried)
+      .map((nth) => (nth === 1 ? { after } : { after, nth }))
+  })
+
+export const stalledAt = (point: StallAt, { client, servers, at, forMs }: FaultAim) =>
+  servers.map((node): AnyFaultPlan => ({
+    kind: 'stall',
+    node,
+    from: client,
+    at,
+    ...point,
+    byMs: forMs,
+  }))

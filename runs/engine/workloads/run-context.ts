@@ -1,6 +1,6 @@
 /** What a workload gets from a run, and how it follows the servers. */
 
-import type { Fencing } from '#algorithms'
+import type { Fencing, ReplyWatch } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { FactEvent, Node, Observer, Origin, Process, Stream, World } from '#sim'
 import type { LockWithClients } from '../plan/lock-setup.ts'
@@ -21,6 +21,7 @@ export interface RunContext {
   readonly resolved: ResolvedPlan
   /** The nodes of the clients, in order. */
   readonly clients: readonly Node[]
+  readonly replies: ReplyWatch | undefined
   /** The typed clients of the services that the algorithm needs, for one life of a process on this node. */
   readonly services: (node: Node) => unknown
   /** A random stream of a client, by its kind. */

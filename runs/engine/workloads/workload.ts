@@ -126,7 +126,7 @@ export interface Workload {
   /** The defects that its owner may accept like limits. */
   readonly acceptableDefects?: readonly EndingName[]
   /** The words before the cause of a failure, if not those for a lock. */
-  readonly harmWords?: (guarantee: string, ending: EndingName) => string
+  readonly harmWords?: (guarantee: string, ending: Ending) => string
   /** The TTLs of the keys that its code removes, and of those that it leaves to expire. */
   readonly keyTimes?: Pick<ObservedOperation, 'leasesMs' | 'keptKeysMs'>
   /** The limit that a defect turns out to be, whichever fault it needs. */

@@ -1,6 +1,6 @@
 /** The answer on one run: its cause, ending and repair, found by running similar plans. */
 
-import type { AnyAlgorithm } from '#algorithms'
+import type { AnyAlgorithm, Caveat } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
@@ -10,6 +10,7 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
 import { sharingWords } from '../../engine/plan/shared-process.ts'
 import { isScripted } from '../../engine/plan/work.ts'
+import { jobErrorNotes, JobErrors } from '../../engine/requests/job-errors.ts'
 import { mainViolation, outcomeOf } from '../../engine/run/outcome.ts'
 import type { EndedRun, Outcome } from '../../engine/run/outcome.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
@@ -26,6 +27,7 @@ import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
 /** A run that has ended, or a saved trace. */
 export interface RunToAnswer extends EndedRun {
   readonly setup: RunSetup
+  readonly caveats?: readonly Caveat[] | undefined
   /** The lock, if the plan may be run again. Without it, the answer has no ending and no repair. */
   readonly algorithm?: AnyAlgorithm | undefined
   /** The guarantee that the user named, if any. */
@@ -111,11 +113,12 @@ export const answerRun = (
   const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
   const main = mainViolation(outcome, explained ?? (isScripted(plan) ? defective?.[0] : undefined))
   const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
+  const jobFacts = findJobFacts(run, effort)
   const findings = (main === undefined ? [] : [main, ...others]).map((verdict) => {
     const guarantee = verdict.guarantee as GuaranteeName
     const isDeep = verdict === main && effort === 'repair'
     const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
-    const cause = causeAndHarmOf(run, verdict, needed, findJobFacts(run, effort))
+    const cause = causeAndHarmOf(run, verdict, needed, jobFacts)
     const found = { guarantee, cause, sentence: causeSentence(cause) }
     if (isDeep && known?.repair)
       return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }
@@ -129,6 +132,8 @@ export const answerRun = (
     ...assumedWorkOf(algorithm),
   }
   const warnings = [
+    ...jobErrorNotes(new JobErrors().add(jobFacts).all),
+    ...(run.caveats ?? []).map(({ text }) => text),
     ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
     ...(outcome.broken.length === 0 ? flawWarnings(algorithm) : []),
   ]

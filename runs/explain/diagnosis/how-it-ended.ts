@@ -11,6 +11,7 @@ import { durable } from '../../plans/scenarios/scenario.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { faultSpansOf } from '../../engine/endings/hindrances.ts'
+import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
 import { forgettingOf } from '../../plans/fixed/sturdier-plans.ts'
@@ -54,7 +55,7 @@ export const endingOf = (
     plan,
     facts,
     spans: faultSpansOf(plan, facts),
-    hasOneServer: setup.nodes.servers[0]?.nodes.length === 1,
+    hasOneServer: setup.nodes.servers[0]?.nodes.length === 1 || hasOwnReplicas(algorithm),
     isDurable: isDurableIn(result),
     forgetting: forgettingOf(algorithm, plan),
   }

@@ -9,6 +9,7 @@ import type { JobEndingName } from '../../engine/endings/job-endings.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Plan, ScenarioPlan } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
+import { JobErrors } from '../../engine/requests/job-errors.ts'
 import { jobsIn } from '../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../engine/requests/job-requests.ts'
 import { run } from '../../engine/run/run-plan.ts'
@@ -30,6 +31,7 @@ class OperationSearch {
   readonly counts = { jobs: 0, returned: 0, unjudged: 0, longestPauseMs: 0 }
   readonly examiner: Examiner
   readonly troubles: readonly PossibleTrouble[]
+  readonly errors: JobErrors
   weakness: string | undefined
   private readonly operation: Operation
   private readonly options: ExamineOptions
@@ -41,6 +43,7 @@ class OperationSearch {
     this.operation = operation
     this.options = options
     this.examiner = new Examiner(operation, options)
+    this.errors = new JobErrors(operation.observed.jobs)
     this.troubles = troublesOf(operation, { kinds: options.faults, stated })
     this.planOf = (scene) => planJobScene(operation, scene, stated)
     for (const kind of usualKindsOfJobs(operation)) this.examiner.kinds.set(kind, true)
@@ -97,6 +100,7 @@ class OperationSearch {
     if (done === undefined) return []
     const verdict = done.result.verdicts.find(({ guarantee }) => guarantee === 'invariant')?.verdict
     const jobs = jobsIn(facts)
+    if (name === 'race') this.errors.add(facts, true)
     counts.jobs += jobs.length
     counts.returned += jobs.filter(({ hasReturned }) => hasReturned).length
     if (verdict === 'inconclusive') counts.unjudged++
@@ -145,6 +149,7 @@ export const examineOperation = (operation: Operation, options: ExamineOptions):
       ...counts,
       clients: sweep.clients,
       troubles: troubles.map(({ name }) => name),
+      errors: search.errors.all,
       leftOut: sweep.leftOut,
       ...given({ weakness: search.weakness }),
     },

@@ -4,6 +4,7 @@ import * as v from 'valibot'
 import type { GuaranteeName } from '#checkers'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
+import type { JobError } from '../../engine/requests/job-errors.ts'
 import { isCovered } from './defect-keys.ts'
 import type { LockProfile } from '../../plans/fixed/profile.ts'
 import type { JobTroubleName } from '../../engine/workloads/operation/job-troubles.ts'
@@ -59,6 +60,8 @@ export interface SweepSummary {
   readonly troubles: readonly JobTroubleName[]
   /** What would have taken too long, in words. */
   readonly leftOut: readonly string[]
+  /** The errors of jobs in the runs that have no fault but short delays. */
+  readonly errors: readonly JobError[]
   /** The warning if the invariant may be too weak. */
   readonly weakness?: string
 }
@@ -75,6 +78,8 @@ export interface ExaminationSummary {
   readonly search?: SearchSummary
   /** Only for an operation. */
   readonly sweep?: SweepSummary
+  /** Where real code has met an intended difference from real servers, a sentence each. */
+  readonly caveats?: readonly string[]
   /** Why runs are missing: the time was up, or the lock's own code failed. */
   readonly whyIncomplete?: string | undefined
 }
@@ -90,7 +95,7 @@ export interface Examined extends ExaminationSummary {
 }
 
 /** Raised when the fixed runs or the rules can find more, so that an older record stays valid. */
-export const EXAMINATION_EDITION = 4
+export const EXAMINATION_EDITION = 5
 
 export const NOT_EXAMINED: Examined = { runs: 0, cutOff: 0, defects: [], limits: [] }
 

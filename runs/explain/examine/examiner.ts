@@ -15,6 +15,8 @@ import type { TracedRun } from '../../engine/requests/traced-requests.ts'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { reportProgress } from '../../engine/run/job-progress.ts'
 import type { RunWithFacts } from '../../engine/run/recall.ts'
+import { run as runPlan } from '../../engine/run/run-plan.ts'
+import type { RunResult } from '../../engine/run/run-plan.ts'
 import { isTimeUp } from '../../engine/run/time-up.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Workload } from '../../engine/workloads/workload.ts'
@@ -46,6 +48,9 @@ const RANK_MAX = 99
 /** Deeper runs that only look like one defect are diagnosed so many times. */
 const LOOKALIKES_MAX = 12
 
+/** Generated SQL may have another text in each run. */
+const CAVEATS_MAX = 8
+
 /** Any network has such delays, so they are no fault that a command could rule out. */
 const isJitter = (fault: AnyFaultPlan): boolean =>
   fault.kind === 'message' && fault.action === 'delay' && (fault.byMs ?? 0) <= RACE_MS
@@ -59,6 +64,7 @@ export class Examiner implements SearchRunner {
   private readonly counts = { runs: 0, cutOff: 0, depth: 0, spent: 0 }
   private readonly missed = { unprobed: new Set<EndingName>(), unfinished: new Set<EndingName>() }
   private readonly lookalikes = new Map<string, number>()
+  private readonly caveats = new Map<string, string>()
   private whyIncomplete: string | undefined
   private readonly algorithm: AnyAlgorithm
   private readonly options: ExamineOptions
@@ -89,7 +95,13 @@ export class Examiner implements SearchRunner {
 
   allows({ faults, clocks, services }: Plan): boolean {
     const { faults: asked, guarantee, service } = this.options
-    const kinds = asked ?? [...usualKindsOf(this.algorithm, service), 'refuse', 'disk']
+    const kinds = asked ?? [
+      ...usualKindsOf(this.algorithm, service),
+      'refuse',
+      'disk',
+      'stall',
+      'lag',
+    ]
     return (
       faults.every((fault) => kinds.includes(fault.kind) || isJitter(fault)) &&
       (Object.keys(clocks).length === 0 || kinds.includes('clock')) &&
@@ -167,6 +179,7 @@ export class Examiner implements SearchRunner {
         completeRank: this.goesDeeper ? Math.max(0, (rank ?? RANK_MAX + 1) - 1) : 0,
         leftOut: frontier.size,
       },
+      ...(this.caveats.size > 0 && { caveats: [...new Set(this.caveats.values())] }),
       ...given({ whyIncomplete: this.whyIncomplete }),
     }
   }
@@ -200,6 +213,7 @@ export class Examiner implements SearchRunner {
     else counts.spent += Math.max(1, events / EVENTS_PER_RUN)
     reportProgress('runs', ++counts.runs)
     counts.depth = Math.max(counts.depth, depth)
+    this.keepCaveats(done.result)
     if (why === 'event-budget') counts.cutOff++
     const failures = failuresIn(done.result, done.facts, this.options.guarantee)
     const isStuck = failures.some(({ guarantee }) => isLiveness(guarantee))
@@ -214,6 +228,14 @@ export class Examiner implements SearchRunner {
       )
       .map((one) => this.confirm({ ...one.failure, ...(rank > 0 && { rank }) }, one.done))
       .includes(true)
+  }
+
+  /** Repeats a run with a new caveat, because only a full trace has its line. */
+  private keepCaveats({ plan, caveats = [] }: RunResult): void {
+    const { algorithm, caveats: known } = this
+    if (known.size >= CAVEATS_MAX || caveats.every(({ key }) => known.has(key))) return
+    const traced = runPlan(plan, { algorithm, checkers: [], record: () => undefined })
+    for (const { key, text } of traced.caveats ?? caveats) if (!known.has(key)) known.set(key, text)
   }
 
   private named({ guarantee, rank }: FailingRun, ending: Ending, plan: Plan): FailingRun {

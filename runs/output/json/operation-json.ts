@@ -4,6 +4,7 @@ import * as v from 'valibot'
 import { unaccepted } from '../../commands/diff/job-failures.ts'
 import type { SearchedOperation } from '../../commands/diff/job-failures.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import { jobErrorSchema } from '../../engine/requests/job-errors.ts'
 
 export const sweepSchema = v.object({
   /** The jobs of all its runs. */
@@ -20,6 +21,8 @@ export const sweepSchema = v.object({
   troubles: v.array(v.string()),
   /** What would have taken too long, in words. */
   leftOut: v.array(v.string()),
+  /** The errors of jobs in the runs that have no fault but short delays. */
+  errors: v.exactOptional(v.array(jobErrorSchema)),
   /** The warning if the invariant may be too weak. */
   weakness: v.exactOptional(v.string()),
 })

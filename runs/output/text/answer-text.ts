@@ -26,7 +26,7 @@ export const answerText = (
 ): string => {
   const what = endingText(algorithm, ending)
   if (ending.forgetsUnknown === true) return FORGETS_UNKNOWN
-  const harm = workloadOf(algorithm).harmWords?.(guarantee, ending.name)
+  const harm = workloadOf(algorithm).harmWords?.(guarantee, ending)
   if (harm !== undefined) return `${harm} ${what}`
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
   return namesHarm ? what : `${harmOf(algorithm, guarantee)} when ${what}`

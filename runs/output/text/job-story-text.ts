@@ -33,7 +33,8 @@ const briefText = (row: Row, room: number): string => {
   const max = Math.max(RESULT_MIN, rest - kept)
   const mayWrap = effect !== 'reads' && (to.startsWith('database') || text.startsWith('MULTI'))
   const asked = briefRequest(text, max, mayWrap ? max + Math.floor(0.7 * room) : max)
-  return `${asked} → ${cut(request.result, asked.length > max ? RESULT_MIN : Math.max(kept, rest - asked.length))}${tail}`
+  const wrapped = RESULT_MIN * (request.result.startsWith('error') ? 2 : 1)
+  return `${asked} → ${cut(request.result, asked.length > max ? wrapped : Math.max(kept, rest - asked.length))}${tail}`
 }
 
 const fileOf = (source: string): string => source.replace(/:\d+$/, '')

@@ -4,6 +4,7 @@ import { isAccepted } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
+import { jobErrorNotes } from '../../engine/requests/job-errors.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { statement } from '../verdict-signs.ts'
@@ -70,7 +71,10 @@ export const operationBrief = (input: FuzzReportInput, style: Style): string => 
       '',
       storyText(highlightsOf(input.stories.get(top) as Story, top.guarantee, rows), style),
       ...fixLines(top.repair, docs, style),
-      ...furtherTexts(result, open).flatMap((text) => indented(0, text, style)),
+      ...[
+        ...furtherTexts(result, open),
+        ...jobErrorNotes(result.examination.sweep?.errors),
+      ].flatMap((text) => indented(0, text, style)),
       ...result.answer.warnings.flatMap((text) => statement('unsure', text, style)),
       ...footer,
     ])

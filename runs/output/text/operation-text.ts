@@ -12,12 +12,16 @@ import { EXIT } from '../../engine/run/outcome.ts'
 import type { JobTroubleName } from '../../engine/workloads/operation/job-troubles.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { STORE } from '../../engine/plan/lock-setup.ts'
+import { jobErrorsText } from '../../engine/requests/job-errors.ts'
 
 const TROUBLE_WORDS: Readonly<Record<JobTroubleName, string>> = {
   race: 'pauses',
   'race-after': 'pauses',
   pause: 'pauses',
   'pause-after': 'pauses',
+  stall: 'stalled statements',
+  lag: 'replica lag',
+  'long-lag': 'replica lag',
   crash: 'crashes',
   'reply-lost': 'lost messages',
   lost: 'lost messages',
@@ -33,7 +37,12 @@ const TROUBLE_WORDS: Readonly<Record<JobTroubleName, string>> = {
   stop: 'SIGTERM',
 }
 
-const OF_REDIS: readonly string[] = ['empty-restart', 'failover', 'eviction']
+/** Whether the operation has the servers for a fault. */
+const canMeet = ({ needs, readReplicas }: Operation, name: string): boolean => {
+  if (name.endsWith('lag')) return readReplicas !== undefined
+  if (name === 'stall') return 'sql' in needs
+  return 'redis' in needs || !['empty-restart', 'failover', 'eviction'].includes(name)
+}
 
 const keptText = ({ needs, observed }: Operation): string => {
   const { dataServers } = observed
@@ -83,10 +92,11 @@ export const coveredRows = (result: AnsweredCampaign): readonly (readonly [strin
   const { begun = 0, returned = 0 } = coverage.jobs ?? {}
   const tried = new Set(sweep.troubles.map((name) => TROUBLE_WORDS[name]))
   const untried = Object.entries(TROUBLE_WORDS).flatMap(([name, words]) =>
-    tried.has(words) || (OF_REDIS.includes(name) && !('redis' in operation.needs)) ? [] : words,
+    tried.has(words) || !canMeet(operation, name) ? [] : words,
   )
   const rows = {
     jobs: `${numeral(returned + sweep.returned)} of ${numeral(begun + sweep.jobs)} returned; under faults, up to ${sweep.clients} ran at once`,
+    'without faults': jobErrorsText(sweep.errors),
     'not judged': `${countOf(unjudgedRunsOf(result), 'run')} ended before the invariant`,
     'longest pause': pauseText(operation, sweep),
     accepted: acceptedText(result) || 'nothing',

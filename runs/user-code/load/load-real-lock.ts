@@ -89,7 +89,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
     measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
     flaw: seen.flaw,
     ...(!hasNoLock && { place: `"${seen.place.name}" on ${backend.name}` }),
-    awaitedReplicas: seen.replicas?.awaited,
+    awaitedReplicas: seen.replicas?.awaited ?? (backend.replicaAt && lock.readReplicas && 0),
     undeclaredPermits:
       declared.permits === undefined && !hasNoLock ? undeclaredPermits(seen) : undefined,
     errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
@@ -99,6 +99,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
       ...warnings,
       ...(seen.holderBy === 'told' ? [UNSEEN_HOLDER] : []),
       ...(seen.placeWarnings ?? []),
+      ...Object.values(backends).flatMap((one) => one.warningsOn?.(seen) ?? []),
       ...patches.missingIn(files).map(unpatchedText),
     ],
   }

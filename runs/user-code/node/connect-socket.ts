@@ -57,7 +57,7 @@ export const connect = (
   nodeProcess: NodeProcess,
   name: ServiceName,
   server: number,
-  port: number,
+  [host, port]: readonly [string, number],
   onEvent: (event: SocketEvent) => void,
 ): Pipe => {
   const { machine } = nodeProcess.environment
@@ -81,6 +81,7 @@ export const connect = (
 
   const line: Line = {
     memory: nodeProcess.memory(),
+    endpoint: `${host}:${port}`,
     ask(body, done, words) {
       const own = jobs.buffered.take(session, body) ?? (nodeProcess.realm.frame as Frame)
       // Requests that keep a connection alive do not belong to any client.

@@ -271,7 +271,7 @@ export class NodeProcess implements RealmProcess, Runtime {
     const found = this.environment.find(host, port)
     if (found !== undefined) {
       const receiver = this.environment.joinsReplies === true ? joiningData(this, onEvent) : onEvent
-      const pipe = connect(this, found.service, found.server, port, receiver)
+      const pipe = connect(this, found.service, found.server, [host, port], receiver)
       return found.accepts === undefined ? pipe : checked(pipe, found.accepts)
     }
     this.setImmediate(() => onEvent({ kind: 'error', code: 'ENOTFOUND' }))

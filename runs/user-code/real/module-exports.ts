@@ -26,6 +26,7 @@ const claim = v.union([
 /** Runs need several clients for each permit. */
 export const PERMITS_MAX = 10
 const PERMITS = `an integer from 1 to ${PERMITS_MAX}; test a larger semaphore with fewer permits`
+const HOST = "only a host with an optional port, such as 'db-replica' or 'localhost:5433'"
 const CLIENTS = 'an integer from 2 to 100'
 
 /** The settings in the export `locksim`. Everything else is observed. */
@@ -126,6 +127,20 @@ export const settingsSchema = v.strictObject({
    * For such a lock, the default is one more than it waits for.
    */
   replicas: v.optional(v.picklist([1, 2, 3, 4, 5], 'an integer from 1 to 5')),
+  /**
+   * The hosts of PostgreSQL that are read replicas, such as `['db-replica']` or `['localhost:5433']`.
+   * They lag, and refuse writes. `[]` states that all hosts lead to the primary. See
+   * docs/postgres.md#read-replicas.
+   */
+  readReplicas: v.optional(
+    v.pipe(
+      v.array(
+        v.pipe(v.string(HOST), v.regex(/^[^\s/@]+$/, HOST)),
+        "a list of hosts, such as ['db-replica']",
+      ),
+      v.maxLength(5, 'at most 5 hosts'),
+    ),
+  ),
   /**
    * The guarantees that the lock documents, such as `['ownership', 'deadlock-freedom', 'fencing']`,
    * each as a name or as `{ guarantee, from }` with its source. They become required: a violation

@@ -130,6 +130,7 @@ export const unobservedLock = (file: string, declared: Declared, base: Exported)
     backends,
     endpoints: byService(backends, () => []),
     tables,
+    readReplicas: declared.readReplicas,
     ...(declared.worksInTransaction === true && {
       tables: `${COUNTER_TABLE}; ${tables}`,
       transaction: transactionStore,

@@ -3,7 +3,7 @@
 import { basename } from 'node:path'
 import type { AnyLock, Gives, OperationParts, RealCodeNotes, TransactionStore } from '#algorithms'
 import { countOf, inMs } from '#checkers'
-import { services } from '#sim'
+import { numberedNames, services } from '#sim'
 import { EPOCH_MS } from '../node/node-process.ts'
 import type { Realm } from '../node/realm.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
@@ -48,6 +48,8 @@ export interface RealLock {
     readonly count: number
     readonly awaited: number
   }
+  /** The hosts that its module names as replicas. */
+  readonly readReplicas?: readonly string[] | undefined
   /** The variable TZ of its processes, if the module sets it. */
   readonly timeZone?: string | undefined
   readonly place: LockPlace
@@ -133,20 +135,28 @@ const serversOf = (lock: RealLock) => {
   const each = <Value>(valueOf: (service: BackendService) => Value): Record<string, Value> =>
     Object.fromEntries(usedServices(lock).map((service) => [service, valueOf(service)]))
   const primaries = each((service) => lock.backends[service].serversFor(endpoints[service]))
+  const readers = each(
+    (service) => (lock.backends[service].replicaAt && lock.readReplicas?.length) ?? 0,
+  )
+  const copies = each((service) =>
+    Math.max(readers[service] ?? 0, service === replicas?.service ? replicas.count : 0),
+  )
+  const needs = each((service) => (copies[service] ? 1 + copies[service] : primaries[service]))
+  const readReplicas = usedServices(lock).flatMap((service) =>
+    numberedNames(services[service].nodeName, 1 + (readers[service] ?? 0)).slice(1),
+  )
   const options = each((service) => ({
     ...(lock.isDurable === true && DURABLE[service]),
     ...Object.fromEntries(
       Object.entries(observedWith).filter(([name]) => name in services[service].options),
     ),
-    ...(service === replicas?.service && services[service].replicas),
+    ...(copies[service] !== 0 && services[service].replicas),
     ...lock.backends[service].options(tables),
     ...(service === place.service ? place.options : {}),
   }))
   return {
-    needs: {
-      ...primaries,
-      ...(replicas && { [replicas.service]: 1 + replicas.count }),
-    } as RealNeeds,
+    needs: needs as RealNeeds,
+    ...(readReplicas.length > 0 && { readReplicas }),
     services: () => options,
     ...(primaries[place.service] === 1 ? { scales: place.service } : {}),
   }
@@ -186,6 +196,7 @@ export const claimGrant = (
 export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
   const { name, file, functions, place, leaseMs, renews, claims, exportName, realm } = lock
   const { mask } = secretsOf(file)
+  const [watch] = usedServices(lock).flatMap((service) => lock.backends[service].watchReplies ?? [])
   const [hasToken, hasValidity] = [
     functions.has('token') && !lock.semaphore,
     functions.has('validUntil'),
@@ -198,6 +209,7 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
     sources: [basename(file)],
     claims,
     ...serversOf(lock),
+    ...(watch && { watchReplies: () => watch(lock.readReplicas, mask) }),
     parameters: {},
     gives: () => ({ token: hasToken, validity: hasValidity, ...lock.ofForm?.gives }),
     leaseMs: () => leaseMs,

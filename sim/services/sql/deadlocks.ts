@@ -29,6 +29,30 @@ export const blockersOf = ({ wait }: Session): readonly Session[] =>
     ? []
     : [...new Set([...holdersAgainst(wait), ...waitsAheadOf(wait).map(({ session }) => session)])]
 
+/** A wait as it was when the server found a deadlock. */
+export interface CycleLink extends Pick<Wait, 'session' | 'table' | 'key'> {
+  readonly request: Session['request']
+}
+
+export const linkOf = ({ session, table, key }: Omit<CycleLink, 'request'>): CycleLink => ({
+  session,
+  table,
+  key,
+  request: session.request,
+})
+
+/** The shortest cycle of waits that begins with this session; undefined if it is in none. */
+export const cycleOf = (start: Session): readonly CycleLink[] | undefined => {
+  const paths = new Map<Session, readonly Session[]>([[start, [start]]])
+  for (const [session, path] of paths) {
+    for (const next of blockersOf(session)) {
+      if (next === start) return path.map(({ wait }) => linkOf(wait as Wait))
+      if (!paths.has(next)) paths.set(next, [...path, next])
+    }
+  }
+  return undefined
+}
+
 /** The pairs in a cycle of waits through `start`, the last one first; undefined if there is no cycle. */
 const cycleThrough = (start: Session, orders: Orders): readonly Pair[] | undefined => {
   const seen = new Set<Session>()

@@ -2,7 +2,7 @@
 
 import { rowsWhere } from './history.ts'
 import type { SqlState, Version } from './memory.ts'
-import { storedDate } from './stored-dates.ts'
+import { storedDateMs } from './stored-dates.ts'
 import type { Columns } from './values.ts'
 
 /** The names in each value of `expiryColumn`. */
@@ -19,9 +19,10 @@ const timeOf = (state: SqlState, columns: Columns): number | undefined => {
   const { expiryUnitMs, expiryAfterMs, epochMs } = state.options
   let latest = -Infinity
   for (const name of columnsOf(state)) {
-    latest = Math.max(latest, storedDate(columns[name]) ?? latest)
+    const dateMs = storedDateMs(columns[name], expiryUnitMs)
+    if (dateMs > latest) latest = dateMs
   }
-  return latest === -Infinity ? undefined : latest * expiryUnitMs + expiryAfterMs - epochMs
+  return latest === -Infinity ? undefined : latest + expiryAfterMs - epochMs
 }
 
 const hasExpiry = ({ options: { expiryTable } }: SqlState, table: string): boolean =>

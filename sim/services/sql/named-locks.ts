@@ -1,6 +1,7 @@
 /** Locks by name, with modes and a queue: advisory locks and the locks of tables (src/backend/storage/lmgr/lock.c, proc.c). */
 
 import type { Origin } from '../../kernel/index.ts'
+import { linkOf } from './deadlocks.ts'
 import type { Session, SqlState } from './memory.ts'
 import { beginWait, circleOf, endWait, failWait, untilEnded } from './waits.ts'
 import type { Ending, Execution, Obstacle, Wait } from './waits.ts'
@@ -151,8 +152,11 @@ export function* takeNamed(
   if (lock.admits(grant, position)) return lock.add(grant)
   if (patienceMs === 0) return 'busy'
   const overtaken = waiters[first]?.grant.session
-  if (lock.grants.some((each) => each.session === overtaken && excludes(each, grant)))
+  if (lock.grants.some((each) => each.session === overtaken && excludes(each, grant))) {
+    const { wait: other } = waiters[first] as Waiter
+    session.deadlock = [{ ...other, session }, other].map(linkOf)
     return 'deadlock'
+  }
   const wait = beginWait(state, session, lock, undefined, name, patienceMs)
   waiters.splice(position, 0, { grant, wait })
   // MySQL checks for a deadlock at once. The session that closes the cycle is the victim.

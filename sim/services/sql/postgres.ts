@@ -13,7 +13,7 @@ import { change, newestOf, sortRows, visible } from './rows.ts'
 import type { Turn } from './rows.ts'
 import type { FoundRow, IfLocked, LockingStatement, Selection } from './statements.ts'
 import { matches } from './values.ts'
-import { afterOthers, beginWait, endWait, untilEnded } from './waits.ts'
+import { afterOthers, beginWait, endWait, stalled, untilEnded } from './waits.ts'
 import type { Ending, Execution, Obstacle, Wait } from './waits.ts'
 
 /** Waits for the end of a transaction. All waiting sessions are released at once, and continue in the order in which they wake up. */
@@ -229,7 +229,7 @@ export function* lockInPostgres(
   turn: Turn,
   statement: LockingStatement,
 ): Execution<readonly FoundRow[] | Reply<never>> {
-  const { table, session } = turn
+  const { state, table, session } = turn
   const { where, limit = Infinity }: Selection = statement
   const isSelect = statement.kind === 'select for update'
   const ifLocked = isSelect ? statement.ifLocked : 'wait'
@@ -237,6 +237,7 @@ export function* lockInPostgres(
   const found: FoundRow[] = []
   const rows = visible(turn, statement)
   if (isSelect) sortRows(rows, statement.orderBy)
+  yield* stalled(state, session, 'snapshot')
   for (const { key, version: seen } of rows) {
     if (found.length >= limit) break
     const isOwn = table.pending.get(key)?.version === seen
@@ -245,6 +246,7 @@ export function* lockInPostgres(
     if ('ok' in version) return version
     if (version !== seen && !matches(version.columns, where, session.nowMs)) continue
     found.push(change(turn, statement, key, version))
+    yield* stalled(state, session, 'lock')
   }
   return found
 }

@@ -1,5 +1,6 @@
 /** Reads the date in a column, for those who must know when a lease ends. */
 
+import { quantiseDown } from '../../kernel/index.ts'
 import { daysUntil, DAY_MS } from './text/values/times.ts'
 import type { Value } from './values.ts'
 
@@ -27,3 +28,10 @@ export const storedDate = (value: Value | undefined): number | undefined => {
   )
   return dates.length === 0 ? undefined : Math.max(...dates)
 }
+
+/** More than the error of a double near today's date. */
+const ROUNDING_MS = 0.002
+
+/** The same in ms, without the microseconds by which the server's clock is finer than simulated time. NaN if there is none. */
+export const storedDateMs = (value: Value | undefined, unitMs: number): number =>
+  quantiseDown(Number(storedDate(value)) * unitMs + ROUNDING_MS)

@@ -1,7 +1,7 @@
 /** A Node process that calls one function of an operation, and sends the result to its parent. */
 
-import { pathToFileURL } from 'node:url'
 import pg from 'pg'
+import { importOperation } from './operation-module.ts'
 
 export interface OperationCall {
   readonly file: string
@@ -16,14 +16,8 @@ export interface CallResult {
   readonly error?: string
 }
 
-type Exports = Partial<Record<OperationCall['part'], (argument: unknown) => unknown>> & {
-  readonly locksim?: { readonly tables?: string }
-}
-
 const { file, version, part, argument } = JSON.parse(process.argv[2] ?? '') as OperationCall
-const module = (await import(pathToFileURL(file).href)) as Record<string, Exports>
-if (module[version] === undefined) throw new Error(`${file} does not export ${version}`)
-const operation: Exports = { ...module, ...module[version] }
+const operation = await importOperation(file, version)
 
 if (part === 'setup') {
   const pool = new pg.Pool({ connectionString: process.env['DATABASE_URL'] })

@@ -108,6 +108,22 @@ export const FAULT_EXAMPLES: Readonly<Record<FaultKindName, Example>> = {
     plan: { algorithm: 'redis-set-px', services: { redis: { eviction: 'volatile-lru' } } },
     faults: [{ kind: 'evict', node: 'redis', at: GRANTED }],
   },
+  stall: {
+    story: 'the first `SELECT … FOR UPDATE` of client-1 stalls for 40 ms before it locks its row.',
+    plan: { algorithm: 'db-for-update' },
+    faults: [
+      { kind: 'stall', node: 'database', from: 'client-1', at: 0, after: 'snapshot', byMs: 40 },
+    ],
+  },
+  lag: {
+    story: 'the replica applies nothing for 2 s.',
+    plan: {
+      algorithm: 'db-insert',
+      servers: 2,
+      services: { sql: { replication: 'asynchronous' } },
+    },
+    faults: [{ kind: 'lag', node: 'database-2', at: 0, forMs: 2000 }],
+  },
   shutdown: {
     story: 'PostgreSQL is down for 2 s while client-1 has the lock.',
     plan: { algorithm: 'postgres-advisory' },

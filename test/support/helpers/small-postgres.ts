@@ -2,7 +2,7 @@
 
 import { replayingChoice } from '../../../sim/kernel/index.ts'
 import type { Origin, Reply } from '../../../sim/kernel/index.ts'
-import type { Outbox } from '../../../sim/services/service.ts'
+import type { Outbox, StallPoint } from '../../../sim/services/service.ts'
 import type { SqlOptions } from '../../../sim/services/sql/options.ts'
 import type { PeerBody } from '../../../sim/services/sql/replication.ts'
 import { sql } from '../../../sim/services/sql/sql.ts'
@@ -55,12 +55,15 @@ export const smallPostgres = (
   { index, size, send } = ALONE,
 ) => {
   let nowMs = 0
+  /** How long each of the next points stalls. */
+  const stallsMs: Record<StallPoint, number[]> = { snapshot: [], lock: [] }
   const state = sql.create({
     index,
     size,
     options: { ...sql.options, tables, epochMs: 1_700_000_000_000, ...options },
     choice: replayingChoice({}),
     wallMs: () => nowMs,
+    stalls: (point) => stallsMs[point].shift() ?? 0,
   })
   const replies = new Map<unknown, Reply<unknown>>()
   const pushed: (readonly [client: string, answer: Answer])[] = []
@@ -120,6 +123,9 @@ export const smallPostgres = (
       sql.step(state, { kind: 'peer', from, body }, nowMs, out)
       at(nowMs)
     },
+    stallsMs,
+    answered: () =>
+      [...replies.values()].flatMap((reply) => (reply.ok ? (reply.value as Answered) : [])),
     pushed,
     closed,
     view: sql.view(state),

@@ -5,6 +5,7 @@ import { pickMs, pickOne } from '#sim'
 import type { AnyFaultPlan, Stream } from '#sim'
 import { isDefect } from '../../endings/endings.ts'
 import type { ScenarioPlan, Skip } from '../../plan/plan.ts'
+import { stallsIn } from '../aimed-faults.ts'
 import type { Shape } from '../workload.ts'
 import { troublesOf } from './job-troubles.ts'
 import type { PossibleTrouble, TroubleLimits } from './job-troubles.ts'
@@ -51,9 +52,17 @@ const drawTroubled = (
   const longMs = longMsOf(operation, pickOne(stream, briefWaitsOf(operation)))
   const requests = jobs.slice(0, crowd.rounds).flatMap((job) => job.requests)
   const aim = (trouble: PossibleTrouble, client: number, retries: number) => {
-    const { nth, to }: ObservedRequest = pickOne(stream, requests)
+    const { nth, to, stallPoints }: ObservedRequest = pickOne(stream, requests)
     const forMs = trouble.ending === 'late' ? longMs : pickOne(stream, [shortMs, shortMs, raceMs])
-    return trouble.at({ client: `client-${client}`, nth: nth + retries, to: [to], forMs })
+    const inside = trouble.kind === 'stall' &&
+      stallPoints && { point: pickOne(stream, stallsIn([{ stallPoints }])) }
+    return trouble.at({
+      client: `client-${client}`,
+      nth: nth + retries,
+      to: [to],
+      forMs,
+      ...inside,
+    })
   }
   const main = pickOne(stream, troubles)
   const first = aim(main, 1, 0)
@@ -88,7 +97,10 @@ export const jobPlanDrawer = (
   operation: Operation,
   { under, ...limits }: TroubleLimits & { readonly under?: string | undefined },
 ): ((stream: Stream) => ScenarioPlan) | Skip => {
-  const troubles = troublesOf(operation, limits).filter((one) => !under || one.under === under)
+  // Stalls are drawn only by name, so that each seed keeps its plan.
+  const troubles = troublesOf(operation, limits).filter((one) =>
+    under ? one.under === under : one.kind !== 'stall' || limits.kinds !== undefined,
+  )
   if (troubles.length === 0 && under !== undefined && under !== 'none')
     return { skip: 'it is an operation, for which this fault is not tried' }
   return (stream) => {

@@ -9,8 +9,8 @@ import { statesEviction, WORST_POLICY } from '../../plan/eviction-policy.ts'
 import { groupsOf, STORE } from '../../plan/lock-setup.ts'
 import type { ScenarioPlan } from '../../plan/plan.ts'
 import type { StatedOptions } from '../../plan/service-options.ts'
-import { AIMED, laggingFailover, refusedWith } from '../aimed-faults.ts'
-import type { FaultAim } from '../aimed-faults.ts'
+import { AIMED, laggingFailover, refusedWith, stalledAt } from '../aimed-faults.ts'
+import type { FaultAim, StallAt } from '../aimed-faults.ts'
 import { longMsOf, overtakeMsOf, roundedUp } from './operation-times.ts'
 
 /** A request of a job, and how long its trouble holds it up. */
@@ -20,6 +20,8 @@ export interface TroubledRequest {
   /** Several servers if they all get it at once. */
   readonly to: readonly string[]
   readonly forMs: number
+  /** Where it stalls; after its snapshot if left out. */
+  readonly point?: StallAt
 }
 
 /** The servers that troubles may hit. No fault takes the data that the invariant is about. */
@@ -29,6 +31,8 @@ interface JobServers {
   /** Redis servers that have only locks; of several, a majority. */
   readonly ofLocks: readonly string[]
   readonly withClocks: readonly string[]
+  readonly primary: readonly string[]
+  readonly readReplicas: readonly string[]
   readonly hasReplicas: boolean
   readonly isSingleRedis: boolean
   readonly stated: StatedOptions
@@ -78,6 +82,9 @@ const pauseAfter = (request: TroubledRequest): AnyFaultPlan => ({
   at: after(request, 1),
 })
 
+const lagAt: JobTrouble['faults'] = (one, { readReplicas }) =>
+  AIMED.lag(aimOf(one, { servers: readReplicas }))
+
 /** The server has answered by then. */
 export const ANSWERED_MS = 5
 
@@ -99,6 +106,13 @@ const JOB_TROUBLES = {
     followsRequest: true,
     faults: (one) => [pauseAfter(one)],
   },
+  stall: {
+    ending: 'race',
+    kind: 'stall',
+    faults: (one, { primary }) =>
+      stalledAt(one.point ?? { after: 'snapshot' }, aimOf(one, { servers: primary })),
+  },
+  lag: { ending: 'race', kind: 'lag', faults: lagAt },
   crash: {
     ending: 'interrupted',
     kind: 'crash',
@@ -169,6 +183,7 @@ const JOB_TROUBLES = {
     under: 'partition',
     faults: (one) => AIMED.cutOff(aimOf(one)),
   },
+  'long-lag': { ending: 'late', kind: 'lag', faults: lagAt },
   'empty-restart': {
     ending: 'forgets',
     kind: 'crash',
@@ -224,6 +239,8 @@ const jobServersOf = (operation: Operation, stated: StatedOptions): JobServers =
     durable: keepsData(stated) === false ? sql : [...redis, ...sql],
     ofLocks: withoutData.slice(0, majorityOf(withoutData.length)),
     withClocks: [...redis, ...sql],
+    primary: sql.slice(0, 1),
+    readReplicas: operation.readReplicas ?? [],
     hasReplicas: hasOwnReplicas(operation),
     isSingleRedis: operation.scales === 'redis',
     stated,

@@ -9,7 +9,7 @@ import type { ClientProgress, RunContext, RunningWorkload } from '../run-context
 import { leave, rest } from '../stopping.ts'
 import { checkData, resultOfReturned, VALUE_MAX } from './check-data.ts'
 import { redisViewOf, watchExpiringKeys } from './expiring-keys.ts'
-import { lengthOfFault } from './operation-times.ts'
+import { lengthOfFault, shortMsOf } from './operation-times.ts'
 
 /** Time for late messages, and for work that nobody has awaited. */
 const QUIET_MS = 5_000
@@ -54,10 +54,14 @@ export class OperationRun implements RunningWorkload {
     if (kind === 'crashed' && isClient(node)) this.isCalm = false
     if (kind === 'crashed' && node === INVARIANT_NODE) this.after(0, () => this.failWith(event.why))
     if (kind !== 'fault-began') return
-    this.isCalm = false
+    const fault = resolved.plan.faults[event.fault] as AnyFaultPlan
+    // A job waits as long behind a few others, so its error still means that it has failed.
+    const isOrdinary =
+      (fault.kind === 'stall' || fault.kind === 'lag') &&
+      lengthOfFault(fault) <= shortMsOf(this.operation)
+    this.isCalm &&= isOrdinary
     // The invariant would fail for a reason other than the data.
     if (this.isOver && !isClient(node)) world.kernel.halt()
-    const fault = resolved.plan.faults[event.fault] as AnyFaultPlan
     // TCP may send again as long after a cut as the cut has lasted.
     this.stayUntil(atMs + lengthOfFault(fault) * (fault.kind === 'partition' ? 2 : 1))
   }
@@ -157,7 +161,8 @@ export class OperationRun implements RunningWorkload {
     // After a fault an error proves nothing: the reply to COMMIT may have been lost.
     const outcome = hasReturned ? 'ok' : this.isCalm ? 'failed' : 'unknown'
     results[n - 1] = hasReturned ? resultOfReturned(n, text) : { n, outcome, error: text }
-    yield* mark({ kind: 'job-ended', hold, n, outcome, text: text.slice(0, VALUE_MAX) })
+    const errors = this.context.replies?.errorsOf(hold)
+    yield* mark({ kind: 'job-ended', hold, n, outcome, text: text.slice(0, VALUE_MAX), ...errors })
   }
 
   /** Ends the clients when all are done or none gets on, so that nothing changes while the invariant reads. */

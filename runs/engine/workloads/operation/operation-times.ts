@@ -52,7 +52,7 @@ export const longMsOf = (operation: Operation, waitMs: number): number =>
 
 /** For how long a fault holds something up. */
 export const lengthOfFault = (fault: AnyFaultPlan): number =>
-  ((fault as FaultPlan).forMs ?? 0) + (fault.kind === 'message' ? (fault.byMs ?? 0) : 0)
+  ((fault as FaultPlan).forMs ?? 0) + ('byMs' in fault ? (fault.byMs ?? 0) : 0)
 
 /** Jobs that poll without a pause reach this first. */
 const EVENTS_MAX = 100_000

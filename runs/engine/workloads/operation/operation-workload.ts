@@ -4,8 +4,10 @@ import { isOperation } from '#algorithms'
 import type { Operation } from '#algorithms'
 import { operationCheckers } from '#checkers'
 import type { AnyFaultPlan } from '#sim'
+import { isDelay } from '../../endings/hindrances.ts'
 import { JOB_ENDINGS, jobEnding } from '../../endings/job-endings.ts'
 import type { JobEndingName } from '../../endings/job-endings.ts'
+import { endingBy } from '../../endings/limit-ways.ts'
 import { InputError } from '../../plan/errors.ts'
 import { groupsOf, isClient, STORE } from '../../plan/lock-setup.ts'
 import type { Plan } from '../../plan/plan.ts'
@@ -28,11 +30,11 @@ const nameOfFault = (operation: Operation, plan: Plan, fault: AnyFaultPlan): Job
   }
   if (lengthOfFault(fault) > timesOf(operation).raceMs) return 'late'
   if (fault.kind === 'partition' && fault.forMs === undefined) return 'late'
-  const isDelay =
-    fault.kind === 'message'
-      ? fault.action === 'delay' || fault.action === 'reorder'
-      : ['pause', 'suspend', 'disk', 'partition'].includes(fault.kind)
-  return isDelay ? 'race' : 'interrupted'
+  const isLate =
+    isDelay(fault) ||
+    ['suspend', 'disk', 'partition'].includes(fault.kind) ||
+    (fault.kind === 'message' && fault.action === 'reorder')
+  return isLate ? 'race' : 'interrupted'
 }
 
 const dataServersOf = (operation: Operation): readonly string[] => [
@@ -85,13 +87,18 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
     failsByLimits: true,
     // A job that sends a mail cannot be made safe against a crash.
     acceptableDefects: ['interrupted'],
-    harmWords: (guarantee, ending) =>
-      `${guarantee === 'progress' ? 'your jobs get stuck' : 'your data go wrong'} ${ending === 'race' ? 'although' : 'when'}`,
+    harmWords(guarantee, { name, way }) {
+      const stuck =
+        way === 'job-deadlock' ? 'your jobs deadlock in PostgreSQL' : 'your jobs get stuck'
+      return `${guarantee === 'progress' ? stuck : 'your data go wrong'} ${name === 'race' ? 'although' : 'when'}`
+    },
     keyTimes: operation.observed,
     readEnding({ plan, spans }, _guarantee, { events }) {
       const names = spans.map(({ fault }) => nameOfFault(operation, plan, fault))
       if (Object.keys(plan.clocks).length > 0) names.push('clock')
       const ending = jobEnding(JOB_ENDINGS.findLast((name) => names.includes(name)) ?? 'race')
+      if (ending.name === 'race' && events.some((one) => one.kind === 'job-ended' && one.deadlock))
+        return endingBy('job-deadlock')
       const isDoubted = events.some((one) => one.kind === 'data-checked' && one.forgetsUnknown)
       return isDoubted ? { ...ending, forgetsUnknown: true } : ending
     },

@@ -10,6 +10,7 @@ import type { Row } from '../rows.ts'
 import { PROMPT_MS } from '../sentences.ts'
 import { does, states } from '../wording.ts'
 import type { Wording } from '../wording.ts'
+import { deadlockRowsOf } from './deadlock-rows.ts'
 import { stepsOf } from './job-steps.ts'
 import type { Step } from './job-steps.ts'
 import { RANK, rankSteps } from './suspect-steps.ts'
@@ -89,7 +90,17 @@ export const jobRowsOf = (
   }
   /** The step whose request or reply a fault has hit. */
   const stepHitAt = (index: number): Step | undefined => {
-    const next = events[index + 1]
+    const [fault, next] = [events[index] as TraceEvent, events[index + 1]]
+    if (fault.kind === 'fault-began' && fault.what === 'stall') {
+      const [, client] = /^a statement of (\S+)/.exec(fault.text) ?? []
+      return steps.find(
+        ({ asked, arrivedMs = Infinity, untilMs }) =>
+          asked.node === client &&
+          asked.to === fault.node &&
+          arrivedMs <= fault.atMs &&
+          fault.atMs < untilMs,
+      )
+    }
     const isHit = next?.kind === 'message-lost' || next?.kind === 'message-delayed'
     return isHit ? steps.find(({ messages }) => messages.includes(next.message)) : undefined
   }
@@ -138,10 +149,10 @@ export const jobRowsOf = (
       const server = SERVER.exec(words)?.[0]
       const request = `${nameOf(hold)}’s ${step.text.split(/[ ;]/, 1).join()}`
       const subject =
-        event.node !== to
+        event.node !== to || event.what === 'stall'
           ? `${request}${server ? ` to ${server}` : ''}`
           : `the reply${server ? ` of ${server}` : ''} to ${request}`
-      words = subject + words.slice(words.indexOf(' is '))
+      words = subject + words.slice(words.search(/ (?:is|stalls) /))
     } else if (asked !== undefined) words += ` before ${briefRequest(asked.text)}`
     return { ...row, ...states('', words), ...given({ source: asked?.source }), rank: RANK.fault }
   }
@@ -199,21 +210,18 @@ export const jobRowsOf = (
       const [step, row] = [byEvent.get(event), kept.get(index)]
       const said = step ? ofStep(step) : row ? ofFault(row, event, index) : ofFact(event)
       const board = { nodes: [], granted: [], decided: [] }
-      return said
-        ? [
-            {
-              atMs,
-              kind,
-              client,
-              tone: 'plain',
-              times: 1,
-              untilMs: atMs,
-              events: [index],
-              board,
-              ...said,
-            },
-          ]
-        : []
+      const cycle = step ? deadlockRowsOf(step, steps, nameOf) : []
+      return [...cycle, ...(said ? [said] : [])].map((one: Said) => ({
+        atMs,
+        kind,
+        client,
+        tone: 'plain',
+        times: 1,
+        untilMs: atMs,
+        events: [index],
+        board,
+        ...one,
+      }))
     }),
   )
 }

@@ -13,6 +13,7 @@ import { resultText } from './result-text.ts'
 export interface Step {
   readonly asked: FactOf<'job-asks'>
   readonly messages: readonly number[]
+  readonly arrivedMs: number | undefined
   /** The reply of the server, or else the sending. Steps are in this order, which is that of their effects. */
   readonly event: TraceEvent
   readonly text: string
@@ -175,10 +176,11 @@ export const stepsOf = (events: readonly TraceEvent[]): readonly Step[] => {
     return {
       asked,
       messages: group.flatMap(({ sent }) => sent?.message ?? []),
+      arrivedMs: last.arrivedMs,
       event,
       text,
       result,
-      remark: remarkOn(last),
+      remark: remarkOn(last) || (/^database-[2-9]/.test(asked.to) ? 'replica' : ''),
       touches,
       where: (/^insert/i.test(text) ? INSERTED_ID : WANTED_ID).exec(text)?.slice(1) ?? [],
       effect: isOfLock ? (change ?? 'idle') : effectOnData(text, result),

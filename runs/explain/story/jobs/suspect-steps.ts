@@ -92,6 +92,7 @@ const rankOf = (
 ): number => {
   const { effect, text, result, times, remark } = step
   if (effect === 'idle' && (times > 1 || result.includes('NOSCRIPT'))) return RANK.aside
+  if (result.endsWith('deadlock detected')) return RANK.conflict
   if (crossing.includes(step) || repeated.includes(step) || remark.endsWith('late'))
     return RANK.cause
   if (isOnData(step)) {

@@ -14,6 +14,8 @@ export interface Disturbance extends Span {
     | 'crashed'
     | 'cut'
     | 'disk'
+    | 'stall'
+    | 'lag'
     | 'clock'
     | 'promoted'
     | 'signal'
@@ -53,8 +55,8 @@ const lastingEffect = (
     return { kind: forMs === undefined ? 'refused' : 'refusing', nodes: [node], error }
   }
   if (fault?.kind === 'evict') return { kind: 'evicted', nodes: [fault.node] }
-  return fault?.kind === 'disk'
-    ? { kind: 'disk', nodes: [fault.node] }
+  return fault?.kind === 'disk' || fault?.kind === 'stall' || fault?.kind === 'lag'
+    ? { kind: fault.kind, nodes: [fault.node] }
     : { kind: 'cut', nodes: cutOffBy(fault) }
 }
 

@@ -36,6 +36,10 @@ export const disturbanceText = (
       return 'partitioned'
     case 'disk':
       return 'slow disk'
+    case 'stall':
+      return 'statement stalls'
+    case 'lag':
+      return 'lags'
     case 'refused':
     case 'refusing':
       return `error ${error}`

@@ -17,8 +17,10 @@ const BANDS = {
   crashed: { css: 'down', textClass: 'small on-down' },
   cut: { css: 'cut', textClass: 'small halo' },
   disk: { css: 'paused', textClass: 'small' },
+  lag: { css: 'paused', textClass: 'small' },
   paused: { css: 'paused', textClass: 'small' },
   refusing: { css: 'paused', textClass: 'small' },
+  stall: { css: 'paused', textClass: 'small' },
   suspended: { css: 'paused', textClass: 'small' },
 } as const
 

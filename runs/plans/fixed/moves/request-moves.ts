@@ -3,7 +3,7 @@
 import { majorityOf } from '#sim'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { isRead } from '../../../engine/requests/traced-requests.ts'
-import { AIMED, refusedWith } from '../../../engine/workloads/aimed-faults.ts'
+import { AIMED, refusedWith, stalledAt, stallsIn } from '../../../engine/workloads/aimed-faults.ts'
 import type { FaultAim } from '../../../engine/workloads/aimed-faults.ts'
 import { hasWaiter, holderBeside } from '../search/sites.ts'
 import type { HoldSite, RequestSite } from '../search/sites.ts'
@@ -268,6 +268,22 @@ function* besideOwnEnd(site: RequestSite, { times, scene }: ParentRun): Generato
   yield moveOf('overtaken', 1, ...ends, next, lateReply)
 }
 
+/** A rival acts while PostgreSQL is in the middle of the statement: it keeps the lock, or has already released it again. */
+function* stallMoves(site: RequestSite, { times }: ParentRun): Generator<Move> {
+  const { atMs, sent, phase } = site
+  for (const [variant, point] of stallsIn(sent).entries()) {
+    const stall = inject(stalledAt(point, aimAt(site, UNDER_WAY, RACE_MS)))
+    const name = variant === 0 && phase === 'acquire' ? 'stall' : 'later-stall'
+    const cost = name === 'stall' ? 0 : VARIANT_COST
+    yield {
+      ...moveOf(name, cost, arrive({ atMs: atMs + 1, workMs: times.usualMs }), stall),
+      variant,
+    }
+    if (name === 'stall')
+      yield { ...moveOf(name, 1, arrive({ atMs: atMs + 1, workMs: 1 }), stall), variant: 'brief' }
+  }
+}
+
 export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<Move> {
   const { atMs, phase, previous } = site
   const holder = phase === 'acquire' ? holderBeside(parent.sites, site) : undefined
@@ -279,6 +295,7 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
     yield moveOf('race', 0, rival, inject(AIMED.pause(aimAt(site, UNSENT, RACE_MS))))
   }
   yield* faultMoves(site, parent)
+  yield* stallMoves(site, parent)
   if (parent.scene.scripts.length === 1) yield* recoveries(site, parent)
   if (phase === 'acquire' && previous === undefined && parent.scene.scripts.length === 1) {
     // Nothing tells a client without a timeout that its reply will never come.

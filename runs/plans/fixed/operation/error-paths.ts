@@ -23,7 +23,7 @@ interface JobMove {
 }
 
 /** The faults that are tried there, the likeliest first. */
-const TRIED: readonly JobTroubleName[] = ['race', 'crash', 'pause', 'reply-lost']
+const TRIED: readonly JobTroubleName[] = ['race', 'crash', 'pause', 'reply-lost', 'stall']
 
 /** The kinds of requests that jobs send without a fault. */
 export const usualKindsOfJobs = ({ observed }: Operation): ReadonlySet<string> =>
@@ -49,8 +49,9 @@ export function* errorPathMoves(
         .join()
       if (paths.some((path) => path.includes(pair))) continue
       for (const trouble of troubles.filter(({ name }) => TRIED.includes(name))) {
+        if (trouble.kind === 'stall' && !/\bselect\b/i.test(step.text)) continue
         const longMs = longMsOf(operation, operation.observed.waitsMs[0] ?? 0)
-        const forMs = trouble.name === 'race' ? shortMsOf(operation) : longMs
+        const forMs = trouble.ending === 'race' ? shortMsOf(operation) : longMs
         const rival = [{ atMs: Math.ceil(overtakingAt(operation, step, forMs)) }]
         const { faults } = trouble.at({ ...step, client: job.client, forMs })
         const workload = { ...scene.workload, scripts: [...scripts, rival] }

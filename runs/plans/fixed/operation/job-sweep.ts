@@ -17,6 +17,7 @@ import {
   shortMsOf,
 } from '../../../engine/workloads/operation/operation-times.ts'
 import { FIRST, SECOND } from '../scene.ts'
+import { lagScenes, stallScenes } from './database-scenes.ts'
 import { interruptedScenes } from './interrupted-jobs.ts'
 import { jobScene, laterStepsOf, overtakingAt, slowCommitsOf, withFaults } from './job-scenes.ts'
 import type { JobScenes, JobStep } from './job-scenes.ts'
@@ -80,7 +81,10 @@ export class JobSweep {
     const forMs = ending === 'late' ? longMsOf(operation, leaseMs) : shortMsOf(operation)
     if (name === 'pause')
       for (const ms of waitsMs) yield* this.heldUp(trouble, longMsOf(operation, ms))
-    if (followsRequest) yield* this.heldUp(trouble, forMs)
+    if (trouble.kind === 'stall')
+      yield* stallScenes(operation, this.steps, trouble, forMs, this.clients)
+    else if (trouble.kind === 'lag') yield* lagScenes(operation, this.steps, trouble, forMs)
+    else if (followsRequest) yield* this.heldUp(trouble, forMs)
     else if (trouble.kind === 'pause' || pausesJob) yield* this.inPairs(trouble, forMs)
     else if (ending === 'late')
       yield* this.heldUp(trouble, longMsOf(operation, Math.max(...briefWaitsOf(operation))))

@@ -2,6 +2,7 @@
 
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import type { TracedRun } from '../../../engine/requests/traced-requests.ts'
+import { AIMED } from '../../../engine/workloads/aimed-faults.ts'
 import { MANY_HOLDS } from '../moves/move.ts'
 import type { SearchedLock } from '../moves/move.ts'
 import { FAULT_MOVES } from '../moves/request-moves.ts'
@@ -80,7 +81,7 @@ export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Gener
     name: 'rivals',
     scene: { scripts: [[usual], rival, rival, rival] },
     focus: 1,
-    first: { acquire: ['race'] },
+    first: { acquire: ['race', 'stall'] },
   }
   yield {
     name: 'heir',
@@ -90,8 +91,12 @@ export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Gener
     },
     isState: true,
     focus: 1,
-    first: { acquire: ['race', 'crash', 'pause'], hold: ['long', 'tie'] },
+    first: { acquire: ['race', 'stall', 'crash', 'pause'], hold: ['long', 'tie'] },
   }
+  const { readReplicas: servers = [] } = lock.setup.algorithm
+  const lagging = AIMED.lag({ client: FIRST, servers, at: 0, forMs: heldMs + 2 * RACE_MS })
+  for (const scene of lagging.length > 0 ? [waiting, atOnce] : [])
+    yield { name: 'lag', scene: { ...scene, faults: lagging }, first: {} }
   yield* splitVotes(lock, voters)
   if (sharesProcess !== true) return
 

@@ -81,6 +81,7 @@ export const schedulerSearch = (
   const faults = [
     'joins',
     'race',
+    'stall',
     'crash',
     'pause',
     'lost',
@@ -129,7 +130,7 @@ export const schedulerSearch = (
         scene: { scripts: [brief], isComplete: true },
         first: { acquire: ['alone'], release: ['alone'], hold: ['throws-often'] },
       },
-      { name: 'later', scene: close, turn: 1, first: { acquire: ['race', 'crash'] } },
+      { name: 'later', scene: close, turn: 1, first: { acquire: ['race', 'stall', 'crash'] } },
       {
         name: 'skipped',
         scene: { ...close, faults: outage, keepsData: true },

@@ -1,6 +1,6 @@
 /** The contract of a backend for real code: its servers and their client libraries. */
 
-import type { ObservedWork, RealCodeNotes } from '#algorithms'
+import type { ObservedWork, RealCodeNotes, ReplyWatch } from '#algorithms'
 import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim'
 import type { Hint } from '../../../engine/endings/hints.ts'
 import type { ClientLibraries } from '../../node/patches/library-patch.ts'
@@ -87,6 +87,14 @@ export interface Backend {
   readonly templates: readonly PackageTemplate[]
   /** Number of independent servers behind these endpoints. A single one may have replicas. */
   serversFor(endpoints: readonly string[]): number
+  /** The index of the server behind an endpoint that `readReplicas` names. Missing if the backend has no such replicas. */
+  replicaAt?(endpoint: string, readReplicas: RealLock['readReplicas']): number | undefined
+  readonly watchReplies?: (
+    readReplicas: RealLock['readReplicas'],
+    mask: (text: string) => string,
+  ) => ReplyWatch
+  /** What the verdicts on code that uses it do not cover. */
+  warningsOn?(lock: RealLock): readonly string[]
   /** The options of its service. `tables` is the setting of the module. */
   options(tables: string): Options
   /**

@@ -10,7 +10,7 @@ import type { Backend, Backends, BackendService } from './backend.ts'
 export type ServerFinder = (machine: Machine, host: string, port: number) => Destination | undefined
 
 /** The backends, and the endpoints of each that are known. */
-type Known = Pick<RealLock, 'backends' | 'endpoints'>
+type Known = Pick<RealLock, 'backends' | 'endpoints' | 'readReplicas'>
 
 /** The backend that gets every connection which no other one recognises. */
 export const usualBackend = ({ backends }: Known): Backend => Object.values(backends)[0] as Backend
@@ -28,7 +28,9 @@ export const finderOf =
     const backend = ownerOf(known, endpoint) ?? usualBackend(known)
     const own = known.endpoints[backend.service]
     if (own.length === 0) return undefined
-    const server = backend.serverAt(machine, host, endpoint, own, isComplete)
+    const server =
+      backend.replicaAt?.(endpoint, known.readReplicas) ??
+      backend.serverAt(machine, host, endpoint, own, isComplete)
     return server === undefined ? undefined : { service: backend.service, server }
   }
 
@@ -36,10 +38,12 @@ export const finderOf =
 export class EndpointSearch {
   readonly backends: Backends
   readonly endpoints: Record<BackendService, string[]>
+  readonly readReplicas: Known['readReplicas']
   /** Whether the run has to be repeated: it lacks the servers of a backend, or has mistaken one. */
   isOutdated = false
 
-  constructor({ backends, endpoints }: Known) {
+  constructor({ backends, endpoints, readReplicas }: Known) {
+    this.readReplicas = readReplicas
     this.backends = backends
     this.endpoints = byService(backends, (service) => [...endpoints[service]])
   }

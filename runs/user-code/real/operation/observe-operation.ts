@@ -199,8 +199,13 @@ const CLAIMS = ['invariant', 'progress'].map((guarantee) => ({ guarantee, from: 
 export const observeOperation = (unknown: RealLock, declared: Declared): RealLock => {
   const [lock, firstMs] = withServers(unobservedOperation(unknown), declared)
   const plain = realLock(lock) as Operation
-  const serial = factsOf(plain, SERIAL)
-  const jobs = jobsIn(serial).map(withoutBackground)
+  const [serial, trace]: [FactEvent[], TraceEvent[]] = [[], []]
+  runTrial(plain, withOperationLimits(plain, SERIAL), {
+    lines: 'none',
+    fact: (one) => serial.push(one),
+    record: (one) => trace.push(one),
+  })
+  const jobs = jobsIn(trace).map(withoutBackground)
   // A job that has waited for a key of an earlier one is not slow.
   const expiredMs = serial.find((one) => one.kind === 'key-ended' && one.cause === 'expired')?.atMs
   const prompt = jobs.filter(
@@ -237,7 +242,11 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
     whyNotUntouched: whyWrongIn(factsOf(plain, { ...planOf([{}]), faults: [cutOff] })),
   }
   return withObserved(
-    { ...lock, leaseMs: leasesMs.at(-1) ?? Infinity, placeWarnings: warnings },
+    {
+      ...lock,
+      leaseMs: leasesMs.at(-1) ?? Infinity,
+      placeWarnings: whyWrongIn(serial) === undefined ? warnings : [],
+    },
     observed,
     {
       summary: 'an operation of real code, run unmodified',

@@ -4,6 +4,8 @@ import { backendAdvice, backendAt } from '../../node/other-backends.ts'
 import { jobsIn } from '../../../engine/requests/job-requests.ts'
 import type { CalmResult } from '../calm-run.ts'
 import type { RealLock } from '../real-lock.ts'
+import { tracedJobs } from './advice/failed-jobs.ts'
+import { lostMicroseconds } from './advice/old-values.ts'
 
 /** What the invariant of `new --job` throws. */
 export const UNWRITTEN = 'the invariant is not written yet'
@@ -31,6 +33,10 @@ const failureIn = ({ events }: CalmResult): string | undefined => {
     : `the invariant failed: ${checked.why}\nIt runs in a new process, so it sees only the data of servers and HTTP stubs, and its argument \`jobs\``
 }
 
+/** What the requests show to be wrong in the code itself, and not in its module. */
+const defectsIn = ({ events }: CalmResult): readonly string[] =>
+  [...lostMicroseconds({ jobs: tracedJobs(events) })].slice(0, 1).map(({ text }) => text)
+
 /** Undefined if it works, or if only the invariant is left to write. */
 export const whyFailing = ({ backends }: RealLock, calm: CalmResult): string | undefined => {
   const failure = failureIn(calm)
@@ -40,12 +46,16 @@ export const whyFailing = ({ backends }: RealLock, calm: CalmResult): string | u
     const backend = backendAt(endpoint)
     return backend ? `${endpoint} is the port of ${backend.name}. ${backendAdvice(backend)}` : []
   })
-  return missing ?? [`with one job and no fault, ${failure}`, ...others].join('\n')
+  return (
+    missing ?? [`with one job and no fault, ${failure}`, ...defectsIn(calm), ...others].join('\n')
+  )
 }
 
-/** Undefined if it works. */
+/** Undefined if it works, or if a known defect violates its invariant: runs then report that. */
 export const whyUnfit = (lock: RealLock, calm: CalmResult): string | undefined => {
   const why = whyFailing(lock, calm)
-  if (!calm.events.some((one) => one.kind === 'data-checked' && one.why === UNWRITTEN)) return why
+  const wrong = calm.events.find((one) => one.kind === 'data-checked')?.why
+  if (wrong !== UNWRITTEN)
+    return wrong !== undefined && defectsIn(calm).length > 0 ? undefined : why
   return why === undefined ? HOW_TO_WRITE : `${HOW_TO_WRITE}\nAlso, ${why}`
 }

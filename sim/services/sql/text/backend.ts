@@ -5,12 +5,12 @@ import type { LockGrant } from '../named-locks.ts'
 import type { Execution } from '../waits.ts'
 import { SqlError } from './errors.ts'
 import type { Portal, Prepared } from './portals.ts'
+import type { RequestNotes } from './request-notes.ts'
 import { PUSHES } from './requests.ts'
 import type { Answer } from './requests.ts'
 import type { Reservation } from './storage/sequences.ts'
 import type { SerialTransaction } from './storage/serializable.ts'
 import type { ViewRow } from './storage/session-views.ts'
-import { inMicros } from './values/times.ts'
 
 /** The settings that differ from their defaults, as SHOW prints them. */
 export type Variables = Readonly<Record<string, string>>
@@ -62,6 +62,8 @@ export interface Backend {
   /** The rows of pg_stat_activity when its transaction first read them. */
   seenActivity: ReadonlyMap<Session, ViewRow> | undefined
   isCancelled: boolean
+  /** Whether it executes the query of a foreign key. */
+  checksKey: boolean
   /** Set while it executes `tables`: the current migration, and the names of objects that may or may not exist. */
   loading?: { readonly file: string | undefined; readonly doubtful: Set<string> }
   /** That of its last `uuidv7()`. */
@@ -85,6 +87,8 @@ export interface Running {
   readonly backend: Backend
   readonly request: Request
   readonly answers: Answer[]
+  /** Only for the request of a client. */
+  readonly notes?: RequestNotes
 }
 
 /** The process ids of each server begin at a multiple of this. */
@@ -108,6 +112,7 @@ export const backendOf = (state: SqlState, session: Session): Backend =>
     transactions: 0,
     seenActivity: undefined,
     isCancelled: false,
+    checksKey: false,
     reservations: new Map(),
     lastSequence: undefined,
     statements: new Map(),
@@ -118,10 +123,6 @@ export const backendOf = (state: SqlState, session: Session): Backend =>
   })
 
 export const databaseOf = ({ databaseName = 'postgres' }: SqlState): string => databaseName
-
-/** A time of the server's wall clock as a `timestamptz`. */
-export const timeAt = ({ options }: SqlState, wallMs: number): number =>
-  inMicros(options.epochMs + wallMs)
 
 /** Sends a message that the client has not asked for. It is lost if the session belongs to a pooler and has no client now. */
 export const pushTo = (state: SqlState, session: Session, answer: Answer): void => {

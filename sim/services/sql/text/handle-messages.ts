@@ -7,10 +7,12 @@ import type { Execution } from '../waits.ts'
 import { backendOf } from './backend.ts'
 import type { Running } from './backend.ts'
 import { failTransaction, finish } from './blocks.ts'
+import { noteDeadlock } from './describe-deadlock.ts'
 import { CANCELED, raise, SqlError } from './errors.ts'
 import { rememberZone, restoreZone } from './pooled-zones.ts'
 import { bind, described, execute, prepare, typesFor } from './portals.ts'
 import type { Portal, Prepared } from './portals.ts'
+import { emptyNotes, replyFieldsOf } from './request-notes.ts'
 import type { Answer, Answered, Query, FrontendMessage } from './requests.ts'
 import { settingOf, timeoutMsOf } from './settings.ts'
 import { parse } from './syntax/parse.ts'
@@ -109,6 +111,8 @@ function* take(running: Running, said: FrontendMessage): Execution<void> {
 
 const report = (running: Running, error: SqlError): void => {
   const { session, backend, answers } = running
+  noteDeadlock(running)
+  backend.checksKey = false
   failTransaction(running)
   if (session.fatal !== undefined) return
   answers.push(
@@ -150,8 +154,8 @@ const HIDDEN: Readonly<Record<string, readonly string[]>> = {
   error: ['NOTICE', 'WARNING'],
 }
 
-export const answered = (answers: readonly Answer[]): Reply<Answered> =>
-  ok({ summary: summaryOf(answers), answers })
+export const answered = (answers: readonly Answer[], more?: Partial<Answered>): Reply<Answered> =>
+  ok({ summary: summaryOf(answers), answers, ...more })
 
 export function* handleMessages(
   state: SqlState,
@@ -160,7 +164,8 @@ export function* handleMessages(
   { messages, statement }: Query,
 ): Execution<Reply<Answered>> {
   const backend = backendOf(state, session)
-  const running: Running = { state, session, backend, request, answers: [] }
+  const notes = emptyNotes()
+  const running: Running = { state, session, backend, request, answers: [], notes }
   const { answers } = running
   if (statement !== '') backend.query = statement
   restoreZone(running)
@@ -188,5 +193,6 @@ export function* handleMessages(
     hidden
       ? answers.filter((each) => each.type !== 'report' || !hidden.includes(each.severity))
       : answers,
+    replyFieldsOf(notes),
   )
 }

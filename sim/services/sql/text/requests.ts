@@ -1,5 +1,7 @@
 /** What a client of PostgreSQL asks, and what the server answers (manual, protocol-message-formats), as plain data. */
 
+import type { LockWait } from '../../../kernel/trace.ts'
+import type { StallPoint } from '../../service.ts'
 import type { ErrorDetails } from './errors.ts'
 
 /** A value as text. One in binary format is written like a `bytea`: `\x00ff`. */
@@ -47,7 +49,11 @@ export interface Query {
 /** A request about the connection. */
 export type SessionRequest = { readonly kind: 'session' } & (
   | { readonly about: 'ssl' | 'terminate' }
-  | { readonly about: 'startup'; readonly settings: Readonly<Record<string, string>> }
+  | {
+      readonly about: 'startup'
+      readonly settings: Readonly<Record<string, string>>
+      readonly endpoint?: string | undefined
+    }
   | { readonly about: 'cancel'; readonly pid: number }
 )
 
@@ -89,11 +95,22 @@ export type Answer =
   /** Idle, in a transaction, or in one that has failed. */
   | { readonly type: 'ready'; readonly status: 'I' | 'T' | 'E' }
 
+/** How often a request has passed each kind of point at which it could have stalled. */
+export type StallPoints = Readonly<Record<StallPoint, number>>
+
+/** Where a real server may lock, change or return other rows than the model. */
+export type IntendedDifference =
+  'repeated-limit' | 'unused-locks' | 'stale-partner' | 'lock-in-condition' | 'applied-at-once'
+
 /** The reply to a request, also if a statement has failed. */
 export interface Answered {
   /** For people: the SQLSTATE, the only value, or the tag of the command. */
   readonly summary: string
   readonly answers: readonly Answer[]
+  /** The rest is for locksim, and no client gets it. This is left out if a stall would be no more than a late reply. */
+  readonly stallPoints?: StallPoints
+  readonly differences?: readonly IntendedDifference[]
+  readonly deadlock?: readonly LockWait[]
 }
 
 /** The channel for what the server sends unasked. */

@@ -8,12 +8,14 @@ import type { LockRequest } from '../named-locks.ts'
 import type { Value } from '../values.ts'
 import { beginWait, untilEnded } from '../waits.ts'
 import type { Obstacle } from '../waits.ts'
-import { backendOf, cancel, databaseOf, timeAt, warn } from './backend.ts'
+import { backendOf, cancel, databaseOf, warn } from './backend.ts'
 import type { Running } from './backend.ts'
 import { raiseFor, TERMINATED } from './errors.ts'
 import { notify } from './notifications.ts'
+import { passPoint } from './request-notes.ts'
 import { SERVER_VERSION } from './requests.ts'
 import { SEQUENCE_FUNCTIONS } from './sequence-functions.ts'
+import { nextTimestamp, timeAt } from './server-clock.ts'
 import { isUnknownSetting, settingOf, setVariable } from './settings.ts'
 import { searchPath } from './storage/catalog.ts'
 import { relationOid } from './value-context.ts'
@@ -38,16 +40,18 @@ const locking = (kind: Omit<LockRequest, 'origin'>, tries: boolean): readonly Ov
   KEYS.map((takes) => ({
     takes,
     gives: tries ? 'bool' : 'void',
-    *execute({ state, session, request: { origin } }: Running, ...key: Value[]) {
+    *execute(running: Running, ...key: Value[]) {
+      const { state, session, request } = running
       const taken = yield* takeAdvisory(
         state,
         session,
         key.join(', '),
-        { ...kind, origin },
+        { ...kind, origin: request.origin },
         tries ? 0 : undefined,
       )
       if (taken === 'busy') return 0
       if (taken !== 'granted') return raiseFor(taken)
+      yield* passPoint(running, 'lock')
       return tries ? 1 : ''
     },
   }))
@@ -103,7 +107,7 @@ export const SERVER_FUNCTIONS: Readonly<Record<string, readonly Overload[]>> = {
   now: NOW,
   transaction_timestamp: NOW,
   statement_timestamp: clock(({ backend }) => backend.statementAtMs),
-  clock_timestamp: clock(({ state }) => state.wallMs()),
+  clock_timestamp: asking([], 'timestamptz', ({ state }) => nextTimestamp(state)),
   pg_sleep: [
     {
       takes: ['float8'],

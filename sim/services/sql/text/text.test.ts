@@ -13,10 +13,10 @@ const TAKE = `INSERT INTO locks AS l (name, owner, until) VALUES ($1, $2, now() 
 describe('a lease in a row', () => {
   it('is taken over only after it has expired', () => {
     const { a, b, at } = smallPostgres(LOCKS)
-    expect(a(TAKE, ['x', 'a', '1500'])).toBe('1,2023-11-14 22:13:21.5+00')
+    expect(a(TAKE, ['x', 'a', '1500'])).toBe('1,2023-11-14 22:13:21.500017+00')
     expect(b(TAKE, ['x', 'b', '1500'])).toBe('')
     at(1_501)
-    expect(b(TAKE, ['x', 'b', '1500'])).toBe('2,2023-11-14 22:13:23.001+00')
+    expect(b(TAKE, ['x', 'b', '1500'])).toBe('2,2023-11-14 22:13:23.001017+00')
   })
 
   it('goes to one of two who wait for the same row, because the second checks the new version', () => {

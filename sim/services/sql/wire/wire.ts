@@ -56,7 +56,12 @@ class PostgresConversation {
     else if (code === VERSION_3) {
       this.hasStarted = true
       this.line.hear(PUSHES, (answer) => this.pass([answer as Answer]))
-      this.ask({ kind: 'session', about: 'startup', settings: parametersIn(content) })
+      this.ask({
+        kind: 'session',
+        about: 'startup',
+        settings: parametersIn(content),
+        endpoint: this.line.endpoint,
+      })
     } else this.giveUp('another protocol than version 3.0')
   }
 

@@ -15,6 +15,10 @@ export interface AdvisedRun {
 }
 
 const own = (name: string) => ({ before: `advice/${name}`, after: `advice/${name}Fixed` })
+const inPostgres = (name: string) => ({
+  before: `postgres/${name}`,
+  after: `postgres/${name}Fixed`,
+})
 const app = (name: string, before: string, after: string) => ({
   before: `apps/${name}#${before}`,
   after: `apps/${name}#${after}`,
@@ -29,6 +33,8 @@ const TOGETHER = scene([0])
 const raceAt = (nth: number) => scene([50], pauseAt({ client, nth, forMs: 200 }))
 const lateAt = (nth: number, rivalsMs = [6_900], ...more: AnyFaultPlan[]) =>
   scene(rivalsMs, pauseAt({ client, nth, forMs: 7_000 }), ...more)
+const stallAt = (nth: number, after: 'snapshot' | 'lock', rivalsMs = [50]) =>
+  scene(rivalsMs, { kind: 'stall', node: 'database', from: client, at: at(nth), after, byMs: 200 })
 const crashAt = (nth: number, ...rivalsMs: number[]) =>
   scene(rivalsMs, { kind: 'crash', node: client, at: at(nth) })
 const lostAt = (nth: number, from: string, to = client) =>
@@ -47,6 +53,51 @@ export const CASES: Readonly<
     ...app('transfer', 'faulty', 'repaired'),
     scene: TOGETHER,
     says: 'lock:a and lock:b in opposite order',
+  },
+  sortValues: {
+    ...inPostgres('deadlocks#bulk'),
+    scene: stallAt(1, 'lock'),
+    says: 'INSERT INTO sold locks its rows one by one',
+  },
+  lockSorted: {
+    ...inPostgres('deadlocks#joined'),
+    scene: stallAt(2, 'lock'),
+    says: 'rows of sold in different orders',
+  },
+  followForeignKeys: {
+    ...inPostgres('deadlocks#keyOrder'),
+    scene: TOGETHER,
+    says: 'INSERT INTO files lock a row of tickets',
+  },
+  strongestFirst: {
+    ...inPostgres('deadlocks#upgrade'),
+    scene: TOGETHER,
+    says: 'share the row (id)=(1) of runs',
+  },
+  lockThenRead: {
+    ...inPostgres('statements#seat'),
+    scene: stallAt(2, 'snapshot'),
+    says: 'reads tickets from a snapshot',
+  },
+  insertOnConflict: {
+    ...inPostgres('statements#unlogged'),
+    scene: stallAt(1, 'snapshot'),
+    says: 'these columns of seen',
+  },
+  lockBeforeSubquery: {
+    ...inPostgres('statements#quota'),
+    scene: stallAt(1, 'snapshot', [50, 100]),
+    says: 'INSERT INTO guests reads guests',
+  },
+  compareExactly: {
+    ...inPostgres('statements#stamp'),
+    scene: jobScene(2, []),
+    says: 'updated_at has microseconds',
+  },
+  readPrimary: {
+    ...inPostgres('replica#stale'),
+    scene: scene([50], { kind: 'lag', node: 'database-2', at: at(1), forMs: 200 }),
+    says: 'reads accounts from a replica',
   },
   lockOnce: {
     ...own('locks#lockOnce'),

@@ -38,6 +38,24 @@ export const examples: Readonly<Record<string, Sequence>> = {
     "DELETE FROM t WHERE k = 'x'",
     "SELECT * FROM t WHERE k = 'x' FOR UPDATE",
   ),
+  'a query within another locks only the rows that are read': withRows(
+    ...[
+      'WITH l AS (SELECT k FROM t ORDER BY k FOR UPDATE) SELECT EXISTS (SELECT 1 FROM l)',
+      'WITH l AS (SELECT k FROM t ORDER BY k FOR UPDATE) SELECT k FROM (SELECT k FROM l) m LIMIT 1',
+      "WITH l AS (SELECT k FROM t FOR UPDATE) SELECT k FROM l WHERE k = 'x'",
+      "SELECT k FROM (SELECT k FROM t FOR UPDATE) l WHERE k = 'y'",
+      "SELECT k FROM (SELECT k FROM t LIMIT 2 FOR UPDATE) l WHERE k = 'y'",
+    ].flatMap((sql) => [
+      a('BEGIN'),
+      a(sql),
+      b('SELECT k FROM t FOR UPDATE SKIP LOCKED'),
+      a('COMMIT'),
+    ]),
+  ),
+  'the clock has microseconds, and moves within a statement': withRows(
+    a(`SELECT count(DISTINCT at) > 1, bool_and(at = date_trunc('milliseconds', at))
+       FROM (SELECT clock_timestamp() AS at FROM generate_series(1, 500)) times`),
+  ),
   'CREATE TABLE waits for one with the same name': withRows(
     a('BEGIN'),
     a('CREATE TABLE m (id int)'),

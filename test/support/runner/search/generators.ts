@@ -30,6 +30,7 @@ const SEEDED = [
   'test/answers/correct-locks.long',
   'test/answers/same-repair.long',
   'test/answers/operations/answers.long',
+  'test/fidelity/whole-operations.search',
   'test/examination/limits.search',
   'test/examination/twins.search',
   'test/commands/searches/determinism.long',

@@ -1,4 +1,4 @@
-/** PostgreSQL for real code: all endpoints are one database, and the lock is an advisory lock, a locked table or a row. */
+/** PostgreSQL for real code: all endpoints are one database or its replicas, and the lock is an advisory lock, a locked table or a row. */
 
 import type { TraceEvent } from '#sim'
 import { HINTS } from '../../../../engine/endings/hints.ts'
@@ -10,6 +10,8 @@ import { keyLine, lineFor } from '../../module-exports.ts'
 import type { Backend, Complaints } from '../backend.ts'
 import { POSTGRES_TEMPLATES } from './postgres-templates.ts'
 import { watchPostgres } from './postgres-watch.ts'
+import { replicaAt, unusedReplicaWarnings } from './read-replicas.ts'
+import { watchReplies } from './reply-watch.ts'
 
 /** Its own port and the next one, PgBouncer's, and Supavisor's; or its Unix socket. */
 const ENDPOINT = /:(?:5432|5433|6432|6543)$|\.s\.PGSQL\./
@@ -68,7 +70,7 @@ const LOST_BY_PG = /Connection terminated|terminating connection/
 
 const WRITE_AFTER_CLOSE = /Cannot read properties of null \(reading 'write'\)/
 
-/** Every host leads to the current primary, as a virtual address does. */
+/** Every host but a read replica leads to the current primary, as a virtual address does. */
 export const postgresBackend: Backend = {
   name: 'PostgreSQL',
   service: 'sql',
@@ -103,6 +105,9 @@ export const postgresBackend: Backend = {
   ],
   templates: POSTGRES_TEMPLATES,
   serversFor: () => 1,
+  replicaAt,
+  watchReplies,
+  warningsOn: ({ endpoints, readReplicas }) => unusedReplicaWarnings(endpoints.sql, readReplicas),
   options: (tables) => ({ flavour: 'postgres', epochMs: EPOCH_MS, tables }),
   serverAt: (machine) => machine.leaderOf('sql'),
 }

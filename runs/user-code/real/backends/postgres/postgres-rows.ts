@@ -1,7 +1,7 @@
 /** A row of PostgreSQL as the place of a lock: locked by a transaction, or held for as long as its columns say so. */
 
 import { inMs } from '#checkers'
-import { storedDate } from '#sim'
+import { storedDateMs } from '#sim'
 import type { Origin } from '#sim'
 import { isClient } from '../../../../engine/plan/lock-setup.ts'
 import { EPOCH_MS } from '../../../node/node-process.ts'
@@ -108,8 +108,7 @@ const isHeld = ({ mark, lease }: RowRule, columns: RowValues, dateMs: number): b
   (mark === undefined || (columns[mark.column] === mark.value) === mark.isEqual) &&
   (lease === undefined ||
     lease.columns.some(
-      (name) =>
-        Number(storedDate(columns[name])) * lease.unitMs + lease.afterMs - lease.offsetMs > dateMs,
+      (name) => storedDateMs(columns[name], lease.unitMs) + lease.afterMs - lease.offsetMs > dateMs,
     ))
 
 /** The request that last changed one of these columns; without any, the one that wrote the row. */

@@ -1,6 +1,6 @@
 /** Reads a row as a lock, by comparing its values in several holds and after their releases. */
 
-import { storedDate } from '#sim'
+import { storedDate, storedDateMs } from '#sim'
 import { roundestIn } from '../../takeover.ts'
 import type { LocalZone } from './local-dates.ts'
 import type { SeenHold, SeenRow, TableShape } from './postgres-holds.ts'
@@ -91,15 +91,12 @@ const dateInZone = (
   const { offsetMs = 0 } = zone ?? {}
   const isLocal = offsetMs !== 0 || (isZoneless(table, name) && hold.localDates.sent.has(value))
   for (const unitMs of [1, SECOND_MS]) {
-    const leftMs = value * unitMs - offsetMs - writtenMs
+    const leftMs = storedDateMs(value, unitMs) - offsetMs - writtenMs
     // A number of seconds may have been rounded in either direction.
     const [fromMs, toMs] = [leftMs - unitMs + 1, leftMs + unitMs + UNDER_WAY_MS]
     if (toMs < hold.askedMs - writtenMs || fromMs > AHEAD_MAX_MS) continue
     const aheadMs = fromMs <= 0 ? 0 : roundestIn(Math.max(fromMs, leftMs - UNDER_WAY_MS), toMs)
-    const isEnded = !(
-      Number(storedDate(after?.[name])) * unitMs - offsetMs >
-      (hold.released?.dateMs ?? 0)
-    )
+    const isEnded = !(storedDateMs(after?.[name], unitMs) - offsetMs > (hold.released?.dateMs ?? 0))
     return { name, unitMs, aheadMs, isEnded, isLocal, zone }
   }
   return undefined

@@ -31,6 +31,13 @@ const awaitedBy = (event: TraceEvent): number =>
 const isWaitForDisk = (event: TraceEvent): boolean =>
   event.kind === 'request-sent' && (event.body as { op?: string }).op === 'waitaof'
 
+const providerAt = ([first = '']: readonly string[]) =>
+  isRestHost(first.replace(/:\d+$/, '')) ? ('upstash' as const) : undefined
+
+/** See github.com/upstash/docs, redis/features/consistency.mdx. */
+const UPSTASH_READS =
+  'Upstash may answer a read from a replica, so a job can miss the write of the one before it; in locksim no read is stale. Read and write your data in one Lua script'
+
 /** A single endpoint is the current leader, as with a virtual address. With Sentinel, hosts are the names of servers. */
 export const redisBackend: Backend = {
   name: 'Redis',
@@ -62,7 +69,11 @@ export const redisBackend: Backend = {
       [/Function not found/, HINTS.reloadLibrary],
     ],
   },
-  providerAt: ([first = '']) => (isRestHost(first.replace(/:\d+$/, '')) ? 'upstash' : undefined),
+  providerAt,
+  warningsOn: ({ endpoints, ofForm }) =>
+    providerAt(endpoints.redis) && ofForm?.fields?.observed?.dataServers.length
+      ? [UPSTASH_READS]
+      : [],
   templates: [...LOCK_TEMPLATES, ...QUEUE_TEMPLATES],
   serversFor: (endpoints) => (isSingle(endpoints) ? 1 : endpoints.length),
   options: () => ({ epochMs: EPOCH_MS }),

@@ -1,6 +1,6 @@
 /** What each request of a run did to a table, a key or a host. */
 
-import type { HostRequest, TraceEvent } from '#sim'
+import type { HostRequest, SqlReply, TraceEvent } from '#sim'
 import { jobRequestsIn, onlyReads, shapeOfText } from '../../../../engine/requests/job-requests.ts'
 import type { JobRequest } from '../../../../engine/requests/job-requests.ts'
 import { isScript } from '../../../../engine/requests/message-rows.ts'
@@ -18,7 +18,9 @@ interface Meaning {
   /** `nothing`: it found or changed nothing. `error`: also if it never arrived. */
   readonly result: 'done' | 'nothing' | 'error'
   readonly isInTransaction?: boolean
-  readonly isDeadlocked?: boolean
+  readonly deadlock?: SqlReply['deadlock']
+  /** The values in the rows of its result. */
+  readonly cells?: readonly (string | null)[]
   /** The source of a script, or the body of an HTTP request. */
   readonly content?: string | undefined
   readonly idempotencyKey?: string | undefined
@@ -31,7 +33,9 @@ export interface Access extends Meaning {
   /** How advice calls it: `UPDATE account`. */
   readonly name: string
   readonly shape: string
+  readonly server: string
   readonly askedMs: number
+  readonly arrivedMs: number
   /** When the server executed it. This and the next time are infinite if they never came. */
   readonly doneMs: number
   /** When its transaction ended. */
@@ -42,15 +46,13 @@ export interface Access extends Meaning {
   readonly isReplyLost: boolean
 }
 
-interface SqlReply {
-  readonly summary?: string
-  readonly answers?: readonly { readonly severity?: string; readonly status?: string }[]
-}
-
 const SQL_WRITE = /(?:^|[();] ?)(insert|update|delete) (?:into |from )?(\w+)/i
 const SQL_NOISE = /('[^']*')|"?\b[a-z_]\w*"?\.(?=["a-z_*])|"/gi
 
-const sqlMeaning = (statement: string, { summary = '', answers }: SqlReply = {}): Meaning => {
+const sqlMeaning = (
+  statement: string,
+  { summary = '', answers, deadlock }: Partial<SqlReply> = {},
+): Meaning => {
   const text = statement.replaceAll(SQL_NOISE, '$1')
   const code = text.replaceAll(/'[^']*'/g, "''")
   const [, verb = code.replace(/\W.*/, ''), written] = SQL_WRITE.exec(code) ?? []
@@ -58,7 +60,9 @@ const sqlMeaning = (statement: string, { summary = '', answers }: SqlReply = {})
   const isNothing = /^[f0]$/.test(summary)
     ? /count\(|exists|advisory/i.test(code)
     : /^(?:ROLLBACK|[A-Z]+(?: 0)+)$/.test(summary)
-  const hasFailed = answers?.some(({ severity = '' }) => /ERROR|FATAL/.test(severity)) ?? true
+  const hasFailed =
+    answers?.some((one) => one.type === 'report' && /ERROR|FATAL/.test(one.severity)) ?? true
+  const last = answers?.at(-1)
   return {
     store: 'sql',
     verb: verb.toUpperCase(),
@@ -66,8 +70,9 @@ const sqlMeaning = (statement: string, { summary = '', answers }: SqlReply = {})
     text,
     isWrite: written !== undefined,
     result: hasFailed ? 'error' : isNothing ? 'nothing' : 'done',
-    isDeadlocked: summary === '40P01',
-    isInTransaction: /[TE]/.test(answers?.at(-1)?.status ?? ''),
+    deadlock,
+    cells: answers?.flatMap((one) => (one.type === 'row' ? one.cells : [])) ?? [],
+    isInTransaction: last?.type === 'ready' && last.status !== 'I',
   }
 }
 
@@ -127,6 +132,8 @@ export const accessesIn = (events: readonly TraceEvent[]): readonly Access[] =>
     .map((request) => ({
       ...meaningOf(request),
       hold: request.asked.hold,
+      server: request.asked.to,
+      arrivedMs: request.arrivedMs ?? Infinity,
       askedMs: request.sent?.atMs ?? 0,
       doneMs: request.answered?.atMs ?? Infinity,
       isReplyLost: /is lost$|^no reply/.test(request.reply ?? 'no reply'),

@@ -2,10 +2,12 @@
 
 import type { OperationFailure } from '#algorithms'
 import type { Repair } from '../../../../engine/endings/endings.ts'
+import { abortedByDeadlock } from './deadlocks.ts'
 import { failedJobsOf } from './failed-jobs.ts'
 import type { FailedJobs, Finder } from './failed-jobs.ts'
 import { GENERAL_REPAIRS, JOB_REPAIRS } from './job-repairs.ts'
-import { abortedByDeadlock, misusedLock } from './misused-locks.ts'
+import { misusedLock } from './misused-locks.ts'
+import { lostMicroseconds, oldSnapshot, staleReplica } from './old-values.ts'
 import { STUCK } from './stuck-jobs.ts'
 import { overlapAtHost, overtakenWrite, unguardedWrite } from './unguarded-writes.ts'
 import {
@@ -27,10 +29,13 @@ function* noOverlap({ jobs, ending }: FailedJobs) {
 
 /** A cause comes before what follows from it: work that is not awaited also runs outside of its lock, and then relies on an old read. */
 const WRONG_DATA: readonly Finder[] = [
+  lostMicroseconds,
+  staleReplica,
   noOverlap,
   unawaited,
   abortedByDeadlock,
   misusedLock,
+  oldSnapshot,
   repeatedInJob,
   wronglyUndone,
   repeatedByNextJob,
@@ -45,7 +50,7 @@ export const chooseJobRepair = (failure: OperationFailure): Repair => {
   const { isStuck, forgetsUnknown, ending } = failure
   if (forgetsUnknown) return JOB_REPAIRS.allowUnknown()
   const failed = failedJobsOf(failure)
-  for (const find of isStuck ? STUCK : WRONG_DATA) {
+  for (const find of isStuck ? [abortedByDeadlock, ...STUCK] : WRONG_DATA) {
     const [repair] = find(failed)
     if (repair !== undefined) return repair
   }

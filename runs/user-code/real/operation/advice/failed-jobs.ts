@@ -24,6 +24,12 @@ export interface FailedJobs {
   readonly ending: string
   readonly jobs: readonly TracedJob[]
   readonly calm: readonly TracedJob[]
+  /** When replicas lagged. */
+  readonly lags: readonly {
+    readonly node: string
+    readonly fromMs: number
+    readonly toMs: number
+  }[]
   /** When locksim ended the clients. */
   readonly overMs: number
   /** Whether the invariant has read the table, the key or the host of a request. */
@@ -33,7 +39,7 @@ export interface FailedJobs {
 /** Yields a repair wherever the run shows the mistake that it repairs. */
 export type Finder = (failed: FailedJobs) => Iterable<Repair>
 
-const tracedJobs = (events: readonly TraceEvent[], accesses: readonly Access[]) => {
+export const tracedJobs = (events: readonly TraceEvent[], accesses = accessesIn(events)) => {
   const locks = locksIn(events, accesses)
   const ends = events.filter((one) => one.kind === 'job-ended')
   const isData = ({ store, targets }: Access): boolean =>
@@ -69,13 +75,21 @@ export const isLike =
 export const pairsOf = (jobs: readonly TracedJob[]) =>
   jobs.flatMap((job) => jobs.filter((one) => one !== job).map((other) => [job, other] as const))
 
+const lagsIn = (events: readonly TraceEvent[]): FailedJobs['lags'] =>
+  events.flatMap((began) => {
+    if (began.kind !== 'fault-began' || began.what !== 'lag') return []
+    const ended = events.find((one) => one.kind === 'fault-ended' && one.fault === began.fault)
+    return { node: began.node, fromMs: began.atMs, toMs: ended?.atMs ?? Infinity }
+  })
+
 export const failedJobsOf = ({ ending, events, calmEvents }: OperationFailure): FailedJobs => {
   const accesses = accessesIn(events)
   const checks = accesses.filter(({ hold }) => hold === INVARIANT_NODE)
   return {
     ending,
     jobs: tracedJobs(events, accesses),
-    calm: tracedJobs(calmEvents, accessesIn(calmEvents)),
+    calm: tracedJobs(calmEvents),
+    lags: lagsIn(events),
     overMs: events.find(({ kind }) => kind === 'jobs-over')?.atMs ?? 0,
     isChecked: (access) => checks.some((one) => touches(one, access)),
   }

@@ -33,6 +33,26 @@ export const JOB_REPAIRS = {
       'one order of rows',
       `two jobs lock rows of ${tables} in opposite order, so PostgreSQL aborts one (40P01): lock them in one order, such as by table and id`,
     ),
+  sortValues: (write: string) =>
+    tested(
+      'sort the rows',
+      `${write} locks its rows one by one, and two jobs list them in different orders: sort the rows by their key`,
+    ),
+  lockSorted: (table: string) =>
+    tested(
+      'ORDER BY … FOR UPDATE',
+      `two statements lock rows of ${table} in different orders: begin the transaction with SELECT … ORDER BY the key FOR UPDATE of all its rows`,
+    ),
+  followForeignKeys: (write: string, tables: string, last: string) =>
+    tested(
+      'one order of rows',
+      `a foreign key makes ${write} lock a row of ${last}: let all jobs lock ${tables} in one order, here with ${last} last`,
+    ),
+  strongestFirst: (lock: string) =>
+    tested(
+      'the strongest lock first',
+      `two jobs share ${lock}, and then each wants it alone: lock it exclusively first, even before a foreign key refers to it`,
+    ),
   lockOnce: (lock: string) =>
     tested(
       'lock only once',
@@ -136,6 +156,31 @@ export const JOB_REPAIRS = {
     tested(
       'READ COMMITTED',
       `REPEATABLE READ takes its snapshot before the job has ${lock}, so it reads old data: use READ COMMITTED`,
+    ),
+  lockThenRead: (table: string) =>
+    tested(
+      'lock, then read',
+      `the statement that takes the lock reads ${table} from a snapshot that is older than the lock: check in the next statement of a READ COMMITTED transaction`,
+    ),
+  insertOnConflict: (table: string) =>
+    tested(
+      'a unique index',
+      `NOT EXISTS does not see a row that another job inserts at the same time: add a unique index on these columns of ${table}, and use ON CONFLICT DO NOTHING`,
+    ),
+  lockBeforeSubquery: (write: string, table: string) =>
+    tested(
+      'pg_advisory_xact_lock',
+      `${write} reads ${table} while another job changes it: send it in a READ COMMITTED transaction that begins with pg_advisory_xact_lock`,
+    ),
+  readPrimary: (table: string) =>
+    tested(
+      'read from the primary',
+      `the job reads ${table} from a replica that lacks an earlier commit: read from the primary whatever the job relies on`,
+    ),
+  compareExactly: (statement: string, column: string) =>
+    tested(
+      'a version number',
+      `${statement} finds no row, because ${column} has microseconds and a Date has not: compare a version number that each write raises`,
     ),
   beginFirst: (lock: string) =>
     tested(

@@ -1,11 +1,10 @@
 /** Finds out how two jobs have misused their locks in a run in which nothing failed. */
 
 import { inMs } from '#checkers'
-import { conditionOf } from './accesses.ts'
 import type { Access } from './accesses.ts'
-import { isLike, pairsOf } from './failed-jobs.ts'
+import { isLike } from './failed-jobs.ts'
 import type { FailedJobs, TracedJob } from './failed-jobs.ts'
-import { isHeldAt, lockNamesOf } from './held-locks.ts'
+import { isHeldAt } from './held-locks.ts'
 import type { HeldLock } from './held-locks.ts'
 import { JOB_REPAIRS } from './job-repairs.ts'
 import { snapshotMsOf, staleReadsIn } from './stale-reads.ts'
@@ -54,32 +53,5 @@ export function* misusedLock(failed: FailedJobs) {
     if (own && theirs) yield JOB_REPAIRS.sameLock(missed.target, own.name, theirs.name)
     else if (own) yield JOB_REPAIRS.lockEverywhere(missed.name, own.name)
     else if (theirs) yield JOB_REPAIRS.lockEverywhere(write.name, theirs.name)
-  }
-}
-
-/** What a job has locked in PostgreSQL or tried to, each with its first request. */
-const lockOrderOf = ({ requests }: TracedJob) =>
-  requests
-    .filter((one) => one.store === 'sql' && (one.isWrite || lockNamesOf(one).length > 0))
-    .map((request) => {
-      const { target } = request
-      const name = target === '' ? lockNamesOf(request).join() : `${target} ${conditionOf(request)}`
-      return { name, request }
-    })
-    .filter(({ name }, index, all) => all.findIndex((one) => one.name === name) === index)
-
-/** PostgreSQL has ended a deadlock, and the job that it aborted has thrown. */
-export function* abortedByDeadlock({ jobs }: FailedJobs) {
-  for (const [job, other] of pairsOf(jobs)) {
-    const own = lockOrderOf(job)
-    const theirs = lockOrderOf(other).map(({ name }) => name)
-    const wanted = own.find(({ request }) => request.isDeadlocked)
-    if (job.ended?.outcome === 'ok' || !wanted || !theirs.includes(wanted.name)) continue
-    const held = own.find(({ name }) => theirs.indexOf(name) > theirs.indexOf(wanted.name))
-    if (held === undefined) continue
-    const tables = [...new Set([held, wanted].map(({ request }) => request.target))]
-    yield tables.includes('')
-      ? JOB_REPAIRS.sortLocks(held.name, wanted.name)
-      : JOB_REPAIRS.sortRows(tables.join(' and '))
   }
 }

@@ -3,6 +3,7 @@
 import { keep } from '../../history.ts'
 import { tableOf } from '../../memory.ts'
 import type { SqlState, Table, Version } from '../../memory.ts'
+import { inMicros } from '../values/times.ts'
 
 /** It changes every field of a date, so a time that was rounded moves by another amount. */
 export const PROBE_MS = 42_730_651_573
@@ -28,7 +29,8 @@ export const clockCellsIn = (
       const changed = Object.keys({ ...columns, ...other }).filter(
         (name) => columns[name] !== other[name],
       )
-      if (changed.some((name) => other[name] !== Number(columns[name]) + PROBE_MS)) return undefined
+      if (changed.some((name) => other[name] !== inMicros(Number(columns[name]) + PROBE_MS)))
+        return undefined
       cells.push(...changed.map((column) => ({ table, key, column })))
     }
   }
@@ -41,7 +43,7 @@ export const moveCells = (state: SqlState, cells: readonly ClockCell[], byMs: nu
     const version = table.committed.get(key) as Version
     keep(table, key, {
       ...version,
-      columns: { ...version.columns, [column]: Number(version.columns[column]) + byMs },
+      columns: { ...version.columns, [column]: inMicros(Number(version.columns[column]) + byMs) },
     })
     table.entries = undefined
   }

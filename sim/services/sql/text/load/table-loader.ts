@@ -44,6 +44,7 @@ export class TableLoader {
       },
       writeMs: () => 0,
       refuses: undefined,
+      stalls: undefined,
     }
     const session = newSession(state, CONNECTION)
     this.running = {

@@ -9,6 +9,7 @@ import type { Datum } from '../values/types.ts'
 import { planFilters } from './filters.ts'
 import { planFrom } from './from-clause.ts'
 import { Join } from './joins.ts'
+import { noteJoinedLocks } from './other-plans.ts'
 import { lockMatch } from './row-locks.ts'
 import type { Evaluation, QueryPlan, Scope } from './scope.ts'
 import { tableSource } from './sources.ts'
@@ -46,6 +47,7 @@ const planChange = (
         if (yield* change(evaluation)) rows.push(yield* target.returned(evaluation))
         return true
       })
+      noteJoinedLocks(evaluation, join, rows.length)
       return { rows }
     },
   }

@@ -6,8 +6,15 @@ import { argumentOf } from './coerce.ts'
 import { planIn, planTerm } from './expressions.ts'
 import { demandsIn } from './lookups.ts'
 import type { Demand } from './lookups.ts'
-import type { Evaluation, Planned, Range, Scope } from './scope.ts'
+import type { ColumnUse, Evaluation, Planned, QueryPlan, Range, Scope } from './scope.ts'
 import { calledName, columnIn, conjunctsOf, hasPart, isVolatile, partsOf } from './terms.ts'
+
+/** A subquery that is joined with the rows of its level. */
+export interface JoinPartner {
+  readonly query: QueryPlan
+  /** The columns of that level by which it is searched. */
+  readonly uses: readonly ColumnUse[]
+}
 
 export interface Filter {
   readonly term: Term
@@ -17,6 +24,10 @@ export interface Filter {
   /** Those of them for which it is certainly not true if an outer join has found no row. */
   readonly requires: readonly Range[]
   readonly demands: readonly Demand[]
+  /** Whether PostgreSQL would move it into a subquery in FROM, if it reads only that. */
+  readonly isMovable: boolean
+  /** The subquery of IN, EXISTS or NOT EXISTS, which PostgreSQL turns into a join. */
+  readonly partner: JoinPartner | undefined
   /** Filters with a lower one are evaluated first. */
   readonly rank: number
 }
@@ -64,6 +75,15 @@ const strictOperands = (term: Term): readonly Term[] => {
   return kind === 'AEXPR_OP' ? [lexpr, rexpr] : [lexpr]
 }
 
+const joinedQueryOf = ({ planner }: Scope, term: Term): QueryPlan | undefined => {
+  const isNegated = 'BoolExpr' in term && term.BoolExpr.boolop === 'NOT_EXPR'
+  const inner = isNegated ? (term.BoolExpr.args[0] as Term) : term
+  if (!('SubLink' in inner)) return undefined
+  const { subLinkType } = inner.SubLink
+  const isJoined = subLinkType === 'EXISTS_SUBLINK' || (subLinkType === 'ANY_SUBLINK' && !isNegated)
+  return isJoined ? planner.subqueries.get(inner.SubLink)?.query : undefined
+}
+
 export const planFilters = (
   scope: Scope,
   condition: Term | undefined,
@@ -71,13 +91,20 @@ export const planFilters = (
 ): readonly Filter[] =>
   conjunctsOf(condition).map((term) => {
     const place = clause === 'WHERE' ? clause : 'JOIN conditions'
+    const [outerUses, used] = [scope.outerUses, scope.uses.length]
     const [planned, needs] = scope.withRangesUsed(() => planIn(scope, place, term))
+    const [query, uses] = [joinedQueryOf(scope, term), scope.uses.slice(used)]
     return {
       term,
       test: argumentOf(term === condition ? clause : 'AND', planned, 'bool'),
       needs,
       requires: strictOperands(term).flatMap((each) => columnIn(scope, each)?.range ?? []),
       demands: demandsIn(scope, term),
+      isMovable:
+        scope.outerUses === outerUses &&
+        !isVolatile(term) &&
+        !hasPart(term, (part) => 'SubLink' in part),
+      partner: query && uses.length > 0 ? { query, uses } : undefined,
       rank: rankOf(scope, term),
     }
   })

@@ -7,6 +7,7 @@ import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
 import { raise } from '../errors.ts'
 import { defer } from '../notifications.ts'
+import { noteReplicaRead, passPoint } from '../request-notes.ts'
 import { namedAs } from '../storage/catalog.ts'
 import type { Column, ForeignKey, TableDefinition } from '../storage/catalog.ts'
 import { concurrentChange } from '../storage/heap.ts'
@@ -48,7 +49,9 @@ function* query(running: Running, sql: string, key: KeyValues, seesNewest: boole
     key.map(({ value }) => value),
     seesNewest,
   )
+  running.backend.checksKey = true
   const { rows } = yield* plan.query.run(evaluation, 1)
+  running.backend.checksKey = false
   return { isFound: rows.length > 0, changes: evaluation.changes }
 }
 
@@ -178,6 +181,10 @@ export function* runPlan(
   parameters: readonly Datum[],
 ): Execution<Result> {
   const evaluation = evaluationFor(running, plan, parameters)
+  if (plan.planner.uses.length > 0) {
+    noteReplicaRead(running)
+    yield* passPoint(running, 'snapshot')
+  }
   const result = yield* plan.query.run(evaluation, Infinity)
   const { changes } = evaluation
   for (const change of changes)

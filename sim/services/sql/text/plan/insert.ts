@@ -3,8 +3,10 @@
 import { lockVersion } from '../../postgres.ts'
 import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
+import type { Running } from '../backend.ts'
 import { columnTerm } from '../define/stored-terms.ts'
 import { raise, unmodelled } from '../errors.ts'
+import { passPoint } from '../request-notes.ts'
 import type { Column, UniqueIndex } from '../storage/catalog.ts'
 import {
   changeOf,
@@ -214,12 +216,28 @@ export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
   const arbiters = (clause ? arbitersOf(scope, target, clause) : []).map(({ name }) => name)
   const resolve = clause && planResolve(scope, target, clause)
 
+  function* conflictOf(
+    running: Running,
+    key: string,
+    columns: Columns,
+  ): Execution<StoredRow | undefined> {
+    const all = target.indexes(running)
+    const handled = all.filter(({ name }) => arbiters.includes(name))
+    const other = yield* findConflict(running, table, handled, key, columns)
+    const canRace = other === undefined && handled.length < all.length
+    if (!canRace || !(yield* passPoint(running, 'snapshot'))) return other
+    // A row that has come since that check is a conflict only for the arbiters. For any other index it is a duplicate (execIndexing.c).
+    for (const index of all.filter((one) => !handled.includes(one)))
+      if (yield* findConflict(running, table, [index], key, columns))
+        target.raiseDuplicate(index, columns)
+    return yield* findConflict(running, table, handled, key, columns)
+  }
+
   function* insert(evaluation: Evaluation, columns: Columns): Execution<boolean> {
     const { running } = evaluation
     const key = newKey(turnOf(running, table).table)
     while (resolve !== undefined) {
-      const indexes = target.indexes(running).filter(({ name }) => arbiters.includes(name))
-      const other = yield* findConflict(running, table, indexes, key, columns)
+      const other = yield* conflictOf(running, key, columns)
       if (other === undefined) break
       const outcome = yield* resolve(evaluation, other, columns)
       if (outcome !== 'again') return outcome
@@ -238,6 +256,7 @@ export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
           columnsFrom(table.columns, yield* compute()),
         )
         if (yield* insert(evaluation, columns)) rows.push(yield* target.returned(evaluation))
+        yield* passPoint(evaluation.running, 'lock')
       }
       return { rows }
     },

@@ -1,12 +1,15 @@
 /** Joins the entries of FROM in nested loops. Each condition is evaluated as soon as its rows are known. */
 
 import type { Execution } from '../../waits.ts'
+import { noteDifference } from '../request-notes.ts'
+import type { Datum } from '../values/types.ts'
+import type { Cursor } from './cursors.ts'
 import { passes } from './filters.ts'
-import type { Filter } from './filters.ts'
+import type { Filter, JoinPartner } from './filters.ts'
 import { lookupIn } from './lookups.ts'
-import { NO_ROW } from './scope.ts'
-import type { Evaluation, Range, ReadRows } from './scope.ts'
-import { isVolatile } from './terms.ts'
+import { columnsFrom, NO_ROW } from './scope.ts'
+import type { Evaluation, QueryPlan, Range, ReadRows, RowCheck } from './scope.ts'
+import { isVolatile, takesAdvisoryLock } from './terms.ts'
 
 /** A table, query or function in FROM. */
 export interface RowSource {
@@ -14,6 +17,12 @@ export interface RowSource {
   /** The entries beside it whose rows it uses, as LATERAL allows. */
   readonly needs: readonly Range[]
   readonly read: ReadRows
+  /** What computes its rows, unless it is a table. */
+  readonly query?: QueryPlan
+  /** Set for a subquery. Unlike a WITH that locks, it is a part of the join for PostgreSQL's optimizer. */
+  readonly partner?: JoinPartner
+  /** Replaces `read` for a query that takes locks. */
+  readonly cursor?: ((evaluation: Evaluation, admits: RowCheck) => Cursor) | undefined
 }
 
 /** A join as a part of another is the nullable side of an outer join. */
@@ -52,10 +61,41 @@ const nextOf = (
   return [next, next]
 }
 
+/** Visits the rows of a query that takes locks. The conditions that PostgreSQL moves into it are evaluated before a row is locked. */
+function* eachLocked(
+  evaluation: Evaluation,
+  { range, partner }: RowSource,
+  open: NonNullable<RowSource['cursor']>,
+  filters: readonly Filter[],
+  visit: Visit,
+): Execution<boolean> {
+  const isOpen = partner?.query.locking?.isFenced === false
+  const moved = filters.filter(
+    ({ isMovable, needs }) => isOpen && isMovable && needs.every((each) => each === range),
+  )
+  const select = (values: readonly Datum[]): void => {
+    evaluation.rows[range.slot] = { columns: columnsFrom(range.columns, values) }
+  }
+  const cursor = open(evaluation, function* (values) {
+    if (moved.length > 0) select(values)
+    return yield* passes(evaluation, moved)
+  })
+  for (let position = 0; ; position++) {
+    const values = yield* cursor.rowAt(position)
+    if (values === undefined) return true
+    select(values)
+    if (!(yield* visit())) return false
+  }
+}
+
 export class Join {
   readonly ranges: readonly Range[]
   /** The ranges outside of it whose rows it uses. */
   readonly needs: readonly Range[]
+  readonly sources: readonly RowSource[]
+  readonly partners: readonly JoinPartner[]
+  /** Whether a condition takes an advisory lock for each row of a scan. */
+  private readonly locksInScan: boolean = false
   private readonly filters: readonly Filter[]
   /** The conditions that are the same for all rows. They are evaluated first, also if there is no row. */
   private readonly gates: readonly Filter[]
@@ -66,6 +106,8 @@ export class Join {
     this.needs = [...parts, ...filters]
       .flatMap(({ needs }) => needs)
       .filter((range) => !this.ranges.includes(range))
+    this.sources = parts.flatMap((part) => (part instanceof Join ? part.sources : part))
+    this.partners = [...this.sources, ...filters].flatMap(({ partner }) => partner ?? [])
     this.filters = filters.toSorted((one, other) => one.rank - other.rank)
     this.gates = this.filters.filter(({ needs, term }) => needs.length === 0 && !isVolatile(term))
     let waiting = this.filters.filter((each) => !this.gates.includes(each))
@@ -77,12 +119,16 @@ export class Join {
         .filter(isIndependentOf(open))
         .filter(({ needs }) => needs.length > 0 || open.length === 0)
       waiting = waiting.filter((each) => !due.includes(each))
+      const isScan = part === next && !(part instanceof Join) && part.range.table !== undefined
+      this.locksInScan ||=
+        isScan && due.some(({ term, needs }) => needs.length > 0 && takesAdvisoryLock(term))
       this.loops.push({ part, filters: due })
     }
   }
 
   /** Visits the matches one after the other, so a condition takes no more locks than a LIMIT needs. False if it was stopped. */
   *each(evaluation: Evaluation, visit: Visit): Execution<boolean> {
+    if (this.locksInScan) noteDifference(evaluation.running, 'lock-in-condition')
     if (this.loops.length === 0)
       return !(yield* passes(evaluation, this.filters)) || (yield* visit())
     return !(yield* passes(evaluation, this.gates)) || (yield* this.loop(0, evaluation, visit))
@@ -119,6 +165,8 @@ export class Join {
       part.clear(evaluation)
       return yield* found()
     }
+    if (part.cursor !== undefined)
+      return yield* eachLocked(evaluation, part, part.cursor, filters, found)
     for (const row of yield* part.read(evaluation)) {
       evaluation.rows[part.range.slot] = row
       if (!(yield* found())) return false

@@ -9,6 +9,7 @@ import type { Locking } from '../syntax/tree.ts'
 import type { Filter } from './filters.ts'
 import { Join, rangesOf } from './joins.ts'
 import type { JoinPart } from './joins.ts'
+import { noteChangedRow } from './other-plans.ts'
 import { rowOf } from './scope.ts'
 import type { Evaluation, Range, Scope } from './scope.ts'
 
@@ -104,6 +105,7 @@ export function* lockMatch(
     const version = yield* lockNewest(evaluation.running, table, stored, locking)
     if (version === undefined) return 'left out'
     if (version === stored.version) continue
+    noteChangedRow(evaluation, join, slot, [stored.version, version])
     evaluation.rows[slot] = rowOf({ key: stored.key, version })
     isChanged = true
   }

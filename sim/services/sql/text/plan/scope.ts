@@ -60,12 +60,27 @@ export interface ResultColumn {
   readonly type: Type
 }
 
+/** Gets the values of a row. */
+export type RowCheck = (values: readonly Datum[]) => Execution<boolean>
+
+/** A query that must not run further than its reader needs. */
+export interface LockingQuery {
+  /** Whether it has LIMIT or OFFSET, groups rows, or calls a function that locks. No condition is then moved into it. */
+  readonly isFenced: boolean
+  /** Whether it has both LIMIT and a locking clause of its own. */
+  readonly limitsLocks: boolean
+  /** Visits its rows while `visit` returns true. A row that `admits` refuses is not locked. */
+  each(evaluation: Evaluation, visit: RowCheck, admits?: RowCheck): Execution<void>
+}
+
 /** A planned SELECT, INSERT, UPDATE or DELETE. */
 export interface QueryPlan {
   /** Undefined if it returns no rows. */
   readonly columns: readonly ResultColumn[] | undefined
   /** A plan that only finds out whether it has a row, and evaluates nothing else. */
   readonly forExists?: QueryPlan | undefined
+  /** Set for a SELECT that takes locks. */
+  readonly locking?: LockingQuery | undefined
   /** `most`: the caller needs no more rows than this. */
   run(evaluation: Evaluation, most: number): Execution<Result>
 }

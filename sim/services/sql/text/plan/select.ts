@@ -19,10 +19,19 @@ import type { PlannedOutput } from './outputs.ts'
 import { appliesTo, clauseText, lockMatch, planRowLocks } from './row-locks.ts'
 import type { RangeLock } from './row-locks.ts'
 import { columnsOf } from './scope.ts'
-import type { Aggregates, ColumnUse, Evaluation, Planned, QueryPlan, Row, Scope } from './scope.ts'
+import type {
+  Aggregates,
+  ColumnUse,
+  Evaluation,
+  Planned,
+  QueryPlan,
+  Row,
+  RowCheck,
+  Scope,
+} from './scope.ts'
 import { SET_FUNCTIONS } from './set-functions.ts'
 import { functionSource } from './sources.ts'
-import { calledName, columnIn, signatureOf, termFor } from './terms.ts'
+import { calledName, columnIn, signatureOf, takesAdvisoryLock, termFor } from './terms.ts'
 
 /** `SELECT unnest(…)` is planned as if the function were the last entry of FROM. */
 const withSetsInFrom = (
@@ -157,8 +166,13 @@ const lockedOutput = (outputs: readonly Planned[], locks: readonly RangeLock[], 
       row.push(at in known ? (known[at] as Datum) : yield* output.get(evaluation))
     return row
   }
-  return function* (evaluation: Evaluation, known: Computed): Execution<Datum[] | undefined> {
+  return function* (
+    evaluation: Evaluation,
+    known: Computed,
+    admits?: RowCheck,
+  ): Execution<Datum[] | undefined> {
     const row = yield* completed(evaluation, known)
+    if (admits !== undefined && !(yield* admits(row))) return undefined
     const outcome = yield* lockMatch(evaluation, locks, join)
     if (outcome === 'left out') return undefined
     return outcome === 'same' ? row : yield* completed(evaluation, [])
@@ -217,18 +231,42 @@ export const planSelect = (scope: Scope, tree: Select, types: readonly Type[] = 
   const eachRow = inOrder(input, values, sortKeys, distinctKeys)
   const locks = planRowLocks(scope, clauses, from.parts, filters)
   const output = lockedOutput(values.slice(0, targets.listed.length), locks, join)
+  function* each(
+    evaluation: Evaluation,
+    visit: RowCheck,
+    admits?: RowCheck,
+    most = Infinity,
+  ): Execution<void> {
+    const [start, end] = yield* limits(evaluation, most)
+    if (start === end) return
+    let count = 0
+    yield* eachRow(evaluation, function* (known) {
+      const row = yield* output(evaluation, known, admits)
+      return row === undefined || ((++count <= start || (yield* visit(row))) && count < end)
+    })
+  }
+  const callsLock = [...targets.listed, ...filters].some(({ term }) => takesAdvisoryLock(term))
+  const isLocking =
+    locks.length > 0 || callsLock || join.sources.some(({ query }) => query?.locking)
+  const hasLimit = (tree.limitCount ?? tree.limitOffset) !== undefined
   return {
+    locking: isLocking
+      ? {
+          each,
+          limitsLocks: hasLimit && locks.length > 0,
+          isFenced: hasLimit || isGrouped || callsLock,
+        }
+      : undefined,
     columns: targets.listed.map(({ name }, at) => ({ name, type: (values[at] as Planned).type })),
     forExists: aggregates.list.length === 0 && isSimple(tree) ? withoutList(join) : undefined,
     *run(evaluation, most) {
-      const [start, end] = yield* limits(evaluation, most)
-      const rows: Datum[][] = []
-      if (start === end) return { rows }
-      yield* eachRow(evaluation, function* (known) {
-        const row = yield* output(evaluation, known)
-        return row === undefined || rows.push(row) < end
-      })
-      return { rows: rows.slice(start) }
+      const rows: (readonly Datum[])[] = []
+      function* collect(row: readonly Datum[]): Execution<boolean> {
+        rows.push(row)
+        return true
+      }
+      yield* each(evaluation, collect, undefined, most)
+      return { rows }
     },
   }
 }

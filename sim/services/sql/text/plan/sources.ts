@@ -15,11 +15,12 @@ import type {
   Term,
   Word,
 } from '../syntax/tree.ts'
+import { Cursor } from './cursors.ts'
 import { planIn } from './expressions.ts'
 import type { RowSource } from './joins.ts'
 import { scanOf } from './lookups.ts'
 import { columnsFrom, once, Scope } from './scope.ts'
-import type { QueryPlan, Range, ResultColumn } from './scope.ts'
+import type { LockingQuery, QueryPlan, Range, ResultColumn } from './scope.ts'
 import { SET_FUNCTIONS } from './set-functions.ts'
 import type { PlannedSet } from './set-functions.ts'
 import { calledName } from './terms.ts'
@@ -57,6 +58,16 @@ export const renamed = (
   return columns.map(({ name, type }, at) => ({ name: names[at]?.String.sval ?? name, type }))
 }
 
+const cursorOf =
+  (query: QueryPlan, locking: LockingQuery, isShared: boolean): RowSource['cursor'] =>
+  (evaluation, admits) => {
+    const known = evaluation.results.get(query)
+    const cursor =
+      isShared && known instanceof Cursor ? known : new Cursor(evaluation, locking, admits)
+    evaluation.results.set(query, cursor)
+    return cursor
+  }
+
 /** `isShared`: its rows are the same throughout the statement. */
 const resultSource = (
   scope: Scope,
@@ -67,6 +78,8 @@ const resultSource = (
 ): RowSource => ({
   range: scope.addRange(range),
   needs,
+  query,
+  cursor: query.locking && cursorOf(query, query.locking, isShared),
   *read(evaluation) {
     const { rows } = yield* isShared ? once(evaluation, query) : query.run(evaluation, Infinity)
     return rows.map((values) => ({ columns: columnsFrom(range.columns, values) }))
@@ -117,13 +130,17 @@ export const functionSource = (
 
 export const querySource = (scope: Scope, { subquery, alias, lateral }: QuerySource): RowSource => {
   const { planner, ranges } = scope
+  const used = scope.uses.length
   const border = new Scope(planner, scope)
   const [query, needs] = scope.withRangesUsed(() =>
     scope.seeingOnly(lateral ? ranges : [], () => planner.query(subquery, border)),
   )
   const name = alias?.aliasname ?? `unnamed_subquery_${ranges.length}`
   const columns = renamed(`table "${name}"`, query.columns ?? [], alias?.colnames)
-  return resultSource(scope, { name, columns }, query, border.outerUses === 0, needs)
+  return {
+    ...resultSource(scope, { name, columns }, query, border.outerUses === 0, needs),
+    partner: { query, uses: scope.uses.slice(used) },
+  }
 }
 
 /** A query of WITH, a view or a table. `isLocked`: whether a SELECT locks its rows. */

@@ -165,6 +165,15 @@ export class Target {
     return columns
   }
 
+  raiseDuplicate(index: UsableIndex, columns: Columns): never {
+    const { table } = this
+    return raise('23505', `duplicate key value violates unique constraint "${index.name}"`, {
+      detail: `${keyText(table, index, columns)} already exists.`,
+      table: table.name,
+      constraint: index.name,
+    })
+  }
+
   /** Whether a transaction has locked this version without changing it. */
   isLocked({ running }: Evaluation, { key, version }: StoredRow): boolean {
     const { locks, lockers } = tableOf(running.state, this.table.id)
@@ -211,15 +220,7 @@ export class Target {
       const conflict = yield* findConflict(running, table, [index], key, columns)
       // Another transaction may have committed during the wait. A failure to serialize goes before a duplicate.
       noteWrite(running, change)
-      if (conflict !== undefined) {
-        const { name } = index
-        const detail = `${keyText(table, index, columns)} already exists.`
-        raise('23505', `duplicate key value violates unique constraint "${name}"`, {
-          detail,
-          table: table.name,
-          constraint: name,
-        })
-      }
+      if (conflict !== undefined) this.raiseDuplicate(index, columns)
       addEntries(stored, table, [index], key, columns)
     }
     changes.push({ table, before, after: { key, version } })

@@ -30,6 +30,12 @@ const VOLATILE =
 export const isVolatile = (term: Term): boolean =>
   hasPart(term, (part) => 'FuncCall' in part && VOLATILE.test(calledName(part.FuncCall)))
 
+export const takesAdvisoryLock = (term: Term): boolean =>
+  hasPart(
+    term,
+    (part) => 'FuncCall' in part && /advisory_(?:xact_)?lock/.test(calledName(part.FuncCall)),
+  )
+
 /** The names of a reference to a column, with `*` for a star; none for other terms. */
 export const namesIn = (term: Term): readonly string[] =>
   'ColumnRef' in term

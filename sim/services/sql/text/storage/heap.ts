@@ -13,6 +13,7 @@ import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
 import { raise, raiseFor } from '../errors.ts'
+import { passPoint } from '../request-notes.ts'
 import type { TableDefinition } from './catalog.ts'
 import { transactionIdOf } from './transaction-ids.ts'
 
@@ -58,9 +59,14 @@ export function* lockNewest(
   const turn = turnOf(running, definition)
   const own = turn.table.pending.get(key)
   if (own?.session === turn.session && own.version !== version) return undefined
+  const isNew = !hasLocked(turn, key, locking.strength)
   const locked = yield* lockRow(turn, key, version, locking)
   if (locked === 'skipped') return undefined
-  if (!('ok' in locked)) return markLocked(running, turn.table, locked)
+  if (!('ok' in locked)) {
+    markLocked(running, turn.table, locked)
+    if (isNew) yield* passPoint(running, 'lock')
+    return locked
+  }
   if (!locked.ok && locked.code === ERRORS.serialization.postgres) {
     return concurrentChange(locking.isSelect ? 'update' : changeOf(running, version))
   }

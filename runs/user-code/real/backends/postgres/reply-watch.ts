@@ -1,0 +1,89 @@
+/** Follows the replies of PostgreSQL through one run: the errors of each job, and the intended differences that the code meets. */
+
+import type { Caveat, ReplyWatch } from '#algorithms'
+import type { IntendedDifference, LockWait, SqlReply, SqlRequest } from '#sim'
+import { briefRequest } from '../../../../engine/plan/job-words.ts'
+import { isClient } from '../../../../engine/plan/lock-setup.ts'
+import { shapeOfText } from '../../../../engine/requests/job-requests.ts'
+import { sqlText } from '../../../../engine/requests/sql-text.ts'
+import { MergedHosts } from './read-replicas.ts'
+
+const DIFFERENCES: Readonly<Record<IntendedDifference, string>> = {
+  'repeated-limit':
+    'PostgreSQL may run the subquery with LIMIT … FOR UPDATE more than once, and then changes more rows than the limit; locksim runs it once. Move it into a WITH, or use = instead of IN for one row',
+  'unused-locks':
+    'PostgreSQL may lock only those rows of the subquery that its join reads; locksim has also locked rows that the statement does not change. If you rely on these locks, take them in a separate statement',
+  'stale-partner':
+    'a row changed while this statement waited for it. PostgreSQL may then check EXISTS, IN or LATERAL with other values than locksim. Lock the row in a separate statement first',
+  'lock-in-condition':
+    'PostgreSQL may take the advisory lock in WHERE for more rows than locksim, even for rows that it does not return. Select the rows in a WITH with LIMIT, and lock outside of it',
+  'applied-at-once':
+    'a synchronous replica of locksim shows each commit at once. A real one does so only with synchronous_commit = remote_apply; without that, test with replication=asynchronous',
+}
+
+/** A job may send these again without repeating its work. */
+const CONTROL = /^\s*(?:begin|start|commit|end|rollback|savepoint|release|set)\b[^;]*;?\s*$|^$/i
+
+interface JobLog {
+  readonly statements: string[]
+  readonly codes: string[]
+  /** Its last deadlock, and the statements up to it, until it sends one of them again. */
+  aborted?:
+    { readonly cycle: readonly LockWait[]; readonly shapes: ReadonlySet<string> } | undefined
+}
+
+const shapeOfSql = (text: string): string => shapeOfText({ text })
+
+const logReply = (log: JobLog, statement: string, { answers, deadlock }: SqlReply): void => {
+  log.statements.push(statement)
+  for (const one of answers)
+    if (one.type === 'report' && one.severity === 'ERROR') log.codes.push(one.code)
+  if (deadlock !== undefined) {
+    const work = log.statements.filter((one) => !CONTROL.test(one))
+    log.aborted = { cycle: deadlock, shapes: new Set(work.map(shapeOfSql)) }
+  } else if (log.aborted?.shapes.has(shapeOfSql(statement)) === true) log.aborted = undefined
+}
+
+export const watchReplies = (
+  readReplicas: readonly string[] | undefined,
+  mask: (text: string) => string,
+): ReplyWatch => {
+  const logs = new Map<string, JobLog>()
+  const met = new Map<string, Caveat>()
+  const hosts = new MergedHosts(readReplicas)
+  const oneLine = (statement: string): string =>
+    sqlText({ kind: 'query', statement: mask(statement) })
+  return {
+    see({ body, origin, connection, source }, reply) {
+      const request = body as SqlRequest
+      if (!reply.ok || !isClient(connection.client)) return
+      hosts.see(connection, request, reply.value as SqlReply)
+      if (request.kind !== 'query') return
+      const [{ statement }, answered] = [request, reply.value as SqlReply]
+      const log = logs.get(origin.hold) ?? { statements: [], codes: [] }
+      logs.set(origin.hold, log)
+      logReply(log, statement, answered)
+      for (const name of answered.differences ?? []) {
+        const key = `${name} ${shapeOfSql(mask(statement))}`
+        if (met.has(key)) continue
+        const quoted = `"${briefRequest(oneLine(statement))}"`
+        met.set(key, {
+          key,
+          text: `${source === undefined ? quoted : `${source}, ${quoted}`}: ${DIFFERENCES[name]}`,
+        })
+      }
+    },
+    errorsOf(hold) {
+      const { codes = [], aborted } = logs.get(hold) ?? {}
+      const deadlock = aborted?.cycle.map((wait) => ({
+        ...wait,
+        statement: oneLine(wait.statement),
+      }))
+      return { ...(codes.length > 0 && { codes: [...codes] }), ...(deadlock && { deadlock }) }
+    },
+    caveats: () => [
+      ...hosts.caveats().map(({ key, text }) => ({ key, text: mask(text) })),
+      ...met.values(),
+    ],
+  }
+}

@@ -1,0 +1,73 @@
+// Operations whose data stay right, but whose jobs fail beside each other. Each has its repair.
+import { fits, rows, transaction, versions } from './db.mjs'
+
+const SKUS = Array.from({ length: 20 }, (_, at) => at)
+const SOLD = 'CREATE TABLE sold (sku int PRIMARY KEY, n int)'
+const allAlike = async () => (await rows('SELECT DISTINCT n FROM sold')).length <= 1
+const upsert = (skus) =>
+  rows(
+    'INSERT INTO sold SELECT unnest($1::int[]), 1 ON CONFLICT (sku) DO UPDATE SET n = sold.n + 1',
+    [skus],
+  )
+const skusOf = (n) => (n % 2 ? SKUS : SKUS.toReversed())
+const unlessDeadlock = (handle) => (error) =>
+  error.code === '40P01' ? handle() : Promise.reject(error)
+
+// Its job swallows the error.
+export const [bulk, bulkFixed] = versions(SOLD, (isFixed) => ({
+  job: (n) => upsert(isFixed ? SKUS : skusOf(n)).catch(unlessDeadlock(() => 'deadlock detected')),
+  invariant: allAlike,
+}))
+
+const retrying = (n) => upsert(skusOf(n)).catch(unlessDeadlock(() => retrying(n)))
+export const retried = { ...bulk, job: retrying }
+
+const ADD = 'UPDATE sold SET n = n + 1 FROM unnest($1::int[]) AS wanted WHERE sku = wanted'
+
+export const [joined, joinedFixed] = versions(
+  `${SOLD}; INSERT INTO sold VALUES (1, 0), (2, 0)`,
+  (isFixed) => ({
+    job: (n) =>
+      transaction(async (tx) => {
+        if (isFixed) await tx.query('SELECT FROM sold ORDER BY sku FOR UPDATE')
+        await tx.query(ADD, [n % 2 ? [1, 2] : [2, 1]])
+      }),
+    invariant: allAlike,
+  }),
+)
+
+const FILES = `CREATE TABLE runs (id int PRIMARY KEY); CREATE TABLE tickets (id int PRIMARY KEY);
+  CREATE TABLE files (id int PRIMARY KEY, run int REFERENCES runs, ticket int REFERENCES tickets);
+  INSERT INTO runs VALUES (1); INSERT INTO tickets VALUES (1)`
+const addFile = (n, on) => rows('INSERT INTO files VALUES ($1, 1, 1)', [n], on)
+const lock = (tx, table, clause = '') =>
+  tx.query(`SELECT id FROM ${table} WHERE id = 1 FOR UPDATE ${clause}`)
+const allStored = async (jobs) => fits(jobs, (await rows('SELECT id FROM files')).length)
+
+// The foreign keys lock the run and then the ticket. After github.com/paperclipai/paperclip/issues/12044.
+export const [keyOrder, keyOrderFixed] = versions(FILES, (isFixed) => ({
+  async job(n) {
+    await transaction(async (tx) => {
+      for (const table of isFixed ? ['runs', 'tickets'] : ['tickets', 'runs']) await lock(tx, table)
+    })
+    await addFile(n)
+  },
+  invariant: allStored,
+}))
+
+// Both jobs have a shared lock from their foreign key.
+export const [upgrade, upgradeFixed] = versions(FILES, (isFixed) => ({
+  job: (n) =>
+    transaction(async (tx) => {
+      if (isFixed) await lock(tx, 'runs')
+      await addFile(n, tx)
+      if (!isFixed) await lock(tx, 'runs')
+    }),
+  invariant: allStored,
+}))
+
+// Its failures may be intended.
+export const impatient = {
+  ...upgrade,
+  job: (n) => transaction((tx) => lock(tx, 'runs', 'NOWAIT').then(() => addFile(n, tx))),
+}

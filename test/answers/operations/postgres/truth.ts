@@ -1,0 +1,28 @@
+/** The right answers on the operations of this folder. They are model-labelled; `whole-operations.search` runs each on a real server. */
+
+import { join } from 'node:path'
+
+type Truth = 'red' | 'warned of' | 'green'
+
+/** `statements#seat` as the path of its module. */
+export const referenceTo = (name: string): string =>
+  join(import.meta.dirname, name.replace(/#|$/, '.sim.mjs$&'))
+
+const withRepairs = (file: string, names: readonly string[], truth: Truth = 'red') =>
+  names.flatMap(
+    (name) =>
+      [
+        [`${file}#${name}`, truth],
+        [`${file}#${name}Fixed`, 'green'],
+      ] as const,
+  )
+
+export const POSTGRES_TRUTH: Readonly<Record<string, Truth>> = Object.fromEntries([
+  ...withRepairs('statements', ['seat', 'tryLock', 'unlogged', 'quota', 'stamp', 'twoKeys']),
+  ...withRepairs('statements', ['claim'], 'warned of'),
+  ...withRepairs('deadlocks', ['bulk', 'joined', 'keyOrder', 'upgrade']),
+  ...withRepairs('replica', ['stale']),
+  ['replica#unnamed', 'warned of'],
+  ['deadlocks#retried', 'green'],
+  ['deadlocks#impatient', 'green'],
+])
