@@ -94,6 +94,8 @@ export interface OperationParts {
   ): Process<CallExport>
   /** What to change. The operation brings this, because browsers run no real code and need not load it. */
   repairOf(failure: OperationFailure): { readonly text: string; readonly brief: string }
+  /** The same for a sentence on the errors of the jobs in a run, if they had any. */
+  readonly errorNotesOf: (events: readonly TraceEvent[]) => readonly string[]
 }
 
 /**

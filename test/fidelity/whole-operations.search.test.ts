@@ -48,8 +48,10 @@ it.each(Object.entries(POSTGRES_TRUTH))('%s is %s', async (name, truth) => {
     seed: inject('seed'),
     until: 'defect',
   })
-  const { exitCode, warnings } = campaignAnswer(result)
-  const answer = { 0: warnings.length > 0 ? 'warned of' : 'green', 1: 'red' }[exitCode as number]
+  const { exitCode } = campaignAnswer(result)
+  const answer = { 0: result.examination.caveats ? 'warned of' : 'green', 1: 'red' }[
+    exitCode as number
+  ]
   console.info(`${name}: ${answer}; real server: ${JSON.stringify(real)}`)
   expect(answer).toBe(truth)
   // A real server may miss a rare race, so only its failures count.

@@ -1,24 +1,17 @@
 /** Counts the errors of jobs that no fault explains: those with which they fail, and the conflicts that they catch. */
 
-import * as v from 'valibot'
 import type { ObservedJob } from '#algorithms'
 import { numeral } from '#checkers'
-import type { TraceEvent } from '#sim'
+import type { FactOf, TraceEvent } from '#sim'
 import { briefRequest } from '../plan/job-words.ts'
 import { shapeOfText } from './job-requests.ts'
 
-export const jobErrorSchema = v.object({
-  /** The beginning of the first such message. */
-  text: v.string(),
-  /** The SQLSTATE of the last statement that failed in such a job. */
-  code: v.exactOptional(v.string()),
-  /** The number of jobs. */
-  count: v.number(),
-  /** `concurrent`: jobs threw it, but not when they ran one after the other. `caught`: they returned all the same. */
-  kind: v.picklist(['concurrent', 'thrown', 'caught']),
-})
-
-export type JobError = v.InferOutput<typeof jobErrorSchema>
+export interface JobError {
+  readonly text: string
+  readonly code?: string
+  count: number
+  readonly kind: keyof typeof LEADS
+}
 
 /** The errors that need a second transaction. */
 const CONFLICTS: Readonly<Record<string, string>> = {
@@ -38,26 +31,24 @@ const shapeOfError = (job: { readonly text: string }): string =>
 
 export class JobErrors {
   private readonly errors = new Map<string, JobError>()
-  private readonly serial: readonly string[] | undefined
+  private readonly serial: readonly string[]
 
-  /** `serial`: jobs that ran one after the other, if they are known. */
-  constructor(serial?: readonly ObservedJob[]) {
-    this.serial = serial?.filter(({ hasReturned }) => !hasReturned).map(shapeOfError)
+  /** `serial`: jobs that ran one after the other. */
+  constructor(serial: readonly ObservedJob[]) {
+    this.serial = serial.filter(({ hasReturned }) => !hasReturned).map(shapeOfError)
   }
 
   /** `isRace`: the run has only short delays, which explain no error. */
   add(events: readonly TraceEvent[], isRace = false): this {
-    for (const job of events) {
-      if (job.kind !== 'job-ended' || (job.outcome === 'unknown' && !isRace)) continue
-      const code = job.codes?.findLast((one) => one !== ABORTED)
-      if (job.outcome === 'ok') {
-        for (const one of new Set(job.codes))
-          if (one in CONFLICTS) this.count('caught', CONFLICTS[one] as string, one)
-      } else if (this.serial?.includes(shapeOfError(job)) === false)
-        this.count('concurrent', job.text, code)
-      // A job that also fails alone may have retried a conflict before.
-      else
-        this.count('thrown', job.text, this.serial && code && code in CONFLICTS ? undefined : code)
+    let [hasFault, hasLag, running, hasOverlap] = [false, false, 0, false]
+    for (const event of events) {
+      if (event.kind === 'fault-began')
+        [hasFault, hasLag] = [!isRace, hasLag || event.what === 'lag']
+      if (event.kind === 'job-began' && ++running > 1) hasOverlap = true
+      if (event.kind !== 'job-ended') continue
+      running--
+      if (event.outcome === 'failed' || !hasFault)
+        this.addJob(event, hasLag ? 'lag' : hasOverlap ? 'concurrent' : 'thrown')
     }
     return this
   }
@@ -67,8 +58,19 @@ export class JobErrors {
     return [...this.errors.values()].sort((one, other) => other.count - one.count)
   }
 
+  private addJob(job: FactOf<'job-ended'>, kindIfNew: JobError['kind']): void {
+    const { outcome, text, codes = [] } = job
+    const isNew = outcome !== 'ok' && !this.serial.includes(shapeOfError(job))
+    // A job that also fails alone has got over its conflicts.
+    const last = codes.findLast((code) => code !== ABORTED && (isNew || !(code in CONFLICTS)))
+    if (outcome !== 'ok') this.count(isNew ? kindIfNew : 'thrown', text, last)
+    for (const [code, name] of Object.entries(CONFLICTS))
+      if (code !== last && codes.includes(code)) this.count('caught', name, code)
+  }
+
+  /** An error keeps the kind with which it was first seen, in the simplest run. */
   private count(kind: JobError['kind'], text: string, code?: string): void {
-    const key = `${kind} ${code} ${shapeOfError({ text })}`
+    const key = `${kind === 'caught'} ${code} ${shapeOfError({ text })}`
     const error = this.errors.get(key) ?? { text, ...(code && { code }), count: 0, kind }
     error.count++
     this.errors.set(key, error)
@@ -77,6 +79,7 @@ export class JobErrors {
 
 const LEADS = {
   concurrent: 'failed only beside others',
+  lag: 'failed while a replica lagged',
   thrown: 'failed',
   caught: 'caught',
 } as const

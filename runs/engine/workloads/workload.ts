@@ -1,6 +1,6 @@
 /** The contract of a workload: its clients, its plans, and how its failures are read. */
 
-import type { AnyAlgorithm, ObservedOperation } from '#algorithms'
+import type { AnyAlgorithm, ObservedOperation, OperationParts } from '#algorithms'
 import type { Checker, GuaranteeName, OperationTimes, Witness } from '#checkers'
 import type { Aim, Choice, FactKind, Stream } from '#sim'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
@@ -125,6 +125,7 @@ export interface Workload {
   readonly failsByLimits?: boolean
   /** The defects that its owner may accept like limits. */
   readonly acceptableDefects?: readonly EndingName[]
+  readonly errorNotesOf?: OperationParts['errorNotesOf']
   /** The words before the cause of a failure, if not those for a lock. */
   readonly harmWords?: (guarantee: string, ending: Ending) => string
   /** The TTLs of the keys that its code removes, and of those that it leaves to expire. */

@@ -10,11 +10,11 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
 import { sharingWords } from '../../engine/plan/shared-process.ts'
 import { isScripted } from '../../engine/plan/work.ts'
-import { jobErrorNotes, JobErrors } from '../../engine/requests/job-errors.ts'
 import { mainViolation, outcomeOf } from '../../engine/run/outcome.ts'
 import type { EndedRun, Outcome } from '../../engine/run/outcome.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
 import { causeAndHarmOf, causeSentence, findNeededFaults } from '../shrink/cause.ts'
 import type { CauseAndHarm } from '../shrink/cause.ts'
 import { runForJobFacts } from '../shrink/necessary.ts'
@@ -132,7 +132,7 @@ export const answerRun = (
     ...assumedWorkOf(algorithm),
   }
   const warnings = [
-    ...jobErrorNotes(new JobErrors().add(jobFacts).all),
+    ...((algorithm && workloadOf(algorithm).errorNotesOf?.(jobFacts)) ?? []),
     ...(run.caveats ?? []).map(({ text }) => text),
     ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
     ...(outcome.broken.length === 0 ? flawWarnings(algorithm) : []),

@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import { planDrawer } from '../../plans/random/draw.ts'
 import type { PlanOptions } from '../../plans/random/draw.ts'
-import { examine } from '../examine/examine.ts'
+import { examineLock } from '../examine/examine-lock.ts'
 import { isTimeUp } from '../../engine/run/time-up.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
@@ -21,7 +21,7 @@ type SearchHit = EndingName | undefined
 
 function* defectsWith(lock: AnyAlgorithm, options: PlanOptions): Generator<SearchHit, void, void> {
   const found = new Set(
-    examine(lock, { ...options, effort: 0 }).defects.map(({ ending }) => ending),
+    examineLock(lock, { ...options, effort: 0 }).defects.map(({ ending }) => ending),
   )
   yield* found
   const draw = planDrawer(lock, options) as (seed: number) => Plan

@@ -2,64 +2,12 @@
 
 import { isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { given } from '../../engine/plan/defaults.ts'
-import { currentHost } from '../../engine/plan/host.ts'
-import type { Plan } from '../../engine/plan/plan.ts'
-import { withRecall } from '../../engine/run/recall.ts'
-import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
-import { measureNature } from '../../plans/fixed/lock-nature.ts'
-import { findPlace } from '../../plans/fixed/lock-place.ts'
-import { measureProfile } from '../../plans/fixed/measure-profile.ts'
-import { lockRoots } from '../../plans/fixed/roots/lock-roots.ts'
-import { queueSearch } from '../../plans/fixed/roots/queue-search.ts'
-import type { WorkloadSearch } from '../../plans/fixed/roots/root.ts'
-import { schedulerSearch } from '../../plans/fixed/roots/scheduler-search.ts'
-import { timelineRuns } from '../../plans/fixed/roots/timelines.ts'
-import { declaredTimes, planScene } from '../../plans/fixed/scene.ts'
-import type { Scene } from '../../plans/fixed/scene.ts'
-import { SearchTree } from '../../plans/fixed/search/tree.ts'
+import { examineLock, examineWith } from './examine-lock.ts'
 import { examineOperation } from './examine-operation.ts'
-import { NOT_EXAMINED } from './examined.ts'
 import type { Examined, ExamineOptions } from './examined.ts'
-import { DEEPER_RUNS, Examiner } from './examiner.ts'
-
-const examineLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {
-  const { parameters = {}, due = lock.due } = options
-  const examiner = new Examiner(lock, options)
-  const [setup, nature] = [lockSetupWith(lock, parameters), measureNature(lock, parameters)]
-  const { search: kind } = workloadOf(lock, options)
-  const planOf = (scene: Scene): Plan => planScene(lock, scene, options)
-  const measured =
-    kind === 'lock'
-      ? examiner.attempt(() =>
-          measureProfile((scene) => examiner.measure(planOf(scene)), setup, nature),
-        )
-      : undefined
-  const chooseSearch = (): WorkloadSearch => {
-    if (kind === 'queue') return queueSearch(setup, nature, options)
-    if (kind === 'scheduler' && due) return schedulerSearch(setup, nature, due, options)
-    const searched = { setup, nature, times: measured?.times ?? declaredTimes(setup, nature, 0, 0) }
-    // A lock that no client gets, or whose work never ends, has no sites.
-    return { ...searched, planOf, roots: measured ? [...lockRoots(searched, measured.voters)] : [] }
-  }
-  new SearchTree(chooseSearch(), examiner).plant(timelineRuns(lock, options))
-  const examined = examiner.search(DEEPER_RUNS[lock.isRealCode === true ? 'realCode' : 'model'])
-  const profile = measured && { ...measured.profile, endsProcess: examiner.endsProcess }
-  return {
-    ...examined,
-    ...given({ profile, place: examiner.attempt(() => findPlace(lock, parameters)) }),
-  }
-}
 
 /** Examines a lock or an operation, within what the options allow. */
 export const examine = (algorithm: AnyAlgorithm, options: ExamineOptions): Examined =>
-  workloadOf(algorithm, options).search === undefined
-    ? NOT_EXAMINED
-    : currentHost().guarded(() =>
-        withRecall(algorithm, () =>
-          isOperation(algorithm)
-            ? examineOperation(algorithm, options)
-            : examineLock(algorithm, options),
-        ),
-      )
+  isOperation(algorithm)
+    ? examineWith(examineOperation)(algorithm, options)
+    : examineLock(algorithm, options)

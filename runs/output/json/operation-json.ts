@@ -4,7 +4,17 @@ import * as v from 'valibot'
 import { unaccepted } from '../../commands/diff/job-failures.ts'
 import type { SearchedOperation } from '../../commands/diff/job-failures.ts'
 import { given } from '../../engine/plan/defaults.ts'
-import { jobErrorSchema } from '../../engine/requests/job-errors.ts'
+
+const jobErrorSchema = v.object({
+  /** The beginning of the first such message. */
+  text: v.string(),
+  /** The SQLSTATE of the last statement that failed in such a job. */
+  code: v.exactOptional(v.string()),
+  /** The number of jobs. */
+  count: v.number(),
+  /** `concurrent`: jobs threw it, but not when they ran one after the other. `lag`: only while a replica lagged. `caught`: they went on. */
+  kind: v.picklist(['concurrent', 'lag', 'thrown', 'caught']),
+})
 
 export const sweepSchema = v.object({
   /** The jobs of all its runs. */

@@ -92,6 +92,7 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
         way === 'job-deadlock' ? 'your jobs deadlock in PostgreSQL' : 'your jobs get stuck'
       return `${guarantee === 'progress' ? stuck : 'your data go wrong'} ${name === 'race' ? 'although' : 'when'}`
     },
+    errorNotesOf: operation.errorNotesOf,
     keyTimes: operation.observed,
     readEnding({ plan, spans }, _guarantee, { events }) {
       const names = spans.map(({ fault }) => nameOfFault(operation, plan, fault))

@@ -4,10 +4,11 @@ import type { Operation } from '#algorithms'
 import type { AnyFaultPlan } from '#sim'
 import { shapeOfText } from '../../../engine/requests/job-requests.ts'
 import { stallsIn } from '../../../engine/workloads/aimed-faults.ts'
+import type { StallAt } from '../../../engine/workloads/aimed-faults.ts'
 import type { PossibleTrouble } from '../../../engine/workloads/operation/job-troubles.ts'
-import { timesOf } from '../../../engine/workloads/operation/operation-times.ts'
+import { roundedUp, timesOf } from '../../../engine/workloads/operation/operation-times.ts'
 import { FIRST } from '../scene.ts'
-import { jobScene, overtakingAt } from './job-scenes.ts'
+import { jobScene, overtakingAt, stepsOfJob } from './job-scenes.ts'
 import type { JobScenes, JobStep } from './job-scenes.ts'
 
 /** Jobs may differ by their numbers, so several meet each other. */
@@ -20,34 +21,47 @@ const busyScene = (apartMs: number, faults: AnyFaultPlan[]) => {
       round === 0 ? { atMs: Math.ceil(index * apartMs) } : {},
     ),
   )
-  return { ...jobScene(1, [], { faults }), clients: BUSY_CLIENTS, workload: { scripts } }
+  return {
+    ...jobScene(1, [], { faults }),
+    clients: BUSY_CLIENTS,
+    workload: { scripts, thinkMs: 0 },
+  }
 }
 
-/** Rivals overtake each kind of statement at each of its points. Then all statements stall, also those that only contention leads to. */
-export function* stallScenes(
-  operation: Operation,
-  steps: readonly JobStep[],
-  trouble: PossibleTrouble,
-  forMs: number,
-  clients: number,
-): JobScenes {
-  const kinds = steps.filter(
+const firstOfEachShape = (steps: readonly JobStep[]): readonly JobStep[] =>
+  steps.filter(
     (step) =>
       steps.find((one) => one.job === step.job && shapeOfText(one) === shapeOfText(step)) === step,
   )
-  for (const rivals of new Set([1, clients - 1])) {
-    for (const step of kinds) {
-      const points = stallsIn(step.job.requests.filter(({ atMs }) => atMs === step.atMs))
-      const rivalsMs = Array<number>(rivals).fill(overtakingAt(operation, step, forMs))
-      // The first rival may use other rows, but more rivals cost more.
-      for (const point of points.filter(
-        ({ after, nth }) => rivals === 1 || (!nth && (after === 'snapshot' || points.length > 2)),
-      ))
-        yield jobScene(step.job.n, rivalsMs, trouble.at({ ...step, client: FIRST, forMs, point }))
+
+const pointsOf = ({ job, atMs }: JobStep) =>
+  stallsIn(job.requests.filter((one) => one.atMs === atMs))
+
+/** A statement that may lock one thing and read another. */
+const READS_BESIDE = /.\bselect\b|\bjoin\b|_advisory.* from |^(?:update .* from|delete .* using) /i
+/** So many of the first jobs are overtaken, each by so many later ones, at so many statements. */
+const [OVERTAKEN_JOBS, LATER_JOBS, STATEMENTS_MAX] = [4, 10, 3]
+
+/** Which jobs use the same rows may depend on their numbers, so many pass while one stalls. */
+function* overtakenByMany(operation: Operation, trouble: PossibleTrouble): JobScenes {
+  const { raceMs, jobMs } = timesOf(operation)
+  const forMs = Math.min(raceMs, roundedUp(2 * LATER_JOBS * jobMs))
+  for (const job of operation.observed.jobs.slice(0, OVERTAKEN_JOBS)) {
+    const steps = firstOfEachShape(stepsOfJob(job)).filter(
+      ({ stallPoints, text }) => stallPoints && READS_BESIDE.test(text),
+    )
+    for (const step of steps.slice(0, STATEMENTS_MAX)) {
+      const rivalsMs = Array.from(
+        { length: LATER_JOBS },
+        (_, index) => step.atMs + 1 + index * jobMs,
+      )
+      yield jobScene(job.n, rivalsMs, trouble.at({ ...step, client: FIRST, forMs }))
     }
   }
-  const node = steps.find(({ stallPoints }) => stallPoints)?.to[0]
-  if (node === undefined) return
+}
+
+/** All statements stall, also those that only contention leads to. */
+function* underLoad(operation: Operation, node: string): JobScenes {
   const { raceMs, jobMs } = timesOf(operation)
   const byMs = Math.min(jobMs, Math.floor(raceMs / 2))
   const all = {
@@ -56,8 +70,36 @@ export function* stallScenes(
     at: { node: FIRST, event: 'job-began' },
     forMs: raceMs - byMs,
   } as const
-  yield busyScene(0, [{ ...all, after: 'lock', byMs: 1 }])
+  for (const after of ['lock', 'snapshot'] as const)
+    yield busyScene(0, [{ ...all, after, byMs: 1 }])
+  yield busyScene(jobMs / BUSY_CLIENTS, [{ ...all, after: 'lock', byMs }])
   yield busyScene(jobMs / BUSY_CLIENTS, [{ ...all, from: FIRST, after: 'snapshot', byMs }])
+}
+
+/** A rival overtakes each kind of statement at each of its points; then several do. */
+export function* stallScenes(
+  operation: Operation,
+  steps: readonly JobStep[],
+  trouble: PossibleTrouble,
+  forMs: number,
+  clients: number,
+): JobScenes {
+  const sceneAt = (step: JobStep, point: StallAt, rivals: number) =>
+    jobScene(
+      step.job.n,
+      Array<number>(rivals).fill(overtakingAt(operation, step, forMs)),
+      trouble.at({ ...step, client: FIRST, forMs, point }),
+    )
+  const kinds = firstOfEachShape(steps).filter((step) => pointsOf(step).length > 0)
+  for (const step of kinds) for (const point of pointsOf(step)) yield sceneAt(step, point, 1)
+  for (const step of kinds) {
+    const locksSeveral = pointsOf(step).some(({ nth }) => nth !== undefined)
+    if (READS_BESIDE.test(step.text)) yield sceneAt(step, { after: 'snapshot' }, clients - 1)
+    if (locksSeveral) yield sceneAt(step, { after: 'lock' }, clients - 1)
+  }
+  yield* overtakenByMany(operation, trouble)
+  const node = steps.find(({ stallPoints }) => stallPoints)?.to[0]
+  if (node !== undefined) yield* underLoad(operation, node)
 }
 
 /** The replicas lack what one job writes: for that job, for the next ones, and for rivals. */

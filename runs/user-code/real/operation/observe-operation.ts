@@ -8,6 +8,7 @@ import { STEADY_NETWORK } from '../../../plans/fixed/lock-intent.ts'
 import { spokenDuration } from '../../../engine/plan/fault-words.ts'
 import { INVARIANT_NODE } from '../../../engine/plan/lock-setup.ts'
 import type { ScenarioPlan, ScriptTurn } from '../../../engine/plan/plan.ts'
+import { jobErrorNotes, JobErrors } from '../../../engine/requests/job-errors.ts'
 import { jobsIn, onlyReads, shapeOfText } from '../../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../../engine/requests/job-requests.ts'
 import { runTrial } from '../../../engine/run/trial.ts'
@@ -57,6 +58,8 @@ const withObserved = (lock: RealLock, observed: ObservedOperation, more = {}): R
     observed,
     hasSetup: lock.functions.has('setup'),
     repairOf: chooseJobRepair,
+    errorNotesOf: (events: readonly TraceEvent[]) =>
+      jobErrorNotes(new JobErrors(observed.jobs).add(events).all),
     ...more,
   }
   return { ...lock, ofForm: { fields, steps: [] } }

@@ -17,7 +17,7 @@ import type { AdvisedRun } from './cases.ts'
 
 const load = async (name: string): Promise<Operation> =>
   (
-    await loadAlgorithms([join(import.meta.dirname, '..', name.replace('#', '.sim.mjs#'))])
+    await loadAlgorithms([join(import.meta.dirname, '..', name.replace(/#|$/, '.sim.mjs$&'))])
   )[0] as Operation
 
 const unaccepted = (operation: Operation, failures: readonly FailingRun[]) =>

@@ -99,6 +99,11 @@ export const CASES: Readonly<
     scene: scene([50], { kind: 'lag', node: 'database-2', at: at(1), forMs: 200 }),
     says: 'reads accounts from a replica',
   },
+  createRowFirst: {
+    ...inPostgres('statements#missingRow'),
+    scene: TOGETHER,
+    says: 'no row of visits',
+  },
   lockOnce: {
     ...own('locks#lockOnce'),
     scene: jobScene(2, []),
@@ -251,6 +256,16 @@ export const CASES: Readonly<
 
 /** Code that only looks like one of these cases. */
 export const LOOKALIKES: Readonly<Record<string, AdvisedRun>> = {
+  'a second read if the locked row is only the newest one': {
+    before: 'postgres/public/money-credits',
+    scene: stallAt(1, 'snapshot'),
+    says: 'pg_advisory_xact_lock',
+  },
+  'the row count of a statement whose WITH has written': {
+    before: 'postgres/public/queue-steps',
+    scene: stallAt(1, 'snapshot', [50, 100]),
+    says: 'pg_advisory_xact_lock',
+  },
   'a version to a write that checks one': {
     before: 'advice/locks#unraisedVersion',
     scene: lateAt(3),

@@ -71,3 +71,18 @@ export const impatient = {
   ...upgrade,
   job: (n) => transaction((tx) => lock(tx, 'runs', 'NOWAIT').then(() => addFile(n, tx))),
 }
+
+// Without ORDER BY, a scan locks rows in the order in which they were last written.
+export const [unordered, unorderedFixed] = versions(
+  `${joined.locksim.tables}; ANALYZE`,
+  (isFixed) => ({
+    job: (n) =>
+      transaction(async (tx) => {
+        await tx.query(
+          `SELECT FROM sold WHERE sku IN (1, 2) ${isFixed ? 'ORDER BY sku' : ''} FOR UPDATE`,
+        )
+        for (const sku of n % 2 ? [1, 2] : [2, 1]) await tx.query(ADD, [[sku]])
+      }),
+    invariant: allAlike,
+  }),
+)

@@ -94,7 +94,9 @@ describe('the errors of jobs', () => {
   })
 
   it('are in the answer on a single run', async () => {
-    expect(await warningsOf('deadlocks#impatient')).toMatch(/failed: 1 × could not obtain lock/)
+    expect(await warningsOf('deadlocks#impatient')).toMatch(
+      /only beside others: 1 × could not obtain lock/,
+    )
   })
 })
 

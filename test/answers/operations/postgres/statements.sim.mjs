@@ -121,3 +121,32 @@ export const [twoKeys, twoKeysFixed] = versions(
     invariant: async (jobs) => count(jobs, 'failed') === 0,
   }),
 )
+
+export const [missingRow, missingRowFixed] = versions(
+  'CREATE TABLE visits (id int PRIMARY KEY, n int)',
+  (isFixed) => ({
+    job: () =>
+      transaction(async (tx) => {
+        if (isFixed) await tx.query('INSERT INTO visits VALUES (1, 0) ON CONFLICT DO NOTHING')
+        const [old] = await rows('SELECT n FROM visits WHERE id = 1 FOR UPDATE', [], tx)
+        await tx.query('INSERT INTO visits VALUES (1, $1) ON CONFLICT (id) DO UPDATE SET n = $1', [
+          (old?.n ?? 0) + 1,
+        ])
+      }),
+    invariant: async (jobs) => fits(jobs, (await rows('SELECT n FROM visits'))[0]?.n ?? 0),
+  }),
+)
+
+// Only jobs 2 and 3 want the same seat, then 4 and 5.
+export const laterPair = {
+  ...seat,
+  job: (n) =>
+    transaction(async (tx) => {
+      const [free] = await rows(
+        FREE_SEAT.replace('WHERE', 'WHERE id = $1 AND'),
+        [Math.floor(n / 2) + 1],
+        tx,
+      )
+      if (free) await tx.query('INSERT INTO tickets VALUES ($1, $2)', [free.id, n])
+    }),
+}

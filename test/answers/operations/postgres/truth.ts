@@ -17,12 +17,32 @@ const withRepairs = (file: string, names: readonly string[], truth: Truth = 'red
       ] as const,
   )
 
+const afterPublicCode = (truth: Truth, names: string) =>
+  names.split(' ').map((name) => [`public/${name}`, truth] as const)
+
 export const POSTGRES_TRUTH: Readonly<Record<string, Truth>> = Object.fromEntries([
-  ...withRepairs('statements', ['seat', 'tryLock', 'unlogged', 'quota', 'stamp', 'twoKeys']),
+  ...withRepairs('statements', [
+    'seat',
+    'tryLock',
+    'unlogged',
+    'quota',
+    'stamp',
+    'twoKeys',
+    'missingRow',
+  ]),
   ...withRepairs('statements', ['claim'], 'warned of'),
-  ...withRepairs('deadlocks', ['bulk', 'joined', 'keyOrder', 'upgrade']),
+  ...withRepairs('deadlocks', ['bulk', 'joined', 'keyOrder', 'upgrade', 'unordered']),
   ...withRepairs('replica', ['stale']),
+  ['statements#laterPair', 'red'],
   ['replica#unnamed', 'warned of'],
   ['deadlocks#retried', 'green'],
   ['deadlocks#impatient', 'green'],
+  ...afterPublicCode(
+    'red',
+    'booking-kit money-credits money-refill outbox-orders queue-push queue-steps',
+  ),
+  ...afterPublicCode(
+    'green',
+    'booking-class booking-limit money-posting outbox-cursor outbox-streams queue-broker',
+  ),
 ])

@@ -182,3 +182,7 @@ export const columnsIn = (clause: string): readonly string[] => [
 /** Whether a statement adds to the value of a column. */
 export const isRelative = (write: Access): boolean =>
   /\b(\w+) ?= ?\(?\1 ?[-+|]/.test(assignmentsOf(write))
+
+/** Whether its WITH writes, so that its row count says nothing about its target. */
+export const writesInWith = ({ text, result }: Access): boolean =>
+  result !== 'error' && /^with .*\( ?(?:insert|update|delete) /i.test(text)

@@ -6,7 +6,7 @@ import { abortedByDeadlock } from './deadlocks.ts'
 import { failedJobsOf } from './failed-jobs.ts'
 import type { FailedJobs, Finder } from './failed-jobs.ts'
 import { GENERAL_REPAIRS, JOB_REPAIRS } from './job-repairs.ts'
-import { misusedLock } from './misused-locks.ts'
+import { lockedNothing, misusedLock } from './misused-locks.ts'
 import { lostMicroseconds, oldSnapshot, staleReplica } from './old-values.ts'
 import { STUCK } from './stuck-jobs.ts'
 import { overlapAtHost, overtakenWrite, unguardedWrite } from './unguarded-writes.ts'
@@ -34,6 +34,7 @@ const WRONG_DATA: readonly Finder[] = [
   noOverlap,
   unawaited,
   abortedByDeadlock,
+  lockedNothing,
   misusedLock,
   oldSnapshot,
   repeatedInJob,

@@ -182,6 +182,11 @@ export const JOB_REPAIRS = {
       'a version number',
       `${statement} finds no row, because ${column} has microseconds and a Date has not: compare a version number that each write raises`,
     ),
+  createRowFirst: (table: string) =>
+    tested(
+      'create the row first',
+      `FOR UPDATE found no row of ${table}, so it locked nothing: first insert the row with ON CONFLICT DO NOTHING, then lock it`,
+    ),
   beginFirst: (lock: string) =>
     tested(
       'lock in a transaction',

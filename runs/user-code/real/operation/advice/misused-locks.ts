@@ -2,6 +2,7 @@
 
 import { inMs } from '#checkers'
 import type { Access } from './accesses.ts'
+import { isRelative } from './accesses.ts'
 import { isLike } from './failed-jobs.ts'
 import type { FailedJobs, TracedJob } from './failed-jobs.ts'
 import { isHeldAt } from './held-locks.ts'
@@ -54,4 +55,27 @@ export function* misusedLock(failed: FailedJobs) {
     else if (own) yield JOB_REPAIRS.lockEverywhere(missed.name, own.name)
     else if (theirs) yield JOB_REPAIRS.lockEverywhere(write.name, theirs.name)
   }
+}
+
+/** Two jobs have tried to lock the same missing row, and then the upsert of one has replaced that of the other. */
+export function* lockedNothing({ jobs, isChecked }: FailedJobs) {
+  const attempts = jobs.flatMap(
+    ({ data, writes }) =>
+      data.find(
+        (one) =>
+          one.result === 'nothing' &&
+          one.isInTransaction &&
+          / for (?:no key )?update$/i.test(one.text) &&
+          writes.some(
+            (write) =>
+              write.target === one.target &&
+              isChecked(write) &&
+              / do update /i.test(write.text) &&
+              !isRelative(write),
+          ),
+      ) ?? [],
+  )
+  for (const one of attempts)
+    if (attempts.some((other) => other !== one && other.text === one.text))
+      yield JOB_REPAIRS.createRowFirst(one.target)
 }

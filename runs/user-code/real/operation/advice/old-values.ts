@@ -1,9 +1,9 @@
 /** Finds statements that got or compared other values than their code expects: an old snapshot, a replica, a rounded time. */
 
-import { conditionOf } from './accesses.ts'
+import { conditionOf, writesInWith } from './accesses.ts'
 import type { Access } from './accesses.ts'
 import { pairsOf, touches } from './failed-jobs.ts'
-import type { FailedJobs } from './failed-jobs.ts'
+import type { FailedJobs, TracedJob } from './failed-jobs.ts'
 import { lockNamesOf } from './held-locks.ts'
 import { JOB_REPAIRS } from './job-repairs.ts'
 
@@ -11,43 +11,55 @@ import { JOB_REPAIRS } from './job-repairs.ts'
 const UNLESS_EQUAL =
   /\bwhere not exists ?\( ?select [^()]*from (\w+)(?: as)?(?: \w+)? where (?:\w+ ?= ?[\w':.-]+(?: and )?)+ ?\)(?: returning .*)?$/i
 
-/** The tables that a statement reads without checking their rows again when it locks. */
-const uncheckedBy = ({ text, targets, target }: Access): readonly string[] => {
-  if (!/ for (?:no key )?update/i.test(text))
-    return /advisory/i.test(text) ? targets : targets.slice(1)
-  return targets.filter((name) => name !== target || /^insert|\) insert /i.test(text))
+const mayHaveWritten = (one: Access): boolean =>
+  one.store === 'sql' && (one.hasWritten || writesInWith(one))
+
+/** The tables that a statement reads, without the one whose changed rows FOR UPDATE checks again. */
+const uncheckedBy = (
+  { text, targets, isWrite, target, verb }: Access,
+  missed: Access,
+): readonly string[] => {
+  // The table of DELETE FROM is listed twice.
+  const read = targets.slice(isWrite ? (verb === 'DELETE' ? 2 : 1) : 0)
+  const isRechecked = / for (?:no key )?update/i.test(text) && missed.verb !== 'INSERT'
+  return isRechecked ? read.filter((_name, at) => at !== read.indexOf(target)) : read
+}
+
+function* repairsOfSnapshot(job: TracedJob, one: Access, missed: Access) {
+  const { name, target, text, doneMs, isWrite } = one
+  const [lock] = lockNamesOf(one)
+  const readsAgain = job.data.some(
+    (later) => !later.isWrite && later.askedMs > doneMs && touches(later, missed),
+  )
+  // If the other job has changed the table of the locked row, the next job may lock another row.
+  const isSameLock =
+    lock !== undefined && (lock.startsWith('advisory') || (!isWrite && missed.target !== target))
+  if (isSameLock) {
+    if (missed.endedMs <= doneMs && (isWrite || !readsAgain))
+      yield JOB_REPAIRS.lockThenRead(missed.target)
+  } else if (job.locks.some(({ taken }) => taken !== one)) return
+  else if (
+    one.verb === 'INSERT' &&
+    UNLESS_EQUAL.exec(text.replaceAll(/'[^']*'/g, "''"))?.[1] === target
+  )
+    yield JOB_REPAIRS.insertOnConflict(target)
+  else if (isWrite || lock !== undefined) yield JOB_REPAIRS.lockBeforeSubquery(name, missed.target)
 }
 
 /** Another job has committed after the snapshot of a statement, which has gone on to lock or write. */
 export function* oldSnapshot({ jobs, ending, isChecked }: FailedJobs) {
   for (const [job, other] of ending === 'race' ? pairsOf(jobs) : []) {
-    for (const one of job.data.filter(
-      ({ store, result }) => store === 'sql' && result === 'done',
-    )) {
-      const missed = other.writes.find(
-        (write) =>
-          write.store === 'sql' &&
-          isChecked(write) &&
-          uncheckedBy(one).includes(write.target) &&
-          write.arrivedMs <= one.doneMs &&
-          write.endedMs > one.arrivedMs,
-      )
-      if (missed === undefined || !job.writes.some(({ askedMs }) => askedMs >= one.askedMs))
-        continue
-      const [lock] = lockNamesOf(one)
-      if (lock !== undefined) {
-        const readsAgain = job.data.some(
-          (later) => !later.isWrite && later.askedMs > one.doneMs && touches(later, missed),
-        )
-        if (missed.endedMs <= one.doneMs && !readsAgain)
-          yield JOB_REPAIRS.lockThenRead(missed.target)
-      } else if (!one.hasWritten || job.locks.length > 0) continue
-      else if (
-        one.verb === 'INSERT' &&
-        UNLESS_EQUAL.exec(one.text.replaceAll(/'[^']*'/g, "''"))?.[1] === one.target
-      )
-        yield JOB_REPAIRS.insertOnConflict(one.target)
-      else yield JOB_REPAIRS.lockBeforeSubquery(one.name, missed.target)
+    const lastWriteMs = job.data.findLast(mayHaveWritten)?.askedMs ?? -1
+    for (const one of job.data) {
+      const hasActed = one.isWrite
+        ? mayHaveWritten(one)
+        : one.store === 'sql' && one.result === 'done'
+      const missed = other.data
+        .filter((write) => mayHaveWritten(write) && isChecked(write))
+        .filter((write) => write.arrivedMs <= one.doneMs && write.endedMs > one.arrivedMs)
+        .find((write) => uncheckedBy(one, write).includes(write.target))
+      if (hasActed && missed && one.askedMs <= lastWriteMs)
+        yield* repairsOfSnapshot(job, one, missed)
     }
   }
 }

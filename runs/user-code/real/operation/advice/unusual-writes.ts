@@ -1,6 +1,6 @@
 /** Finds writes that were repeated, left out or not awaited, by comparing jobs with those of a run without faults. */
 
-import { isRelative } from './accesses.ts'
+import { isRelative, writesInWith } from './accesses.ts'
 import type { Access } from './accesses.ts'
 import { isLike } from './failed-jobs.ts'
 import type { FailedJobs, TracedJob } from './failed-jobs.ts'
@@ -83,7 +83,8 @@ export function* ignoredResult({ jobs, calm, isChecked }: FailedJobs) {
       if (write.result === 'done' || !isAsUsual) continue
       if (write.result === 'error') yield JOB_REPAIRS.reportError(write.name)
       // A job may rightly go on after an INSERT or a DELETE that was not needed.
-      else if (write.verb === 'UPDATE') yield JOB_REPAIRS.checkCount(write.name)
+      else if (write.verb === 'UPDATE' && !writesInWith(write))
+        yield JOB_REPAIRS.checkCount(write.name)
     }
   }
 }
