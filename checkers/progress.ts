@@ -61,11 +61,8 @@ const findDeadlock = (facts: readonly FactEvent[]): Finding | undefined => {
     ({ statement, lock }, at) =>
       `Job ${jobs[at]?.n} waited behind job ${jobs[(at + 1) % jobs.length]?.n} for ${lock}: ${statement}.`,
   )
-  return violated(
-    `PostgreSQL aborted job ${n} in a deadlock (40P01)`,
-    {},
-    { events: [jobs[0] ?? ended, ended], proof },
-  )
+  const text = `PostgreSQL aborted job ${n} in a deadlock (40P01)`
+  return violated(text, {}, { events: [jobs[0] ?? ended, ended], proof: [...proof, `${text}.`] })
 }
 
 const STIRRING = ['job-began', 'job-ended', 'fault-began', 'fault-ended', 'jobs-over']

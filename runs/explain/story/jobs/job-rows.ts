@@ -111,13 +111,17 @@ export const jobRowsOf = (
         [])
       : [],
   )
+  const stalled = events.flatMap(
+    (one, index) => (one.kind === 'fault-began' && one.what === 'stall' && stepHitAt(index)) || [],
+  )
   const { ranks, distanceOf } = rankSteps(steps, troubled)
 
   const ofStep = (step: Step): Said => {
-    const { asked, text, result, remark, effect, times, untilMs } = step
+    const { asked, text, result, effect, times, untilMs } = step
+    const [verb, remark] = stalled.includes(step) ? ['finishes', 'stalled'] : ['sends', step.remark]
     const whole = `${text} → ${result}${remark && ` (${remark})`}`
     return {
-      ...does(nameOf(asked.hold), whole, `sends ${whole}`),
+      ...does(nameOf(asked.hold), whole, `${verb} ${whole}`),
       ...given({ source: asked.source }),
       kind: 'job-asks',
       client: senderOf(asked),

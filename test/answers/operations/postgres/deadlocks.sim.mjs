@@ -22,6 +22,14 @@ export const [bulk, bulkFixed] = versions(SOLD, (isFixed) => ({
 const retrying = (n) => upsert(skusOf(n)).catch(unlessDeadlock(() => retrying(n)))
 export const retried = { ...bulk, job: retrying }
 
+// To record a failure is not to try again.
+const note = (state) => rows('INSERT INTO states VALUES ($1)', [state])
+export const recorded = {
+  ...bulk,
+  locksim: { tables: `${SOLD}; CREATE TABLE states (state text)` },
+  job: (n) => note('running').then(() => upsert(skusOf(n)).catch(() => note('failed'))),
+}
+
 const ADD = 'UPDATE sold SET n = n + 1 FROM unnest($1::int[]) AS wanted WHERE sku = wanted'
 
 export const [joined, joinedFixed] = versions(

@@ -57,6 +57,13 @@ describe('a lock', () => {
   })
 })
 
+it('the story shows where a statement stalls, and when it goes on', async () => {
+  const { result, events } = await played('statements#seat', CASES.lockThenRead.scene as never)
+  expect(formatRun(result, { events })).toMatch(
+    /job 1’s SELECT stalls for 200 ms after its snapshot[^]*job 2 +INSERT[^]*job 1 +SELECT.*\(stalled\)/,
+  )
+})
+
 describe('a deadlock', () => {
   it('has both statements and their rows in the proof and in the story', async () => {
     const { result, events } = await played('deadlocks#keyOrder')
@@ -65,6 +72,7 @@ describe('a deadlock', () => {
     ).toEqual([
       'Job 1 waited behind job 2 for the row (id)=(1) of tickets: INSERT INTO files VALUES ($1, 1, 1).',
       'Job 2 waited behind job 1 for the row (id)=(1) of runs: SELECT id FROM runs WHERE id = 1 FOR UPDATE.',
+      'PostgreSQL aborted job 1 in a deadlock (40P01).',
     ])
     expect(formatRun(result, { events })).toMatch(
       /job 1 +waits behind job 2[^]*job 2 +waits behind job 1/,

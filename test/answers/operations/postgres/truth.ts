@@ -34,6 +34,7 @@ export const POSTGRES_TRUTH: Readonly<Record<string, Truth>> = Object.fromEntrie
   ...withRepairs('deadlocks', ['bulk', 'joined', 'keyOrder', 'upgrade', 'unordered']),
   ...withRepairs('replica', ['stale']),
   ['statements#laterPair', 'red'],
+  ['deadlocks#recorded', 'red'],
   ['replica#unnamed', 'warned of'],
   ['deadlocks#retried', 'green'],
   ['deadlocks#impatient', 'green'],

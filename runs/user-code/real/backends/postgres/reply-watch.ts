@@ -1,11 +1,12 @@
 /** Follows the replies of PostgreSQL through one run: the errors of each job, and the intended differences that the code meets. */
 
 import type { Caveat, ReplyWatch } from '#algorithms'
-import type { IntendedDifference, LockWait, SqlReply, SqlRequest } from '#sim'
+import type { IntendedDifference, SqlReply, SqlRequest } from '#sim'
 import { briefRequest } from '../../../../engine/plan/job-words.ts'
 import { isClient } from '../../../../engine/plan/lock-setup.ts'
 import { shapeOfText } from '../../../../engine/requests/job-requests.ts'
 import { sqlText } from '../../../../engine/requests/sql-text.ts'
+import { JobLog } from './job-log.ts'
 import { MergedHosts } from './read-replicas.ts'
 
 const DIFFERENCES: Readonly<Record<IntendedDifference, string>> = {
@@ -19,29 +20,6 @@ const DIFFERENCES: Readonly<Record<IntendedDifference, string>> = {
     'PostgreSQL may take the advisory lock in WHERE for more rows than locksim, even for rows that it does not return. Select the rows in a WITH with LIMIT, and lock outside of it',
   'applied-at-once':
     'a synchronous replica of locksim shows each commit at once. A real one does so only with synchronous_commit = remote_apply; without that, test with replication=asynchronous',
-}
-
-/** A job may send these again without repeating its work. */
-const CONTROL = /^\s*(?:begin|start|commit|end|rollback|savepoint|release|set)\b[^;]*;?\s*$|^$/i
-
-interface JobLog {
-  readonly statements: string[]
-  readonly codes: string[]
-  /** Its last deadlock, and the statements up to it, until it sends one of them again. */
-  aborted?:
-    { readonly cycle: readonly LockWait[]; readonly shapes: ReadonlySet<string> } | undefined
-}
-
-const shapeOfSql = (text: string): string => shapeOfText({ text })
-
-const logReply = (log: JobLog, statement: string, { answers, deadlock }: SqlReply): void => {
-  log.statements.push(statement)
-  for (const one of answers)
-    if (one.type === 'report' && one.severity === 'ERROR') log.codes.push(one.code)
-  if (deadlock !== undefined) {
-    const work = log.statements.filter((one) => !CONTROL.test(one))
-    log.aborted = { cycle: deadlock, shapes: new Set(work.map(shapeOfSql)) }
-  } else if (log.aborted?.shapes.has(shapeOfSql(statement)) === true) log.aborted = undefined
 }
 
 export const watchReplies = (
@@ -60,11 +38,11 @@ export const watchReplies = (
       hosts.see(connection, request, reply.value as SqlReply)
       if (request.kind !== 'query') return
       const [{ statement }, answered] = [request, reply.value as SqlReply]
-      const log = logs.get(origin.hold) ?? { statements: [], codes: [] }
+      const log = logs.get(origin.hold) ?? new JobLog()
       logs.set(origin.hold, log)
-      logReply(log, statement, answered)
+      log.add(connection, request, answered)
       for (const name of answered.differences ?? []) {
-        const key = `${name} ${shapeOfSql(mask(statement))}`
+        const key = `${name} ${shapeOfText({ text: mask(statement) })}`
         if (met.has(key)) continue
         const quoted = `"${briefRequest(oneLine(statement))}"`
         met.set(key, {
@@ -74,8 +52,8 @@ export const watchReplies = (
       }
     },
     errorsOf(hold) {
-      const { codes = [], aborted } = logs.get(hold) ?? {}
-      const deadlock = aborted?.cycle.map((wait) => ({
+      const { codes = [], deadlock: cycle } = logs.get(hold) ?? {}
+      const deadlock = cycle?.map((wait) => ({
         ...wait,
         statement: oneLine(wait.statement),
       }))
