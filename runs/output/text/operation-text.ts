@@ -19,7 +19,7 @@ const TROUBLE_WORDS: Readonly<Record<JobTroubleName, string>> = {
   'race-after': 'pauses',
   pause: 'pauses',
   'pause-after': 'pauses',
-  stall: 'stalled statements',
+  stall: 'SQL stalls',
   lag: 'replica lag',
   'long-lag': 'replica lag',
   crash: 'crashes',
