@@ -70,7 +70,7 @@ export class JobErrors {
 
   /** An error keeps the kind with which it was first seen, in the simplest run. */
   private count(kind: JobError['kind'], text: string, code?: string): void {
-    const key = `${kind === 'caught'} ${code} ${shapeOfError({ text })}`
+    const key = `${kind === 'caught'} ${code} ${CONFLICTS[code ?? ''] ?? shapeOfError({ text })}`
     const error = this.errors.get(key) ?? { text, ...(code && { code }), count: 0, kind }
     error.count++
     this.errors.set(key, error)
@@ -86,10 +86,11 @@ const LEADS = {
 
 const NAMED_MAX = 3
 
-const errorText = ({ count, text, code }: JobError): string =>
-  `${numeral(count)} × ${briefRequest(text, 60)}${code === undefined ? '' : ` (${code})`}`
+/** An ORM may hide the message of the server, so a conflict goes by its name. */
+const errorText = ({ count, text, code = '' }: JobError): string =>
+  `${numeral(count)} × ${CONFLICTS[code] ?? briefRequest(text, 60)}${code && ` (${code})`}`
 
-/** `failed only beside others: 12 × could not obtain lock … (55P03)`; empty if there are none. */
+/** `failed only beside others: 12 × lock not available (55P03)`; empty if there are none. */
 export const jobErrorsText = (errors: readonly JobError[] = []): string =>
   Object.entries(LEADS)
     .flatMap(([kind, lead]) => {

@@ -113,12 +113,11 @@ export const answerRun = (
   const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
   const main = mainViolation(outcome, explained ?? (isScripted(plan) ? defective?.[0] : undefined))
   const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
-  const jobFacts = findJobFacts(run, effort)
   const findings = (main === undefined ? [] : [main, ...others]).map((verdict) => {
     const guarantee = verdict.guarantee as GuaranteeName
     const isDeep = verdict === main && effort === 'repair'
     const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
-    const cause = causeAndHarmOf(run, verdict, needed, jobFacts)
+    const cause = causeAndHarmOf(run, verdict, needed, findJobFacts(run, effort))
     const found = { guarantee, cause, sentence: causeSentence(cause) }
     if (isDeep && known?.repair)
       return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }
@@ -132,7 +131,7 @@ export const answerRun = (
     ...assumedWorkOf(algorithm),
   }
   const warnings = [
-    ...((algorithm && workloadOf(algorithm).errorNotesOf?.(jobFacts)) ?? []),
+    ...((algorithm && workloadOf(algorithm).errorNotesOf?.(findJobFacts(run, effort))) ?? []),
     ...(run.caveats ?? []).map(({ text }) => text),
     ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
     ...(outcome.broken.length === 0 ? flawWarnings(algorithm) : []),

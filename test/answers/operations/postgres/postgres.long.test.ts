@@ -95,7 +95,7 @@ describe('a deadlock', () => {
 
 describe('the errors of jobs', () => {
   it.each([
-    ['impatient', /^failed only beside others: \d+ × could not obtain lock .* \(55P03\)$/],
+    ['impatient', /^failed only beside others: \d+ × lock not available \(55P03\)$/],
     ['retried', /^caught: \d+ × deadlock \(40P01\)$/],
   ])('are counted for %s', async (name, text) => {
     expect(jobErrorsText((await examined(`deadlocks#${name}`)).sweep?.errors)).toMatch(text)
@@ -103,7 +103,7 @@ describe('the errors of jobs', () => {
 
   it('are in the answer on a single run', async () => {
     expect(await warningsOf('deadlocks#impatient')).toMatch(
-      /only beside others: 1 × could not obtain lock/,
+      /only beside others: 1 × lock not available/,
     )
   })
 })

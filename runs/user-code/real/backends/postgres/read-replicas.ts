@@ -17,17 +17,16 @@ export const replicaAt = (
 ): number | undefined =>
   readReplicas.findIndex((name) => isNamedBy(name, endpoint)) + 1 || undefined
 
-/** A misspelled replica would be the primary. */
+/** A misspelled replica would be the primary. A pool may use only the first of several. */
 export const unusedReplicaWarnings = (
   endpoints: readonly string[],
   readReplicas: readonly string[] = [],
 ): readonly string[] =>
-  readReplicas
-    .filter((name) => !endpoints.some((endpoint) => isNamedBy(name, endpoint)))
-    .map(
-      (name) =>
-        `readReplicas names ${name}, but without faults the code connects only to ${listOf(endpoints) || 'other services'}`,
-    )
+  readReplicas.length === 0 || endpoints.some((one) => replicaAt(one, readReplicas))
+    ? []
+    : [
+        `readReplicas names ${listOf(readReplicas)}, but without faults the code connects only to ${listOf(endpoints) || 'other services'}`,
+      ]
 
 /** Collects the hosts and databases that the clients of one run use. */
 export class MergedHosts {
