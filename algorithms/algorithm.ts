@@ -425,7 +425,7 @@ export interface Caveat {
 /** What the replies of one run show about real code, beyond its verdicts. */
 export interface ReplyWatch {
   readonly see: NonNullable<Observer['answered']>
-  /** What the servers have refused this job so far. */
-  errorsOf(hold: string): Pick<FactOf<'job-ended'>, 'codes' | 'deadlock'>
+  /** What the servers have refused this job, which has returned or thrown this error. */
+  errorsOf(hold: string, thrown?: string): Pick<FactOf<'job-ended'>, 'codes' | 'deadlock'>
   caveats(): readonly Caveat[]
 }

@@ -82,6 +82,8 @@ const lockWait = v.object({
   ...hold,
   /** The statement that waits. */
   statement: text,
+  /** The number of its request. */
+  message: v.exactOptional(number),
   /** What it waits for: `the row (id)=(1) of tickets`, `advisory lock 7`. */
   lock: text,
   /** The table, if that is a row. */

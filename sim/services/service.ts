@@ -31,6 +31,8 @@ export interface RequestInput<Body> {
   readonly body: Body
   /** Stored with the changes of the request, for the checkers; must not influence any answer. */
   readonly origin: Origin
+  /** @internal Its number in the trace; must not influence any answer either. */
+  readonly number?: number
 }
 
 /** The inputs of a service. */

@@ -45,7 +45,7 @@ export class Call implements Target, RequestInput<unknown> {
   private readonly incarnation: number
   /** The start count of the server's process when the request was sent; -1 if the server was down. */
   private readonly sentToLife: number
-  private readonly number: number
+  readonly number: number
   private settled = false
   /** Whether the server has answered. */
   answered = false

@@ -7,7 +7,7 @@ import { planForVersion } from '../../commands/diff/version-plan.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
 import { errorText, noWorseText, worseText, worseWithoutRunText } from './failure-texts.ts'
 import { runCounterexample } from './shown-run.ts'
-import { lockIn, requestOf, warnIfWeak } from './to-hold.ts'
+import { lockIn, requestOf, warnAbout } from './to-hold.ts'
 import type { MatcherResult, HoldOptions } from './to-hold.ts'
 
 const NAME = 'toBeNoWorseThan'
@@ -44,6 +44,6 @@ export const toBeNoWorseThan = (
   }
   const message = (): string => noWorseText(result, whyInconclusive)
   if (exitCode !== EXIT.held) throw new Error(message())
-  warnIfWeak(versions.after, result.operations?.after)
+  warnAbout(versions.after, [result.operations?.after.sweep?.weakness, ...(result.caveats ?? [])])
   return { pass: true, message }
 }

@@ -135,13 +135,8 @@ export const lockIn = (matcher: string, received: unknown): AnyAlgorithm => {
 }
 
 /** A matcher that passes prints no message, so a weak invariant and each caveat need a warning. */
-export const warnIfWeak = (
-  { name }: AnyAlgorithm,
-  examination?: FuzzResult['examination'],
-): void => {
-  const { weakness } = examination?.sweep ?? {}
-  for (const text of [weakness ?? [], examination?.caveats ?? []].flat())
-    warn(printable(`${name}: ${text}`))
+export const warnAbout = ({ name }: AnyAlgorithm, texts: readonly (string | undefined)[]): void => {
+  for (const text of texts) if (text !== undefined) warn(`${name}: ${text}`)
 }
 
 /** Whether at least one of the requested kinds of faults took effect. */
@@ -182,6 +177,7 @@ export const toHold = (
     return { pass: false, message }
   }
   const { examination, runs } = result
+  const { sweep, caveats = [] } = examination
   const whyIncomplete =
     examination.whyIncomplete ?? whyFewJudged(examination, coverage.verdicts.invariant, runs)[0]
   if (whyIncomplete !== undefined) throw new Error(printable(`${algorithm.name}: ${whyIncomplete}`))
@@ -189,6 +185,6 @@ export const toHold = (
     const first = run(planOfRun(algorithm, sourceOf(request), 0), { algorithm })
     throw new Error(untestedText(asked, request, result, first))
   }
-  if (asked === 'invariant') warnIfWeak(algorithm, examination)
+  warnAbout(algorithm, [asked === 'invariant' ? sweep?.weakness : undefined, ...caveats])
   return { pass: true, message: () => unbrokenText(asked, request, result) }
 }

@@ -78,6 +78,8 @@ export interface DiffResult {
   readonly undecided: readonly string[]
   /** What the fixed runs of the new version have tried. */
   readonly search?: SearchSummary
+  /** What its code does, and the verdicts do not cover. */
+  readonly caveats?: readonly string[]
   /** Only for operations: the sweep and all failures of each version. */
   readonly operations?: Readonly<Record<Side, SearchedOperation>>
   readonly stopped: 'runs' | 'time' | 'interrupted' | 'mishaps'
@@ -100,7 +102,7 @@ export const diffResultOf = (
       : undefined
   return {
     ...counted,
-    ...given({ operations, search: examined?.after.search }),
+    ...given({ operations, search: examined?.after.search, caveats: examined?.after.caveats }),
     ...sortedDifferences(found, versions, options),
     profileChanges: examined === undefined ? [] : comparedProfiles(versions, examined, options),
     undecided: operations || examined?.after.whyIncomplete === undefined ? [] : ['its fixed runs'],

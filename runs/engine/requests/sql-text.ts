@@ -32,10 +32,13 @@ const literalOf = (value: unknown): string => {
   return `'${text.length > VALUE_MAX ? `${text.slice(0, VALUE_MAX - 1)}…` : text}'`
 }
 
+export const boundValues = ({ messages = [] }: SqlQuery): readonly unknown[] =>
+  messages.find(({ type }) => type === 'bind')?.parameters ?? []
+
 /** The whole statement. */
 export const sqlText = (query: SqlQuery): string => {
-  const { statement, messages = [] } = query
-  const values = messages.find(({ type }) => type === 'bind')?.parameters ?? []
+  const { statement } = query
+  const values = boundValues(query)
   return (isPreparation(query) ? `PREPARE ${statement}` : statement)
     .replace(PARTS, (part, number: string | undefined) => {
       if (number === undefined) return /^['"]/.test(part) ? part : ' '

@@ -1,6 +1,8 @@
 /** The REST API of Upstash in front of the simulated Redis, with the unmodified clients. */
 
 import { describe, expect, it } from 'vitest'
+import { warningsOn } from '../../../runs/engine/run/unjudged-work.ts'
+import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 import { runJobs } from '../../support/helpers/jobs-in-a-process.ts'
 import { realModule } from '../../support/helpers/real-module.ts'
 import { moduleOf } from './client-modules.ts'
@@ -63,6 +65,20 @@ describe('the REST API of Upstash', () => {
 
   it('names what is not modelled', () => {
     expect(() => shown(["http('/subscribe/a?_token=any')"])).toThrow('SUBSCRIBE over the REST API')
+  })
+
+  it('warns of stale reads if an operation has its data there, but not for a lock', async () => {
+    const operation = realModule({
+      'count.sim.mjs': `import { Redis } from '@upstash/redis'
+const redis = new Redis({ url: 'https://eu1-cat-1.upstash.io', token: 'any' })
+export const job = () => redis.incr('n')
+export const invariant = async (jobs) => (await redis.get('n')) <= jobs.length`,
+    })
+    const loaded = await loadAlgorithms([operation, lockWith('')])
+    expect(loaded.map((one) => warningsOn(one).join().includes('from a replica'))).toEqual([
+      true,
+      false,
+    ])
   })
 
   it('attributes each command of an automatic pipeline, also when it is sent again', () => {

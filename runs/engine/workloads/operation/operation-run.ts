@@ -161,7 +161,7 @@ export class OperationRun implements RunningWorkload {
     // After a fault an error proves nothing: the reply to COMMIT may have been lost.
     const outcome = hasReturned ? 'ok' : this.isCalm ? 'failed' : 'unknown'
     results[n - 1] = hasReturned ? resultOfReturned(n, text) : { n, outcome, error: text }
-    const errors = this.context.replies?.errorsOf(hold)
+    const errors = this.context.replies?.errorsOf(hold, hasReturned ? undefined : text)
     yield* mark({ kind: 'job-ended', hold, n, outcome, text: text.slice(0, VALUE_MAX), ...errors })
   }
 

@@ -21,14 +21,12 @@ export const deadlockRowsOf = (
   const cycle: NonNullable<typeof deadlock> = Array.isArray(deadlock)
     ? deadlock.filter(Boolean)
     : []
-  return cycle.flatMap(({ hold, lock, isForeignKey }, at) => {
-    const waiting = steps.findLast(
-      ({ asked, arrivedMs = Infinity }) =>
-        asked.hold === hold && asked.to === aborted.asked.to && arrivedMs <= event.atMs,
-    )
+  return cycle.flatMap(({ hold, lock, isForeignKey, message = NaN }, at) => {
+    const waiting = steps.find(({ messages }) => messages.includes(message))
     if (waiting === undefined) return []
     const { asked, text } = waiting
-    const blocker = nameOf(cycle[(at + 1) % cycle.length]?.hold ?? '')
+    const next = cycle[(at + 1) % cycle.length]?.hold ?? ''
+    const blocker = next === hold ? 'itself' : nameOf(next)
     const reason = isForeignKey === true ? ', to check a foreign key' : ''
     return {
       ...does(

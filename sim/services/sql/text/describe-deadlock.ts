@@ -25,6 +25,7 @@ export const noteDeadlock = (running: Running): void => {
   notes.deadlock = session.deadlock.map((link) => ({
     hold: link.request?.origin.hold ?? '',
     statement: link.session.backend?.query ?? '',
+    ...(link.request?.number !== undefined && { message: link.request.number }),
     ...lockOf(running, link),
     ...(link.session.backend?.checksKey === true && { isForeignKey: true }),
   }))

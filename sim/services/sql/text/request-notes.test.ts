@@ -74,6 +74,8 @@ describe('a query within another', () => {
 
 describe('the server notes', () => {
   const ONE = 'SELECT id FROM t LIMIT 1 FOR UPDATE'
+  const lockedByName = (names: string) =>
+    `SELECT id FROM t JOIN unnest(ARRAY[${names}]) AS name ON id = 2 ORDER BY name FOR UPDATE OF t`
   it.each([
     [`UPDATE t SET v = 0 WHERE id IN (${ONE})`, 'repeated-limit'],
     [`DELETE FROM t USING (${ONE}) o WHERE o.id = t.id`, 'repeated-limit'],
@@ -88,6 +90,11 @@ describe('the server notes', () => {
     ['SELECT id FROM t WHERE pg_try_advisory_lock(id) LIMIT 1', 'lock-in-condition'],
     ['SELECT id FROM t WHERE id = 1 AND pg_try_advisory_lock(id)', ''],
     ['WITH o AS (SELECT id FROM t LIMIT 1) SELECT id FROM o WHERE pg_try_advisory_lock(id)', ''],
+    [lockedByName("'ann', 'Bob', 'cy'"), 'collation'],
+    [lockedByName("'a_b', 'a1', 'b'"), 'collation'],
+    [lockedByName("'é', 'f', 'g'"), 'collation'],
+    [lockedByName("'Bob', 'Ann', NULL"), ''],
+    [`${lockedByName("'ann', 'Bob', 'cy'")} SKIP LOCKED`, ''],
     ['DELETE FROM t WHERE EXISTS (SELECT FROM u WHERE u.v = t.v)', 'stale-partner'],
     ['DELETE FROM t WHERE v IN (SELECT v FROM u)', 'stale-partner'],
     ['DELETE FROM t WHERE NOT EXISTS (SELECT FROM u WHERE u.v < t.v)', 'stale-partner'],

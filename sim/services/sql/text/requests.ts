@@ -100,7 +100,12 @@ export type StallPoints = Readonly<Record<StallPoint, number>>
 
 /** Where a real server may lock, change or return other rows than the model. */
 export type IntendedDifference =
-  'repeated-limit' | 'unused-locks' | 'stale-partner' | 'lock-in-condition' | 'applied-at-once'
+  | 'repeated-limit'
+  | 'unused-locks'
+  | 'stale-partner'
+  | 'lock-in-condition'
+  | 'collation'
+  | 'applied-at-once'
 
 /** The reply to a request, also if a statement has failed. */
 export interface Answered {

@@ -94,3 +94,35 @@ export const [unordered, unorderedFixed] = versions(
     invariant: allAlike,
   }),
 )
+
+const addAll = (skus) =>
+  transaction(async (tx) => {
+    for (const sku of skus) await tx.query('UPDATE sold SET n = n + 1 WHERE sku = $1', [sku])
+  })
+const pairOf = (n) => (n % 2 ? [1, 2] : [2, 1])
+
+// To go on with the next item is not to try again.
+export const skipped = {
+  ...joined,
+  async job(n) {
+    for (const skus of [pairOf(n), [3]]) await addAll(skus).catch(unlessDeadlock(() => {}))
+  },
+}
+
+// Its clean-up looks like another try, but it fails with the deadlock.
+export const rethrown = {
+  ...joined,
+  async job(n) {
+    try {
+      await addAll(pairOf(n))
+    } finally {
+      await addAll([1, 2])
+    }
+  },
+}
+
+// The transactions of one job wait for each other.
+export const parallel = {
+  ...joined,
+  job: () => Promise.allSettled([addAll([1, 2, 1, 2]), addAll([2, 1, 2, 1])]).then(() => 'done'),
+}

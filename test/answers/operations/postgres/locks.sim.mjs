@@ -40,3 +40,5 @@ export const [onReplica, onReplicaFixed] = versions(
     ),
   { readReplicas: ['db-replica'] },
 )
+
+export const unnamed = { ...onReplica, locksim: { tables: TABLES } }

@@ -1,11 +1,14 @@
 /** Answers that depend on what happens inside PostgreSQL: stalled statements, deadlocks, replicas, and other plans. */
 
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { AnyAlgorithm, Operation } from '#algorithms'
 import type { TraceEvent } from '#sim'
 import { jobErrorsText } from '../../../../runs/engine/requests/job-errors.ts'
 import { run } from '../../../../runs/engine/run/run-plan.ts'
 import { formatRun } from '../../../../runs/api/format-run.ts'
+import { toBeNoWorseThan } from '../../../../runs/api/vitest/to-be-no-worse-than.ts'
+import { toHold } from '../../../../runs/api/vitest/to-hold.ts'
+import { currentHost } from '../../../../runs/engine/plan/host.ts'
 import { answerRun } from '../../../../runs/explain/answer/run-answer.ts'
 import { examine } from '../../../../runs/explain/examine/examine.ts'
 import { jobScene, planJobScene } from '../../../../runs/plans/fixed/operation/job-scenes.ts'
@@ -79,6 +82,13 @@ describe('a deadlock', () => {
     )
   })
 
+  it('of a job with itself has the right statement for each row', async () => {
+    const { result, events, answer } = await played('deadlocks#parallel', jobScene(1, []))
+    const story = formatRun(result, { events })
+    expect(answer.broken).toHaveLength(1)
+    expect(story.match(/waits behind itself[^=]*=\((\d)\)[^+]*\+[^=]*=\s+\1/g)).toHaveLength(2)
+  })
+
   it('is no defect if a fault has made it up', async () => {
     const { answer } = await played(
       'deadlocks#upgradeFixed',
@@ -125,6 +135,15 @@ describe('a warning', () => {
     expect(await warningsOf(`replica#${name}`)).toMatch(text)
   })
 
+  it('on a lock is also printed by a matcher that passes', async () => {
+    const [lock, options] = [await load('locks#unnamed'), { under: [], runs: 8, effort: 0 }]
+    const warn = vi.spyOn(currentHost(), 'warn').mockReturnValue()
+    expect(toHold(lock, 'exclusion/effect', options).pass).toBe(true)
+    expect(toBeNoWorseThan({ ...lock, name: 'next' }, lock, options).pass).toBe(true)
+    expect(warn.mock.calls.join()).toMatch(/: the hosts .* next: the hosts /)
+    warn.mockRestore()
+  })
+
   it('says that a real synchronous replica can still lag', async () => {
     expect(await warningsOf('replica#stale', undefined, { replication: 'synchronous' })).toContain(
       'remote_apply',
@@ -144,4 +163,16 @@ describe('a read replica', () => {
       'leave out replication=none',
     )
   })
+})
+
+it.each([
+  [{ kind: 'stall', node: 'client-1', after: 'lock', byMs: 5 }, 'use "pause" for a whole process'],
+  [
+    { kind: 'stall', node: 'database', from: 'database', after: 'lock', byMs: 5 },
+    '"from" names the client',
+  ],
+  [{ kind: 'lag', node: 'database', forMs: 5 }, 'names them in readReplicas'],
+])('the fault %j is an input error', async (fault, message) => {
+  const scene = jobScene(1, [], { faults: [{ ...fault, at: 0 } as never] })
+  await expect(played('statements#seat', scene)).rejects.toThrow(message)
 })

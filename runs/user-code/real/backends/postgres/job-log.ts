@@ -2,7 +2,7 @@
 
 import type { Connection, LockWait, SqlReply } from '#sim'
 import { shapeOfText } from '../../../../engine/requests/job-requests.ts'
-import { sqlText } from '../../../../engine/requests/sql-text.ts'
+import { boundValues, sqlText } from '../../../../engine/requests/sql-text.ts'
 import type { SqlQuery } from '../../../../engine/requests/sql-text.ts'
 
 /** A job may send BEGIN, `SELECT 1` or `set_config` again without repeating its work. */
@@ -11,11 +11,26 @@ const isWork = ({ statement }: SqlQuery): boolean =>
 
 const shapeOfQuery = ({ statement }: SqlQuery): string => shapeOfText({ text: statement })
 
+/** With the elements of arrays. */
+const valuesIn = (query: SqlQuery): readonly string[] =>
+  boundValues(query)
+    .join()
+    .match(/[^{},]+/g) ?? []
+
+/** Another try may have new ids and times. The next item of a loop has other values throughout. */
+const isRepeatOf = (old: SqlQuery, next: SqlQuery): boolean => {
+  const values = valuesIn(old)
+  return (
+    shapeOfQuery(old) === shapeOfQuery(next) &&
+    (values.length === 0 || valuesIn(next).some((one) => values.includes(one)))
+  )
+}
+
 export class JobLog {
   readonly codes: string[] = []
-  /** Its last deadlock, until it tries again. */
-  deadlock: readonly LockWait[] | undefined
-  private isRetry: ((query: SqlQuery) => boolean) | undefined
+  private deadlock: readonly LockWait[] | undefined
+  /** Set from its last deadlock until it tries again. */
+  private isRetry: ((query: SqlQuery, transaction: SqlQuery[]) => boolean) | undefined
   private readonly sent: SqlQuery[] = []
   private readonly transactions = new Map<Connection, SqlQuery[]>()
 
@@ -29,11 +44,19 @@ export class JobLog {
       if (one.type === 'ready' && one.status === 'I') transactions.delete(connection)
     }
     if (deadlock !== undefined) {
+      const parallel = [...transactions.values()].filter((one) => one !== transaction)
       // Outside of the transaction, the same statement with other values may only record the failure.
-      const [shapes, texts] = [transaction.map(shapeOfQuery), sent.map(sqlText)]
-      this.isRetry = (next) =>
-        isWork(next) && (shapes.includes(shapeOfQuery(next)) || texts.includes(sqlText(next)))
+      const [aborted, texts] = [[...transaction], sent.map(sqlText)]
+      this.isRetry = (next, own) =>
+        isWork(next) &&
+        !parallel.includes(own) &&
+        (aborted.some((old) => isRepeatOf(old, next)) || texts.includes(sqlText(next)))
       this.deadlock = deadlock
-    } else if (this.deadlock && this.isRetry?.(query) === true) this.deadlock = undefined
+    } else if (this.isRetry?.(query, transaction) === true) this.isRetry = undefined
+  }
+
+  /** Its last deadlock, unless it has got over it. `thrown` is the error with which it has ended. */
+  openDeadlock(thrown = ''): readonly LockWait[] | undefined {
+    return this.isRetry || /\bdeadlock\b|40P01/i.test(thrown) ? this.deadlock : undefined
   }
 }

@@ -18,6 +18,8 @@ const DIFFERENCES: Readonly<Record<IntendedDifference, string>> = {
     'a row changed while this statement waited for it. PostgreSQL may then check EXISTS, IN or LATERAL with other values than locksim. Lock the row in a separate statement first',
   'lock-in-condition':
     'PostgreSQL may take the advisory lock in WHERE for more rows than locksim, even for rows that it does not return. Select the rows in a WITH with LIMIT, and lock outside of it',
+  collation:
+    'locksim sorts these strings by their code, but PostgreSQL with a collation such as en_US locks the rows in another order. That can deadlock with code that sorts them itself. Let all jobs lock them with this ORDER BY',
   'applied-at-once':
     'a synchronous replica of locksim shows each commit at once. A real one does so only with synchronous_commit = remote_apply; without that, test with replication=asynchronous',
 }
@@ -51,9 +53,10 @@ export const watchReplies = (
         })
       }
     },
-    errorsOf(hold) {
-      const { codes = [], deadlock: cycle } = logs.get(hold) ?? {}
-      const deadlock = cycle?.map((wait) => ({
+    errorsOf(hold, thrown) {
+      const log = logs.get(hold)
+      const codes = log?.codes ?? []
+      const deadlock = log?.openDeadlock(thrown)?.map((wait) => ({
         ...wait,
         statement: oneLine(wait.statement),
       }))

@@ -1,8 +1,12 @@
-/** Notices where another plan of PostgreSQL's optimizer would lock or change other rows than the only plan of the model. */
+/** Notices where another plan of PostgreSQL's optimizer, or another collation, would lock or change other rows than the only plan of the model. */
 
 import type { Version } from '../../memory.ts'
 import { noteDifference } from '../request-notes.ts'
+import { isText } from '../values/types.ts'
+import type { Datum } from '../values/types.ts'
 import type { Join } from './joins.ts'
+import { rowOrder } from './ordering.ts'
+import type { KeyColumn } from './ordering.ts'
 import type { Evaluation } from './scope.ts'
 
 /** Called after an UPDATE or a DELETE of so many rows. */
@@ -33,4 +37,30 @@ export const noteChangedRow = (
     ),
   )
   if (isSearchedBy) noteDifference(running, 'stale-partner')
+}
+
+/** Roughly what en_US compares first: no case, no accents, and punctuation before digits. */
+const dictionaryKey = (text: string): string =>
+  text
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .replace(/[\p{P}\p{S}]/gu, ' ')
+    .toLowerCase()
+
+/** Called with sorted rows, before they are locked in this order. */
+export const noteLockOrder = (
+  { running }: Evaluation,
+  keys: readonly KeyColumn[],
+  sorted: readonly (readonly Datum[])[],
+): void => {
+  const texts = keys.filter(({ type }) => isText(type)).map(({ at }) => at)
+  if (texts.length === 0) return
+  const order = rowOrder(keys)
+  const rows = sorted.map((row) =>
+    row.map((one, at) =>
+      typeof one === 'string' && texts.includes(at) ? dictionaryKey(one) : one,
+    ),
+  )
+  if (rows.some((row, at) => order(rows[at - 1] ?? row, row) > 0))
+    noteDifference(running, 'collation')
 }

@@ -14,6 +14,7 @@ import type { RowSource } from './joins.ts'
 import { planLimits } from './limits.ts'
 import { distinctBy, rowIdentity, rowOrder } from './ordering.ts'
 import type { KeyColumn } from './ordering.ts'
+import { noteLockOrder } from './other-plans.ts'
 import { outputAt, planOutputs } from './outputs.ts'
 import type { PlannedOutput } from './outputs.ts'
 import { appliesTo, clauseText, lockMatch, planRowLocks } from './row-locks.ts'
@@ -135,6 +136,7 @@ const inOrder = (
   values: readonly Planned[],
   sortKeys: readonly KeyColumn[],
   distinctKeys: readonly KeyColumn[],
+  locks: readonly RangeLock[],
 ): EachRow => {
   const keys = [...sortKeys, ...distinctKeys]
   if (keys.length === 0) return (evaluation, visit) => input.each(evaluation, () => visit([]))
@@ -149,6 +151,12 @@ const inOrder = (
       return true
     })
     found.sort((left, right) => order(left.known, right.known))
+    if (locks.some(([, { ifLocked }]) => ifLocked === 'wait'))
+      noteLockOrder(
+        evaluation,
+        keys,
+        found.map(({ known }) => known),
+      )
     const kept =
       distinctKeys.length === 0 ? found : distinctBy(found, ({ known }) => identity(known))
     for (const { rows, known } of kept) {
@@ -228,8 +236,8 @@ export const planSelect = (scope: Scope, tree: Select, types: readonly Type[] = 
 
   const join = new Join([...from.parts, ...sets], filters)
   const input = isGrouped ? grouped(join, groupKeys, aggregates, having) : join
-  const eachRow = inOrder(input, values, sortKeys, distinctKeys)
   const locks = planRowLocks(scope, clauses, from.parts, filters)
+  const eachRow = inOrder(input, values, sortKeys, distinctKeys, locks)
   const output = lockedOutput(values.slice(0, targets.listed.length), locks, join)
   function* each(
     evaluation: Evaluation,
