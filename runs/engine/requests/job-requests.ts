@@ -75,7 +75,7 @@ export const jobsIn = (facts: readonly TraceEvent[]): readonly JobOfRun[] => {
   return jobs
 }
 
-const VALUES = /'[^']*'|[\w.+/=-]*[\d…][\w.+/=…-]*/g
+const VALUES = /'[^']*'|(?<![\w.+/=-])[\w.+/=-]*[\d…][\w.+/=…-]*/g
 
 /** The same for requests that differ only in their values. */
 export const shapeOfText = ({ text }: { readonly text: string }): string =>

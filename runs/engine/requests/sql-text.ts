@@ -22,8 +22,8 @@ const VALUE_MAX = 30
 const BRIEF_MAX = 100
 
 const UUID = /^([\da-f]{8})-[\da-f-]{27}$/
-/** Texts and quoted names stay as they are. */
-const PARTS = /'[^']*'|"[^"]*"|(?:\s|--[^\n]*|\/\*[^]*?\*\/)+|\$(\d+)/g
+/** Texts, quoted names and single spaces stay as they are. */
+const PARTS = /'[^']*'|"[^"]*"|(?! [^\s/-])(?:\s|--[^\n]*|\/\*[^]*?\*\/)+|\$(\d+)/g
 
 const literalOf = (value: unknown): string => {
   if (typeof value !== 'string') return 'NULL'

@@ -7,7 +7,7 @@ import type { Cursor } from './cursors.ts'
 import { passes } from './filters.ts'
 import type { Filter, JoinPartner } from './filters.ts'
 import { lookupIn } from './lookups.ts'
-import { columnsFrom, NO_ROW } from './scope.ts'
+import { columnsFrom, NO_ROW, restoreRows } from './scope.ts'
 import type { Evaluation, QueryPlan, Range, ReadRows, RowCheck } from './scope.ts'
 import { isVolatile, takesAdvisoryLock } from './terms.ts'
 
@@ -76,9 +76,9 @@ function* eachLocked(
   const select = (values: readonly Datum[]): void => {
     evaluation.rows[range.slot] = { columns: columnsFrom(range.columns, values) }
   }
-  const cursor = open(evaluation, function* (values) {
+  const cursor = open(evaluation, (values) => {
     if (moved.length > 0) select(values)
-    return yield* passes(evaluation, moved)
+    return passes(evaluation, moved)
   })
   for (let position = 0; ; position++) {
     const values = yield* cursor.rowAt(position)
@@ -86,6 +86,20 @@ function* eachLocked(
     select(values)
     if (!(yield* visit())) return false
   }
+}
+
+/** Not a closure, because V8 makes a prototype for each new generator function. */
+function* visitMatch(
+  evaluation: Evaluation,
+  filters: readonly Filter[],
+  visit: Visit,
+): Execution<boolean> {
+  if (!(yield* passes(evaluation, filters))) return true
+  // The visit replaces the rows that it locks or changes, but the loops go on with those of the snapshot.
+  const seen = [...evaluation.rows]
+  const goesOn = yield* visit()
+  restoreRows(evaluation, seen)
+  return goesOn
 }
 
 export class Join {
@@ -150,14 +164,9 @@ export class Join {
     const inner =
       depth === this.loops.length - 1 ? visit : () => this.loop(depth + 1, evaluation, visit)
     let isFound = false
-    function* found(): Execution<boolean> {
+    const found: Visit = () => {
       isFound = true
-      if (!(yield* passes(evaluation, filters))) return true
-      // The visit replaces the rows that it locks or changes, but the loops go on with those of the snapshot.
-      const seen = [...evaluation.rows]
-      const goesOn = yield* inner()
-      Object.assign(evaluation.rows, seen)
-      return goesOn
+      return visitMatch(evaluation, filters, inner)
     }
     if (part instanceof Join) {
       const goesOn = yield* part.each(evaluation, found)

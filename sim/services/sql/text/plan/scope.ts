@@ -280,10 +280,15 @@ export const columnsFrom = (
   values: readonly Datum[],
 ): Columns =>
   Object.fromEntries(
-    columns.flatMap(({ name }, at) =>
-      (values[at] ?? null) === null ? [] : [[name, values[at] as Value]],
-    ),
+    columns
+      .map(({ name }, at) => [name, values[at] ?? null] as const)
+      .filter((entry): entry is [string, Value] => entry[1] !== null),
   )
+
+/** Makes a copy of the current rows current again. `Object.assign` is slow for arrays. */
+export const restoreRows = ({ rows }: Evaluation, saved: readonly Row[]): void => {
+  for (let slot = 0; slot < saved.length; slot++) rows[slot] = saved[slot] as Row
+}
 
 /** The value of a column. A missing one is NULL, whatever objects inherit. */
 export const valueAt = (columns: Columns, name: string): Datum =>

@@ -19,7 +19,7 @@ import { outputAt, planOutputs } from './outputs.ts'
 import type { PlannedOutput } from './outputs.ts'
 import { appliesTo, clauseText, lockMatch, planRowLocks } from './row-locks.ts'
 import type { RangeLock } from './row-locks.ts'
-import { columnsOf } from './scope.ts'
+import { columnsOf, restoreRows } from './scope.ts'
 import type {
   Aggregates,
   ColumnUse,
@@ -160,7 +160,7 @@ const inOrder = (
     const kept =
       distinctKeys.length === 0 ? found : distinctBy(found, ({ known }) => identity(known))
     for (const { rows, known } of kept) {
-      Object.assign(evaluation.rows, rows)
+      restoreRows(evaluation, rows)
       if (!(yield* visit(known))) return
     }
   }
