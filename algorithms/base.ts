@@ -77,8 +77,8 @@ export interface AlgorithmBase<Needed extends Needs, Definitions extends Paramet
    */
   readonly name: string
   /**
-   * Its earlier name, which still selects its random plans, so that seeds and recorded verdicts
-   * stay valid.
+   * The name that selects its random plans: its earlier name, or that of the model that it is a copy
+   * of. Seeds and recorded verdicts then stay valid.
    */
   readonly drawnAs?: string
   /** One line for lists. */

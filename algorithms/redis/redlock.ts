@@ -104,7 +104,7 @@ export const redlock = defineAlgorithm({
   needs: { redis: 5 },
   scales: 'redis',
   parameters: PARAMETERS,
-  services: ({ delayedRestart, ttlMs }) =>
+  services: ({ delayedRestart, ttlMs }): Record<string, Record<string, number>> =>
     // A key lives until its last ms is over, so a ms more than the TTL.
     delayedRestart ? { redis: { delayedRestartMs: ttlMs + 1 } } : {},
   gives: ({ tokenCounter }) => ({ token: tokenCounter, validity: true }),

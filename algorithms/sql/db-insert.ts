@@ -65,7 +65,7 @@ export const dbInsert = defineAlgorithm({
     const { sql } = me.services
     const owner = me.token()
     if (inTransaction) return yield* insertInTransaction(me, owner, statementTimeoutMs)
-    const columns = ownerColumn ? { owner } : {}
+    const columns: Record<string, string> = ownerColumn ? { owner } : {}
     const inserted = yield* runStatement(sql, me.session, (connection) =>
       connection.insert(TABLE, me.lock, columns, statementTimeoutMs),
     )

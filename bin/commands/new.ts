@@ -1,4 +1,4 @@
-/** `new`: writes a model of a lock with its test, the module that runs a real lock or job, or the check for CI. */
+/** `new`: writes a model of a lock with its test, a copy of a built-in one, the module that runs a real lock or job, or the check for CI. */
 
 import type { Workflow } from '../../runs/commands/new/create-ci.ts'
 import { createLock } from '../../runs/commands/new/create-model.ts'
@@ -21,6 +21,7 @@ import { warn } from '../../runs/engine/plan/warn.ts'
 import { warningsOfCheck } from '../../runs/output/operation-warnings.ts'
 
 interface NewOptions {
+  readonly from?: string
   readonly real?: string
   readonly job?: string
   readonly ci?: string | true
@@ -161,12 +162,42 @@ const setUpCi = async (lock: string, options: NewOptions, io: Io): Promise<numbe
   return EXIT.held
 }
 
+/** The options that `--from` cannot be used with, and why. */
+const NOT_WITH_FROM = [
+  ['real', 'it copies a model, and --real tests real code'],
+  ['job', 'it copies a model, and --job tests real code'],
+  ['ci', 'write the copy first, then record it with `npx locksim new --ci`'],
+  ['js', 'the copy is TypeScript, which locksim runs in any project without a compiler'],
+] as const
+
+/** `--from`: returns the exit code. */
+const writeCopy = async (
+  name: string | undefined,
+  from: string,
+  { dir: folder = '.', json = false }: NewOptions,
+  io: Io,
+): Promise<number> => {
+  const { createCopy } = await import('../../runs/commands/new/copy/create-copy.ts')
+  const created = createCopy({ name, from, folder })
+  if (json) writeJson(newJson(created), io)
+  else
+    writeLines(
+      [`${created.files[0]}  a copy of ${from}, for you to change`, ...nextLines(created.next)],
+      io,
+    )
+  return EXIT.held
+}
+
 export const command = defineCommand<NewOptions>({
   example:
-    'npx locksim new --real ./my-lock.ts\nnpx locksim new --real ./locks.ts#withJobLock\nnpx locksim new --real redlock\nnpx locksim new --job ./bank.ts#withdraw\nnpx locksim new my-lock\nnpx locksim new --ci ./my-lock.sim.ts',
+    'npx locksim new --real ./my-lock.ts\nnpx locksim new --real ./locks.ts#withJobLock\nnpx locksim new --real redlock\nnpx locksim new --job ./bank.ts#withdraw\nnpx locksim new my-lock\nnpx locksim new my-lock --from redlock\nnpx locksim new --ci ./my-lock.sim.ts',
   declare(command) {
     command
       .argument('[name]', 'name of the lock, e.g. my-lock')
+      .option(
+        '--from <model>',
+        'copy a built-in model to change it, e.g. redlock (see `npx locksim list algorithms`)',
+      )
       .option(
         '--real <file or package>',
         'test real code on Redis or PostgreSQL: your own file (./file.ts#name chooses the function), or a package such as redlock; without it, a model is written',
@@ -194,7 +225,11 @@ export const command = defineCommand<NewOptions>({
       .addHelpText('after', '\nNo file that you wrote is ever overwritten.')
   },
   async run([name], options, io) {
-    const { real, job, ci, service, dir, js = false, json = false } = options
+    const { from, real, job, ci, service, dir, js = false, json = false } = options
+    for (const [flag, why] of from === undefined ? [] : NOT_WITH_FROM) {
+      if (options[flag] !== undefined)
+        throw new InputError(`--from cannot be used with --${flag}: ${why}`)
+    }
     if (job !== undefined && real !== undefined)
       throw new InputError(
         'use either --job, which tests the data of an operation, or --real, which tests a lock',
@@ -219,6 +254,7 @@ export const command = defineCommand<NewOptions>({
         "--service needs --ci; a module says it with `export const locksim = { service: { persistence: 'always' } }`",
       )
     }
+    if (from !== undefined) return writeCopy(name, from, options, io)
     const what = real ?? job
     if (what !== undefined)
       return writeReal(

@@ -5,7 +5,19 @@ import '../user-code/load/node-host.ts'
 // To define a lock or a commit protocol.
 export { defineAlgorithm, defineProtocol } from '../user-code/load/defined-at.ts'
 export { count, duration, flag, isProtocol, oneOf } from '#algorithms'
-export { all, clock, monotonic, note, post, race, receive, sleep, spawn, stop } from '#sim'
+export {
+  all,
+  clock,
+  majorityOf,
+  monotonic,
+  note,
+  post,
+  race,
+  receive,
+  sleep,
+  spawn,
+  stop,
+} from '#sim'
 
 // To test a whole operation.
 export { isOperation } from '#algorithms'
@@ -47,7 +59,7 @@ export type {
   FlagParameter,
   ParameterValues,
 } from '#algorithms'
-export type { Effect, Mailbox, Origin, Process, Reply, Task } from '#sim'
+export type { Decision, Effect, Mailbox, Origin, Process, Reply, Task } from '#sim'
 
 // The services that a lock uses: their clients, and their data for `holders`.
 export {
@@ -78,6 +90,7 @@ export type {
   HazelcastClient,
   MemcachedClient,
   MemcachedRing,
+  ParticipantStub,
   RedisClient,
   ServerView,
   ServiceClients,
@@ -86,6 +99,7 @@ export type {
   SqlConnection,
   SqlPool,
   SqlRow,
+  StageReply,
   ZooKeeperClient,
   ZooKeeperEvent,
   ZooKeeperSession,

@@ -7,8 +7,8 @@ import { declared, fieldsOf, sourceAt } from './fields.ts'
 /** The exports of `locksim`, functions before types. A name that is not here cannot be exported. */
 const GROUPS: Readonly<Record<string, string>> = {
   'Write a lock': `
-    defineAlgorithm defineProtocol isProtocol duration count flag oneOf clock monotonic sleep all race spawn stop post receive note
-    Algorithm AnyAlgorithm Protocol Client Coordinator Outsider Grant Gives Due Claim Needs Fencing ReleaseOutcome
+    defineAlgorithm defineProtocol isProtocol duration count flag oneOf clock monotonic sleep all race spawn stop post receive note majorityOf
+    Algorithm AnyAlgorithm Protocol Client Coordinator Decision Outsider Grant Gives Due Claim Needs Fencing ReleaseOutcome
     Process Effect Task Mailbox Reply Origin DurationParameter CountParameter FlagParameter ChoiceParameter ParameterValues`,
   'Test an operation': `isOperation JobResult`,
   'Who holds the lock': `
@@ -17,7 +17,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Clients of the services': `
     ServiceClients RedisClient SqlClient SqlPool SqlConnection SqlRow ZooKeeperClient ZooKeeperSession ZooKeeperEvent ZooKeeperStat
     EtcdClient EtcdSession EtcdWatch EtcdEvent EtcdKeyValue ConsulClient HazelcastClient DynamoDbClient DynamoDbTable DynamoDbItem
-    MemcachedClient MemcachedRing`,
+    MemcachedClient MemcachedRing ParticipantStub StageReply`,
   'Write a service': `
     defineService ok refused services
     Service ServerConfig Input RequestInput Connection Outbox Port StubEnvironment Disk`,
