@@ -1,7 +1,9 @@
-/** `run` with several locks: a table. If one lock cannot be run, the others still are. */
+/** `run` with several locks. If one lock cannot be run, the others still are. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isLiveness } from '#checkers'
 import { SimulationError } from '#sim'
+import { faultNames } from '../../runs/explain/shrink/short-cause.ts'
 import { planFor } from '../../runs/plans/random/request.ts'
 import { whyNoFencing } from '../../runs/engine/plan/fencing.ts'
 import { repeatLine } from '../../runs/engine/plan/repeat.ts'
@@ -9,15 +11,18 @@ import type { RunRequest } from '../../runs/engine/plan/repeat.ts'
 import { parametersOf } from '../../runs/engine/plan/resolve.ts'
 import { notRunJson, runJson, runsJson } from '../../runs/output/json/run-json.ts'
 import type { RunJson } from '../../runs/output/json/run-json.ts'
+import { runsBrief } from '../../runs/output/text/runs-brief.ts'
+import type { ListedFailure } from '../../runs/output/text/runs-brief.ts'
 import { runTable } from '../../runs/output/text/table.ts'
 import type { TableRow } from '../../runs/output/text/table.ts'
-import { EXIT, worstOf } from '../../runs/engine/run/outcome.ts'
-import type { ExitCode } from '../../runs/engine/run/outcome.ts'
+import { EXIT, mainViolation, worstOf } from '../../runs/engine/run/outcome.ts'
+import type { ExitCode, Outcome } from '../../runs/engine/run/outcome.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
+import type { RunResult } from '../../runs/engine/run/run-plan.ts'
 import { withPlan } from '../failure.ts'
 import { writeJson } from '../terminal/io.ts'
 import type { Io } from '../terminal/io.ts'
-import { answerSafely } from './search-similar.ts'
+import { answerSafely, searchSimilar } from './search-similar.ts'
 import { dryRunIfUntrusted } from './show-run.ts'
 import { styleOf, writePage } from '../terminal/paint.ts'
 
@@ -26,15 +31,34 @@ const lacksTokens = (algorithm: AnyAlgorithm, { fencing }: RunRequest): boolean 
   fencing !== undefined &&
   whyNoFencing(algorithm, parametersOf(algorithm, {}), fencing) !== undefined
 
+/** The worst violation of safety and that of liveness, each with its own cause. */
+const findFailures = async (
+  row: TableRow & { readonly outcome: Outcome },
+  { plan, landed, setup }: RunResult,
+  asked: string | undefined,
+): Promise<readonly ListedFailure[]> => {
+  const ran = { plan, landed, setup }
+  const failures: ListedFailure[] = []
+  for (const ofLiveness of [false, true]) {
+    const broken = row.outcome.broken.filter((one) => isLiveness(one.guarantee) === ofLiveness)
+    const guarantee = mainViolation({ ...row.outcome, broken, undocumented: [] }, asked)?.guarantee
+    if (guarantee === undefined) continue
+    const ended = await searchSimilar(row.algorithm, 'shortCause', ran, guarantee)
+    failures.push({ row, guarantee, cause: 'answer' in ended ? ended.answer : faultNames(ran) })
+  }
+  return failures
+}
+
 /** Runs each lock and returns the worst exit code. */
 export const runMany = async (
   locks: readonly AnyAlgorithm[],
   request: RunRequest,
-  { json, everyLock }: { readonly json: boolean; readonly everyLock: boolean },
+  { json, full, everyLock }: Readonly<Record<'json' | 'full' | 'everyLock', boolean>>,
   io: Io,
 ): Promise<number> => {
   const codes: ExitCode[] = []
   const rows: TableRow[] = []
+  const failures: ListedFailure[] = []
   const values: (RunJson | ReturnType<typeof notRunJson>)[] = []
 
   for (const algorithm of locks) {
@@ -57,8 +81,12 @@ export const runMany = async (
       const result = await answerSafely({ ...ran, asked: request.guarantee }, 'defects')
       const { answer: outcome } = result
       // If every lock was run, those that are wrong on purpose do not count.
-      if (!everyLock || algorithm.canary !== true) codes.push(outcome.exitCode)
-      rows.push({ algorithm, plan, verdicts: result.verdicts, outcome, repeat })
+      const counts = !everyLock || algorithm.canary !== true
+      if (counts) codes.push(outcome.exitCode)
+      const row = { algorithm, plan, verdicts: result.verdicts, outcome, repeat }
+      if (counts && !json && !full)
+        failures.push(...(await findFailures(row, ran, request.guarantee)))
+      rows.push(row)
       values.push(runJson(result))
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error
@@ -70,6 +98,7 @@ export const runMany = async (
   }
   const exitCode = codes.length === 0 ? EXIT.inconclusive : worstOf(codes)
   if (json) writeJson(runsJson(exitCode, values), io)
-  else writePage(runTable(rows, styleOf(io)), io)
+  else if (full) writePage(runTable(rows, styleOf(io)), io)
+  else writePage(runsBrief({ rows, failures, request }, styleOf(io)), io)
   return exitCode
 }

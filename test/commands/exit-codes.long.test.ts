@@ -71,7 +71,7 @@ describe('a store that checks tokens, for a lock that gives none', () => {
   })
 
   it('is skipped in a run of every lock', async () => {
-    const { out } = await locksim('run --scenario calm --fencing all')
+    const { out } = await locksim('run --scenario calm --fencing all --full')
     expect(out).toMatch(/^redis-set-px +skipped: it gives no fencing tokens$/m)
     expect(out).toMatch(/^etcd-mutex .* held$/m)
   })

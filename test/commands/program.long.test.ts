@@ -48,6 +48,7 @@ describe('locksim run', () => {
     ['run db-for-update --scenario crash-restart', COLUMNS_MIN],
     ['run redlock --scenario gc-pause --full', COLUMNS_MIN],
     ['run --scenario pause', COLUMNS_MIN],
+    ['run --scenario pause --full', COLUMNS_MIN],
     ['describe redlock --seeds 2 --workers 1', COLUMNS_MIN],
     ['list', COLUMNS_MIN],
     ['fuzz --help', COLUMNS_MIN],
@@ -102,7 +103,7 @@ describe('locksim run', () => {
   })
 
   it('runs every lock under drawn faults as a table, and as a list with --json', async () => {
-    const { out } = await locksim('run --seed 7')
+    const { out } = await locksim('run --seed 7 --full')
     expect(out).toContain('redlock')
     const { runs: list } = JSON.parse((await locksim('run --seed 7 --json')).out) as {
       runs: { algorithm: string }[]

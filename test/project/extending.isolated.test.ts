@@ -270,7 +270,7 @@ describe('a new checker', () => {
 
   it('has a row in the table of one lock, and a column in that of several', async () => {
     expect((await locksim('matrix redlock --seeds 1 --workers 1')).out).toMatch(/^brevity /m)
-    const { out } = await locksim('run redlock redis-set-px --scenario calm')
+    const { out } = await locksim('run redlock redis-set-px --scenario calm --full')
     expect(unwrapped(out)).toContain('br brevity')
   })
 

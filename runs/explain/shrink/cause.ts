@@ -44,7 +44,7 @@ interface Limits {
 }
 
 /** Work that takes longer than the lease violates guarantees without any fault. */
-const workWords = (
+export const workWords = (
   { workload }: Plan,
   { leaseMs, holdMaxMs, ownWorkMs }: Limits,
 ): readonly string[] => {
@@ -81,7 +81,7 @@ const faultsNeeded = (
   return suffice ? needed : plan.faults
 }
 
-const limitsOf = (algorithm: AnyAlgorithm, plan: Plan): Limits => {
+export const limitsOf = (algorithm: AnyAlgorithm, plan: Plan): Limits => {
   const parameters = parametersOf(algorithm, plan.parameters) as never
   const leaseMs = leaseMsOf(algorithm, parameters)
   return {

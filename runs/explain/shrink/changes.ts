@@ -77,7 +77,8 @@ export const amountsOfClocks = (plan: Plan): readonly Amount[] =>
     })),
   )
 
-const nounOf = (fault: AnyFaultPlan): string => faultKinds[fault.kind].noun?.(fault) ?? fault.kind
+export const nounOf = (fault: AnyFaultPlan): string =>
+  faultKinds[fault.kind].noun?.(fault) ?? fault.kind
 
 /** `the partition`; `the second partition` if there are several. */
 const nameIn = (faults: readonly AnyFaultPlan[], index: number): string => {

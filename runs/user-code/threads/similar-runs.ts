@@ -6,6 +6,7 @@ import { answerRun } from '../../explain/answer/run-answer.ts'
 import type { AnswerOptions, RunToAnswer } from '../../explain/answer/run-answer.ts'
 import { diagnose } from '../../explain/diagnosis/diagnose.ts'
 import { endsLike } from '../../explain/diagnosis/observe-run.ts'
+import { findNearbySeed } from '../../plans/random/nearby-seed.ts'
 import { planFor } from '../../plans/random/request.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import {
@@ -18,6 +19,7 @@ import { withRecall } from '../../engine/run/recall.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { causeOf } from '../../explain/shrink/cause.ts'
 import { closestHeld } from '../../explain/shrink/closest.ts'
+import { findShortCause } from '../../explain/shrink/short-cause.ts'
 import { breaks, failsWhere, shrink } from '../../explain/shrink/shrink-plan.ts'
 import type { ShrinkOptions } from '../../explain/shrink/shrink-plan.ts'
 import { runForStory } from '../../explain/story/rerun.ts'
@@ -31,7 +33,9 @@ export const SEARCHES = {
   answer: (algorithm: AnyAlgorithm, run: RunToAnswer, options: AnswerOptions) =>
     withRecall(algorithm, () => answerRun({ ...run, algorithm }, options)),
   closest: closestHeld,
+  nearbySeed: findNearbySeed,
   plan: planFor,
+  shortCause: findShortCause,
   story: (algorithm: AnyAlgorithm, plan: Plan) => runForStory(plan, algorithm),
   async smallest(algorithm: AnyAlgorithm, plan: Plan, goal: ShrinkGoal, options: ShrinkOptions) {
     if ('predicate' in goal)

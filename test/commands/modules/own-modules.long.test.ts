@@ -111,7 +111,7 @@ describe('a path where a name goes', () => {
   })
 
   it('stands beside names in a table', async () => {
-    const { out } = await locksim(['run', LOCK, 'redlock', '--scenario', 'gc-pause'])
+    const { out } = await locksim(['run', LOCK, 'redlock', '--scenario', 'gc-pause', '--full'])
     expect(out).toMatch(/^my-lock +/m)
     expect(out).toMatch(/^redlock +/m)
     expect(out).toContain(`  npx locksim run ${LOCK} --scenario gc-pause --seed 0`)

@@ -1,0 +1,163 @@
+/** One run of each of several locks on one screen: how many failed, the fault and the harm of each, the others, and the next command. */
+
+import { countOf } from '#checkers'
+import type { RunRequest } from '../../engine/plan/repeat.ts'
+import { listed } from '../../engine/plan/wrap.ts'
+import { wordsFor } from '../../engine/workloads/index.ts'
+import { aboutOf, signed, signLegend, signOfOutcome, signOfViolated } from '../verdict-signs.ts'
+import type { Sign } from '../verdict-signs.ts'
+import { harmWords } from './harm-words.ts'
+import { fitsScreen, hanging, indented, pageOf } from './style.ts'
+import type { Style } from './style.ts'
+import type { TableRow } from './table.ts'
+
+/** The worst violation of safety in the run of a lock, or that of liveness. */
+export interface ListedFailure {
+  readonly row: TableRow
+  readonly guarantee: string
+  /** The names of the faults that it needs. */
+  readonly cause: readonly string[]
+}
+
+interface Runs {
+  readonly rows: readonly TableRow[]
+  readonly failures: readonly ListedFailure[]
+  readonly request: RunRequest
+}
+
+/** A line about one lock. */
+interface Entry {
+  readonly sign: Sign
+  readonly name: string
+  readonly text: string
+}
+
+/** With more locks than this, those that did not fail are only counted. */
+const NAMED_MAX = 8
+
+/** With less room beside the names, they are not aligned. */
+const TEXT_COLUMNS_MIN = 40
+
+/** What is said of the other locks, in this order. */
+const OTHERS: readonly (readonly [Sign, string])[] = [
+  ['good', 'held'],
+  ['aside', 'violated only undocumented guarantees'],
+  ['unsure', 'inconclusive'],
+  ['skipped', 'skipped'],
+]
+
+const signOfRow = (row: TableRow): Sign =>
+  'outcome' in row ? signOfOutcome(row.outcome) : 'skip' in row ? 'skipped' : 'failed'
+
+const failureEntry = ({ row, guarantee, cause }: ListedFailure): Entry => ({
+  sign: signOfViolated([guarantee]),
+  name: row.algorithm.name,
+  text: `${cause.join(' + ') || 'no fault needed'}: ${harmWords(guarantee)}`,
+})
+
+const otherText = (row: TableRow): string => {
+  if ('skip' in row) return `skipped: ${row.skip}`
+  if ('error' in row) return row.error.split('\n')[0] ?? ''
+  const { undocumented, whyInconclusive } = row.outcome
+  const texts = [
+    ...whyInconclusive.slice(0, 1).map((why) => `inconclusive: ${why}`),
+    ...undocumented.slice(0, 1).map((one) => `violated ${one.guarantee} (undocumented)`),
+  ]
+  return texts.join('; ') || 'held'
+}
+
+const alignedLines = (entries: readonly Entry[], style: Style): readonly string[] => {
+  const width = Math.max(...entries.map(({ name }) => name.length))
+  const isNarrow = style.columns - width < TEXT_COLUMNS_MIN
+  return entries.flatMap(({ sign, name, text }) =>
+    isNarrow
+      ? hanging(`${signed(sign, style)} `, `${name}  ${text}`, style)
+      : hanging(`${signed(sign, style)} ${name.padEnd(width)}  `, text, style),
+  )
+}
+
+/** Locks with the same fault and harm share an entry. */
+const groupedLines = (entries: readonly Entry[], style: Style): readonly string[] =>
+  [...new Map(entries.map(({ text, sign }) => [text, sign]))].flatMap(([text, sign]) => {
+    const names = entries.filter((one) => one.text === text).map(({ name }) => name)
+    return hanging(`${signed(sign, style)} `, `${text} (${listed(names)})`, style)
+  })
+
+const headline = ({ rows, request }: Runs, failed: number): string => {
+  const { scenario, under, plan, seed = plan?.seed ?? 0 } = request
+  const [noun = 'lock', another] = new Set(rows.map(({ algorithm }) => wordsFor(algorithm).noun))
+  const all = countOf(rows.length, another === undefined ? noun : 'lock')
+  const faults = scenario ?? under ?? (plan === undefined ? 'random faults' : 'this plan')
+  const errors = rows.filter((row) => 'error' in row).length
+  const notRun = errors === 0 ? '' : `; ${errors} ended with an error`
+  return `${failed} of ${all} failed under ${faults} with seed ${seed}${notRun}.`
+}
+
+/** The counts of the locks without a line. A violation among them is that of a canary. */
+const countLines = (rows: readonly TableRow[], style: Style): readonly string[] => {
+  const counts = OTHERS.map(
+    ([sign, words]) => [rows.filter((row) => signOfRow(row) === sign).length, words] as const,
+  )
+  const canaries = counts.reduce((left, [count]) => left - count, rows.length)
+  const texts = [...counts, [canaries, 'broken on purpose'] as const]
+    .filter(([count]) => count > 0)
+    .map(([count, words]) => `${count} ${words}`)
+  return texts.length === 0 ? [] : hanging('others: ', listed(texts), style)
+}
+
+const closingLines = ({ rows, failures, request }: Runs, style: Style): readonly string[] => {
+  const { dim } = style.paint
+  const [next] = [
+    ...rows.filter((row) => 'error' in row),
+    ...failures.map(({ row }) => row),
+    ...rows.filter((row) => signOfRow(row) !== 'good'),
+    ...rows,
+  ].filter((row) => 'repeat' in row)
+  const caveat =
+    request.scenario === undefined && request.plan === undefined
+      ? 'each lock meets different faults; `matrix` compares locks'
+      : 'one run is evidence, not proof; `matrix` makes many'
+  return [
+    ...hanging(dim('note:   '), caveat, style),
+    ...hanging(dim('more:   '), '--full shows every lock and guarantee', style),
+    ...(next === undefined ? [] : [`${dim('next:')}   ${next.repeat}`]),
+  ]
+}
+
+/** The page. To fit the screen, it drops the legend and blank lines, or merges equal lines. No failure is left out. */
+export const runsBrief = (runs: Runs, style: Style): string => {
+  const { rows, failures } = runs
+  const others = rows.filter((row) => !failures.some((failure) => failure.row === row))
+  const named = others.filter((row) => rows.length <= NAMED_MAX || 'error' in row)
+  const counted = others.filter((row) => !named.includes(row))
+  const failed = failures.map(failureEntry)
+  const entries = [
+    ...failed.filter(({ sign }) => sign === 'unsafe'),
+    ...failed.filter(({ sign }) => sign !== 'unsafe'),
+    ...named.map((row) => ({
+      sign: signOfRow(row),
+      name: row.algorithm.name,
+      text: otherText(row),
+    })),
+  ]
+  const signs = failed.map(({ sign }) => sign)
+  const legend = listed(signLegend(signs, style, { about: aboutOf(failures).slice(0, 1) }))
+  const page = (lines: readonly string[], isDense = false): string =>
+    [
+      indented(0, headline(runs, rows.length - others.length), style, style.paint.strong),
+      lines,
+      [
+        ...(isDense || legend === '' ? [] : indented(0, legend, style, style.paint.dim)),
+        ...countLines(counted, style),
+        ...closingLines(runs, style),
+      ],
+    ]
+      .filter((part) => part.length > 0)
+      .map(pageOf)
+      .join(isDense ? '' : '\n')
+  const [aligned, grouped] = [alignedLines(entries, style), groupedLines(entries, style)]
+  return (
+    [page(aligned), page(aligned, true), page(grouped)].find((one) => fitsScreen(one, style)) ??
+    page(grouped, true)
+  )
+}
