@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { unwrapped } from '../../answers/answer-of.ts'
 import { expectToWork, readersProject } from '../../support/helpers/follow-page.ts'
 import { blocksOf } from '../../support/helpers/markdown.ts'
@@ -109,4 +109,14 @@ describe('somebody who has followed the README', () => {
     expect(text).toMatch(new RegExp(`^! ${answer} .* html: report/index.html `))
     expect(read(project.folder, 'report/index.html')).toContain(answer)
   })
+})
+
+it('somebody who has changed a copy of Redlock as in the README sees the defect, and can replay it', () => {
+  const project = readersProject([])
+  onTestFinished(() => project.remove())
+  const ended = expectToWork(project, 'README.md', 'Try your own variant')
+  expect(ended.get('npx locksim check counterexamples')?.out).toMatch(
+    /new defect.*my-lock\.ts:\d+/s,
+  )
+  expect([...ended.values()].at(-1)?.out).toMatch(/^✗ my-lock: /)
 })
