@@ -14,3 +14,10 @@ export type {
   IntendedDifference,
   StallPoints,
 } from './services/sql/text/requests.ts'
+export { redisKeysOf } from './services/redis/log-command.ts'
+export type { Caller, KeyAccess, ServerLog } from './services/server-log.ts'
+export { ERRORS as SQL_ERRORS } from './services/sql/statements.ts'
+export type { Statement as SqlStatement } from './services/sql/statements.ts'
+export type { Expression as SqlExpression, Where as SqlWhere } from './services/sql/values.ts'
+export type { Transaction as EtcdTransaction } from './services/etcd/protocol.ts'
+export type { DynamoDbRequest } from './services/dynamodb.ts'

@@ -51,7 +51,7 @@ const repeatLine = (names: Names, { runs, seed }: DiffResult, request: DiffReque
 const reportInput = (result: DiffResult, names: Names, opened: OpenVersions) => {
   const { sums, found, changes, versions, operations } = result
   const named = withNames(
-    { sums, found: found.map(withRemedy), changes, ...given({ operations }) },
+    { sums, found: found.map((one) => withRemedy(one)), changes, ...given({ operations }) },
     opened,
   )
   const stories = new Map(

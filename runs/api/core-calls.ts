@@ -17,6 +17,7 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
   fact: true,
   step: true,
   requested: true,
+  log: true,
   stopNoticed: true,
   deadline: true,
   until: true,

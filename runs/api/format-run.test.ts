@@ -23,7 +23,7 @@ describe('formatRun', () => {
     const result = run(plan, { record: (event) => events.push(event) })
     const told = formatRun(result)
     expect(told).toMatch(/^~ redlock: /)
-    expect(told).toContain('▶ client-1 is paused for 15,000 ms')
+    expect(told).toContain('▶ client-1 is paused for 15 s')
     expect(told).toMatch(/\nagain: npx locksim run redlock --plan '\{.*"seed":3.*\}'\n$/)
     expect(formatRun(result, { events })).toBe(told)
   })

@@ -63,7 +63,7 @@ export const clock = defineFault<Plan>({
   past(plan) {
     const { node, at, forMs, jumpMs, driftPpm, slewPpm } = plan
     if (jumpMs !== undefined) {
-      return `the wall clock of ${node} was set ${jumpMs < 0 ? 'back' : 'forward'} by ${durationWords(Math.abs(jumpMs))}${forMs === undefined ? ` ${whenWords(at, node)}` : lastingWords(plan, node)}`
+      return `the wall clock of ${node} was set ${jumpMs < 0 ? 'back' : 'forward'} by ${durationWords(Math.abs(jumpMs))}${forMs === undefined ? ` ${whenWords(at, node)}`.replace(/^ \d/, ',$&') : lastingWords(plan, node)}`
     }
     const how =
       driftPpm === undefined

@@ -1,6 +1,7 @@
 /** The interface of a machine for real code that implements a protocol itself: byte streams to servers, alarms, and a way to exit. */
 
 import type { Effect, Mailbox, Origin, Process, Reply, Waiter } from '../kernel/index.ts'
+import type { ServerLog } from './server-log.ts'
 
 /** One TCP connection, for the process that opened it. It is not reopened after it breaks. */
 export interface Socket {
@@ -59,6 +60,8 @@ export interface Machine {
   readonly memory: Memory
   /** Whether the run is recorded in a full trace with lines of code. */
   readonly isTraced: boolean
+  /** @internal Set while a run is explained. */
+  readonly serverLog?: ServerLog | undefined
   /** A new connection to a server of this service, not open yet. `ended` is called when the server has closed it or crashed. */
   socket(service: string, server: number, ended: () => void): Socket
   /** Index of the service's leader as this client knows it. */

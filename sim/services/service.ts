@@ -13,6 +13,7 @@ import type {
   Task,
 } from '../kernel/index.ts'
 import type { Wire } from './machine.ts'
+import type { ServerLog } from './server-log.ts'
 
 /**
  * One connection of one client process to one server. Compared by identity. A client that restarts after a crash has new connections; a
@@ -139,6 +140,8 @@ export interface ServerConfig<Options> {
   readonly refuses?: Refuses | undefined
   /** @internal Always 0 if left out. */
   readonly stalls?: Stalls | undefined
+  /** @internal Set while a run is explained. */
+  readonly serverLog?: ServerLog | undefined
 }
 
 /** The client's end of a connection to one server. The typed client of a service uses it. */

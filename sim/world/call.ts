@@ -3,6 +3,7 @@
 import type { Origin, Reply, Target, Traffic, Waiter } from '../kernel/index.ts'
 import { assert, CONNECTION_RESET, ok, refused, TIMEOUT } from '../kernel/index.ts'
 import type { RequestInput } from '../services/index.ts'
+import type { Caller } from '../services/server-log.ts'
 import type { ClientConnection } from './connection.ts'
 import { mixBody, operationOf } from './digest.ts'
 import type { Link } from './network.ts'
@@ -39,7 +40,7 @@ export class Call implements Target, RequestInput<unknown> {
   private readonly world: World
   /** The line of the lock's code that sent it, if known. */
   readonly source: string | undefined
-  private readonly waiter: Waiter
+  private readonly waiter: Waiter & { readonly caller?: Caller }
   private readonly tag: number
   private readonly deadlineMs: number
   private readonly incarnation: number
@@ -93,7 +94,7 @@ export class Call implements Target, RequestInput<unknown> {
     const { connection } = this
     const { node, server } = connection
     assert(node.up, 'a node that is down sends nothing', node.name)
-    this.world.config.observer.requested?.(this.origin)
+    this.world.config.observer.requested?.(this.origin, connection, this.waiter.caller)
     this.recordSent('request-sent', this.asker(), server.node, this.body)
     if (connection.broken) {
       this.settled = true

@@ -28,6 +28,10 @@ export class WorldMachine implements Machine {
     return this.world.config.namesLines === true
   }
 
+  get serverLog(): Machine['serverLog'] {
+    return this.world.config.serverLog
+  }
+
   get memory(): Memory {
     return this.node.process.memory
   }

@@ -145,7 +145,8 @@ export class Server implements Outbox {
       this.refusing.length > 0 && this.refusing.some((each) => each(error, connection, isState))
     const stalls: Stalls = (point, connection) =>
       this.stalling.reduce((ms, each) => ms + each(point, connection), 0)
-    this.config = { index, size, options, choice, wallMs, writeMs, refuses, stalls }
+    const { serverLog } = world.config
+    this.config = { index, size, options, choice, wallMs, writeMs, refuses, stalls, serverLog }
     this.lose()
     this.alarm = new Alarm(world.kernel, node, which, () => this.ring())
     if (service.wakeAtWallMs !== undefined) {

@@ -12,7 +12,8 @@ import type {
 import type { Latency } from './network.ts'
 import type { ClockConfig } from './node.ts'
 import type { Server } from './server.ts'
-import type { Input, RequestInput } from '../services/index.ts'
+import type { Connection, Input, RequestInput } from '../services/index.ts'
+import type { Caller, ServerLog } from '../services/server-log.ts'
 
 /** Receives the events of a run. */
 export interface Observer {
@@ -26,7 +27,7 @@ export interface Observer {
   /** A server's data changed, and the same input goes on to change them. `changed` follows. No fact may be stated before that. */
   changing?(server: Server, cause: RevokeCause, by: Origin | undefined): void
   /** A client or a job sends a request. */
-  requested?(by: Origin): void
+  requested?(by: Origin, connection: Connection, caller: Caller | undefined): void
   /** A server whose lease ends are compared is about to handle a request. The function that this returns is called afterwards. */
   handling?(server: Server, by: Origin): (() => void) | undefined
   /** A server sends a reply. `source` is the line that sent the request, if the run names lines. */
@@ -70,6 +71,7 @@ export interface WorldConfig {
   readonly namesLines?: boolean
   /** The line of a model's code that is running, e.g. `my-lock.ts:12`. Called for each request. */
   readonly lineNow?: (() => string | undefined) | undefined
+  readonly serverLog?: ServerLog | undefined
   readonly extraRequest?: ExtraRequest | undefined
   /** Messages that a link loses stay lost, and messages can overtake each other: there are no TCP connections. */
   readonly datagrams?: boolean

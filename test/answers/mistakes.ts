@@ -5,6 +5,7 @@ import { namesOf, unwrapped } from './answer-of.ts'
 import type { Answer } from './answer-of.ts'
 import { isBrokenLock, stopsAtDefect } from './known/truth.ts'
 import type { Truth } from './known/truth.ts'
+import { misplacedSteps, unshownLimits } from './story-order.ts'
 
 const wordsOf = (...lists: readonly (string | undefined)[]): readonly string[] =>
   lists.flatMap((list) => list?.split(' ') ?? [])
@@ -65,6 +66,8 @@ export const mistakesIn = (truth: Truth, answer: Answer): readonly string[] => {
   const mistakes = [
     ...inDefects(truth, answer),
     ...inLimits(truth, answer),
+    ...answer.defects.flatMap(({ evidence }) => misplacedSteps(evidence)),
+    ...unshownLimits(screen),
     ...lacking('the first line', firstLineFor(truth), [screen]),
     ...lacking('the screen', truth.shows, [unwrapped(screen)]),
     ...lacking('the repair', truth.fix, repairsIn(truth, answer)),

@@ -121,7 +121,7 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
   return {
     ...outcome,
     // The remedy of a checker may not fit the cause, so it is only the last resort.
-    findings: found.map((one, index) => (index === 0 ? withRemedy(one) : one)),
+    findings: found.map((one, index) => (index === 0 ? withRemedy(one, result.algorithm) : one)),
     assumed: { service, ...assumedWorkOf(result.algorithm) },
     warnings,
     inputs: result.algorithm.realCode?.inputs,

@@ -90,6 +90,23 @@ export interface Repair {
   readonly triedIn?: number
   /** Whether the tests of locksim apply it to an example of real code on such a server. */
   readonly isTested?: boolean
+  /** Set if no repair is known, so that the text is only the broken rule. Reports then have no `fix:`. */
+  readonly isOnlyRule?: true
+  /** For a defect: what its requests show, if that is one of the general causes. */
+  readonly cause?: string
+  /** The lines of the user's code that send the deciding requests. */
+  readonly frames?: readonly CodeFrame[]
+}
+
+/** A statement of the user's code. */
+export interface CodeFrame {
+  /** Relative to the current folder. */
+  readonly path: string
+  readonly firstLine: number
+  readonly lines: readonly string[]
+  /** The lines around it, which often handle its reply. */
+  readonly above: readonly string[]
+  readonly below: readonly string[]
 }
 
 /** The stages of a hold. A renewal belongs to `work`. */
@@ -153,8 +170,8 @@ export type Advice = Omit<Repair, 'brief'>
 export const isOnlyNamed = ({ triedIn, isTested = false }: Advice): boolean =>
   triedIn === undefined && !isTested
 
-/** The repair of a defect is its broken rule. */
-export const repairOfBreach = (breach: Breach, hint: string | undefined = breach.hint): Repair => {
-  const { demand } = breach
-  return { text: hint === undefined ? demand : `${demand}: ${hint}`, brief: demand }
-}
+/** Without a hint, programs get the broken rule as the text. */
+export const repairOfBreach = ({ demand }: Breach, hint: string | undefined): Repair =>
+  hint === undefined
+    ? { text: demand, brief: demand, isOnlyRule: true }
+    : { text: hint, brief: demand }

@@ -4,8 +4,30 @@ export const HINTS = {
   errorIsRefusal: 'count an error, a timeout or a late answer as a refusal',
   waitUntilReady: 'while the connection is not ready, wait for it or refuse the lock',
   passErrorOn: 'pass an error of the work on, or take the lock again',
-  compareAndDelete:
-    'compare the owner and delete in one step, with a new owner value for each acquire',
+  heedRefusal: 'begin the work only after a reply which says that the lock was taken',
+  needMajority: 'go on only with a majority of all servers; count neither errors nor refusals',
+  newValue: 'make a new random owner value in each acquire',
+  keepValue: 'keep the owner value with its hold, not in a variable or a map that holds share',
+  correctComparison: 'correct its condition: it may act only if the stored owner is its own',
+  checkInStatement: 'check and write in one step: repeat the condition in the WHERE of the write',
+  checkInScript: 'check and write in one step: put both into one script',
+  uniqueName:
+    'let the INSERT decide: give the name of the lock a unique index, and count a conflict as a refusal',
+  takeOnlyFree: 'write only if the lock is free or has expired (SET with NX, or a WHERE)',
+  removeOnlyOwn: 'after a failed attempt, remove the lock only if it has your own owner value',
+  expireOnlyOwn:
+    'set the expiry only when the lock is taken, in the same step (SET with NX and PX)',
+  renewalUnit: (unit: string) =>
+    `correct the unit of the renewal: the server reads its number as ${unit}` as const,
+  oneLease: 'let each renewal set the expiry to one lease from now',
+  passConnection: 'pass the connection that has the lock on to the inner call',
+  takeExpired: 'let acquire take over a row whose stored expiry has passed',
+  sameKey: 'release the key that acquire has taken',
+  keepTransaction: 'the lock ends with its transaction, so commit only after the work',
+  alwaysReturnConnection:
+    'give the connection back to its pool on every path, also after a refusal or an error',
+  oneOrder: 'take the locks in one order, for example sorted by name',
+  compareAndDelete: 'compare the owner and delete in one step',
   compareAndRenew: 'compare the owner and renew in one step',
   expire: 'let the lock expire, or tie it to a session',
   expireAtOnce: 'let the lock expire, by the same request that takes it',
@@ -13,7 +35,8 @@ export const HINTS = {
   renewAgain: 'each renewal must be followed by another before the lease ends',
   renewEveryHold: 'renew the lease in every hold, before it ends',
   renewAfterError: 'go on after a renewal that failed or got no answer',
-  moveExpiry: 'a renewal must move the expiry of the lock',
+  moveExpiry:
+    'a renewal must move the expiry of the lock: compare its key, its value and its condition with what acquire stores',
   longerRenewal: 'a renewal must set a lease that lasts until the next one',
   stopRenewal: 'stop the renewal, even if the release fails',
   repeatRelease: 'repeat the release until it is answered',
@@ -74,10 +97,17 @@ export const HINTS = {
     'keep its connection out of the pool until the release; set idle_session_timeout=0 and idle_in_transaction_session_timeout=0 on it, or send SELECT 1 as a heartbeat; remove any transaction_timeout',
 } as const
 
-/** Only models get these: for a driver that repeats requests, and for other servers. */
-export const MODEL_HINTS = {
+/** No test applies these to real code. Most are for a driver that repeats requests, or for other servers. */
+export const UNTESTED_HINTS = {
   unlockOnce:
     'send each unlock only once, because it releases whatever the connection has by then; after an error, close the connection',
+  checkInRequest: 'check and write in one step: make the write conditional on what was read',
+  listenFirst:
+    'begin to listen before the check, or from its revision, or check again once you listen',
+  onlyEarlier: 'wait only for entries that came before your own',
+  repeatAfterError: 'do not count that error as done: send the request again',
+  tokenWithLock: 'give each grant a higher token, in the step that takes the lock',
+  serverClock: 'let the server compute and compare the expiry, by its own clock',
   keepConnection: 'keep the connection that has the lock open, and in use',
 } as const
 
@@ -85,4 +115,4 @@ type TextOf<Entry> = Entry extends (detail: never) => infer Text ? Text : Entry
 
 /** A rule can give no other hint, so none is left out of the tests. */
 export type Hint =
-  TextOf<(typeof HINTS)[keyof typeof HINTS]> | (typeof MODEL_HINTS)[keyof typeof MODEL_HINTS]
+  TextOf<(typeof HINTS)[keyof typeof HINTS]> | (typeof UNTESTED_HINTS)[keyof typeof UNTESTED_HINTS]

@@ -16,6 +16,11 @@ export interface Host {
   readonly shownPath: (absolute: string) => string
   /** The line of this module that is running, e.g. `my-lock.ts:12`, or that of a built-in lock; undefined if it is not known. */
   readonly lineIn: (module: string | undefined) => string | undefined
+  /** The path, as a user writes it, and the lines of a file that is named relative to a module. */
+  readonly readSource: (
+    module: string,
+    file: string,
+  ) => { path: string; lines: readonly string[] } | undefined
   /** Whether printed commands are for the shells of Windows. */
   readonly isWindows: boolean
   /** Shows a warning to the author of the program. */
@@ -39,6 +44,7 @@ let host: Host = {
   absolutePath: (reference) => reference,
   shownPath: (absolute) => absolute,
   lineIn: () => undefined,
+  readSource: () => undefined,
   isWindows: hostGlobals.navigator?.platform?.startsWith('Win') === true,
   warn: (text) => hostGlobals.console.warn(text),
 }

@@ -1,13 +1,18 @@
 /** Chooses the requests that show how a rule was broken. */
 
 import type { Breach, Ending } from '../endings/endings.ts'
+import type { ForeignChange } from '../endings/rules/rule.ts'
+import type { LoggedRequest, RequestLog } from './request-log.ts'
 import { hasReply } from './traced-requests.ts'
 import type { TracedRequest } from './traced-requests.ts'
 
-/** One request, or the same one to several servers, and how often it was sent in all. */
+/** One request, or the same one to several servers. */
+type Volley = readonly [LoggedRequest, ...LoggedRequest[]]
+
+/** A volley, and those that repeat it with the same result. */
 export interface RequestGroup {
-  readonly volley: readonly [TracedRequest, ...TracedRequest[]]
-  readonly times: number
+  readonly volley: Volley
+  readonly repeats: readonly Volley[]
 }
 
 /** What a request did to the lock on its server. */
@@ -19,36 +24,74 @@ export const effectOf = ({ before, after }: TracedRequest) => {
 }
 
 /** Joins the requests to several servers, and counts those that repeat with the same result. */
-const grouped = (requests: readonly TracedRequest[]): readonly RequestGroup[] => {
-  const volleys: [TracedRequest, ...TracedRequest[]][] = []
+const grouped = (requests: readonly LoggedRequest[]): readonly RequestGroup[] => {
+  const volleys: [LoggedRequest, ...LoggedRequest[]][] = []
   for (const request of requests) {
     const last = volleys.at(-1)
-    const isSame = last?.every(({ shape, to }) => shape === request.shape && to !== request.to)
+    const isSame = last?.every(
+      ({ shape, to, hold }) =>
+        shape === request.shape && hold === request.hold && to !== request.to,
+    )
     if (isSame === true) last?.push(request)
     else volleys.push([request])
   }
-  const groups = new Map<string, RequestGroup>()
+  const groups = new Map<string, { volley: Volley; repeats: Volley[] }>()
   for (const volley of volleys) {
     const key = volley
       .map((one) => [
         one.shape,
         one.reply?.replace(/\d{3,}/, ''),
         effectOf(one),
-        one.before === undefined,
+        one.before && one.before.hold === one.hold,
+        one.targets,
+        one.client,
       ])
       .join()
-    const { volley: first = volley, times = 0 } = groups.get(key) ?? {}
-    groups.set(key, { volley: first, times: times + 1 })
+    const group = groups.get(key)
+    if (group === undefined) groups.set(key, { volley, repeats: [] })
+    else group.repeats.push(volley)
   }
   return [...groups.values()]
 }
 
+/** Whether a request only begins, ends or prepares others. */
+export const isFraming = ({ verb, store, reply }: LoggedRequest): boolean =>
+  /^(?:BEGIN|START|COMMIT|ROLLBACK|PREPARE|MULTI|UNWATCH|CONNECT)$/.test(verb) ||
+  (store === 'sql' ? verb === 'SET' : reply === 'QUEUED')
+
+/** The effect of a transaction shows at its COMMIT, but belongs to its last write. */
+export const writerOf = ({ requests }: RequestLog, request: LoggedRequest): LoggedRequest =>
+  (request.verb === 'COMMIT' &&
+    requests.findLast(
+      ({ connection, hold, sent, accesses }) =>
+        connection === request.connection &&
+        hold === request.hold &&
+        sent.index < request.sent.index &&
+        accesses.length > 0,
+    )) ||
+  request
+
+/** The request that has ended or renewed a grant. A follower answers after its leader has made the change. */
+export const requestBehindChange = ({ requests, indexOf }: RequestLog, change: ForeignChange) => {
+  const at = indexOf(change)
+  const distance = ({ done }: LoggedRequest): number =>
+    done.index < at ? at - done.index : done.index
+  const sent = requests
+    .filter(({ client, sent: { index } }) => client === change.by?.client && index < at)
+    .toSorted((one, other) => distance(one) - distance(other))
+  return (
+    sent.find((one) => one.done.atMs === change.atMs) ??
+    sent.find((one) => one.before?.hold === change.hold && effectOf(one) !== 'none')
+  )
+}
+
 const OF_CALL_MAX = 3
 
-const isCleanUp = ({ shape }: TracedRequest): boolean => /^query \s*(?:begin|rollback)/i.test(shape)
+const isCleanUp = ({ verb, reply }: LoggedRequest): boolean =>
+  /^(?:BEGIN|ROLLBACK|MULTI)$/.test(verb) || reply === 'QUEUED'
 
 /** The requests of the stage that broke the rule. If it has sent none in time, those that came next. */
-const ofBreach = (requests: readonly TracedRequest[], breach: Breach): readonly RequestGroup[] => {
+const ofBreach = (requests: readonly LoggedRequest[], breach: Breach): readonly RequestGroup[] => {
   const { hold, stage, atMs = Infinity } = breach
   const own = requests.filter((one) => one.hold === hold)
   const ofStage = own.filter(
@@ -65,7 +108,7 @@ const ofBreach = (requests: readonly TracedRequest[], breach: Breach): readonly 
 }
 
 /** The last requests of a client that waits: a refusal or an error that repeats. */
-const ofWaiter = (requests: readonly TracedRequest[], client: string): readonly RequestGroup[] =>
+const ofWaiter = (requests: readonly LoggedRequest[], client: string): readonly RequestGroup[] =>
   grouped(requests.filter((one) => one.client === client && one.stage === 'acquire'))
     .filter(
       (one, _index, all) =>
@@ -74,7 +117,7 @@ const ofWaiter = (requests: readonly TracedRequest[], client: string): readonly 
     .slice(-OF_CALL_MAX)
 
 /** The last request of each other client, if that has left something behind or got no reply. */
-const ofOthers = (requests: readonly TracedRequest[], waiter: string): readonly RequestGroup[] =>
+const ofOthers = (requests: readonly LoggedRequest[], waiter: string): readonly RequestGroup[] =>
   [...new Set(requests.map(({ client }) => client))]
     .flatMap((client) => {
       const last = grouped(requests.filter((one) => one.client === client)).at(-1)
@@ -85,7 +128,7 @@ const ofOthers = (requests: readonly TracedRequest[], waiter: string): readonly 
 
 /** The deciding requests of a defect. `waiter` is the client that did not get in, if that is the harm. */
 export const decidingRequests = (
-  requests: readonly TracedRequest[],
+  requests: readonly LoggedRequest[],
   { client, rule }: Ending,
   breach: Breach,
   waiter: string | undefined,
@@ -111,3 +154,24 @@ export const decidingRequests = (
   ]
   return all.filter((one) => all.find(({ volley }) => volley[0] === one.volley[0]) === one)
 }
+
+/** Adds requests to the groups, each with the rest of its volley. A group that has one of them ends with it. */
+export const withRequests = (
+  { requests }: RequestLog,
+  groups: readonly RequestGroup[],
+  added: readonly LoggedRequest[],
+): readonly RequestGroup[] =>
+  added.reduce((all, request) => {
+    const placeIn = ({ volley, repeats }: RequestGroup) =>
+      [volley, ...repeats].findIndex((one) => one.includes(request))
+    if (all.some((group) => placeIn(group) >= 0))
+      return all.map((group) =>
+        placeIn(group) < 0 ? group : { ...group, repeats: group.repeats.slice(0, placeIn(group)) },
+      )
+    const { hold, shape, atMs, to } = request
+    const others = requests.filter(
+      (one) => one.hold === hold && one.shape === shape && one.atMs === atMs && one.to !== to,
+    )
+    const volley = [request, ...others].sort((one, other) => one.sent.index - other.sent.index)
+    return [...all, ...grouped(volley)]
+  }, groups)

@@ -1,82 +1,20 @@
 /** Puts the deciding requests of a run, and the facts around them, into words. */
 
-import { inMs, numeral } from '#checkers'
+import { numeral, withNumerals } from '#checkers'
 import type { Witness } from '#checkers'
 import type { FactEvent } from '#sim'
 import type { Breach } from '../endings/endings.ts'
-import { RACE_MS } from '../endings/hindrances.ts'
 import { holdNames } from '../endings/hold-readers.ts'
-import { holdRecordsAt, isWorking } from '../endings/hold-records.ts'
-import { inSeconds, roundedDuration } from '../plan/fault-words.ts'
-import { isClient } from '../plan/lock-setup.ts'
-import { effectOf } from './deciding-requests.ts'
+import { holdRecordsAt, isWorking, WORK_THREW } from '../endings/hold-records.ts'
+import { withShortTimes } from '../plan/time-words.ts'
+import { effectOf, requestBehindChange, withRequests, writerOf } from './deciding-requests.ts'
 import type { RequestGroup } from './deciding-requests.ts'
 import type { Evidence } from './evidence.ts'
-import { nodesText } from './nodes-text.ts'
-import { quotedText } from './quoted-text.ts'
-import { hasReply } from './traced-requests.ts'
-import type { LockState, TracedRequest } from './traced-requests.ts'
+import type { RequestLog } from './request-log.ts'
+import { requestSteps } from './request-step.ts'
 
-type EvidenceStep = Evidence[number]
-
-const stateText = (state: LockState | undefined, timeText: (ms: number) => string): string => {
-  if (state === undefined) return 'free'
-  const { client, untilMs } = state
-  if (untilMs === undefined) return `held by ${client}`
-  return `held by ${client} ${untilMs === Infinity ? 'without expiry' : `until ${timeText(untilMs)}`}`
-}
-
-/** One text, or if the servers differ, each with its servers. */
-const perServer = (volley: readonly TracedRequest[], textOf: (one: TracedRequest) => string) => {
-  const texts = [...new Set(volley.map(textOf))]
-  const serversOf = (text: string) =>
-    nodesText(volley.filter((one) => textOf(one) === text).map(({ to }) => to))
-  return texts.length === 1
-    ? texts.join()
-    : texts.map((text) => `${text} (${serversOf(text)})`).join(', ')
-}
-
-const DURING = {
-  acquire: 'in acquire',
-  work: 'during its work',
-  release: 'in release',
-  idle: 'after its call has returned',
-}
-
-const requestStep = ({ volley, times }: RequestGroup, showsHolder: boolean): EvidenceStep => {
-  const [{ atMs, client, line = null, body, stage }] = volley
-  const handled = volley.filter((one) => hasReply(one) || effectOf(one) !== 'none')
-  // Rounding must not hide that the expiry has moved.
-  const isSlight = handled.some(
-    (one) =>
-      effectOf(one) !== 'none' &&
-      stateText(one.before, roundedDuration) === stateText(one.after, roundedDuration),
-  )
-  const held = (when: 'before' | 'after') =>
-    perServer(
-      showsHolder ? handled : [],
-      (one) => one.permits?.[when] ?? stateText(one[when], isSlight ? inMs : roundedDuration),
-    ) || null
-  const handledMs = handled[0]?.handledMs ?? atMs
-  const remarks = [
-    ...(volley.length > 1 ? [`to ${nodesText(volley.map(({ to }) => to))}`] : []),
-    ...(times > 1 ? [`${numeral(times)} times`] : []),
-    ...(handledMs - atMs > RACE_MS ? [`executed at ${roundedDuration(handledMs)}`] : []),
-  ]
-  return {
-    atMs,
-    text: [`${client} sends${isClient(client) ? ` ${DURING[stage]}` : ''}`, ...remarks].join(', '),
-    request: {
-      line,
-      command: quotedText(body),
-      reply: perServer(volley, ({ reply = 'no reply' }) =>
-        reply.replace(/^(\w{4})[\w-]{20,}…?$/, '$1…'),
-      ),
-      heldBefore: held('before'),
-      heldAfter: held('after'),
-    },
-  }
-}
+/** A fact in words. */
+type Told = readonly (readonly [FactEvent, string])[]
 
 const ENDS = { expired: 'expires', 'session-ended': 'ends with its connection', lost: 'is lost' }
 
@@ -116,33 +54,33 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
 }
 
 /** The error that the code of these clients has thrown most often. */
-const errorSteps = (facts: readonly FactEvent[], clients: readonly string[]): Evidence => {
-  const errors = new Map<string, { readonly atMs: number; readonly times: number }>()
+const errorSteps = (facts: readonly FactEvent[], clients: readonly string[]): Told => {
+  const errors = new Map<string, { readonly at: FactEvent; readonly times: number }>()
   for (const fact of facts) {
     if (fact.kind !== 'note' || !clients.includes(fact.node) || !/^\w+ threw /.test(fact.text))
       continue
     const text = `${fact.node}: ${fact.text}`
-    const { atMs = fact.atMs, times = 0 } = errors.get(text) ?? {}
-    errors.set(text, { atMs, times: times + 1 })
+    const { at = fact, times = 0 } = errors.get(text) ?? {}
+    // The error of a call follows its request, of which the last is shown.
+    errors.set(text, { at: fact.text.startsWith(WORK_THREW) ? at : fact, times: times + 1 })
   }
   return [...errors]
     .sort(([, one], [, other]) => other.times - one.times)
     .slice(0, 1)
-    .map(([text, { atMs, times }]) => ({
-      atMs,
-      text: times === 1 ? text : `${text} (${numeral(times)} times)`,
-    }))
+    .map(([text, { at, times }]) => [at, times === 1 ? text : `${text} (${numeral(times)} times)`])
 }
 
 /** A fault that hits several servers at once is one step. */
-const faultSteps = (facts: readonly FactEvent[]): Evidence => {
+const faultSteps = (facts: readonly FactEvent[]): Told => {
   const begun = facts.filter((fact) => fact.kind === 'fault-began')
   return begun.flatMap((fact) => {
     const [first, ...alike] = begun.filter(
       ({ what, atMs }) => what === fact.what && atMs === fact.atMs,
     )
     const more = alike.length === 0 ? '' : ` (and ${alike.length} more like it)`
-    return first === fact ? { atMs: fact.atMs, text: `${inSeconds(fact.text)}${more}` } : []
+    return first === fact
+      ? [[fact, `${withNumerals(withShortTimes(fact.text))}${more}`] as const]
+      : []
   })
 }
 
@@ -155,7 +93,7 @@ const SILENCES: Readonly<Record<string, string>> = {
 
 /** The steps around the deciding requests: faults, grants and their ends, and errors. */
 export const evidenceOf = (
-  facts: readonly FactEvent[],
+  log: RequestLog,
   groups: readonly RequestGroup[],
   { hold, stage, atMs = Infinity }: Breach,
   {
@@ -164,16 +102,24 @@ export const evidenceOf = (
     showsHolder,
   }: Pick<Witness, 'events'> & Record<'isWait' | 'showsHolder', boolean>,
 ): Evidence => {
+  const { facts, indexOf } = log
+  const dead = [...holdRecordsAt(facts, atMs).values()].filter(
+    (one) => one.isCrashed && isWorking({ ...one, isCrashed: false }),
+  )
   const holds = isWait ? [hold] : [hold, ...holdNames({ events })]
   const past = facts.filter((fact) => fact.atMs <= atMs)
   const wasGranted = facts.some((one) => one.kind === 'service-granted' && one.hold === hold)
-  const isSilent = groups.every(
-    ({ volley }) => volley[0].stage !== stage && volley[0].stage !== 'idle',
+  const isSilent = log.requests.every(
+    (one) =>
+      one.hold !== hold ||
+      (one.stage !== stage && (one.stage !== 'idle' || effectOf(one) === 'prolongs')),
   )
-  const ofHolds = facts.flatMap((fact) => {
+  const ofHolds = facts.flatMap((fact): Told => {
     const isOwn = 'hold' in fact && holds.includes(fact.hold)
     const isShown =
-      fact.kind === 'granted' ? isOwn || (isWait && fact.atMs === atMs) : isOwn && fact.atMs <= atMs
+      fact.kind === 'granted'
+        ? isOwn || (isWait && fact.atMs === atMs) || fact.hold === dead.at(-1)?.name
+        : isOwn && fact.atMs <= atMs
     const isReturn = fact.kind === 'denied' || fact.kind === 'released'
     const text =
       isShown && (!isReturn || (isWait && wasGranted)) ? factText(fact, facts) : undefined
@@ -181,19 +127,34 @@ export const evidenceOf = (
       isSilent && 'hold' in fact && fact.hold === hold
         ? SILENCES[`${stage} ${fact.kind}`]
         : undefined
-    if (text === undefined) return []
-    const isEntry = stage === 'work' && fact.kind === 'granted' && fact.hold === hold
-    return { isEntry, step: { atMs: fact.atMs, text: `${text}${silence ?? ''}` } }
+    return text === undefined ? [] : [[fact, `${text}${silence ?? ''}`]]
   })
   const senders = facts.flatMap((fact) =>
     fact.kind === 'acquiring' && fact.hold === hold ? fact.node : [],
   )
+  // Without these, a second client would get the lock for no visible reason.
+  const removals = past.flatMap((fact) => {
+    if (fact.kind !== 'service-revoked' || !holds.includes(fact.hold)) return []
+    const record = holdRecordsAt(facts, fact.atMs).get(fact.hold)
+    const isEarly = record && (isWorking(record) || fact.by?.hold !== fact.hold)
+    const request = fact.cause === 'request' && isEarly ? requestBehindChange(log, fact) : undefined
+    return request === undefined ? [] : [writerOf(log, request), request]
+  })
   return [
-    // Work may send its first request in the instant of its grant.
-    ...ofHolds.flatMap(({ isEntry, step }) => (isEntry ? step : [])),
-    ...errorSteps(past, senders),
-    ...groups.map((group) => requestStep(group, showsHolder)),
-    ...faultSteps(past),
-    ...ofHolds.flatMap(({ isEntry, step }) => (isEntry ? [] : step)),
-  ].sort((one, other) => one.atMs - other.atMs)
+    ...withRequests(log, groups, removals).flatMap((group) =>
+      requestSteps(log, group, { showsHolder, harmMs: atMs }),
+    ),
+    ...log.poolWaits.flatMap(({ client, what, ...at }) =>
+      stage === 'acquire' && senders.includes(client)
+        ? { ...at, text: `${client} waits for ${what}` }
+        : [],
+    ),
+    ...[...errorSteps(past, senders), ...faultSteps(past), ...ofHolds].map(([fact, text]) => ({
+      atMs: fact.atMs,
+      index: indexOf(fact),
+      text,
+    })),
+  ]
+    .sort((one, other) => one.index - other.index)
+    .map(({ index: _index, ...step }) => step)
 }

@@ -14,11 +14,13 @@ const quoteSchema = v.object({
   heldBefore: v.nullable(v.string()),
   /** Holder and expiry afterwards. */
   heldAfter: v.nullable(v.string()),
+  /** The commands that a script or MULTI has run, each with its reply. */
+  commands: v.exactOptional(v.array(v.string())),
 })
 
 export const evidenceSchema = v.array(
   v.object({
-    /** True time of the step. */
+    /** True time of the step; for a request, when its server last executed it. */
     atMs: v.number(),
     /** What happens, in words. */
     text: v.string(),

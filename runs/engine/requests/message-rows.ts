@@ -1,7 +1,9 @@
 /** Messages in a story: requests and their replies, in one line for parallel requests. */
 
+import { countOf } from '#checkers'
 import { CONNECTION_BREAKS } from '#sim'
-import type { TraceEvent } from '#sim'
+import type { SqlReply, TraceEvent } from '#sim'
+import { errorName, modelText } from './model-text.ts'
 import { nodesText } from './nodes-text.ts'
 import { briefSqlText, isSqlQuery, sqlText } from './sql-text.ts'
 
@@ -17,7 +19,7 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null
 
 /** Omits random parts of values: `client-1.1.90203396` becomes `client-1`. */
-const withoutNoise = (text: string): string => text.replace(/\.\d+\.[0-9a-f]{8}/g, '')
+export const withoutNoise = (text: string): string => text.replace(/\.\d+\.[0-9a-f]{8}/g, '')
 
 /** The last part of a path. The list of events has all of it. */
 const lastOf = (text: string): string =>
@@ -49,6 +51,7 @@ const SILENT = new Set([
   'origin',
   'messages',
   'payload',
+  'xid',
 ])
 
 const shorten = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text)
@@ -84,6 +87,8 @@ export const isShownByParticipant = (node: string, body: unknown): boolean =>
 export const requestText = (body: unknown): string => {
   if (isSqlQuery(body)) return sqlText(body)
   if (!isObject(body)) return valueText(body)
+  const ofModel = modelText(body)
+  if (ofModel !== undefined) return withoutNoise(ofModel)
   const words = [operationOf(body)]
   for (const [name, value] of Object.entries(body)) {
     if (SILENT.has(name) || value === undefined || value === false || value === '') continue
@@ -129,18 +134,45 @@ const errorText = (code: unknown): string =>
     ? code.replace(SCRIPT_ERROR, 'error in line $2: $1').slice(0, 120)
     : valueText(code)
 
+/** The short form of a reply. The search tells requests apart by it, so other words would change its plans. */
 const replyText = (body: unknown): string => {
   if (!isObject(body)) return valueText(body)
   if (body['ok'] === true) return answerText(body['value'])
   return body['why'] === 'timeout' ? 'no reply' : errorText(body['code'])
 }
 
+/** Models get a boolean where the protocol of Redis has a number. */
+export const asIntegers = (reply: string): string =>
+  reply.replace(/^true\b/, '1').replace(/^false\b/, '0')
+
+const isRow = (row: unknown): row is Record<'columns' | 'key', unknown> =>
+  isObject(row) && 'columns' in row
+
+/** The same for people: with the names of errors, the results of MULTI, and whether a comparison held. */
+export const readableReply = (body: unknown): string => {
+  const { ok, value } = isObject(body) ? body : { ok: true, value: body }
+  if (ok !== true) return errorName(replyText(body))
+  const { answers, summary } = Object(value) as Partial<SqlReply>
+  const error =
+    summary === undefined
+      ? undefined
+      : answers?.find((one) => one.type === 'report' && one.code === summary)
+  if (error?.type === 'report') return shorten(`${error.code} ${error.text}`)
+  if (isObject(value) && value['succeeded'] === false) return 'comparison failed'
+  const items = isObject(value) && Array.isArray(value['kvs']) ? value['kvs'] : value
+  if (!Array.isArray(items)) return replyText(body)
+  if (items !== value) return countOf(items.length, 'key')
+  if (items.some(isRow)) return countOf(items.length, 'row')
+  const isOfMulti = items.length > 0 && items.every((one) => isObject(one) && 'ok' in one)
+  return isOfMulti ? `[${items.map(replyText).map(asIntegers).join(', ')}]` : replyText(body)
+}
+
 /** Collects the replies in a trace. */
-export const answersOf = (events: readonly TraceEvent[]): Answers => {
+export const answersOf = (events: readonly TraceEvent[], textOf = replyText): Answers => {
   const sent = new Map<number, string>()
   const answers = new Map<number, string>()
   for (const event of events) {
-    if (event.kind === 'reply-sent') sent.set(event.message, replyText(event.body))
+    if (event.kind === 'reply-sent') sent.set(event.message, textOf(event.body))
     else if (event.kind === 'message-lost') {
       const reply = sent.get(event.message)
       if (reply !== undefined && event.why === CONNECTION_BREAKS)

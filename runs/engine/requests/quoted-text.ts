@@ -19,10 +19,16 @@ const wordsOf = (body: unknown): readonly unknown[] => {
     op,
     keys,
     args,
+    requests,
     name = '<script>',
     script = name,
   } = (body ?? {}) as Record<string, unknown>
   if (typeof op !== 'string') return [requestText(body)]
+  // One command with several fields or members.
+  if (op === 'together' && Array.isArray(requests)) {
+    const [first = [], ...more] = requests.map(wordsOf)
+    return [...first, ...more.flatMap((words) => words.slice(words[1] === first[1] ? 2 : 1))]
+  }
   if (Array.isArray(keys) && Array.isArray(args)) {
     const shown: readonly unknown[] = keys.length > KEYS_MAX ? [keys[0], '…'] : keys
     return [op.toUpperCase(), script, keys.length, ...shown, ...args]

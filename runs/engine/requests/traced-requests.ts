@@ -21,6 +21,8 @@ export interface LockState {
 }
 
 export interface TracedRequest {
+  /** Its number in the trace. */
+  readonly message: number
   readonly atMs: number
   readonly client: string
   readonly to: string
@@ -130,7 +132,7 @@ export const traceRequests = (
   {
     countsSteps = false,
     ...options
-  }: Pick<RunOptions, 'checkers' | 'lines'> & {
+  }: Pick<RunOptions, 'checkers' | 'lines' | 'log' | 'record' | 'fact'> & {
     readonly algorithm: AnyAlgorithm
     readonly countsSteps?: boolean
   },
@@ -151,10 +153,12 @@ export const traceRequests = (
     deadline: (afterMs) => void (deadlineMs = Math.max(deadlineMs, afterMs)),
     fact(fact) {
       facts.push(fact)
+      options.fact?.(fact)
       stages.see(fact)
     },
     record(event) {
       events.push(event)
+      options.record?.(event)
       seeEffect(event)
       const answered = event.kind === 'reply-sent' ? requests.get(event.message) : undefined
       if (answered && 'body' in event) answered.stallPoints ??= sqlReplyOf(event).stallPoints
@@ -162,6 +166,7 @@ export const traceRequests = (
       const { atMs, node: client, to, body, source: line, message } = event
       if (to === STORE || isUpkeep(body)) return
       requests.set(message, {
+        message,
         atMs,
         client,
         to,

@@ -12,8 +12,10 @@ import {
   World,
 } from '#sim'
 import type {
+  Caller,
   Choice,
   ClockConfig,
+  Connection,
   Costs,
   ExtraRequest,
   FactEvent,
@@ -21,6 +23,7 @@ import type {
   FaultPlan,
   Node,
   Origin,
+  ServerLog,
   StopReason,
   TraceEvent,
 } from '#sim'
@@ -54,6 +57,8 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly step?: (node: string, step: number) => void
   /** Receives the hold for which a request is sent, right before its event. */
   readonly requested?: (origin: Origin) => void
+  /** @internal Receives what the trace does not have about each request. `sends` comes right before its event. */
+  readonly log?: ServerLog & { sends(connection: Connection, caller: Caller | undefined): void }
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
   /** Called when a server sets a timeout that no heartbeat can put off. */
@@ -143,6 +148,7 @@ const simulate = <Guarantee extends string>(
     extraRequest: options.extraRequest,
     datagrams: plan.network.transport === 'datagram',
     namesLines,
+    serverLog: options.log,
     lineNow: namesLines ? lineFinder(algorithm, options.lines === true) : undefined,
     clockOf: (node) => plan.clocks[node] ?? EXACT,
     observer: {
@@ -157,9 +163,10 @@ const simulate = <Guarantee extends string>(
       }),
       changed: (server, cause, by, isStated) => workload.changed?.(server, cause, by, isStated),
       changing: (server, cause, by) => workload.changing?.(server, cause, by),
-      requested(by) {
-        workload.requested?.(by)
+      requested(by, connection, caller) {
+        workload.requested?.(by, connection, caller)
         options.requested?.(by)
+        options.log?.sends(connection, caller)
       },
       handling: (server, by) => workload.handling?.(server, by),
       prolonged: (server, by, without) => workload.prolonged?.(server, by, without),

@@ -55,10 +55,12 @@ export const assumedWorkOf = (lock: AnyAlgorithm | undefined): { readonly work?:
   return assumedWork.length === 0 ? {} : { work: `assumes ${assumedWork.join(', and ')}` }
 }
 
-/** Gives a finding that is not about a hold the repair that its checker names. */
-export const withRemedy = <One extends Explanation>(one: One): One => {
+/** Gives a finding that is not about a hold the repair that its checker names. A lock that claims the guarantee has tried that already. */
+export const withRemedy = <One extends Explanation>(one: One, lock?: AnyAlgorithm): One => {
   const text = checkers.find(({ guarantee }) => guarantee === one.guarantee)?.remedy
-  return text === undefined || one.ending !== undefined
+  return text === undefined ||
+    one.ending !== undefined ||
+    lock?.claims.some(({ guarantee }) => guarantee === one.guarantee)
     ? one
     : { ...one, repair: { text, brief: text } }
 }

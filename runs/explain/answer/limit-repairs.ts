@@ -18,13 +18,13 @@ const againstOldHolder: Choice = ({ isOfSession }, { semaphore }) => {
 }
 
 /** Tokens from the same servers are lost with the lock, so they are no repair for lost data. */
-const replication = ({ server, hasManyPrimaries }: LockSite): Repair =>
+const replication = ({ server, hasManyPrimaries, electsLeader }: LockSite): Repair =>
   ({
     redis: REPAIRS.durableRedis,
     upstash: REPAIRS.leaveUpstash,
     postgres: REPAIRS.standby,
     mysql: UNTESTED.semiSynchronous,
-    other: UNTESTED.consensus,
+    other: electsLeader ? UNTESTED.threeServers : UNTESTED.consensus,
   })[hasManyPrimaries ? 'other' : server]
 
 const againstLoss: Choice = (site, _lock, { faults }) => {

@@ -23,7 +23,7 @@ import { workloadOf } from '../../engine/workloads/index.ts'
 import type { ParameterRepair } from '../../engine/workloads/workload.ts'
 import { withDurableServers, withKeepalive } from '../../plans/fixed/sturdier-plans.ts'
 import { chooseRepair } from './limit-repairs.ts'
-import { IDEMPOTENCY, REPAIRS } from './repairs.ts'
+import { CHECK_TOKENS, IDEMPOTENCY, REPAIRS } from './repairs.ts'
 
 /** A change that the simulator can apply. */
 export interface RepairCandidate extends Repair {
@@ -98,7 +98,8 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
     return [{ ...chooseRepair(lock, plan, 'paused'), plan: checked, lock: numbered(lock) }]
   const what = plan.store.fencing === 'writes' ? 'the tokens of reads, too' : 'tokens'
   const text = `let the store check ${what} ${IDEMPOTENCY}`
-  return [{ ...REPAIRS.tokens, brief: 'check its tokens', plan: checked, text, options }]
+  const brief = lock.gives(parameters as never).token ? CHECK_TOKENS : REPAIRS.tokens.brief
+  return [{ ...REPAIRS.tokens, brief, plan: checked, text, options }]
 }
 
 /** Only if the lock is in a Redis that can choose that: a cache beside its servers does not count. */
@@ -137,7 +138,7 @@ const ofWorkload: Candidates = ({ lock, plan, ending }) => {
 /** Each other value of a parameter that is a flag or a choice. */
 export const otherSettings: Candidates = ({ lock, plan, ending, named }) => {
   const parameters = parametersOf(lock, plan.parameters)
-  const change = isDefect(ending.name) ? `${named.text}; or change` : 'change'
+  const change = isDefect(ending.name) && !named.isOnlyRule ? `${named.text}; or change` : 'change'
   return Object.entries(lock.parameters).flatMap(([name, definition]) =>
     wordsOfParameter(definition)
       .filter((value) => value !== parameters[name])
@@ -155,7 +156,7 @@ const longerLease: Candidates = ({ lock, plan, named }) => {
   const { name, unitMs, ms } = ttl
   const value = (LONGER_TIMES * ms) / unitMs
   const brief = 'renew, or a longer TTL'
-  const text = `${named.text}; or use a TTL that is longer than the longest work`
+  const text = `${named.isOnlyRule ? '' : `${named.text}; or `}use a TTL that is longer than the longest work`
   return [withParameter({ name, value, text, brief })]
 }
 

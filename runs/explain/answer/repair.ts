@@ -13,6 +13,7 @@ import { findSharingRepair } from './shared-state.ts'
 import type { CheckTarget } from '../diagnosis/observe-run.ts'
 import { searchDefects } from './search-defects.ts'
 import type { Ending, Repair } from '../../engine/endings/endings.ts'
+import { HINTS } from '../../engine/endings/hints.ts'
 
 /** Whether a repair is only named, although the simulator can apply some to this plan. */
 export const isUntried = (
@@ -102,6 +103,16 @@ const isNoRepair = (failed: FailingPlan, candidate: RepairCandidate): boolean =>
   (workloadOf(failed.lock, failed.plan.workload).needsDefaultToo === true &&
     leavesDefect({ ...failed, plan: withoutSettings(failed.plan) }, candidate))
 
+/** These say what is wrong with a value or a connection that jobs share, which is more than that they share it. */
+const ABOUT_SHARED_STATE = [
+  HINTS.newValue,
+  HINTS.keepValue,
+  HINTS.checkInScript,
+  HINTS.closeAfterError,
+  HINTS.rollBack,
+  HINTS.alwaysReturnConnection,
+]
+
 export interface RepairOptions {
   /** Leaves out the settings of a lock, which take some hundred runs to try. */
   readonly isQuick?: boolean
@@ -119,9 +130,10 @@ export const findRepair = (
 ): Repair => {
   const { algorithm: lock } = target
   if (!isLock(lock)) return named
-  const ofSharing = findSharingRepair(target, plan, ending, () =>
-    failingLike(target, plan, SIMILAR),
-  )
+  const namesState = ABOUT_SHARED_STATE.some((hint) => named.text.includes(hint))
+  const ofSharing = namesState
+    ? undefined
+    : findSharingRepair(target, plan, ending, () => failingLike(target, plan, SIMILAR))
   if (ofSharing !== undefined) return ofSharing
   const failed = { lock, plan, ending, guarantee: target.guarantee, named }
   const similar = isQuick ? FEW_SIMILAR : SIMILAR

@@ -9,6 +9,9 @@ export const MANAGED = 'managed-services.md'
 /** Their receivers check no token. */
 export const IDEMPOTENCY = '(mails and payments need an idempotency key)'
 
+/** The repair in brief for a lock that gives tokens already. */
+export const CHECK_TOKENS = 'check its tokens'
+
 const GIVE_TOKENS = `give fencing tokens, and let the store refuse old ones ${IDEMPOTENCY}`
 const STANDBY = "a synchronous standby (synchronous_standby_names='*', synchronous_commit=on)"
 const SYNCHRONOUS = '--service replication=synchronous'
@@ -138,6 +141,10 @@ export const UNTESTED = {
   consensus: {
     text: 'keep the lock on servers that replicate it before they answer, such as etcd or ZooKeeper',
     brief: 'etcd or ZooKeeper',
+  },
+  threeServers: {
+    text: 'run three servers, so that two still have the data if one loses its disk',
+    brief: 'three servers',
   },
   newMember: {
     text: 'do not restart a server that has lost its disk: remove it from the cluster, and add a new one',

@@ -15,7 +15,12 @@ import type { EndedRun, Outcome } from '../../engine/run/outcome.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
-import { causeAndHarmOf, causeSentence, findNeededFaults } from '../shrink/cause.ts'
+import {
+  causeAndHarmOf,
+  causeSentence,
+  findNeededClocks,
+  findNeededFaults,
+} from '../shrink/cause.ts'
 import type { CauseAndHarm } from '../shrink/cause.ts'
 import { runForJobFacts } from '../shrink/necessary.ts'
 import { advise } from './advise.ts'
@@ -81,7 +86,7 @@ const explainFinding = (
   guarantee: GuaranteeName,
 ): Explanation => {
   const found = diagnose({ algorithm, guarantee }, plan)
-  if (found === undefined) return withRemedy({ guarantee })
+  if (found === undefined) return withRemedy({ guarantee }, algorithm)
   const { ending } = found
   return {
     guarantee,
@@ -117,7 +122,14 @@ export const answerRun = (
     const guarantee = verdict.guarantee as GuaranteeName
     const isDeep = verdict === main && effort === 'repair'
     const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
-    const cause = causeAndHarmOf(run, verdict, needed, findJobFacts(run, effort))
+    const clocks =
+      algorithm && isDeep ? findNeededClocks(algorithm, plan, guarantee, needed) : plan.clocks
+    const cause = causeAndHarmOf(
+      { ...run, plan: { ...plan, clocks } },
+      verdict,
+      needed,
+      findJobFacts(run, effort),
+    )
     const found = { guarantee, cause, sentence: causeSentence(cause) }
     if (isDeep && known?.repair)
       return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }

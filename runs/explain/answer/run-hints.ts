@@ -1,12 +1,15 @@
 /** Repairs that are more specific than a rule, each with the condition that a run must show. */
 
-import type { Ending } from '../../engine/endings/endings.ts'
+import type { AnyAlgorithm, RealCodeNotes } from '#algorithms'
+import type { Breach, Ending } from '../../engine/endings/endings.ts'
 import { HINTS } from '../../engine/endings/hints.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import { quotedText } from '../../engine/requests/quoted-text.ts'
 import { isRead } from '../../engine/requests/traced-requests.ts'
 import type { TracedRequest } from '../../engine/requests/traced-requests.ts'
-import type { CheckTarget } from '../diagnosis/observe-run.ts'
+import { haveSameTarget } from './causes/cause.ts'
+import type { SuspectHold } from './causes/cause.ts'
+import { carries, conditionIn, storedBy } from './causes/owner-values.ts'
 
 /** What the requests show of a renewal. */
 const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: Ending) => {
@@ -23,7 +26,7 @@ const renewalHint = (requests: readonly TracedRequest[], { rule, way, breach }: 
   if (inTime === undefined) return HINTS.renewInTime
   const effect = effectOf(inTime)
   if (effect === 'prolongs') return HINTS.renewAgain
-  return effect === 'none' ? HINTS.moveExpiry : HINTS.longerRenewal
+  return effect === 'none' ? HINTS.moveExpiry : undefined
 }
 
 /** What the answer to an advisory unlock shows, if the lock stays. */
@@ -43,25 +46,79 @@ const expiryHint = (requests: readonly TracedRequest[], { way }: Ending) =>
 
 /** What a `withLock` lacks if it sends no release after its work has thrown. */
 const finallyHint = (requests: readonly TracedRequest[], { way }: Ending) => {
-  if (way !== 'kept-after-failure' || requests.some(({ stage }) => stage === 'release'))
+  if (
+    way !== 'kept-after-failure' ||
+    requests.some(({ stage, reply }) => stage === 'release' && reply !== 'ROLLBACK')
+  )
     return undefined
   if (requests.some(({ reply }) => reply === 'BEGIN')) return HINTS.rollBack
   const renews = requests.some((one) => one.stage === 'idle' && effectOf(one) === 'prolongs')
   return renews ? HINTS.stopInFinally : HINTS.releaseInFinally
 }
 
+/** A client whose pool is full, although none of its requests is open. */
+const poolHint = ({ log, factOf }: SuspectHold, { rule, breach }: Ending) => {
+  const { node } = factOf('acquiring') ?? {}
+  const isIdle = log.requests.every(({ client, reply }) => client !== node || reply !== undefined)
+  const isFull = log.poolWaits.some(({ client }) => client === node)
+  return rule === 'recovers' && breach?.hint === undefined && isIdle && isFull
+    ? HINTS.alwaysReturnConnection
+    : undefined
+}
+
+/** What was noticed in a run of one client, unless the requests show that the lock does that already. */
+const flawHint = (
+  { own, takeOf }: SuspectHold,
+  { rule, hint }: NonNullable<RealCodeNotes['flaw']>,
+) => {
+  const take = takeOf()
+  const releases = own.filter((one) => one.stage === 'release' && one.isWrite)
+  if (rule === 'release-frees' && take !== undefined && releases.length > 0) {
+    if (take.store === 'redis' && !releases.some((one) => haveSameTarget(one, take)))
+      return HINTS.sameKey
+    const values = storedBy(take)
+    return values.length > 0 && releases.some((one) => values.every((value) => carries(one, value)))
+      ? undefined
+      : hint
+  }
+  const attempt = own.filter(({ stage }) => stage === 'acquire')
+  const locking = attempt.find(
+    ({ text, isInTransaction }) => isInTransaction && /xact_lock|for update/i.test(text),
+  )
+  if (rule !== 'one-holder' || locking === undefined || take !== undefined) return hint
+  return attempt.at(-1)?.verb === 'COMMIT' && !attempt.some(({ verb }) => verb === 'UPDATE')
+    ? HINTS.keepTransaction
+    : undefined
+}
+
+/** The hint of a rule, unless the requests show that the lock does that already. */
+export const ruleHint = ({ own, takeOf }: SuspectHold, { hint }: Breach) => {
+  const take = takeOf()
+  if (hint !== HINTS.expire || take === undefined) return hint
+  if (own.some((one) => /[<>].*(?:now\(|timestamp)|now\(.*[<>]/i.test(conditionIn(one))))
+    return undefined
+  if (take.store === 'sql' && /(?:now\(\)|timestamp(?:\(\))?) ?\+/i.test(take.text))
+    return HINTS.takeExpired
+  return Number.isFinite(take.after?.untilMs) ? undefined : hint
+}
+
 /** A more specific repair than the rule, if the run shows its condition. */
-export const hintIn = (target: CheckTarget, ending: Ending, requests: readonly TracedRequest[]) => {
-  const { replyHints = [], flaw } = target.algorithm.realCode ?? {}
+export const hintIn = (
+  { realCode }: AnyAlgorithm,
+  ending: Ending,
+  requests: readonly TracedRequest[],
+  suspect: SuspectHold,
+) => {
+  const { replyHints = [], flaw } = realCode ?? {}
   const last = requests.findLast(({ reply }) => reply !== 'ROLLBACK')
   const [, ofReply] = replyHints.find(([error]) => error.test(last?.reply ?? '')) ?? []
-  const ofFlaw = flaw !== undefined && flaw.rule === ending.rule ? flaw.hint : undefined
   return (
     ofReply ??
     unlockHint(requests, ending) ??
     finallyHint(requests, ending) ??
-    ofFlaw ??
+    (flaw !== undefined && flaw.rule === ending.rule ? flawHint(suspect, flaw) : undefined) ??
     renewalHint(requests, ending) ??
-    expiryHint(requests, ending)
+    expiryHint(requests, ending) ??
+    poolHint(suspect, ending)
   )
 }

@@ -214,6 +214,18 @@ export const findNeededFaults = (
 ): readonly AnyFaultPlan[] | undefined =>
   plan.faults.length <= WEIGHED_MAX ? faultsNeeded(algorithm, plan, guarantee) : undefined
 
+/** The wrong clocks of a plan; none if these faults violate the guarantee without them. */
+export const findNeededClocks = (
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+  guarantee: string,
+  faults: readonly AnyFaultPlan[] = plan.faults,
+): Plan['clocks'] => {
+  if (Object.keys(plan.clocks).length === 0) return plan.clocks
+  const verdict = runForVerdict(algorithm, { ...plan, faults: [...faults], clocks: {} }, guarantee)
+  return !('message' in verdict) && verdict.verdict === 'violated' ? {} : plan.clocks
+}
+
 /** The cause and the harm in a run. Without `needed` it names every fault that took effect. `facts` name the jobs of an operation. */
 export const causeAndHarmOf = (
   run: Pick<RunResult, 'plan' | 'landed' | 'setup'> & {
@@ -225,11 +237,20 @@ export const causeAndHarmOf = (
 ): CauseAndHarm => {
   const { plan, landed, algorithm } = run
   const leaseMs = run.setup.lock.leaseMs ?? Infinity
-  const faults = needed ?? plan.faults.filter((_fault, index) => landed.includes(index))
-  // If there are many, name those that do harm themselves. Partitions and failovers are in the story.
-  const harmful = faults
-    .toSorted((one, other) => rankOfEffect(one) - rankOfEffect(other))
-    .slice(0, NAMED_MAX)
+  const faults = (needed ?? plan.faults).filter((fault) =>
+    landed.includes(plan.faults.indexOf(fault)),
+  )
+  const parties =
+    verdict.witness?.events.map((one) => ('client' in one ? one.client : one.node)) ?? []
+  const rankOf = (fault: AnyFaultPlan): number => {
+    const clients = nodesOf(fault).filter(isClient)
+    return (
+      rankOfEffect(fault) +
+      (clients.length > 0 && !clients.some((one) => parties.includes(one)) ? 3 : 0)
+    )
+  }
+  // If there are many, name those that do harm themselves, and to the clients that clash. Partitions and failovers are in the story.
+  const harmful = faults.toSorted((one, other) => rankOf(one) - rankOf(other)).slice(0, NAMED_MAX)
   const named = faults.filter((fault) => harmful.includes(fault))
   const lock = algorithm ?? algorithms.find(({ name }) => name === plan.algorithm)
   const limits =

@@ -6,7 +6,7 @@ import type { AnyFaultPlan, FaultPlan } from '#sim'
 import { isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
-import { clockWords, findNeededFaults, limitsOf, workWords } from './cause.ts'
+import { clockWords, findNeededClocks, findNeededFaults, limitsOf, workWords } from './cause.ts'
 import { nounOf } from './changes.ts'
 import { runForVerdict } from './necessary.ts'
 
@@ -48,7 +48,8 @@ export const findShortCause = (
     const smaller = { ...plan, faults: plan.faults.filter((one) => one !== fault) }
     if (violates(smaller)) plan = smaller
   }
-  const needsClocks = clockWords(plan).length > 0 && !violates({ ...plan, clocks: {} })
+  const needsClocks =
+    clockWords({ ...plan, clocks: findNeededClocks(lock, plan, guarantee) }).length > 0
   const names = [...faultNames(ran, plan.faults), ...(needsClocks ? ['wrong clock'] : [])]
   if (names.length > 0) return names
   if (workWords(plan, limitsOf(lock, plan)).length > 0) return ['work outlasts lease']

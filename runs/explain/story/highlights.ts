@@ -21,6 +21,8 @@ const TURNS: readonly Row['kind'][] = [
   'store-refused',
 ]
 
+const PAUSES = ['pause', 'suspend']
+
 const FAULT_ENDS: readonly Row['kind'][] = ['resumed', 'restarted']
 
 /**
@@ -55,32 +57,75 @@ const lastRowOf = (
   return next < 0 ? rows.length : next
 }
 
-/** The end of the grant that let a second client in, and the row in which its holder had got it. */
+/** The end of the grant that let a second client in, the row in which its holder had got it, and the fault that ended it. */
 const causeRows = (
   rows: readonly Row[],
   { guarantee, nodes }: Clash,
   last: number,
 ): readonly number[] => {
   if (!guarantee.startsWith('exclusion/')) return []
-  const entry = rows.findLastIndex(({ kind }, at) => kind === 'granted' && at <= last)
-  const end = rows.findLastIndex(
-    (row, at) =>
-      at < entry && isOneOf(['service-revoked'], row) && nodes.includes(row.client ?? ''),
+  const before = (limit: number, test: (row: Row, at: number) => boolean): number =>
+    rows.findLastIndex((row, at) => at < limit && test(row, at))
+  const grantOf = (client: string | undefined, limit: number): number =>
+    before(limit, ({ kind, actor }) => kind === 'granted' && actor === client)
+  const entry = Math.max(...nodes.map((node) => grantOf(node, last + 1)))
+  const ends = (row: Row): boolean =>
+    isOneOf(['service-revoked'], row) && nodes.includes(row.client ?? '')
+  const ofLastHold = before(entry, (row, at) => ends(row) && grantOf(row.client, last + 1) < at)
+  const end = ofLastHold < 0 ? before(entry, ends) : ofLastHold
+  const { client = '' } = rows[end] ?? {}
+  const harms = (row: Row): boolean => row.tone === 'fault' && rankOfFault(row) === 1
+  const own = before(end, (row) => harms(row) && row.affected?.includes(client) === true)
+  const grant = grantOf(client, end)
+  const pause = before(
+    end,
+    ({ fault = '', affected }) => PAUSES.includes(fault) && affected?.includes(client) === true,
   )
-  const grant = rows.findLastIndex(
-    ({ kind, actor }, at) => at < end && kind === 'granted' && actor === rows[end]?.client,
+  const resumes = rows.findIndex(
+    ({ kind, actor }, at) => at > pause && at < last && kind === 'resumed' && actor === client,
   )
-  const fault = rows.findLastIndex(
-    (row, at) => at < end && row.tone === 'fault' && rankOfFault(row) === 1,
-  )
-  return end < 0 ? [] : [grant, fault, end, entry]
+  return end < 0
+    ? []
+    : [
+        grant,
+        own > grant ? own : before(end, harms),
+        end,
+        entry,
+        ...(resumes < end || pause < 0 ? [] : [pause, resumes]),
+      ]
 }
+
+/** What an event follows from, by guarantee: the last such row of each node in the clash. */
+const PREMISES: Readonly<Record<string, readonly Row['kind'][]>> = {
+  'exclusion/effect': ['store-read'],
+  reentrancy: ['reentered', 'leaving-inner'],
+}
+
+const premiseRows = (
+  rows: readonly Row[],
+  { guarantee, nodes }: Clash,
+  clashing: readonly number[],
+) =>
+  nodes.flatMap((node) => {
+    const last = clashing.findLast((at) => rows[at]?.actor === node) ?? clashing.at(-1) ?? 0
+    return (PREMISES[guarantee] ?? []).map((premise) =>
+      rows.findLastIndex(({ kind, actor }, at) => at <= last && kind === premise && actor === node),
+    )
+  })
+
+/** A participant that aborts because of its own vote has only the row of that vote. */
+const vetoRow = (rows: readonly Row[], { events }: Clash): number =>
+  rows.findIndex(({ kind, events: [vote = 0] }) => kind === 'voted' && events.includes(vote + 1))
 
 const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
   const clashing = clashingRows(rows, clash)
   const isMissed = clashing.some((index) => rows[index]?.kind === 'due')
   const last = lastRowOf(rows, clash, clashing, isMissed)
-  const cause = causeRows(rows, clash, last)
+  const cause = [
+    ...causeRows(rows, clash, last),
+    ...premiseRows(rows, clash, clashing),
+    vetoRow(rows, clash),
+  ]
   // The grant that stood when work was due, and those that failed attempts got.
   const standing = rows.findLastIndex(
     ({ kind }, at) => kind === 'service-granted' && at < (clashing[0] ?? 0),
@@ -147,7 +192,7 @@ const ROWS_MAX = 12
 
 /**
  * The same story with at most `rowsMax` rows: those that explain how this guarantee was violated, or the first clash if left out. Every
- * clashing event is among them, however many there are, and so are their cause and their requests. Times are true times only.
+ * clashing event is among them, however many there are, and so are their cause and their requests. Times are true times only, and rounded.
  */
 export const highlightsOf = (
   story: Story,
@@ -173,6 +218,7 @@ export const highlightsOf = (
       .filter((_row, index) => kept.includes(index))
       .map(({ wallMs: _wallMs, ...row }) => row),
     clashes: clash === undefined ? [] : [clash],
+    isBrief: true,
     ...(storyStyleOf(story.setup).countsLeftOut && { leftOut: rows.length - kept.length }),
   }
 }

@@ -33,6 +33,7 @@ describe('a story as a Mermaid diagram', () => {
   Note over n1: 504.375 ms client-1 is paused for 15,000 ms
   Note over n3: 10,002 ms the lease of client-1 expires
   Note over n2: 11,002.25 ms gets the lock too, valid until 20,898
+  n2->>n4: 11,003.25 ms reads 0
   n2->>n4: 12,005.875 ms ✗ writes 1 over 0
   Note over n1: 15,504.375 ms resumes, unaware of the pause
   n1->>n4: 15,505.875 ms ✗ writes 1 over 1

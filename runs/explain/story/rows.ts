@@ -12,6 +12,7 @@ import {
   isShownByParticipant,
   isUpkeep,
   NO_ANSWER,
+  readableReply,
   requestText,
   volleyText,
 } from '../../engine/requests/message-rows.ts'
@@ -159,7 +160,7 @@ const allRows = (
   explaining: ExplainingRequests,
 ): Draft[] => {
   const explainers = new Set([...explaining.values()].flat())
-  const volleys = volleysOf(events, answersOf(events))
+  const volleys = volleysOf(events, answersOf(events, readableReply))
   const context: SentenceContext = {
     board: startBoard(plan),
     faultPlans: plan.faults,

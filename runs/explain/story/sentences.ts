@@ -1,7 +1,7 @@
 /** The sentences of a story: one for each event. */
 
 import { numeral, withNumerals } from '#checkers'
-import { faults } from '#sim'
+import { faults, listOf } from '#sim'
 import type { AnyFaultPlan, TraceEvent } from '#sim'
 import type { Board } from './board.ts'
 import { requestText } from '../../engine/requests/message-rows.ts'
@@ -101,9 +101,17 @@ const decidedSentence = (event: Extract<TraceEvent, { kind: 'decided' }>): Sente
 const faultSentence = (
   event: Extract<TraceEvent, { kind: 'fault-began' | 'fault-ended' }>,
   fault: AnyFaultPlan | undefined,
+  board: Board,
 ): Sentence | undefined => {
   const kind = fault && faults[fault.kind]
   if (event.kind === 'fault-ended' && kind?.endIsStated === true) return undefined
+  const nodes = fault && kind?.effect === 'cut' ? kind.nodes(fault) : []
+  if (
+    event.kind === 'fault-ended' &&
+    nodes.length > 0 &&
+    nodes.every((node) => board.healthOf(node) === 'cut')
+  )
+    return { ...states('', `one of the partitions of ${listOf(nodes)} ends`), tone: 'fault' }
   const text =
     event.kind === 'fault-began'
       ? event.text
@@ -142,6 +150,10 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
     }
     case 'lost':
       return does(node, `learns that the lock may be lost: ${event.why}`)
+    case 'reentered':
+      return { ...does(node, 'takes its lock a second time'), tone: 'quiet' }
+    case 'leaving-inner':
+      return { ...does(node, 'releases only the inner grant'), tone: 'quiet' }
     case 'releasing':
       return does(node, context.hasDueTimes ? 'ends its work' : 'releases the lock')
     case 'released': {
@@ -196,7 +208,7 @@ export const sentenceOf = (event: TraceEvent, context: SentenceContext): Sentenc
     }
     case 'fault-began':
     case 'fault-ended':
-      return faultSentence(event, faultPlans[event.fault])
+      return faultSentence(event, faultPlans[event.fault], board)
     case 'transaction-began':
       return does(node, `begins ${event.hold}`)
     case 'voted':

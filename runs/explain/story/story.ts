@@ -37,6 +37,8 @@ export interface Story {
   readonly clashes: readonly Clash[]
   /** The first write without the lock, if no guarantee was violated. */
   readonly nearMiss?: NearMiss
+  /** Set in highlights, whose text has rounded times. */
+  readonly isBrief?: boolean
   /** In the highlights of an operation: how many rows are left out. */
   readonly leftOut?: number
 }

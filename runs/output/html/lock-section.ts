@@ -62,7 +62,8 @@ const listedViolation = (input: FuzzReportInput, one: ViolatedGuarantee): Listed
       ? `${one.ending.name}${one.ending.rule === undefined ? '' : `, rule ${one.ending.rule}`}; violates ${one.guarantee}${aside}`
       : `violated ${oftenText(one, runs)}${aside}`,
     // The page is read on other machines too, so it does not name the folder of this installation.
-    fix: one.repair && adviceText(one.repair, 'locksim’s docs/'),
+    fix:
+      one.repair && !one.repair.isOnlyRule ? adviceText(one.repair, 'locksim’s docs/') : undefined,
     file: one.html === undefined ? undefined : basename(one.html),
   }
 }

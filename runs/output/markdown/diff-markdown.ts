@@ -57,7 +57,7 @@ const storyText = (difference: FoundDifference, input: DiffReportInput): readonl
     ...(difference.evidence === undefined
       ? []
       : [block('text', pageOf(evidenceLines(difference.evidence, plainStyle)))]),
-    ...(difference.repair === undefined
+    ...(difference.repair === undefined || difference.repair.isOnlyRule
       ? []
       : [escaped(`Fix: ${adviceText(difference.repair, 'docs/')}.`)]),
     escaped(`${similarText(difference, input.names)}.`),

@@ -1,5 +1,6 @@
 /** Names and times as the page writes them. */
 
+import { shortTime, withShortTimes } from '../../engine/plan/time-words.ts'
 import type { Moment } from '../../explain/story/picture/picture.ts'
 import { capitalised } from '../../explain/story/wording.ts'
 
@@ -17,19 +18,13 @@ export const titleOf = (node: string): string => capitalised(clauseOf(node))
 /** The name of a client, but not where it is a part of another name: `client-1#2`, `lock/client-1`. */
 const CLIENT = /(?<![\w/:-])(client)-(\d+)(?![\w/#-]|[.:]\S)/gi
 
-/** Times in a text, such as `23,873.5 ms`. */
-const MS = /\b(\d[\d,]*(?:\.\d+)?) ms\b/g
-
 /**
  * A text with the names, times and quotation marks of the page: `client-1 is paused for 23,873 ms` becomes `client 1 is paused for 23.9 s`.
- * With `isExact`, times keep all their digits. It works on finished text because proofs, errors and the notes of a lock exist only as text.
+ * With `isExact`, times keep all their digits.
  */
 export const clauseOf = (text: string, isExact = false): string =>
-  text
+  (isExact ? text : withShortTimes(text))
     .replace(CLIENT, `$1${NO_BREAK}$2`)
-    .replace(MS, (exact, digits: string) =>
-      isExact ? exact : lengthText(Number(digits.replaceAll(',', ''))),
-    )
     .replace(/(\d) (ms|s)\b/g, `$1${NO_BREAK}$2`)
     .replace(/\b(from|to) store\b/g, '$1 the store')
     .replace(/"([^"]*)"/g, '“$1”')
@@ -43,10 +38,7 @@ export const eventSentence = ({ text, request }: Moment, isExact: boolean): stri
   request === undefined ? pageSentence(text, isExact) : capitalised(text)
 
 /** A duration: `15 s`, `1.5 s`, `20 ms`. */
-export const lengthText = (ms: number): string => {
-  if (ms >= 1_000) return `${numeral(Math.round(ms / 100) / 10)}${NO_BREAK}s`
-  return `${numeral(ms < 10 ? Math.round(ms * 10) / 10 : Math.round(ms))}${NO_BREAK}ms`
-}
+export const lengthText = (ms: number): string => shortTime(ms).replace(' ', NO_BREAK)
 
 /** A moment, as a duration since the start; to the tenth of a ms if `isExact`. */
 export const momentText = (atMs: number, isExact: boolean): string =>

@@ -10,6 +10,8 @@ import { hanging } from './style.ts'
 import type { Style } from './style.ts'
 import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
+import { frameLines } from './frame-text.ts'
+import type { CodeShown } from './frame-text.ts'
 
 /** The harm of a limit. */
 const harmOf = ({ semaphore }: AnyAlgorithm, guarantee: string): string => {
@@ -53,13 +55,25 @@ export const adviceText = (advice: Advice, docs: string, { isBrief = false } = {
   ].join('')
 }
 
-/** The line with a repair. `docs` is the folder of the documentation. */
+/** The cause and the repair, as far as they are known. `docs` is the folder of the documentation. */
 export const fixLines = (
   advice: Advice | undefined,
   docs: string,
   style: Style,
-  options?: { readonly isBrief: boolean },
-): readonly string[] =>
-  advice === undefined
-    ? []
-    : hanging(style.paint.dim('fix:   '), adviceText(advice, docs, options), style)
+  {
+    isBrief = false,
+    code = 'statements',
+  }: { readonly isBrief?: boolean; readonly code?: CodeShown } = {},
+): readonly string[] => {
+  if (advice === undefined) return []
+  const { cause, frames = [], isOnlyRule, declaration } = advice
+  const labelled = (label: string, text: string | undefined) =>
+    text === undefined ? [] : hanging(style.paint.dim(label.padEnd(7)), text, style)
+  return [
+    ...labelled('cause:', cause),
+    ...frameLines(frames, code, style),
+    ...(isOnlyRule
+      ? labelled('note:', declaration)
+      : labelled('fix:', adviceText(advice, docs, { isBrief }))),
+  ]
+}

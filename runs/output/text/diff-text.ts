@@ -70,7 +70,10 @@ const storyLines = (
     isQuoted
       ? pageOf(evidenceLines(difference.evidence, style))
       : (rows === undefined ? storyText : eventTable)(
-          highlightsOf(stories.get(difference) as Story, guarantee, rows),
+          {
+            ...highlightsOf(stories.get(difference) as Story, guarantee, rows),
+            isBrief: rows !== undefined,
+          },
           style,
         ),
   ]

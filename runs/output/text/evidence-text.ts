@@ -1,9 +1,9 @@
 /** The evidence of a defect as lines: its steps, with each deciding request and its effect. */
 
-import { roundedDuration } from '../../engine/plan/fault-words.ts'
+import { distinctTimes } from '../../engine/plan/time-words.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import type { Evidence } from '../../engine/requests/evidence.ts'
-import { hanging, indented } from './style.ts'
+import { hanging, indented, printable } from './style.ts'
 import type { Style } from './style.ts'
 
 type Quote = NonNullable<Evidence[number]['request']>
@@ -16,18 +16,29 @@ const effectTexts = ({ heldBefore, heldAfter }: Quote): readonly string[] => {
 }
 
 /** Each step behind its time. */
-export const evidenceLines = (evidence: Evidence | undefined, style: Style): readonly string[] => {
+export const evidenceLines = (
+  evidence: Evidence | undefined,
+  style: Style,
+  showsEffects = true,
+): readonly string[] => {
   const { dim, strong } = style.paint
   const steps = evidence ?? []
-  const columns = 2 + Math.max(...steps.map(({ atMs }) => roundedDuration(atMs).length))
-  return steps.flatMap(({ atMs, text, request }) => {
-    const time = dim(`${roundedDuration(atMs).padStart(columns)}  `)
+  const times = distinctTimes(steps.map(({ atMs }) => atMs))
+  const columns = 2 + Math.max(...times.map(({ length }) => length))
+  return steps.flatMap(({ text, request }, index) => {
+    const time = dim(`${times[index]?.padStart(columns)}  `)
     if (request === undefined) return hanging(time, text, style)
-    const { line, command, reply } = request
+    const { line, command, reply, commands } = request
+    const [head, quote] = [`${text}${line === null ? '' : ` (${line})`}:`, `${command} → ${reply}`]
+    const details = [
+      ...(showsEffects ? effectTexts(request) : []),
+      ...(commands ? [`ran: ${commands.join('; ')}`] : []),
+    ]
     return [
-      ...hanging(time, `${text}${line === null ? '' : ` (${line})`}:`, style),
-      ...indented(columns + 4, `${command} → ${reply}`, style, strong),
-      ...effectTexts(request).flatMap((effect) => indented(columns + 4, effect, style)),
+      ...(hanging(time, `${head} ${quote}`, style).length === 1
+        ? [`${time}${printable(head)} ${strong(printable(quote))}`]
+        : [...hanging(time, head, style), ...indented(columns + 4, quote, style, strong)]),
+      ...details.flatMap((detail) => indented(columns + 4, detail, style)),
     ]
   })
 }

@@ -4,6 +4,7 @@ import { isOperation } from '#algorithms'
 import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
+import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { settingsIn } from '../../engine/plan/workload-settings.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
@@ -32,39 +33,54 @@ import {
   signOfFound,
 } from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
-import { limitLines } from './limits-text.ts'
-import { profileLines, profileSentence } from './profile-text.ts'
+import { limitLines, limitsIn } from './limits-text.ts'
+import { profileLines } from './profile-text.ts'
 import { storyText } from './story-text.ts'
 import { fitsScreen, hanging, indented, pageOf } from './style.ts'
 import type { Style } from './style.ts'
 import { operationBrief } from './operation-brief.ts'
 import { briefSearchText, searchTexts } from './search-text.ts'
 
-type Without = readonly ('details' | 'hints' | 'gaps' | 'counts')[]
+type Without = readonly ('details' | 'hints' | 'gaps' | 'counts' | 'effects' | 'context' | 'code')[]
 
 /** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
 const SHORTER: readonly Without[] = [
+  ['context'],
   ['details'],
   ['details', 'hints'],
   ['details', 'gaps'],
   ['details', 'hints', 'gaps'],
   ['details', 'hints', 'gaps', 'counts'],
+  ['details', 'hints', 'gaps', 'counts', 'effects'],
+  ['details', 'hints', 'gaps', 'counts', 'effects', 'code'],
 ]
 
 /** With fewer rows, a story would lose its cause. */
 const STORY_ROWS = 9
 
 /** A defect with its evidence and its repair. */
-const defectLines = ({ result, docs }: FuzzReportInput, one: ViolatedGuarantee, style: Style) => {
+const defectLines = (
+  { result, docs }: FuzzReportInput,
+  one: ViolatedGuarantee,
+  style: Style,
+  without: Without,
+) => {
   const { faults = [], clocks } = one.counterexample.plan
   const calm = faults.length === 0 && clocks === undefined ? ' No fault is needed.' : ''
+  const [sign, headline] = headlineOf(result, one)
   return [
-    ...statement(...headlineOf(result, one), style),
-    ...indented(2, `It breaks the rule ${one.ending?.rule} (${one.ending?.name}).${calm}`, style),
+    ...statement(sign, `${headline}${calm}`, style),
     '',
-    ...evidenceLines(one.evidence, style),
+    // A cause says what the requests did.
+    ...evidenceLines(
+      one.evidence,
+      style,
+      !without.includes('effects') || one.repair?.cause === undefined,
+    ),
     '',
-    ...fixLines(one.repair, docs, style),
+    ...fixLines(one.repair, docs, style, {
+      code: without.includes('code') ? 'none' : without.length > 0 ? 'statements' : 'context',
+    }),
     '',
   ]
 }
@@ -79,7 +95,7 @@ const furtherDefectLines = (
   const line = one.evidence?.findLast(({ request }) => request !== undefined)?.request?.line
   return [
     ...statement(sign, typeof line === 'string' ? `${headline} See ${line}.` : headline, style),
-    ...fixLines(one.repair, docs, style),
+    ...fixLines(one.repair, docs, style, { code: 'none' }),
   ]
 }
 
@@ -92,9 +108,6 @@ const storyLines = (input: FuzzReportInput, one: ViolatedGuarantee, style: Style
   ...fixLines(one.repair, input.docs, style),
   '',
 ]
-
-const limitsIn = (findings: readonly ViolatedGuarantee[]) =>
-  findings.filter(isAnswered).filter((one) => !isDefectFound(one))
 
 /** A lock with limits and no defect. */
 const limitedLines = ({ result, docs }: FuzzReportInput, top: ViolatedGuarantee, style: Style) => [
@@ -119,18 +132,18 @@ const reassuringLines = ({ result }: FuzzReportInput, headline: string, style: S
 ]
 
 /** The first finding in full, and the others in brief. */
-const violatedLines = (input: FuzzReportInput, top: ViolatedGuarantee, style: Style) => {
-  const {
-    answer,
-    examination: { profile },
-  } = input.result
-  const rest = answer.findings.slice(1)
+const violatedLines = (
+  input: FuzzReportInput,
+  top: ViolatedGuarantee,
+  style: Style,
+  without: Without,
+) => {
+  const rest = input.result.answer.findings.slice(1)
   const limits = limitsIn(rest).map(({ ending }) => ending.name)
   return [
-    ...(isDefectFound(top) ? defectLines : storyLines)(input, top, style),
+    ...(isDefectFound(top) ? defectLines : storyLines)(input, top, style, without),
     ...rest.filter(isDefectFound).flatMap((one) => furtherDefectLines(input, one, style)),
     '',
-    ...(profile === undefined ? [] : indented(0, profileSentence(profile), style)),
     ...(limits.length === 0
       ? []
       : indented(0, `Limits of such locks: ${limits.join(', ')} (see --full)`, style)),
@@ -144,14 +157,18 @@ const unexplainedLines = ({ answer }: AnsweredCampaign, style: Style): readonly 
     .flatMap((one) =>
       statement(
         signOfFound(one),
-        `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${one.counterexample.sentence}`,
+        `${one.guarantee.padEnd(GUARANTEE_COLUMNS)}${withShortTimes(one.counterexample.sentence)}`,
         style,
       ),
     )
   return lines.length === 0 ? [] : [style.paint.dim('Also violated:'), ...lines]
 }
 
-const findingLines = (input: FuzzReportInput, style: Style): readonly string[] => {
+const findingLines = (
+  input: FuzzReportInput,
+  without: Without,
+  style: Style,
+): readonly string[] => {
   const { result } = input
   const [top] = result.answer.findings
   const ending = conclusion(concluded(result), style).trimEnd()
@@ -162,7 +179,7 @@ const findingLines = (input: FuzzReportInput, style: Style): readonly string[] =
   // The first line has said it, unless that violation does not decide the exit code.
   const isSaid = isAnswered(top) && top.decides && result.answer.exitCode !== EXIT.inconclusive
   return [
-    ...(hasOnlyLimits(result) ? limitedLines : violatedLines)(input, top, style),
+    ...(hasOnlyLimits(result) ? limitedLines : violatedLines)(input, top, style, without),
     ...unexplainedLines(result, style),
     ...(isSaid ? [] : [ending]),
   ]
@@ -223,11 +240,12 @@ const footerLines = (input: FuzzReportInput, without: Without, style: Style): re
 /** The brief report of one lock. */
 export const fuzzBrief = (input: FuzzReportInput, style: Style): string => {
   if (isOperation(input.result.algorithm)) return operationBrief(input, style)
-  const findings = findingLines(input, style)
   const page = (without: Without): string =>
-    pageOf([...findings, ...footerLines(input, without, style)]).replaceAll(
-      /\n\n+/g,
-      without.includes('gaps') ? '\n' : '\n\n',
-    )
-  return [page([]), ...SHORTER.map(page)].find((text) => fitsScreen(text, style)) ?? page([])
+    pageOf([
+      ...findingLines(input, without, style),
+      ...footerLines(input, without, style),
+    ]).replaceAll(/\n\n+/g, without.includes('gaps') ? '\n' : '\n\n')
+  return (
+    [page([]), ...SHORTER.map(page)].find((text) => fitsScreen(text, style)) ?? page(['effects'])
+  )
 }

@@ -107,6 +107,9 @@ const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style)
     ...(isAnswered(one)
       ? indented(4, `${one.ending.name}: ${answerText(algorithm, one)}`, style, style.paint.strong)
       : []),
+    ...(one.ending?.breach
+      ? indented(4, `It breaks the rule ${one.ending.rule}: ${one.ending.breach.demand}.`, style)
+      : []),
     ...indented(4, counterexample.sentence, style),
     ...[...evidenceLines(one.evidence, inner), ...fixLines(one.repair, input.docs, inner)].map(
       (line) => `    ${line}`,
@@ -164,14 +167,16 @@ const STOPPED = {
 /** How many runs there were, why they ended, and in how many of them clients competed. */
 export const runsText = (
   { runs, examination, answer, coverage, stopped }: AnsweredCampaign,
-  detail = `clients competed in ${share(coverage.contended, runs)} of them`,
+  detail = coverage.verdicts.agreement
+    ? ''
+    : `clients competed in ${share(coverage.contended, runs)} of them`,
 ): string => {
   const fixed = countOf(examination.runs, 'fixed run')
   const end = `${withStatedText(answer.assumed.service)}${STOPPED[stopped]}`
   if (runs === 0 && examination.runs > 0) return `${fixed}${end}`
   const all =
     examination.runs === 0 ? countOf(runs, 'run') : `${fixed}, then ${countOf(runs, 'run')}`
-  return `${all}${end}; ${detail}`
+  return `${all}${end}${detail && `; ${detail}`}`
 }
 
 /** That the code of the lock ended its own process: no guarantee covers it, but the job is gone. */
@@ -334,7 +339,10 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
       : [
           paint.strong(`how ${top.guarantee} is violated`),
           '',
-          storyText(highlightsOf(stories.get(top) as Story, top.guarantee), style),
+          storyText(
+            { ...highlightsOf(stories.get(top) as Story, top.guarantee), isBrief: false },
+            style,
+          ),
         ]),
     paint.strong('coverage'),
     ...[...coverageTexts(result), ...covered].flatMap((text) =>

@@ -3,10 +3,10 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { GuaranteeName } from '#checkers'
-import type { AnsweredFinding } from '../../explain/answer/answer.ts'
-import { MANAGED } from '../../explain/answer/repairs.ts'
+import type { Explanation } from '../../explain/answer/answer.ts'
+import { CHECK_TOKENS, MANAGED } from '../../explain/answer/repairs.ts'
 import type { Repair } from '../../engine/endings/endings.ts'
-import { isOnlyNamed } from '../../engine/endings/endings.ts'
+import { isDefect, isOnlyNamed } from '../../engine/endings/endings.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
 import { printable } from '../../engine/plan/printable.ts'
@@ -14,7 +14,22 @@ import { statement } from '../verdict-signs.ts'
 import { indented } from './style.ts'
 import type { Style } from './style.ts'
 
-const harmTo = ({ semaphore }: AnyAlgorithm, { guarantee, ending }: AnsweredFinding): string => {
+type FoundLimit = Explanation & Required<Pick<Explanation, 'ending'>>
+
+/** The limits with a repair, and one finding for each other limit that decides the exit code. */
+export const limitsIn = (
+  findings: readonly (Explanation & { readonly decides: boolean })[],
+): readonly FoundLimit[] => {
+  const all = findings.flatMap(({ ending, ...one }) =>
+    ending && !isDefect(ending.name) && (one.repair || one.decides) ? { ...one, ending } : [],
+  )
+  return all.filter(
+    (one) =>
+      one.repair !== undefined || all.find(({ ending }) => ending.name === one.ending.name) === one,
+  )
+}
+
+const harmTo = ({ semaphore }: AnyAlgorithm, { guarantee, ending }: FoundLimit): string => {
   if (ending.name === 'repeated' || ending.name === 'missed')
     return 'Due work may not run exactly once:'
   if (isLiveness(guarantee)) return 'Nobody gets the lock for a long time, if'
@@ -29,7 +44,9 @@ const harmTo = ({ semaphore }: AnyAlgorithm, { guarantee, ending }: AnsweredFind
 const NO_TOKENS = 'Mails and payments need an idempotency key'
 
 /** What the repair with tokens means, for somebody who has not read the manual. */
-const tokensText = ({ kind, options }: Repair, docs: string): string => {
+const tokensText = ({ kind, options, brief }: Repair, docs: string): string => {
+  if (options !== undefined && brief !== CHECK_TOKENS)
+    return `This lock gives no fencing tokens. ${options} adds them, and lets the store refuse old ones. ${NO_TOKENS}: ${docs}fencing.md`
   if (options !== undefined)
     return `The simulated data store ignored the fencing tokens of the lock. ${options} lets it refuse old ones, as yours must. ${NO_TOKENS}: ${docs}fencing.md`
   const own =
@@ -38,12 +55,14 @@ const tokensText = ({ kind, options }: Repair, docs: string): string => {
 }
 
 /** What the few words of the repairs leave out. */
-const notesOn = (limits: readonly AnsweredFinding[], docs: string): readonly string[] => {
-  const tokens = limits.find(({ repair }) => repair.kind !== undefined)?.repair
-  const named = limits.flatMap(({ repair }) => (isOnlyNamed(repair) ? printable(repair.brief) : []))
+const notesOn = (limits: readonly FoundLimit[], docs: string): readonly string[] => {
+  const tokens = limits.find(({ repair }) => repair?.kind !== undefined)?.repair
+  const named = limits.flatMap(({ repair }) =>
+    repair && isOnlyNamed(repair) ? printable(repair.brief) : [],
+  )
   return [
     ...(tokens === undefined ? [] : [tokensText(tokens, docs)]),
-    ...(limits.some(({ repair }) => repair.page === MANAGED)
+    ...(limits.some(({ repair }) => repair?.page === MANAGED)
       ? [`Settings by provider: ${docs}${MANAGED}`]
       : []),
     ...(named.length === 0 ? [] : [`Not tried: ${[...new Set(named)].join('; ')}`]),
@@ -53,16 +72,17 @@ const notesOn = (limits: readonly AnsweredFinding[], docs: string): readonly str
 /** Limits in one line each below their harm. On a narrow page a repair has its own line. */
 export const limitLines = (
   algorithm: AnyAlgorithm,
-  limits: readonly AnsweredFinding[],
+  limits: readonly FoundLimit[],
   docs: string,
   style: Style,
 ): readonly string[] => {
-  const harmOf = (one: AnsweredFinding): string => harmTo(algorithm, one)
+  const harmOf = (one: FoundLimit): string => harmTo(algorithm, one)
   const nameColumns = Math.max(...limits.map(({ ending }) => ending.name.length)) + 1
-  const whenOf = ({ ending }: AnsweredFinding): string =>
+  const whenOf = ({ ending }: FoundLimit): string =>
     `${ending.name.padEnd(nameColumns)} ${printable(endingText(algorithm, ending))}`
   const columns = Math.max(...limits.map((one) => whenOf(one).length))
-  const linesOf = (one: AnsweredFinding): readonly string[] => {
+  const linesOf = (one: FoundLimit): readonly string[] => {
+    if (one.repair === undefined) return indented(2, whenOf(one), style)
     const fix = `→ ${printable(one.repair.brief)}`
     const line = `  ${whenOf(one).padEnd(columns)} ${fix}`
     return line.length <= style.columns

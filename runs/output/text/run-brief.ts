@@ -1,6 +1,7 @@
 /** One run on one screen: a sentence on what happened, the events that explain it, the verdicts, advice, and how to repeat it. */
 
 import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
+import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
@@ -69,7 +70,7 @@ export const briefPage = (
   const page = (rowsMax: number, leftOut: number): string =>
     pageOf([
       ...doubtLines(input, style),
-      ...statement(signOfOutcome(answer), `${name}${cutOff}: ${headline}`, style),
+      ...statement(signOfOutcome(answer), withShortTimes(`${name}${cutOff}: ${headline}`), style),
       ...(main === undefined && story.nearMiss !== undefined
         ? statement('aside', nearMissText(story.nearMiss), style)
         : []),
@@ -84,7 +85,10 @@ export const briefPage = (
       ...remarks.flatMap(({ kind, message }) =>
         kind === 'process-ended' ? statement('failed', message, style) : [],
       ),
-      ...fixLines(main?.repair, input.docs, style, { isBrief: true }),
+      ...fixLines(main?.repair, input.docs, style, {
+        isBrief: true,
+        code: rowsMax > ROWS_MIN ? 'statements' : 'none',
+      }),
       ...(more === undefined ? [] : hanging(dim('more:  '), more, style)),
       `${dim('again:')} ${repeat}`,
     ])

@@ -1,6 +1,7 @@
 /** The story of a run as text: one line per event, with what each client believes next to the grants of the servers. */
 
 import { numeral } from '#checkers'
+import { distinctTimes, withShortTimes } from '../../engine/plan/time-words.ts'
 import { listed, wrap } from '../../engine/plan/wrap.ts'
 import { stateAt } from '../../explain/story/board.ts'
 import type { Row } from '../../explain/story/rows.ts'
@@ -146,7 +147,10 @@ const layoutOf = (
   const wholeColumns = Math.max(4, numeral(Math.floor(lastMs)).length + (hasSign ? 1 : 0))
   const isWide = style.columns >= WIDE_COLUMNS
   const fractionColumns = isWide ? FRACTION_COLUMNS : 0
-  const timeColumns = wholeColumns + fractionColumns
+  const short = story.isBrief ? distinctTimes(rows.map(({ atMs }) => atMs)) : undefined
+  const timeColumns = short
+    ? Math.max(4, ...short.map(({ length }) => length))
+    : wholeColumns + fractionColumns
   const ownClocks =
     style.columns >= OWN_CLOCK_COLUMNS && rows.some(({ wallMs }) => wallMs !== undefined)
   const longest = (texts: readonly string[]): number =>
@@ -159,13 +163,15 @@ const layoutOf = (
     boardColumns: headings.join('').length + grantColumns + 3,
     actorColumns: isWide ? Math.min(16, longest(rows.map(({ actor }) => actor)) + 2) : 0,
     head: [
-      (isWide ? 'true ms' : 'ms').padStart(timeColumns),
+      (short ? 'time' : isWide ? 'true ms' : 'ms').padStart(timeColumns),
       ...(ownClocks ? ['  ', 'own clock'.padStart(timeColumns)] : []),
       '  ',
       ...headings,
       about === 'commit' ? 'decided' : 'servers',
     ].join(''),
     lead({ atMs, wallMs }: Row): string {
+      if (short)
+        return `${short[rows.findIndex((row) => row.atMs === atMs)]?.padStart(timeColumns)}  `
       const own =
         wallMs === undefined
           ? ' '.repeat(timeColumns)
@@ -235,12 +241,20 @@ export const clashSign = (
   return sign === 'both' ? 'unsafe' : sign
 }
 
+/** Beside rounded times, each time in a text needs its unit. */
+const briefRow = (row: Row): Row => {
+  const { source: _source, ...rest } = row
+  const text = rowText(row).replace(/\buntil [\d,.]*\d(?=$|\)| by its)/g, '$& ms')
+  return { ...rest, times: 1, text: withShortTimes(text) }
+}
+
 const boardTableOf = (story: Story, clashes: readonly Clash[], style: Style) => {
   const layout = layoutOf(story, clashes, style)
   return {
     ...layout,
-    linesOf: (row: Row, sign: Sign | undefined) => rowLines(row, sign, layout, style),
-    below: ['', ...legend(story, layout.nodes, style)],
+    linesOf: (row: Row, sign: Sign | undefined) =>
+      rowLines(story.isBrief ? briefRow(row) : row, sign, layout, style),
+    below: [...(story.isBrief ? [] : ['']), ...legend(story, layout.nodes, style)],
   }
 }
 

@@ -15,6 +15,8 @@ export interface LockSite {
   readonly hasManyPrimaries: boolean
   readonly isSynchronous: boolean
   readonly isPooled: boolean
+  /** Whether its servers replicate by consensus, if there are several. */
+  readonly electsLeader: boolean
 }
 
 const serverOf = (lock: AnyAlgorithm, service: unknown, flavour: unknown): LockSite['server'] => {
@@ -40,6 +42,7 @@ export const findSite = (lock: AnyAlgorithm, plan: Plan): LockSite => {
       replication === 'two-way' || (replication === 'none' && (group?.nodes.length ?? 0) > 1),
     isSynchronous: replication === 'synchronous',
     isPooled: pooler !== 'none',
+    electsLeader: group?.definition.firstLeader !== undefined,
   }
 }
 

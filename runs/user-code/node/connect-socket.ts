@@ -88,6 +88,7 @@ export const connect = (
       const asking = isUpkeep(body) ? own : jobs.frameOfRequest(own, body)
       waiting++
       let isAnswered = false
+      let { caller } = nodeProcess.realm
       jobs.beginWait(asking, () =>
         isAnswered ? undefined : `the reply to ${quotedText(maskedData(body, nodeProcess.mask))}`,
       )
@@ -95,6 +96,8 @@ export const connect = (
       const waiter = waiterFor(nodeProcess, withStores(asking, frame ?? {}), (reply) => {
         waiting--
         isAnswered = true
+        // Later errors come from this reply, or from another attempt.
+        caller &&= { ...caller }
         if (!reply.ok) nodeProcess.realm.activity?.step(origin, 'error')
         const error = errorWhileOpen(reply)
         if (error === undefined) {
@@ -102,6 +105,14 @@ export const connect = (
           endIfDone()
         } else fail(error)
       })
+      if (caller !== undefined)
+        Object.assign(waiter, {
+          caller: {
+            get error() {
+              return caller?.error
+            },
+          },
+        })
       const source =
         nodeProcess.realm.lineNow?.()?.text ?? (nodeProcess.hasExactLines ? own : asking).line
       const origin = jobs.originToSend(asking.origin)

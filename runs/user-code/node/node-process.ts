@@ -13,6 +13,7 @@ import type {
   Runtime,
   ServiceName,
 } from '#sim'
+import { POOL_CONNECTION } from '../../engine/endings/rules/work-ends.ts'
 import { withoutTraps } from '../traps/traps.ts'
 import { connectToCollector, isCollector } from './collectors.ts'
 import { Jobs } from './jobs.ts'
@@ -23,7 +24,7 @@ import { connectToServices } from './send-http.ts'
 import type { Service } from './send-http.ts'
 import { followCode, withHiddenFrames } from './source-line.ts'
 import { connectToRest, isRestHost } from './upstash/connect-rest.ts'
-import type { JobCall } from './jobs.ts'
+import type { DescribeWait, JobCall } from './jobs.ts'
 
 /** The date at virtual time 0, because code may not expect 1970. */
 export const EPOCH_MS = 1_700_000_000_000
@@ -136,6 +137,15 @@ export class NodeProcess implements RealmProcess, Runtime {
   /** For texts that are cut before they become events, after which a secret would not be recognised. */
   get mask(): (text: string) => string {
     return this.realm.modules.secrets.mask
+  }
+
+  /** Notes that a job may have to wait inside of its client library. */
+  beginWait(frame: Frame, describe: DescribeWait): void {
+    this.jobs.beginWait(frame, describe)
+    const { serverLog } = this.environment.machine
+    // Only a pool that counts its connections knows at once that it has none.
+    const what = serverLog && describe()
+    if (what !== undefined && what !== POOL_CONNECTION) serverLog?.queues(frame.origin, what)
   }
 
   get hasExactLines(): boolean {
@@ -361,8 +371,7 @@ export class NodeProcess implements RealmProcess, Runtime {
 
   private runTask(task: Task): void {
     const { environment, realm } = this
-    if (environment.machine.isTraced)
-      this.lineNow ??= followCode(environment.folder, this.runTask, this.hasExactLines)
+    if (environment.machine.isTraced) this.lineNow ??= followCode(environment.folder, this.runTask)
     realm.lineNow = this.lineNow
     this.jobs.task = task.frame?.origin
     realm.enter(this, task.frame, task.run)

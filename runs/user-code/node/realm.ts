@@ -7,7 +7,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { createContext, Script } from 'node:vm'
 import { instantIn, timeZoneNamed } from '#sim'
-import type { Origin } from '#sim'
+import type { Caller, Origin } from '#sim'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { endRun, refuse, watchPromises } from '../traps/traps.ts'
 import { CallRecorder } from './call-recorder.ts'
@@ -47,6 +47,7 @@ export const withStores = (frame: Frame, { stores }: AsyncContext): Frame =>
 /** A simulated process in the realm. */
 export interface RealmProcess extends Outside, Owner {
   readonly jobs?: Jobs
+  beginWait?(frame: Frame, describe: DescribeWait): void
   /** Whether each promise keeps its own line, for requests that run in parallel or begin only when they are awaited. */
   readonly hasExactLines?: boolean
 }
@@ -115,6 +116,7 @@ export class Realm {
   private readonly own: OwnGlobals
   private readonly errors: ErrorConstructor
   frame: Frame | undefined
+  caller: Caller | undefined
   private running: RealmProcess | undefined
   /** Finds the current line of the user's code, if a trace needs it. */
   lineNow: (() => SourceLine | undefined) | undefined
@@ -384,7 +386,7 @@ export class Realm {
 
   /** Notes that the running job begins to wait. */
   beginWait(describe: DescribeWait): void {
-    if (this.frame !== undefined) this.running?.jobs?.beginWait(this.frame, describe)
+    if (this.frame !== undefined) this.running?.beginWait?.(this.frame, describe)
   }
 
   /** Evaluates code for all processes, independently of the running one. */

@@ -68,14 +68,13 @@ const FRAME_LIMITS = [16, Infinity]
 
 /**
  * Returns a function that finds the innermost line of the user's code. It returns undefined if a client library acts on its own.
+ * For a function that only passes a request on, it finds the caller.
  *
  * @param outermost the function of locksim that calls the code. Its callers may be the user's program, too, such as a test
- * @param skipsWrappers whether the caller of a function that only passes a request on is named instead of it
  */
 export const followCode = (
   root: string,
   outermost: { readonly name: string },
-  skipsWrappers = false,
 ): (() => SourceLine | undefined) => {
   const shown = cached((file) => shownPath(root, file))
   const wrapperLines = cached(wrapperLinesOf)
@@ -95,7 +94,7 @@ export const followCode = (
         else {
           const line = frame.getLineNumber() ?? 0
           found = { text: `${shown(file)}:${line}`, calls }
-          if (!skipsWrappers || !wrapperLines(file).includes(line)) return found
+          if (!wrapperLines(file).includes(line)) return found
         }
       }
     }

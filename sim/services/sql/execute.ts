@@ -3,6 +3,7 @@
 import { ok } from '../../kernel/index.ts'
 import type { Reply } from '../../kernel/index.ts'
 import { insertInInnodb, lockInInnodb } from './innodb.ts'
+import { logRow } from './log-statement.ts'
 import { tableOf } from './memory.ts'
 import type { Request, Session, SqlState } from './memory.ts'
 import { insertInPostgres, lockInPostgres } from './postgres.ts'
@@ -47,6 +48,8 @@ function* insert(turn: Turn, key: string, settings: Settings): Execution<Reply<n
     : insertInInnodb(turn, key)
   if (failed !== undefined) return failed
   const columns = withSettings(undefined, settings, session.nowMs)
-  write(session, table, key, { columns, origin: request.origin, row: state.rows++ })
+  const version = { columns, origin: request.origin, row: state.rows++ }
+  write(session, table, key, version)
+  logRow({ state, session }, table.name, key, undefined, version)
   return undefined
 }

@@ -1,6 +1,7 @@
 /** Rows: which of them a statement sees, in which order, and how it changes them. */
 
 import { rowsAt, snapshotOf, versionAt } from './history.ts'
+import { logRow } from './log-statement.ts'
 import type { Request, Session, SqlState, Table, Version } from './memory.ts'
 import type { FoundRow, LockingStatement, Selection } from './statements.ts'
 import { matches, withSettings } from './values.ts'
@@ -137,6 +138,8 @@ export const change = (
     const isSame = state.options.flavour === 'innodb' && areEqual(columns, version.columns)
     write(session, table, key, { columns, origin, row: version.row }, isSame)
   }
+  if (statement.kind !== 'select for update')
+    logRow({ state, session }, table.name, key, version, table.pending.get(key)?.version)
   return { key, columns: version.columns }
 }
 

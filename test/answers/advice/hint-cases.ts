@@ -60,6 +60,10 @@ const published = (name: string): AdviceCase => ({
   after: examined(`${name}#repaired`),
 })
 
+const mutated = (name: string): Version => ({
+  module: `answers/lock-mutants/locks/${name}.sim.mjs`,
+})
+
 const RELEASE = 'await redis.eval(RELEASE, 1, name, owner)'
 const SLEEP = appended("import { setTimeout as sleep } from 'node:timers/promises'")
 
@@ -109,6 +113,68 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
     ),
   ],
   passErrorOn: [wrapper('fallsBack'), wrapper('fallsBack', 'repeatsOutside')],
+  heedRefusal: [undoing(UNRENEWED, ['if (!got)', 'if (got === false)'])],
+  needMajority: [undoing(mutated('redis-quorum'), ['>= 2', '>= 1'])],
+  newValue: [
+    undoing(KEY, ['crypto.randomUUID()', "'worker'"]),
+    undoing(mutated('postgres-fenced'), ['randomUUID()', "'app'"]),
+  ],
+  keepValue: [
+    undoing(
+      UNRENEWED,
+      ['const renew', 'latest = owner; $&'],
+      [RELEASE, RELEASE.replace('owner', 'latest')],
+      appended('let latest'),
+    ),
+  ],
+  correctComparison: [undoing(UNRENEWED, ['~= ARGV[1]', '== false'])],
+  checkInStatement: [
+    applying(examined('stale-then-delete'), [
+      "'DELETE FROM locks WHERE name = $1'",
+      "`DELETE FROM locks WHERE name = $$1 AND locked_at < now() - interval '10 seconds'`",
+    ]),
+  ],
+  checkInScript: [
+    {
+      before: edited(UNRENEWED, [
+        SET,
+        "redis.exists(name) === 0 && await redis.set(name, owner, 'PX', 10_000)",
+      ]),
+      after: edited(UNRENEWED, [
+        SET,
+        "redis.eval(`return redis.call('exists', KEYS[1]) == 0 and redis.call('set', KEYS[1], ARGV[1], 'PX', 10000)`, 1, name, owner)",
+      ]),
+    },
+  ],
+  uniqueName: [
+    undoing(
+      edited(
+        examined('stale-then-delete'),
+        ['SELECT 1', 'DELETE'],
+        [
+          /if \(stale.rowCount\).*/,
+          "if ((await pool.query('SELECT 1 FROM locks WHERE name = $$1', [name])).rowCount) return false",
+        ],
+      ),
+      [' PRIMARY KEY', ''],
+    ),
+  ],
+  takeOnlyFree: [undoing(UNRENEWED, [", 'NX'", ''])],
+  removeOnlyOwn: [undoing(UNRENEWED, ['return false', 'return void (await redis.del(name))'])],
+  expireOnlyOwn: [
+    undoing(UNRENEWED, [
+      SET,
+      'redis.multi().setnx(name, owner).pexpire(name, 10_000).exec().then(([[, isSet]]) => isSet)',
+    ]),
+  ],
+  renewalUnit: [undoing(KEY, ['10000)', '10)']), undoing(KEY, ["'pexpire'", "'expire'"])],
+  oneLease: [undoing(KEY, ["'pexpire', KEYS[1], 10000", "'persist', KEYS[1]"])],
+  oneOrder: [applying(examined('two-keys-any-order'), ["transfer('b', 'a'", "transfer('a', 'b'"])],
+  passConnection: [transaction('locksAgain', 'callers')],
+  takeExpired: [undoing(mutated('postgres-fenced'), ['OR until < now()', ''])],
+  sameKey: [undoing(UNRENEWED, ['RELEASE, 1, name', "RELEASE, 1, 'lock:' + name"])],
+  keepTransaction: [undoing(XACT, ['return client', "await client.query('COMMIT'); $&"])],
+  alwaysReturnConnection: [undoing(mutated('postgres-advisory'), ['client.release()\n', '\n'])],
   compareAndDelete: [
     undoing(KEY, [RELEASE, 'await redis.del(name)']),
     { before: known('pg-rows#deletesAny'), after: known('pg-rows#lease') },
@@ -132,7 +198,7 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
   ],
   renewAfterError: [undoing(KEY, ['.catch(() => {})', '.catch(() => clearInterval(timer))'])],
   moveExpiry: [undoing(KEY, ['10000)', "10000, 'LT')"])],
-  longerRenewal: [undoing(KEY, ['10000)', '10)'])],
+  longerRenewal: [undoing(KEY, ['10000)', '1000)'])],
   stopRenewal: [undoing(KEY, ['clearInterval(timer)', ''], [RELEASE, '$&; clearInterval(timer)'])],
   repeatRelease: [
     {

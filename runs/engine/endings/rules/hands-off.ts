@@ -2,7 +2,7 @@
 
 import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
-import { HINTS, MODEL_HINTS } from '../hints.ts'
+import { UNTESTED_HINTS } from '../hints.ts'
 import { isTakeover, isUnlockRepeated } from '../lost-grant.ts'
 import { requestBehind } from './rule.ts'
 import type { Broken, ForeignChange, Rule } from './rule.ts'
@@ -17,8 +17,6 @@ const isByLaterHold = ({ facts }: FailedRun, { hold, by }: Revoked): boolean => 
 const ended = (run: FailedRun, revoked: Revoked): Broken => {
   const found = { name: 'ends-other', ...requestBehind(run, revoked) } as const
   const { client, by } = found
-  // A lock that belongs to a connection has no owner value.
-  const hint = run.nature.carrier === 'connection' ? undefined : HINTS.compareAndDelete
   if ((revoked.by?.activity === 'acquiring' && by !== client) || isTakeover(run, revoked)) {
     const verb = isClient(by) && isTakeover(run, revoked) ? 'overwrites' : 'removes'
     const text = `${by} ${verb} the lock of ${client} before its lease is over`
@@ -29,16 +27,15 @@ const ended = (run: FailedRun, revoked: Revoked): Broken => {
       ...found,
       way: 'ends-of-other-client',
       text: `${by} removes the lock of ${client}`,
-      hint,
     }
   if (isByLaterHold(run, revoked)) {
     const text = `${client} uses and removes the lock that an earlier hold of its own left`
-    return { ...found, way: 'ends-own-earlier', text, hint }
+    return { ...found, way: 'ends-own-earlier', text }
   }
   const text = `a late request of ${client} removes the lock of its next hold`
   return isUnlockRepeated(run, revoked)
-    ? { ...found, way: 'unlocks-own-next', text, hint: MODEL_HINTS.unlockOnce }
-    : { ...found, way: 'ends-own-next', text, hint }
+    ? { ...found, way: 'unlocks-own-next', text, hint: UNTESTED_HINTS.unlockOnce }
+    : { ...found, way: 'ends-own-next', text }
 }
 
 const changed = (run: FailedRun, change: ForeignChange): Broken => {
@@ -49,7 +46,6 @@ const changed = (run: FailedRun, change: ForeignChange): Broken => {
     way: 'renews-other',
     ...request,
     text: `${request.by} renews the lock of ${request.client}`,
-    hint: request.stage === 'work' ? HINTS.compareAndRenew : undefined,
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { roundedDuration } from '../../plan/fault-words.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
-import { HINTS, MODEL_HINTS } from '../hints.ts'
+import { HINTS, UNTESTED_HINTS } from '../hints.ts'
 import type { Hint } from '../hints.ts'
 import { followsSignal, hindrancesOfLease, isUnlockRepeated } from '../lost-grant.ts'
 import type { LostGrant } from '../lost-grant.ts'
@@ -82,14 +82,14 @@ const lossOf = (run: FailedRun, lost: LostGrant, revoked: Revoked): Loss | undef
       name: 'not-renewed',
       way: 'idle-connection',
       text: `the connection that has the lock of ${client} ends ${after} into its work`,
-      hint: MODEL_HINTS.keepConnection,
+      hint: UNTESTED_HINTS.keepConnection,
     }
   }
   if (lost.end !== 'own') return undefined
   const text = `${client} gives the lock back and goes on working`
   const hint = wrapperHint(run, revoked.atMs - enteredMs)
   return isUnlockRepeated(run, revoked)
-    ? { name: 'without-lock', way: 'unlocked-twice', text, hint: MODEL_HINTS.unlockOnce }
+    ? { name: 'without-lock', way: 'unlocked-twice', text, hint: UNTESTED_HINTS.unlockOnce }
     : { name: 'without-lock', way: 'gave-it-back', text, hint }
 }
 

@@ -2,7 +2,6 @@
 
 import { isClient } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
-import { hindrancesOf, RACE_MS } from '../hindrances.ts'
 import { HINTS } from '../hints.ts'
 import { isTakeover, isUnlockRepeated } from '../lost-grant.ts'
 import type { LostGrant } from '../lost-grant.ts'
@@ -12,9 +11,6 @@ import { holdRecordsAt } from '../hold-records.ts'
 
 const withoutGrant = (run: FailedRun, { hold, usedMs }: LostGrant): Broken => {
   const { client, askedMs, enteredMs = usedMs } = hold
-  const hasMetError = hindrancesOf(run, client, askedMs, enteredMs).some(
-    ({ how, fromMs, toMs }) => how === 'cut-off' && (toMs === fromMs || toMs - fromMs > RACE_MS),
-  )
   const isRepeated = [...holdRecordsAt(run.facts, askedMs).values()].some(
     (one) => one.client === client && one.hasFailed === true && one.left?.atMs === enteredMs,
   )
@@ -32,7 +28,6 @@ const withoutGrant = (run: FailedRun, { hold, usedMs }: LostGrant): Broken => {
     way: 'never-had-it',
     ...ownRequests(hold, 'acquire', usedMs),
     text: `${client} works without the lock`,
-    hint: hasMetError ? HINTS.errorIsRefusal : undefined,
   }
 }
 

@@ -20,7 +20,7 @@ export type Broken = Pick<Ending, 'name' | 'way' | 'client' | 'by'> & Omit<Breac
 /** A rule judges some kinds of harm. It returns nothing if the harm is not its matter. */
 export interface Rule {
   readonly name: string
-  /** What it demands. This is the repair of its defects. */
+  /** What it demands. */
   readonly demand: string
   /** A client worked without the lock, which violated this guarantee. */
   lostGrant?(run: FailedRun, lost: LostGrant, guarantee: GuaranteeName): Broken | undefined

@@ -2,6 +2,7 @@
 
 import { isClient } from '../../plan/lock-setup.ts'
 import type { Plan } from '../../plan/plan.ts'
+import { UNTESTED_HINTS } from '../hints.ts'
 import { isYoung } from '../lost-grant.ts'
 import { ownRequests, requestBehind } from './rule.ts'
 import type { Rule } from './rule.ts'
@@ -34,6 +35,7 @@ export const serverClock: Rule = {
         ? ownRequests(hold, 'acquire', revoked.atMs)
         : requestBehind(run, revoked)),
       text: `the wrong clock of a client ends the lease of ${hold.client} early`,
+      hint: UNTESTED_HINTS.serverClock,
     }
   },
 }

@@ -1,6 +1,7 @@
 /** tokens-grow: a later grant has a higher fencing token, unless the servers have lost data. */
 
 import type { Ending } from '../endings.ts'
+import { UNTESTED_HINTS } from '../hints.ts'
 import { holdRecordsAt } from '../hold-records.ts'
 import { defectBy, ownRequests } from './rule.ts'
 import type { Rule } from './rule.ts'
@@ -9,11 +10,12 @@ const SAME_TOKEN = {
   name: 'same-token',
   way: 'same-token',
   text: 'two holds get the same fencing token, so the store accepts both',
+  hint: UNTESTED_HINTS.tokenWithLock,
 } as const
 
 export const tokensGrow: Rule = {
   name: 'tokens-grow',
-  demand: 'give each grant a higher token, in the step that takes the lock',
+  demand: 'a later grant must have a higher token',
   wrongTokens({ facts }) {
     const holds = [...holdRecordsAt(facts, Infinity).values()]
       .flatMap(({ token, grantedMs, ...hold }) =>
@@ -30,7 +32,7 @@ export const tokensGrow: Rule = {
       )
       if (next.token === first.token) return { ...SAME_TOKEN, ...requests }
       const text = `${first.client} gets the token ${first.token}, and the later grant of ${next.client} gets ${next.token}`
-      return { name: 'token-order', way: 'token-order', ...requests, text }
+      return { name: 'token-order', way: 'token-order', ...requests, text, hint: SAME_TOKEN.hint }
     }
     return undefined
   },

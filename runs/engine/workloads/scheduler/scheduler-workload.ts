@@ -66,7 +66,9 @@ const repairsFor = (ending: Ending, { algorithm, parameters, leaseMs }: LockSetu
   if (ttl === undefined || ending.breach === undefined) return []
   const value = Math.floor(due.everyMs / 2 / ttl.unitMs)
   const brief = `a TTL of ${spokenDuration(value * ttl.unitMs)}`
-  return [{ name: ttl.name, value, text: repairOfBreach(ending.breach).text, brief }]
+  return [
+    { name: ttl.name, value, text: repairOfBreach(ending.breach, ending.breach.hint).text, brief },
+  ]
 }
 
 export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {

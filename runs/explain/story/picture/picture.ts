@@ -5,6 +5,7 @@ import type { Checker, VerdictName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import type { RunToAnswer, WithAnswer } from '../../answer/run-answer.ts'
 import type { Advice } from '../../../engine/endings/endings.ts'
+import { omitted } from '../../../engine/plan/defaults.ts'
 import { withoutOwnEnds } from '../../../engine/plan/job-words.ts'
 import type { PlanInput } from '../../../engine/plan/plan.ts'
 import { sparsePlan } from '../../../engine/plan/sparse.ts'
@@ -115,7 +116,7 @@ export const drawPicture = (input: WithAnswer<PictureInput>, story = storyOf(inp
     hash,
     endMs,
     headline: pictureHeadline(input, story.nearMiss, operations),
-    ...(main?.repair && { advice: main.repair }),
+    ...(main?.repair && !main.repair.isOnlyRule && { advice: omitted(main.repair, 'frames') }),
     verdicts: verdicts.map(({ guarantee, verdict, evidence, witness }) => ({
       guarantee,
       verdict,

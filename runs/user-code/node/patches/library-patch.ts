@@ -1,5 +1,6 @@
 /** What patches of client libraries have in common. A patch never changes what its library does. */
 
+import type { Caller } from '#sim'
 import { manifestOfProject } from '../../../files/manifest.ts'
 import { packageFolderOf, packageWith } from '../loader/package-file.ts'
 import type { AsJob } from '../outside.ts'
@@ -10,6 +11,10 @@ import type { BufferedQueries } from './buffered-queries.ts'
 /** Holds the frame in which code currently runs. */
 export interface FrameHolder {
   frame: Frame | undefined
+  /** The caller of the command that a library is writing to its socket. */
+  caller?: Caller | undefined
+  /** Set while a run names lines. */
+  readonly lineNow?: unknown
   /** Those of the running process. */
   readonly buffered: BufferedQueries | undefined
   follow(isOnce: boolean): AsJob | undefined
@@ -41,6 +46,34 @@ export const inFrame = <Result>(
     return body()
   } finally {
     place.frame = before
+  }
+}
+
+const callers = new WeakMap<object, { error?: string | undefined }>()
+
+/** Notes that the caller of a command gets an error, such as a timeout of its library. */
+export const failCaller = (command: object, error: unknown): void => {
+  const caller = callers.get(command)
+  if (caller !== undefined) caller.error ??= (error as Error | undefined)?.message
+}
+
+/** Runs the function that writes a command. `watch` is called the first time. */
+export const withCaller = (
+  place: FrameHolder,
+  command: object,
+  write: () => unknown,
+  watch?: () => void,
+): unknown => {
+  if (place.lineNow === undefined) return write()
+  if (!callers.has(command)) {
+    callers.set(command, {})
+    watch?.()
+  }
+  place.caller = callers.get(command)
+  try {
+    return write()
+  } finally {
+    place.caller = undefined
   }
 }
 

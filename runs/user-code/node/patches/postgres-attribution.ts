@@ -1,6 +1,6 @@
 /** Remembers which client a query of `pg` belongs to, while it waits for its turn on a connection or for a connection of a pool. */
 
-import { inFrame, replaceMethod } from './library-patch.ts'
+import { failCaller, inFrame, replaceMethod, withCaller } from './library-patch.ts'
 import type { FrameHolder, LibraryExports, LibraryMethod, LibraryPatches } from './library-patch.ts'
 import type { Frame } from '../realm.ts'
 import { POOL_CONNECTION } from '../../../engine/endings/rules/work-ends.ts'
@@ -53,7 +53,12 @@ const ofQuery = (exports: LibraryExports, place: FrameHolder): void => {
       name,
       (method) =>
         function (this: unknown, ...given) {
-          return forClient(place, (this as Query)[FRAME], () => Reflect.apply(method, this, given))
+          const query = this as Query
+          const call = () =>
+            forClient(place, query[FRAME], () => Reflect.apply(method, this, given))
+          if (name === 'submit') return withCaller(place, query, call)
+          failCaller(query, given[0])
+          return call()
         },
     )
   }
@@ -61,6 +66,7 @@ const ofQuery = (exports: LibraryExports, place: FrameHolder): void => {
 
 interface Pool {
   readonly totalCount: number
+  readonly idleCount: number
   readonly _pendingQueue?: readonly unknown[]
 }
 
@@ -68,7 +74,7 @@ interface Pool {
 const waitAt = (pool: Pool) => {
   const request = pool._pendingQueue?.at(-1)
   return () =>
-    pool._pendingQueue?.includes(request) === true
+    pool._pendingQueue?.includes(request) === true && pool.idleCount === 0
       ? `${POOL_CONNECTION} (${pool.totalCount} of ${pool.totalCount} in use)`
       : undefined
 }

@@ -1,6 +1,6 @@
 /** Remembers which client a command or callback belongs to, because client libraries keep them in queues and lists. */
 
-import { inFrame, replaceMethod } from './library-patch.ts'
+import { failCaller, inFrame, replaceMethod, withCaller } from './library-patch.ts'
 import type { FrameHolder, LibraryExports, LibraryPatches, LibraryMethod } from './library-patch.ts'
 import type { AsJob } from '../outside.ts'
 import type { Frame } from '../realm.ts'
@@ -83,6 +83,16 @@ const splitByFrame = (collector: Collector | undefined, place: FrameHolder): voi
 const ofIoredis = ({ default: Redis }: LibraryExports, place: FrameHolder): void => {
   beforeCall(Redis?.prototype, 'sendCommand', (_: Kept, collector: Collector | undefined) =>
     splitByFrame(collector, place),
+  )
+  replaceMethod(
+    Redis?.prototype,
+    'sendCommand',
+    (send) =>
+      function (this: unknown, ...given) {
+        const command = given[0] as object
+        const watch = () => beforeCall(command, 'reject', (error) => failCaller(command, error))
+        return withCaller(place, command, () => Reflect.apply(send, this, given), watch)
+      },
   )
   onBehalf(Redis?.prototype, 'sendCommand', place)
 }

@@ -1,33 +1,13 @@
 /** What each request of a run did to a table, a key or a host. */
 
-import type { HostRequest, SqlReply, TraceEvent } from '#sim'
-import { jobRequestsIn, onlyReads, shapeOfText } from '../../../../engine/requests/job-requests.ts'
+import type { HostRequest, TraceEvent } from '#sim'
+import { jobRequestsIn, shapeOfText } from '../../../../engine/requests/job-requests.ts'
 import type { JobRequest } from '../../../../engine/requests/job-requests.ts'
-import { isScript } from '../../../../engine/requests/message-rows.ts'
+import { redisMeaning, sqlMeaning } from '../../../../engine/requests/request-meaning.ts'
+import type { RequestMeaning } from '../../../../engine/requests/request-meaning.ts'
 import { isSqlQuery, sqlText } from '../../../../engine/requests/sql-text.ts'
 
-interface Meaning {
-  readonly store: 'sql' | 'redis' | 'http'
-  /** `UPDATE`, `INCRBY` or `POST`; `EVAL` for every script. */
-  readonly verb: string
-  /** Its tables, its keys or its host. What it writes comes first. */
-  readonly targets: readonly string[]
-  /** SQL is complete, and its names have neither quotes nor qualifiers. */
-  readonly text: string
-  readonly isWrite: boolean
-  /** `nothing`: it found or changed nothing. `error`: also if it never arrived. */
-  readonly result: 'done' | 'nothing' | 'error'
-  readonly isInTransaction?: boolean
-  readonly deadlock?: SqlReply['deadlock']
-  /** The values in the rows of its result. */
-  readonly cells?: readonly (string | null)[]
-  /** The source of a script, or the body of an HTTP request. */
-  readonly content?: string | undefined
-  readonly idempotencyKey?: string | undefined
-  readonly isConditional?: boolean
-}
-
-export interface Access extends Meaning {
+export interface Access extends RequestMeaning {
   readonly hold: string
   readonly target: string
   /** How advice calls it: `UPDATE account`. */
@@ -46,37 +26,7 @@ export interface Access extends Meaning {
   readonly isReplyLost: boolean
 }
 
-const SQL_WRITE = /(?:^|[();] ?)(insert|update|delete) (?:into |from )?(\w+)/i
-const SQL_NOISE = /('[^']*')|"?\b[a-z_]\w*"?\.(?=["a-z_*])|"/gi
-
-const sqlMeaning = (
-  statement: string,
-  { summary = '', answers, deadlock }: Partial<SqlReply> = {},
-): Meaning => {
-  const text = statement.replaceAll(SQL_NOISE, '$1')
-  const code = text.replaceAll(/'[^']*'/g, "''")
-  const [, verb = code.replace(/\W.*/, ''), written] = SQL_WRITE.exec(code) ?? []
-  const read = code.match(/(?<=\b(?:from|join) )\w+/gi) ?? []
-  const isNothing = /^[f0]$/.test(summary)
-    ? /count\(|exists|advisory/i.test(code)
-    : /^(?:ROLLBACK|[A-Z]+(?: 0)+)$/.test(summary)
-  const hasFailed =
-    answers?.some((one) => one.type === 'report' && /ERROR|FATAL/.test(one.severity)) ?? true
-  const last = answers?.at(-1)
-  return {
-    store: 'sql',
-    verb: verb.toUpperCase(),
-    targets: written === undefined ? read : [written, ...read],
-    text,
-    isWrite: written !== undefined,
-    result: hasFailed ? 'error' : isNothing ? 'nothing' : 'done',
-    deadlock,
-    cells: answers?.flatMap((one) => (one.type === 'row' ? one.cells : [])) ?? [],
-    isInTransaction: last?.type === 'ready' && last.status !== 'I',
-  }
-}
-
-const httpMeaning = (body: HostRequest, reply?: { status: number }): Meaning => ({
+const httpMeaning = (body: HostRequest, reply?: { status: number }): RequestMeaning => ({
   store: 'http',
   verb: body.what.replace(/ .*/, ''),
   targets: [body.host],
@@ -86,36 +36,7 @@ const httpMeaning = (body: HostRequest, reply?: { status: number }): Meaning => 
   ...body.payload,
 })
 
-interface RedisBody {
-  readonly key?: string
-  readonly keys?: readonly string[]
-  readonly pairs?: readonly (readonly [string, string])[]
-  readonly words?: readonly string[]
-  readonly text?: string
-}
-
-const FURTHER_READS = /^(?:WATCH|Z(?:COUNT|M?SCORE|RANK|REV\w+)|H?KEYS|HVALS|.?SCAN|LINDEX|TYPE)$/
-/** For other commands, 0 is an ordinary result. */
-const MAY_DECLINE = /^(?:EVAL|SADD|.REM\w*|H?DEL|\w+NX)$/
-
-const redisMeaning = (text: string, body: RedisBody, value: unknown): Meaning => {
-  const { pairs, words, key = words?.[0], keys = pairs?.map(([name]) => name) } = body
-  const verb = isScript(body) ? 'EVAL' : text.replace(/ .*/, '')
-  const targets = keys ?? (key === undefined ? [] : [key])
-  const isDeclined = value === null || (!value && MAY_DECLINE.test(verb))
-  return {
-    store: 'redis',
-    verb,
-    targets,
-    text,
-    isWrite: targets.length > 0 && !onlyReads({ text }) && !FURTHER_READS.test(verb),
-    result: value === undefined ? 'error' : isDeclined ? 'nothing' : 'done',
-    isInTransaction: value === 'QUEUED',
-    content: body.text,
-  }
-}
-
-const meaningOf = ({ asked: { text }, sent, answered }: JobRequest): Meaning => {
+const meaningOf = ({ asked: { text }, sent, answered }: JobRequest): RequestMeaning => {
   const body = sent?.body as object
   const { value } = (answered?.body ?? {}) as { readonly value?: never }
   if (isSqlQuery(body)) return sqlMeaning(sqlText(body), value)

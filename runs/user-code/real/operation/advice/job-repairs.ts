@@ -268,6 +268,7 @@ export const JOB_REPAIRS = {
 const general = (brief: string, rule: string): Repair => ({
   brief,
   text: `the requests show no known defect. In general, ${rule}`,
+  isOnlyRule: true,
 })
 
 /** For a run that shows none of these. */

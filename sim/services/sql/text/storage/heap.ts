@@ -2,6 +2,7 @@
 
 import type { Reply } from '../../../../kernel/index.ts'
 import { isRenewal } from '../../expiry.ts'
+import { logRow } from '../../log-statement.ts'
 import { tableOf } from '../../memory.ts'
 import type { Table, Version, Writer } from '../../memory.ts'
 import { hasLocked, lockRow, STRENGTH, takeRow } from '../../postgres.ts'
@@ -98,6 +99,22 @@ const writersAfter = (
   return writers
 }
 
+const logWrite = (
+  running: Running,
+  { name, uniques }: TableDefinition,
+  before?: Version,
+  after?: Version,
+): void => {
+  if (running.state.serverLog !== undefined)
+    logRow(
+      running,
+      name,
+      uniques.flatMap(({ columns }) => columns),
+      before,
+      after,
+    )
+}
+
 /** Writes a version of a row that is new or locked. */
 export const writeRow = (
   running: Running,
@@ -124,15 +141,18 @@ export const writeRow = (
   if (before !== undefined) state.deletedVersions.delete(before)
   takeRow(turn, key, STRENGTH.noKeyUpdate)
   write(session, table, key, version)
+  logWrite(running, definition, before, version)
   return version
 }
 
 /** Deletes a row that is locked, or whose table is. */
 export const deleteRow = (
-  { state, session }: Running,
-  { id }: TableDefinition,
+  running: Running,
+  definition: TableDefinition,
   { key, version }: StoredRow,
 ): void => {
+  const { state, session } = running
   state.deletedVersions.add(version)
-  write(session, tableOf(state, id), key, undefined)
+  write(session, tableOf(state, definition.id), key, undefined)
+  logWrite(running, definition, version)
 }

@@ -1,0 +1,170 @@
+/** The exact log of a failing run: its traced requests, with what their servers and their callers report. Searches need less. */
+
+import type { Caller, Connection, FactEvent, KeyAccess, Reply, TraceEvent } from '#sim'
+import { CONNECTION_BREAKS } from '#sim'
+import { RACE_MS } from '../endings/hindrances.ts'
+import type { Plan } from '../plan/plan.ts'
+import { maskedData } from '../run/masked-events.ts'
+import type { RunOptions } from '../run/run-plan.ts'
+import { answersOf, asIntegers, readableReply } from './message-rows.ts'
+import type { RequestMeaning } from './request-meaning.ts'
+import { meaningOfRequest } from './request-result.ts'
+import { traceRequests } from './traced-requests.ts'
+import type { LockState, TracedRequest, TracedRun } from './traced-requests.ts'
+
+/** When something happened. The index in the trace orders the events of one instant. */
+export interface TracePosition {
+  readonly atMs: number
+  readonly index: number
+}
+
+export interface LoggedRequest extends TracedRequest, RequestMeaning {
+  readonly connection: Connection | undefined
+  /** The keys that it read or wrote in Redis, and the rows that it wrote in SQL. */
+  readonly accesses: readonly KeyAccess[]
+  /** The connections for whose locks it last waited in SQL. */
+  readonly blockers: readonly Connection[]
+  readonly sent: TracePosition
+  /** When it took effect or was answered; otherwise when it arrived, or was sent. */
+  readonly done: TracePosition
+  /** When its caller got the reply of the server; undefined if it never did. */
+  readonly seen: TracePosition | undefined
+}
+
+type PoolWait = TracePosition & Readonly<Record<'client' | 'what', string>>
+
+export interface RequestLog extends TracedRun {
+  /** In the order of sending. */
+  readonly requests: readonly LoggedRequest[]
+  /** The first wait for a full pool of each client that has sent nothing since. */
+  readonly poolWaits: readonly PoolWait[]
+  readonly indexOf: (fact: FactEvent) => number
+}
+
+/** What is collected about a request during the run. */
+interface Notes {
+  connection?: Connection
+  caller?: Caller | undefined
+  readonly accesses: KeyAccess[]
+  blockers: readonly Connection[]
+  readonly sent: TracePosition
+  done: TracePosition
+  arrived?: TracePosition
+  seen?: TracePosition
+  reply?: Reply<unknown>
+  isLost?: true
+  /** The lock on its server right before the reply. */
+  lastState?: LockState | undefined
+}
+
+const collectNotes = () => {
+  const events: TraceEvent[] = []
+  const all = new Map<number | undefined, Notes>()
+  const states = new Map<string, LockState>()
+  const poolWaits = new Map<string, PoolWait>()
+  let sender: Pick<Notes, 'connection' | 'caller'> = {}
+  const record = (event: TraceEvent): void => {
+    const now = { atMs: event.atMs, index: events.push(event) - 1 }
+    if (event.kind === 'server-granted') states.set(event.node, event)
+    if (event.kind === 'server-revoked' && states.get(event.node)?.hold === event.hold)
+      states.delete(event.node)
+    if (event.kind === 'request-sent')
+      all.set(event.message, { ...sender, accesses: [], blockers: [], sent: now, done: now })
+    if (event.kind === 'request-sent') poolWaits.delete(event.node)
+    const notes = 'message' in event ? all.get(event.message) : undefined
+    if (notes === undefined) return
+    if (event.kind === 'request-arrived') notes.done = notes.arrived ??= now
+    if (event.kind === 'reply-arrived' && notes.reply !== undefined) notes.seen = now
+    if (event.kind === 'message-lost' && event.why === CONNECTION_BREAKS) notes.isLost = true
+    const reply = event.kind === 'reply-sent' ? (event.body as Reply<unknown>) : undefined
+    if (reply !== undefined && (reply.ok || reply.why !== 'timeout'))
+      Object.assign(notes, { reply, done: now, lastState: states.get(event.node) })
+  }
+  const log: NonNullable<RunOptions['log']> = {
+    sends: (connection, caller) => void (sender = { connection, caller }),
+    accessed: (request, access) => void all.get(request)?.accesses.push(access),
+    waits: (request, blockers) => void Object.assign(all.get(request) ?? {}, { blockers }),
+    queues({ client }, what) {
+      const now = { atMs: events.at(-1)?.atMs ?? 0, index: events.length - 0.5 }
+      if (!poolWaits.has(client)) poolWaits.set(client, { ...now, client, what })
+    },
+  }
+  return { events, all, poolWaits, record, log }
+}
+
+/** A request that waits for its reply has made only those changes that name its hold. */
+const ownEffect = (events: readonly TraceEvent[], request: TracedRequest, notes: Notes) => {
+  const { arrived, done, reply, lastState } = notes
+  if (
+    arrived === undefined ||
+    reply === undefined ||
+    request.permits ||
+    lastState === request.before
+  )
+    return { done }
+  const change = events
+    .slice(arrived.index, done.index)
+    .findIndex((one) =>
+      one.kind === 'server-granted'
+        ? one.hold === request.hold
+        : 'by' in one && one.by?.hold === request.hold,
+    )
+  if (change < 0) return { done, before: lastState }
+  const index = arrived.index + change
+  return { done: { atMs: (events[index] as TraceEvent).atMs, index: index - 0.5 } }
+}
+
+/** Runs a plan with that log. */
+export const logRequests = (
+  plan: Plan,
+  options: Parameters<typeof traceRequests>[1],
+): RequestLog => {
+  const { events, all, poolWaits, record, log } = collectNotes()
+  const indices = new Map<FactEvent, number>()
+  const traced = traceRequests(plan, {
+    ...options,
+    record,
+    log,
+    fact: (fact) => void indices.set(fact, events.length),
+  })
+  const { mask = (text) => text } = options.algorithm
+  const replies = answersOf(events, readableReply)
+  const requests = traced.requests
+    // The end of the run has cut off the last replies.
+    .filter((one) => one.reply !== undefined || one.atMs < traced.result.endedAtMs - RACE_MS)
+    .map((request): LoggedRequest => {
+      const notes = all.get(request.message) as Notes
+      const { connection, blockers, sent, seen, isLost } = notes
+      const accesses = maskedData(notes.accesses, mask)
+      const error = isLost ? undefined : notes.caller?.error
+      const late = notes.reply ? `${readableReply(notes.reply)}, but` : 'no reply;'
+      const reply =
+        error === undefined
+          ? replies.get(request.message)
+          : `${late} the caller got "${mask(error)}"`
+      return {
+        ...request,
+        ...meaningOfRequest(request.body, notes.reply, accesses),
+        ...ownEffect(events, request, notes),
+        ...(reply !== undefined && {
+          reply:
+            options.algorithm.isRealCode &&
+            notes.reply?.ok &&
+            typeof notes.reply.value === 'boolean'
+              ? asIntegers(reply)
+              : reply,
+        }),
+        connection,
+        accesses,
+        blockers,
+        sent,
+        seen: error === undefined && !isLost ? seen : undefined,
+      }
+    })
+  return {
+    ...traced,
+    requests,
+    poolWaits: [...poolWaits.values()],
+    indexOf: (fact) => indices.get(fact) ?? 0,
+  }
+}

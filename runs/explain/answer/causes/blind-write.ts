@@ -1,0 +1,69 @@
+/** blindWrite: a write changes the lock of another hold, without the condition that its stage needs. */
+
+import { HINTS } from '../../../engine/endings/hints.ts'
+import type { Hint } from '../../../engine/endings/hints.ts'
+import type { LoggedRequest } from '../../../engine/requests/request-log.ts'
+import { haveSameTarget, isSeenBefore, nameOfRequest } from './cause.ts'
+import type { Cause, ForeignWrite, SuspectHold } from './cause.ts'
+import {
+  carries,
+  compareOwner,
+  conditionIn,
+  examinedBy,
+  quotedValue,
+  storedBy,
+} from './owner-values.ts'
+
+const hasCondition = (write: LoggedRequest): boolean =>
+  examinedBy(write).length > 0 ||
+  write.accesses.some(({ hasWritten, command }) => !hasWritten || 'script' in Object(command)) ||
+  (write.store === 'sql' ? / (?:and|or|is) |[<>]/i : /./).test(conditionIn(write))
+
+/** If the client or the server has checked the lock, the log does not show what is wrong with that check. */
+const repairsOfAttempt = (
+  { own }: SuspectHold,
+  { write, effect }: ForeignWrite,
+): readonly Hint[] => {
+  const earlier = own.filter((one) => haveSameTarget(one, write) && isSeenBefore(one, write))
+  if (earlier.some(({ isWrite }) => !isWrite) || write.accesses.length === 0) return []
+  if (effect === 'renewed')
+    return write.store === 'redis' && examinedBy(write).length === 0 ? [HINTS.expireOnlyOwn] : []
+  if (hasCondition(write)) return []
+  if (effect === 'overwrote') return [HINTS.takeOnlyFree]
+  return own.some((one) => one.isWrite && one.sent.index < write.sent.index)
+    ? [HINTS.removeOnlyOwn]
+    : []
+}
+
+export const blindWrite: Cause = (suspect) => {
+  const { foreign, takeOf, factOf } = suspect
+  // A lock that belongs to a connection has no owner value.
+  if (
+    foreign === undefined ||
+    !foreign.write.isWrite ||
+    /advisory|^release lock/i.test(foreign.write.text)
+  )
+    return undefined
+  const { write, victim, effect } = foreign
+  const theirs = takeOf(victim.hold)
+  const requests = [...(theirs ? [theirs] : []), write]
+  const what = `${nameOfRequest(write)} ${effect} the lock of ${victim.client === write.client ? 'another hold' : victim.client}`
+  const fact = `${what} without a check of its owner`
+  if (write.stage === 'acquire' || factOf('granted') === undefined) {
+    const repairs = repairsOfAttempt(suspect, foreign)
+    return repairs.length === 0 ? undefined : { requests, fact, repairs }
+  }
+  const mine = storedBy(takeOf())
+  const seen = examinedBy(write).find(
+    (one) => storedBy(theirs).includes(one) && !mine.includes(one) && /[a-z]/.test(one),
+  )
+  if (seen === undefined)
+    return write.accesses.length === 0 && hasCondition(write)
+      ? undefined
+      : { requests, fact, repairs: compareOwner(suspect, foreign) }
+  return {
+    requests,
+    fact: `${what}, although it found the value ${quotedValue(seen)} of that hold`,
+    repairs: [carries(write, seen) ? HINTS.keepValue : HINTS.correctComparison],
+  }
+}

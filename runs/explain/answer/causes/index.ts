@@ -1,0 +1,20 @@
+/** The registry of causes: one line each. */
+
+import { blindWrite } from './blind-write.ts'
+import type { Cause } from './cause.ts'
+import { sameValue } from './same-value.ts'
+import { staleRead } from './stale-read.ts'
+import { waitCycle } from './wait-cycle.ts'
+import { wentOn } from './went-on.ts'
+import { wrongLease } from './wrong-lease.ts'
+
+/** The first one wins, so the earlier step of a hold comes first. */
+const CAUSES: readonly Cause[] = [waitCycle, sameValue, wentOn, staleRead, blindWrite, wrongLease]
+
+export const firstCause: Cause = (suspect) => {
+  for (const cause of CAUSES) {
+    const found = cause(suspect)
+    if (found !== undefined) return found
+  }
+  return undefined
+}

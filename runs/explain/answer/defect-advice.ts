@@ -1,0 +1,125 @@
+/** The advice on a defect of a lock: its evidence, its cause, its lines, and its repair if one is known. */
+
+import type { AnyAlgorithm } from '#algorithms'
+import { isLiveness } from '#checkers'
+import { findSite } from '../../plans/fixed/lock-site.ts'
+import type { Breach, Ending } from '../../engine/endings/endings.ts'
+import { repairOfBreach } from '../../engine/endings/endings.ts'
+import { HINTS, UNTESTED_HINTS } from '../../engine/endings/hints.ts'
+import { explainedBy } from '../../engine/endings/hold-readers.ts'
+import { given } from '../../engine/plan/defaults.ts'
+import { isLoaded } from '../../engine/plan/loaded.ts'
+import type { Plan } from '../../engine/plan/plan.ts'
+import { sharingWords } from '../../engine/plan/shared-process.ts'
+import { withShortTimes } from '../../engine/plan/time-words.ts'
+import {
+  decidingRequests,
+  effectOf,
+  withRequests,
+} from '../../engine/requests/deciding-requests.ts'
+import { evidenceOf } from '../../engine/requests/evidence-steps.ts'
+import type { Evidence } from '../../engine/requests/evidence.ts'
+import type { LoggedRequest } from '../../engine/requests/request-log.ts'
+import { logRequests } from '../../engine/requests/request-log.ts'
+import { traceRequests } from '../../engine/requests/traced-requests.ts'
+import { trialPlan } from '../../engine/run/trial.ts'
+import { clockWords } from '../shrink/cause.ts'
+import { checkersFor } from '../../engine/workloads/index.ts'
+import type { CheckTarget } from '../diagnosis/observe-run.ts'
+import { suspectIn } from './causes/cause.ts'
+import { firstCause } from './causes/index.ts'
+import { framesOf } from './code-frames.ts'
+import { isTestable } from './limit-repairs.ts'
+import { hintIn, ruleHint } from './run-hints.ts'
+import { findServerHint } from './server-hints.ts'
+
+const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) =>
+  declaration &&
+  (isRealCode === true
+    ? `If ${declaration.intent}, say so in the module:\nexport const locksim = { ${declaration.inModule} }`
+    : `If ${declaration.intent}, say so in the lock:\n${declaration.inModel}`)
+
+/** What holds for the whole run, as its first steps. */
+const settingOf = (lock: AnyAlgorithm, plan: Plan): Evidence =>
+  [
+    ...sharingWords(plan, lock),
+    ...clockWords(plan).map(withShortTimes),
+    ...(plan.network.joinsReplies ? ['replies that arrive together come in one `data` event'] : []),
+  ].map((text) => ({ atMs: 0, text }))
+
+/** The lines that send the requests of the broken stage. If it has sent none, those of a client that runs alone. */
+const linesOfStage = (
+  lock: AnyAlgorithm,
+  plan: Plan,
+  { hold, stage }: Breach,
+  deciding: readonly LoggedRequest[],
+) => {
+  const own = deciding.filter(
+    (one) =>
+      one.hold === hold && one.verb !== 'BEGIN' && (one.stage === stage || one.stage === 'idle'),
+  )
+  if (stage !== 'release' || own.some((one) => one.stage === stage) || !isLoaded(lock))
+    return (own.length > 0 ? own : deciding.slice(-1)).map(({ line }) => line)
+  const alone = trialPlan(lock, { clients: 1, rounds: 1, parameters: plan.parameters })
+  const { requests } = traceRequests(alone, { algorithm: lock, checkers: [] })
+  return [...own, requests.findLast((one) => one.stage === stage)].map((one) => one?.line)
+}
+
+export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, breach: Breach) => {
+  const { algorithm, guarantee } = target
+  const checkers = checkersFor(algorithm, explainedBy(guarantee))
+  const log = logRequests(plan, { algorithm, checkers })
+  const { result, facts, requests } = log
+  const { events = [] } = result.verdicts[0]?.witness ?? {}
+  const isWait = isLiveness(guarantee)
+  const asking =
+    events.find(({ kind }) => kind === 'acquiring') ??
+    facts.findLast(({ kind, atMs }) => kind === 'acquiring' && atMs <= (breach.atMs ?? Infinity))
+  const groups = decidingRequests(requests, ending, breach, isWait ? asking?.node : undefined)
+  const site = findSite(algorithm, plan)
+  const deciding = groups.map(({ volley }) => volley[0])
+  const ofServer = findServerHint({ target, plan, ending, site, requests })
+  // A pooler explains any reply. Otherwise the deciding requests say more than the server.
+  const isPooled = ofServer === HINTS.avoidPooler
+  const suspect = suspectIn(log, ending, breach, isWait)
+  const cause = isPooled || ending.rule === 'server-clock' ? undefined : firstCause(suspect)
+  const hint = isPooled
+    ? ofServer
+    : (hintIn(algorithm, ending, deciding, suspect) ?? ofServer ?? ruleHint(suspect, breach))
+  const hints = hint === undefined ? (cause?.repairs ?? []) : [hint]
+  const isTested =
+    isTestable(site) &&
+    hints.length > 0 &&
+    !hints.some((one) => Object.values<string>(UNTESTED_HINTS).includes(one))
+  const blamed = cause?.requests.filter(({ hold }) => hold === breach.hold || isWait)
+  // Beside a cause, other requests matter only if they have changed the lock.
+  const shown = groups.filter(
+    ({ volley, repeats }) =>
+      cause === undefined ||
+      [volley, ...repeats]
+        .flat()
+        .some((one) => (effectOf(one) !== 'none' && !isWait) || cause.requests.includes(one)),
+  )
+  return {
+    repair: {
+      ...repairOfBreach(breach, hints.join('; ') || undefined),
+      ...(isTested && { isTested }),
+      ...given({
+        cause: cause?.fact,
+        declaration: algorithm.realCode?.undeclaredPermits ?? declarationText(algorithm, breach),
+      }),
+      frames: framesOf(
+        algorithm,
+        blamed?.map(({ line }) => line) ?? linesOfStage(algorithm, plan, breach, deciding),
+      ),
+    },
+    evidence: [
+      ...settingOf(algorithm, plan),
+      ...evidenceOf(log, withRequests(log, shown, cause?.requests ?? []), breach, {
+        events,
+        isWait,
+        showsHolder: algorithm.holderBy !== 'told',
+      }),
+    ],
+  }
+}

@@ -1,0 +1,38 @@
+/** What a server reports about its requests when a run is explained. None of it enters the trace or its hash. */
+
+import type { Origin, Reply } from '../kernel/index.ts'
+import type { Connection } from './service.ts'
+
+/** The content of a key or a row. */
+export interface StoredValue {
+  /** By field or column, without those that identify a row. */
+  readonly values: Readonly<Record<string, string>>
+  readonly writer: Origin
+}
+
+/** What one command did to one key, or a statement to one row. */
+export interface KeyAccess {
+  readonly key: string
+  readonly table?: string
+  /** In Redis: the command, which may be part of a script or of MULTI, and its reply. */
+  readonly command?: unknown
+  readonly reply?: Reply<unknown>
+  readonly before: StoredValue | undefined
+  readonly after: StoredValue | undefined
+  readonly hasWritten: boolean
+}
+
+/** Each function gets the number of a request in the trace. */
+export interface ServerLog {
+  accessed(request: number | undefined, access: KeyAccess): void
+  /** The request waits for locks that these connections have, or will get first. */
+  waits(request: number | undefined, blockers: readonly Connection[]): void
+  /** A job of real code cannot send its request, because it waits for this. */
+  queues(job: Origin, what: string): void
+}
+
+/** The code that waits for the reply to a request. */
+export interface Caller {
+  /** The error that its client library gave it before the reply came. */
+  readonly error?: string | undefined
+}

@@ -1,0 +1,88 @@
+/** First screens are true, and in order. */
+
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { algorithms } from '#algorithms'
+import type { TraceEvent } from '#sim'
+import { nameAdvice } from '../../runs/explain/answer/advise.ts'
+import { chooseRepair } from '../../runs/explain/answer/limit-repairs.ts'
+import { observe } from '../../runs/explain/diagnosis/observe-run.ts'
+import { highlightsOf } from '../../runs/explain/story/highlights.ts'
+import { storyOf } from '../../runs/explain/story/story.ts'
+import { run } from '../../runs/engine/run/run-plan.ts'
+import { trialPlan } from '../../runs/engine/run/trial.ts'
+import { drawPlan } from '../../runs/plans/random/draw.ts'
+import { commandIn } from '../support/helpers/command-in.ts'
+import { answerIn, lockNamed, unwrapped, wholeAnswerOf } from './answer-of.ts'
+import { misplacedRows, misplacedSteps, unshownLimits } from './story-order.ts'
+
+it.each(algorithms)('no story of $name shows an effect before its cause', (algorithm) => {
+  const isInOrder = fc.property(fc.nat(), (seed) => {
+    const plan = drawPlan(algorithm, seed)
+    const events: TraceEvent[] = []
+    const result = run(plan, { record: (event) => events.push(event) })
+    const story = storyOf({ ...result, events })
+    expect(misplacedRows(highlightsOf(story).rows)).toEqual([])
+    for (const { guarantee } of result.verdicts.filter(({ verdict }) => verdict === 'violated')) {
+      expect(misplacedRows(highlightsOf(story, guarantee, 5).rows)).toEqual([])
+      const { ending } = observe({ algorithm, guarantee }, plan)
+      expect(
+        misplacedSteps(ending && nameAdvice({ algorithm, guarantee }, plan, ending).evidence),
+      ).toEqual([])
+    }
+  })
+  fc.assert(isInOrder, { seed: 1, numRuns: 20, endOnFailure: true })
+})
+
+describe('the limits of redlock', async () => {
+  const lock = await lockNamed('redlock')
+
+  it('are shown if they are offered for --accept, with or without a repair', () => {
+    const { result, screen } = wholeAnswerOf(lock, { runs: 300, seed: 1, effort: 0 })
+    expect(screen).toContain('This lock gives no fencing tokens.')
+    const showsAll = fc.property(fc.subarray(result.found.slice(1)), (unrepaired) => {
+      const found = result.found.map((one) => {
+        const { repair: _repair, ...rest } = one
+        return unrepaired.includes(one) ? rest : one
+      })
+      const shown = answerIn({ ...result, found }).screen
+      expect(shown).toContain('--accept long-work,late,')
+      expect(unshownLimits(shown)).toEqual([])
+    })
+    fc.assert(showsAll, { seed: 1, numRuns: 20 })
+  })
+})
+
+it('a single server of etcd that loses its data is not told to use etcd', async () => {
+  const lock = await lockNamed('../../examination/ladder/missed-delete.mjs')
+  expect(chooseRepair(lock, trialPlan(lock, {}), 'forgets').brief).toBe('three servers')
+})
+
+it.each([
+  ['run redlock --scenario gc-pause --seed 42', /client-2 reads 0 .* client-1 resumes/],
+  ['run redis-setnx-getset --seed 3', /set forward by 4.7 s, 12 ms after/],
+  ['run redis-setnx-getset --seed 3 --full', /set forward by 4,746/],
+  ['run db-insert --seed 3', /one of the partitions/],
+  ['run db-insert-reentrant --seed 3', /a second time .* only the inner grant .* is free/],
+  ['run majority-commit --seed 3', /: without any fault, .* votes no(?!.*fix:)/],
+  ['run spring-redis-lock --seed 3', /^[^█]*client-1 was paused/],
+])('%s says %s', async (command, words) => {
+  expect(unwrapped((await commandIn({}).locksim(command)).out)).toMatch(words)
+})
+
+it.each([
+  ['db-insert', /gets the lock .* crashes .* times since .* → duplicate key/],
+  [
+    'stale-then-delete.sim.mjs',
+    /SELECT 1 .* INSERT .* DELETE .* cause: .* 22 │ if \(stale.* fix: check/,
+  ],
+  ['two-keys-any-order.sim.mjs', /account:b is set by .* has account:. and waits for .* one order/],
+  ['later-writer.mjs#published', /does the reverse .* fix: wait only for entries/],
+  ['row-cached.mjs#published', /until <= now\(\) .* never sent again.* fix: do not count/],
+  ['../ladder/missed-delete.mjs', /comparison failed .* fix: begin to listen/],
+  ['renew-in-ms.sim.mjs', /ran: GET .*; PEXPIRE .* fix: correct the unit/],
+  ['no-lock', /^(?!.*fix:).*works without the lock/],
+])('the first defect of %s says %s', async (name, words) => {
+  const lock = await lockNamed(name.includes('.') ? `../../examination/locks/${name}` : name)
+  expect(unwrapped(wholeAnswerOf(lock, { runs: 300, until: 'defect' }).screen)).toMatch(words)
+})
