@@ -101,7 +101,7 @@ describe('the report of a comparison', () => {
   it('shows the story of the difference with the fewest faults, and the others in a line', () => {
     const report = text(inputOf([paused, slow, repaired]))
     expect(unwrapped(report)).toContain(`✗ my-lock: ${slow.counterexample.sentence}`)
-    expect(report.match(/true ms/g)).toHaveLength(1)
+    expect(report.match(/^ *time {2}c1 /gm)).toHaveLength(1)
     expect(unwrapped(report)).toContain(
       `also new: ✗ exclusion/effect ${paused.counterexample.sentence}`,
     )

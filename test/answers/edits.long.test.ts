@@ -76,7 +76,7 @@ describe('check', () => {
     )
     expect(after.check(before.record()).differences[0]).toMatchObject({
       message: expect.stringContaining('a new defect, without-lock: '),
-      repair: { text: expect.stringContaining('acquire may succeed only if') },
+      repair: { text: expect.stringContaining('count an error, a timeout or a late answer') },
     })
   })
 

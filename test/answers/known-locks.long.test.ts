@@ -7,6 +7,7 @@ import { run } from '../../runs/engine/run/run-plan.ts'
 import { lockNamed } from './answer-of.ts'
 import type { Answer } from './answer-of.ts'
 import { fixedAnswerOf } from './fixed-answer.ts'
+import { causesIn, causesOf } from './known/causes.ts'
 import { KNOWN_LOCKS, requestFor } from './known/index.ts'
 import { isBrokenLock, stopsAtDefect } from './known/truth.ts'
 import { mistakesIn } from './mistakes.ts'
@@ -25,7 +26,7 @@ const expectWholeExamination = ({ result: { examination } }: Answer): void => {
   expect(examination.runs).toBeGreaterThan(40)
 }
 
-it.each(KNOWN_LOCKS)('the fixed runs give the right answer on %s', async (_title, truth) => {
+it.each(KNOWN_LOCKS)('the fixed runs give the right answer on %s', async (title, truth) => {
   const lock = await lockNamed(truth.lock)
   const request = requestFor(truth, lock)
   const answer = fixedAnswerOf(
@@ -34,10 +35,11 @@ it.each(KNOWN_LOCKS)('the fixed runs give the right answer on %s', async (_title
     {
       saved: truth.byExamination ? undefined : savedRuns('known-locks', lock, request),
       repairedLimits: truth.fix === undefined || isBrokenLock(truth) ? 0 : 1,
-      onlyNamesDefects: (truth.fix ?? truth.shows) === undefined,
+      onlyNamesDefects: truth.fix === undefined && truth.shows === undefined,
     },
   )
   expect(mistakesIn(truth, answer)).toEqual([])
+  expect(causesIn(answer)).toEqual(causesOf(title))
   if (stopsAtDefect(truth)) expectRepeatableDefect(answer)
   else if (truth.byExamination) expectWholeExamination(answer)
 })

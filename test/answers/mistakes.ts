@@ -40,15 +40,20 @@ const inLimits = (truth: Truth, answer: Answer): readonly string[] => {
   ]
 }
 
+const repairsOfDefects = (truth: Truth, defects: Answer['defects']): readonly string[] =>
+  defects
+    .filter(
+      ({ ending, repair }) => wordsOf(truth.defects).includes(ending.name) && !repair.isOnlyRule,
+    )
+    .map(({ repair }) => adviceText(repair, ''))
+
 const repairsIn = (truth: Truth, { screen, defects, limits }: Answer): readonly string[] => {
   if (!isBrokenLock(truth))
     return [limits.find(({ ending }) => ending.name !== 'long-work')?.repair.text ?? '']
   // A row on the whole answer is about what the screen says.
   if (truth.may !== undefined)
     return [...screen.matchAll(/^fix: (.*(?:\n {7}.*)*)/gm)].map(([, fix = '']) => unwrapped(fix))
-  return defects
-    .filter(({ ending }) => wordsOf(truth.defects).includes(ending.name))
-    .map(({ repair }) => adviceText(repair, ''))
+  return repairsOfDefects(truth, defects)
 }
 
 const firstLineFor = (truth: Truth): RegExp | undefined => {
@@ -70,7 +75,9 @@ export const mistakesIn = (truth: Truth, answer: Answer): readonly string[] => {
     ...unshownLimits(screen),
     ...lacking('the first line', firstLineFor(truth), [screen]),
     ...lacking('the screen', truth.shows, [unwrapped(screen)]),
-    ...lacking('the repair', truth.fix, repairsIn(truth, answer)),
+    ...(truth.fix === null
+      ? repairsOfDefects(truth, answer.defects).map((text) => `the repair ${text}`)
+      : lacking('the repair', truth.fix, repairsIn(truth, answer))),
   ]
   return mistakes.length === 0 ? [] : [...mistakes, screen]
 }

@@ -95,7 +95,9 @@ describe.each(algorithms)('under each scenario, $name', (lock) => {
       for (const { input, brief } of violationsOf(lock)) {
         const [first = ''] = brief.split('\n\n')
         expect(first).toMatch(signs[answerRun(input, { effort: 'defects' }).exitCode])
-        expect(first.replace(/\s+/g, ' ')).toMatch(/(?:: without any fault,|; then) \S.*[^.]$/)
+        expect(first.replace(/\s+/g, ' ')).toMatch(
+          /(?:: (?:without any fault|even without its faults),|; then) \S.*[^.]$/,
+        )
       }
     })
 

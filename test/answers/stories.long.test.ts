@@ -9,6 +9,7 @@ import { chooseRepair } from '../../runs/explain/answer/limit-repairs.ts'
 import { observe } from '../../runs/explain/diagnosis/observe-run.ts'
 import { highlightsOf } from '../../runs/explain/story/highlights.ts'
 import { storyOf } from '../../runs/explain/story/story.ts'
+import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
 import { trialPlan } from '../../runs/engine/run/trial.ts'
 import { drawPlan } from '../../runs/plans/random/draw.ts'
@@ -58,13 +59,25 @@ it('a single server of etcd that loses its data is not told to use etcd', async 
   expect(chooseRepair(lock, trialPlan(lock, {}), 'forgets').brief).toBe('three servers')
 })
 
+it('a holder that crashes in the instant of its grant is a dead holder', async () => {
+  const algorithm = await lockNamed('db-insert-blocking')
+  const plan = parsePlan({
+    format: PLAN_FORMAT,
+    algorithm: algorithm.name,
+    seed: 0,
+    faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
+  })
+  const { ending } = observe({ algorithm, guarantee: 'deadlock-freedom' }, plan)
+  expect(ending?.rule).toBe('dead-holder')
+})
+
 it.each([
   ['run redlock --scenario gc-pause --seed 42', /client-2 reads 0 .* client-1 resumes/],
   ['run redis-setnx-getset --seed 3', /set forward by 4.7 s, 12 ms after/],
   ['run redis-setnx-getset --seed 3 --full', /set forward by 4,746/],
   ['run db-insert --seed 3', /one of the partitions/],
   ['run db-insert-reentrant --seed 3', /a second time .* only the inner grant .* is free/],
-  ['run majority-commit --seed 3', /: without any fault, .* votes no(?!.*fix:)/],
+  ['run majority-commit --seed 3', /: even without its faults, .* votes no(?!.*fix:)/],
   ['run spring-redis-lock --seed 3', /^[^█]*client-1 was paused/],
 ])('%s says %s', async (command, words) => {
   expect(unwrapped((await commandIn({}).locksim(command)).out)).toMatch(words)
@@ -81,6 +94,11 @@ it.each([
   ['row-cached.mjs#published', /until <= now\(\) .* never sent again.* fix: do not count/],
   ['../ladder/missed-delete.mjs', /comparison failed .* fix: begin to listen/],
   ['renew-in-ms.sim.mjs', /ran: GET .*; PEXPIRE .* fix: correct the unit/],
+  ['zk-writelock', /DELETE .* after: held by client-1 .* EXISTS .* → no node/],
+  [
+    'redisson-lock',
+    /a second time .* reentrant-acquire .* only the inner grant .* reentrant-release/,
+  ],
   ['no-lock', /^(?!.*fix:).*works without the lock/],
 ])('the first defect of %s says %s', async (name, words) => {
   const lock = await lockNamed(name.includes('.') ? `../../examination/locks/${name}` : name)

@@ -25,7 +25,7 @@ describe('limit', () => {
     ])
     expect(code).toBe(1)
     const again = await locksim(['run', 'redis-set-px', '--plan', lines[3]?.split("'")[1] ?? ''])
-    expect(again.out).toContain('client-1 was paused for 9,899 ms')
+    expect(again.out).toContain('client-1 was paused for 9.9 s')
     expect(again.code).toBe(1)
   })
 

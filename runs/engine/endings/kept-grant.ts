@@ -113,7 +113,11 @@ const handOverOf = (run: FailedRun, wait: LongWait): LongWait => {
 export const longWaitOf = (run: FailedRun, { events }: Witness): LongWait => {
   const { facts, nature, plan } = run
   const waitingMs = Math.max(...events.map(({ atMs }) => atMs))
-  const next = facts.filter((one) => one.kind === 'granted').find(({ atMs }) => atMs >= waitingMs)
+  // A holder may crash or release in the instant of its grant, which begins the wait.
+  const leftMs = events.findLast(({ kind }) => kind === 'crashed' || kind === 'releasing')?.atMs
+  const next = facts
+    .filter((one) => one.kind === 'granted')
+    .find(({ atMs }) => atMs >= waitingMs && atMs !== leftMs)
   const endMs = next?.atMs
   const asking = events.find((event) => event.kind === 'acquiring') ?? next
   const waiter = asking && holdRecordsAt(facts, Infinity).get(asking.hold)

@@ -31,10 +31,10 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
     case 'service-revoked':
       // A server that is down may come back with the grant.
       if (
-        facts.some(
-          (one) => one.kind === 'service-granted' && one.hold === fact.hold && one.atMs > atMs,
-        ) &&
-        fact.cause === 'lost'
+        fact.cause === 'lost' &&
+        facts
+          .slice(facts.indexOf(fact))
+          .some((one) => one.kind === 'service-granted' && one.hold === fact.hold)
       )
         return undefined
       return fact.cause === 'request' || fact.cause === 'reassigned'
@@ -42,6 +42,10 @@ const factText = (fact: FactEvent, facts: readonly FactEvent[]): string | undefi
         : `the lock of ${fact.client} ${ENDS[fact.cause]}`
     case 'lost':
       return `${node} is told that it has lost the lock: ${fact.why}`
+    case 'reentering':
+      return `${node} asks for its lock a second time`
+    case 'leaving-inner':
+      return `${node} releases only the inner grant`
     case 'work-blocked':
       return `the work of ${node} ${fact.timedOut ? 'times out while it waits' : 'still waits'} for ${fact.on}`
     case 'denied':
@@ -91,6 +95,19 @@ const SILENCES: Readonly<Record<string, string>> = {
   'release released': '; it has sent no request',
 }
 
+/** The end of the hold that a waiting client met last. Without it, the lock would seem to be taken still. */
+const endOfLastMet = (groups: readonly RequestGroup[], past: readonly FactEvent[]) => {
+  const met = groups
+    .flatMap(({ volley, repeats }) => repeats.at(-1) ?? volley)
+    .filter(({ before, hold }) => before !== undefined && before.hold !== hold)
+    .toSorted((one, other) => one.done.index - other.done.index)
+    .at(-1)?.before?.hold
+  const last = past.findLast(
+    (one) => (one.kind === 'service-granted' || one.kind === 'service-revoked') && one.hold === met,
+  )
+  return last?.kind === 'service-revoked' ? last : undefined
+}
+
 /** The steps around the deciding requests: faults, grants and their ends, and errors. */
 export const evidenceOf = (
   log: RequestLog,
@@ -108,6 +125,7 @@ export const evidenceOf = (
   )
   const holds = isWait ? [hold] : [hold, ...holdNames({ events })]
   const past = facts.filter((fact) => fact.atMs <= atMs)
+  const freed = isWait ? endOfLastMet(groups, past) : undefined
   const wasGranted = facts.some((one) => one.kind === 'service-granted' && one.hold === hold)
   const isSilent = log.requests.every(
     (one) =>
@@ -119,7 +137,7 @@ export const evidenceOf = (
     const isShown =
       fact.kind === 'granted'
         ? isOwn || (isWait && fact.atMs === atMs) || fact.hold === dead.at(-1)?.name
-        : isOwn && fact.atMs <= atMs
+        : (isOwn && fact.atMs <= atMs) || fact === freed
     const isReturn = fact.kind === 'denied' || fact.kind === 'released'
     const text =
       isShown && (!isReturn || (isWait && wasGranted)) ? factText(fact, facts) : undefined
@@ -134,10 +152,10 @@ export const evidenceOf = (
   )
   // Without these, a second client would get the lock for no visible reason.
   const removals = past.flatMap((fact) => {
-    if (fact.kind !== 'service-revoked' || !holds.includes(fact.hold)) return []
+    if (fact.kind !== 'service-revoked' || (!holds.includes(fact.hold) && fact !== freed)) return []
     const record = holdRecordsAt(facts, fact.atMs).get(fact.hold)
-    const isEarly = record && (isWorking(record) || fact.by?.hold !== fact.hold)
-    const request = fact.cause === 'request' && isEarly ? requestBehindChange(log, fact) : undefined
+    const matters = fact === freed || (record && (isWorking(record) || fact.by?.hold !== fact.hold))
+    const request = fact.cause === 'request' && matters ? requestBehindChange(log, fact) : undefined
     return request === undefined ? [] : [writerOf(log, request), request]
   })
   return [

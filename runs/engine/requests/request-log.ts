@@ -1,5 +1,6 @@
 /** The exact log of a failing run: its traced requests, with what their servers and their callers report. Searches need less. */
 
+import type { AnyAlgorithm } from '#algorithms'
 import type { Caller, Connection, FactEvent, KeyAccess, Reply, TraceEvent } from '#sim'
 import { CONNECTION_BREAKS } from '#sim'
 import { RACE_MS } from '../endings/hindrances.ts'
@@ -114,6 +115,17 @@ const ownEffect = (events: readonly TraceEvent[], request: TracedRequest, notes:
   return { done: { atMs: (events[index] as TraceEvent).atMs, index: index - 0.5 } }
 }
 
+/** A reply in the terms of the client that has asked. */
+const asSeen = (text: string, { body }: TracedRequest, { reply }: Notes, lock: AnyAlgorithm) => {
+  if (reply?.ok !== true) return text
+  if (typeof reply.value === 'boolean') return lock.isRealCode === true ? asIntegers(text) : text
+  // ZooKeeper answers `exists` without an error in both cases.
+  const { zxid, value } = Object(reply.value) as Record<string, unknown>
+  return zxid !== undefined && (body as { op?: string }).op === 'exists'
+    ? text.replace(/^ok/, value === undefined ? 'no node' : 'exists')
+    : text
+}
+
 /** Runs a plan with that log. */
 export const logRequests = (
   plan: Plan,
@@ -146,14 +158,7 @@ export const logRequests = (
         ...request,
         ...meaningOfRequest(request.body, notes.reply, accesses),
         ...ownEffect(events, request, notes),
-        ...(reply !== undefined && {
-          reply:
-            options.algorithm.isRealCode &&
-            notes.reply?.ok &&
-            typeof notes.reply.value === 'boolean'
-              ? asIntegers(reply)
-              : reply,
-        }),
+        ...(reply !== undefined && { reply: asSeen(reply, request, notes, options.algorithm) }),
         connection,
         accesses,
         blockers,

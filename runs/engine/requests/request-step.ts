@@ -4,7 +4,7 @@ import { inMs, numeral } from '#checkers'
 import { RACE_MS } from '../endings/hindrances.ts'
 import { roundedDuration } from '../plan/fault-words.ts'
 import { isClient } from '../plan/lock-setup.ts'
-import { effectOf } from './deciding-requests.ts'
+import { effectOf, isFraming } from './deciding-requests.ts'
 import type { RequestGroup } from './deciding-requests.ts'
 import type { Evidence } from './evidence.ts'
 import { asIntegers, readableReply } from './message-rows.ts'
@@ -77,8 +77,11 @@ const otherKeyText = (
   if (access?.command === undefined || accesses.some(({ key }) => key !== access.key))
     return undefined
   const changes = requests.filter((one) => effectOf(one) === 'takes')
-  if (changes.length === 0 || changes.some(({ targets }) => targets.includes(access.key)))
-    return undefined
+  const isOfLock =
+    changes.length === 0
+      ? !accesses.some(({ hasWritten }) => hasWritten)
+      : changes.some(({ targets }) => targets.includes(access.key))
+  if (isOfLock) return undefined
   const writer = access[when]?.writer.client
   return `${spokenWords([access.key])} ${writer === undefined ? 'does not exist' : `is set by ${writer}`}`
 }
@@ -104,9 +107,10 @@ const requestStep = (
       effectOf(one) !== 'none' &&
       stateText(one.before, roundedDuration) === stateText(one.after, roundedDuration),
   )
+  const telling = handled.filter((one) => !isFraming(one) || effectOf(one) !== 'none')
   const held = (when: 'before' | 'after') =>
     perServer(
-      showsHolder ? handled : [],
+      showsHolder ? telling : [],
       (one) =>
         one.permits?.[when] ??
         otherKeyText(log, one, when) ??

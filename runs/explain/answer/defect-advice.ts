@@ -106,7 +106,10 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
       ...(isTested && { isTested }),
       ...given({
         cause: cause?.fact,
-        declaration: algorithm.realCode?.undeclaredPermits ?? declarationText(algorithm, breach),
+        declaration:
+          algorithm.realCode?.undeclaredPermits ??
+          // A cause shows that this is no intent.
+          (cause ? undefined : declarationText(algorithm, breach)),
       }),
       frames: framesOf(
         algorithm,

@@ -5,6 +5,7 @@ import type { Breach, Ending } from '../../engine/endings/endings.ts'
 import { HINTS } from '../../engine/endings/hints.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import { quotedText } from '../../engine/requests/quoted-text.ts'
+import type { LoggedRequest } from '../../engine/requests/request-log.ts'
 import { isRead } from '../../engine/requests/traced-requests.ts'
 import type { TracedRequest } from '../../engine/requests/traced-requests.ts'
 import { haveSameTarget } from './causes/cause.ts'
@@ -91,10 +92,19 @@ const flawHint = (
     : undefined
 }
 
+const isRenewal = ({ stage, isWrite }: LoggedRequest): boolean => stage === 'work' && isWrite
+
+const isRefusedOwnLock = (one: LoggedRequest | undefined): boolean =>
+  one?.result === 'nothing' && one.before?.hold === one.hold && effectOf(one) === 'none'
+
 /** The hint of a rule, unless the requests show that the lock does that already. */
-export const ruleHint = ({ own, takeOf }: SuspectHold, { hint }: Breach) => {
+export const ruleHint = ({ own, past, takeOf }: SuspectHold, { hint }: Breach) => {
+  // It has gone on, and the server has refused that.
+  if (hint === HINTS.renewAfterError && isRefusedOwnLock(own.findLast(isRenewal))) return undefined
   const take = takeOf()
   if (hint !== HINTS.expire || take === undefined) return hint
+  if (past.some(({ client, verb }) => client === take.client && verb === 'SESSION-CREATE'))
+    return undefined
   if (own.some((one) => /[<>].*(?:now\(|timestamp)|now\(.*[<>]/i.test(conditionIn(one))))
     return undefined
   if (take.store === 'sql' && /(?:now\(\)|timestamp(?:\(\))?) ?\+/i.test(take.text))

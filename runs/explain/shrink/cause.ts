@@ -97,6 +97,8 @@ export interface CauseAndHarm {
   /** What went wrong before, such as each fault; empty if nothing did. */
   readonly wrong: readonly string[]
   readonly harm: string
+  /** Set if faults took effect that the violation does not need. Its story still shows them. */
+  readonly hasNeedlessFaults?: true
 }
 
 const nodesOf = (fault: AnyFaultPlan): readonly string[] => faultKinds[fault.kind].nodes(fault)
@@ -151,19 +153,22 @@ const clausesOf = (
 
 /** Adds that clients are jobs of one process: a fault then affects all of them, and they share objects. */
 const withSharing = (
-  { wrong, harm }: CauseAndHarm,
+  cause: CauseAndHarm,
   plan: Plan,
   algorithm: AnyAlgorithm | undefined,
   kind: RunKind,
 ): CauseAndHarm => {
   const sharing = sharingWords(plan, algorithm, kind)
-  const isCalm = sharing.length > 0 && wrong.length === 0
-  return { wrong: [...sharing, ...(isCalm ? ['there was no fault'] : wrong)], harm }
+  const isCalm = sharing.length > 0 && cause.wrong.length === 0
+  const calm = cause.hasNeedlessFaults ? 'no fault was needed' : 'there was no fault'
+  return { ...cause, wrong: [...sharing, ...(isCalm ? [calm] : cause.wrong)] }
 }
 
-export const causeSentence = ({ wrong, harm }: CauseAndHarm): string => {
+export const causeSentence = (cause: CauseAndHarm): string => {
+  const { wrong, harm } = cause
   const last = wrong.at(-1)
-  if (last === undefined) return `without any fault, ${harm}`
+  if (last === undefined)
+    return `${cause.hasNeedlessFaults ? 'even without its faults' : 'without any fault'}, ${harm}`
   const [subject = ''] = last.split(' ')
   const isSame =
     isClient(subject) &&
@@ -263,5 +268,7 @@ export const causeAndHarmOf = (
     facts,
     briefFaultWords,
   )
-  return withSharing(clauses, plan, algorithm, run.setup.lock.kind)
+  const cause: CauseAndHarm =
+    faults.length < landed.length ? { ...clauses, hasNeedlessFaults: true } : clauses
+  return withSharing(cause, plan, algorithm, run.setup.lock.kind)
 }

@@ -121,11 +121,8 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
   const clashing = clashingRows(rows, clash)
   const isMissed = clashing.some((index) => rows[index]?.kind === 'due')
   const last = lastRowOf(rows, clash, clashing, isMissed)
-  const cause = [
-    ...causeRows(rows, clash, last),
-    ...premiseRows(rows, clash, clashing),
-    vetoRow(rows, clash),
-  ]
+  const cause = [...causeRows(rows, clash, last), vetoRow(rows, clash)]
+  const premises = premiseRows(rows, clash, clashing)
   // The grant that stood when work was due, and those that failed attempts got.
   const standing = rows.findLastIndex(
     ({ kind }, at) => kind === 'service-granted' && at < (clashing[0] ?? 0),
@@ -138,7 +135,10 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
         at > index && at < last && kind === 'granted' && other === actor,
     )
   return (row, index) => {
-    if (clashing.includes(index) || cause.includes(index)) return 0
+    if (clashing.includes(index)) return 0
+    // Readers can infer a resumption or a premise, so these give way if the screen is full.
+    if (cause.includes(index)) return row.kind === 'resumed' ? 0.25 : 0
+    if (premises.includes(index)) return 0.25
     // Writes that the store refuses afterwards did no harm.
     if (index > last) return isOneOf(['store-refused'], row) ? 2 : undefined
     if (isSignalToOthers(row, clash)) return 4

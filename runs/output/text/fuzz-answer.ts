@@ -9,6 +9,7 @@ import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { ViolatedGuarantee } from '../../commands/fuzz/fuzz-request.ts'
 import { isDefect, LIMITS } from '../../engine/endings/endings.ts'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
+import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { decides, EXIT } from '../../engine/run/outcome.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
@@ -33,7 +34,7 @@ export const headlineOf = (
   const { algorithm, answer } = result
   const { name } = algorithm
   const sign = signOfFound(one)
-  if (!isAnswered(one)) return [sign, `${name}: ${one.counterexample.sentence}`]
+  if (!isAnswered(one)) return [sign, `${name}: ${withShortTimes(one.counterexample.sentence)}`]
   const what = answerText(algorithm, one)
   if (workloadOf(algorithm).failsByLimits) {
     const isDoubted = one.ending.forgetsUnknown === true

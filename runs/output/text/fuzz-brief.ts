@@ -102,7 +102,7 @@ const furtherDefectLines = (
 /** Any other violation with its story and its repair. */
 const storyLines = (input: FuzzReportInput, one: ViolatedGuarantee, style: Style) => [
   ...statement(...headlineOf(input.result, one), style),
-  ...(isAnswered(one) ? indented(2, one.counterexample.sentence, style) : []),
+  ...(isAnswered(one) ? indented(2, withShortTimes(one.counterexample.sentence), style) : []),
   '',
   storyText(highlightsOf(input.stories.get(one) as Story, one.guarantee, STORY_ROWS), style),
   ...fixLines(one.repair, input.docs, style),
@@ -127,7 +127,11 @@ const reassuringLines = ({ result }: FuzzReportInput, headline: string, style: S
   '',
   conclusion(concluded(result), style).trimEnd(),
   ...result.answer.findings.flatMap(({ guarantee, counterexample }) =>
-    hanging(`  ${guarantee.padEnd(GUARANTEE_COLUMNS)}`, counterexample.sentence, style),
+    hanging(
+      `  ${guarantee.padEnd(GUARANTEE_COLUMNS)}`,
+      withShortTimes(counterexample.sentence),
+      style,
+    ),
   ),
 ]
 

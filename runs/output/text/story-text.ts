@@ -52,7 +52,7 @@ const cell = (row: Row, node: string, client: number, { glyphs, paint }: Style):
 }
 
 /** A time, aligned at its decimal point. */
-export const clockText = (ms: number, wholeColumns: number, fractionColumns: number): string => {
+const clockText = (ms: number, wholeColumns: number, fractionColumns: number): string => {
   const [whole = '', fraction] = numeral(ms).split('.')
   const shown = fraction === undefined || fractionColumns === 0 ? '' : `.${fraction}`
   return whole.padStart(wholeColumns) + shown.padEnd(fractionColumns)
@@ -242,7 +242,7 @@ export const clashSign = (
 }
 
 /** Beside rounded times, each time in a text needs its unit. */
-const briefRow = (row: Row): Row => {
+export const briefRow = (row: Row): Row => {
   const { source: _source, ...rest } = row
   const text = rowText(row).replace(/\buntil [\d,.]*\d(?=$|\)| by its)/g, '$& ms')
   return { ...rest, times: 1, text: withShortTimes(text) }

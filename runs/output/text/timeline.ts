@@ -1,6 +1,7 @@
 /** One run as lanes: who had the lock, what each client believed, and the data. Below them, the sentences of the brief report. */
 
 import { numeral } from '#checkers'
+import { distinctTimes } from '../../engine/plan/time-words.ts'
 import { keysShown } from '../../explain/story/picture/job-spans.ts'
 import { drawPicture } from '../../explain/story/picture/picture.ts'
 import type { Picture } from '../../explain/story/picture/picture.ts'
@@ -9,7 +10,7 @@ import type { Story } from '../../explain/story/story.ts'
 import { jobTableOf } from './job-story-text.ts'
 import { briefPage } from './run-brief.ts'
 import type { RunReportInput } from './run-report.ts'
-import { clashSign, clockText, rowLines } from './story-text.ts'
+import { briefRow, clashSign, rowLines } from './story-text.ts'
 import { pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
 import { numbersLine, timesLine } from './timeline/timeline-axis.ts'
@@ -29,7 +30,6 @@ const KEYS_MAX = 2
 const SERVERS_MAX = 2
 const PARTICIPANTS_MAX = 4
 const NAME_COLUMNS_MAX = 14
-const FRACTION_COLUMNS = 4
 
 /** If the page would be too long, these are left out one by one: the times, the empty line, the lanes of servers, and the last empty line. */
 const OPTIONAL = 3 + SERVERS_MAX
@@ -92,10 +92,11 @@ const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string =>
   const lengthOf = (texts: readonly string[]): number =>
     Math.max(...texts.map(({ length }) => length))
   const numberColumns = String(rows.length).length
-  const wholeColumns = lengthOf(rows.map(({ atMs }) => numeral(Math.floor(atMs))))
+  const times = distinctTimes(rows.map(({ atMs }) => atMs))
+  const timeColumns = lengthOf(times)
   const layout = {
     clients: nodes.filter(({ role }) => role === 'client').map(({ name }) => name),
-    leadColumns: numberColumns + 1 + wholeColumns + FRACTION_COLUMNS + 2,
+    leadColumns: numberColumns + 1 + timeColumns + 2,
     // There is no board, only the column of the signs.
     boardColumns: 2,
     actorColumns: lengthOf(rows.map(({ actor }) => actor)) + 2,
@@ -104,9 +105,8 @@ const sentencesText = ({ rows, clashes, nodes }: Story, style: Style): string =>
   return pageOf(
     rows.flatMap((row, index) => {
       const number = style.paint.strong(String(index + 1).padStart(numberColumns))
-      const lead = (): string =>
-        `${number} ${clockText(row.atMs, wholeColumns, FRACTION_COLUMNS)}  `
-      return rowLines(row, clashSign(row, clashes), { ...layout, lead }, style)
+      const lead = (): string => `${number} ${times[index]?.padStart(timeColumns)}  `
+      return rowLines(briefRow(row), clashSign(row, clashes), { ...layout, lead }, style)
     }),
   )
 }

@@ -12,19 +12,19 @@ export const CORRECT_SEMAPHORES: readonly string[] = [
 ]
 
 /** A semaphore, the first defect that the examination finds, and its repair. */
-const BROKEN: readonly (readonly [string, EndingName, RegExp])[] = [
+const BROKEN: readonly (readonly [string, EndingName, RegExp | null])[] = [
   [`${REDIS}checksThenAdds`, 'granted-twice', /in one step/],
   [`${REDIS}oneTooMany`, 'granted-twice', /admits 3 clients/],
   [`${REDIS}oneTooFew`, 'nobody-gets-it', /check its limit/],
   [`${REDIS}deletesAll`, 'ends-other', /remove only that entry/],
   [`${REDIS}slotsPlainDel`, 'ends-other', /compare the owner/],
-  [`${REDIS}removesNothing`, 'not-released', /must free/],
+  [`${REDIS}removesNothing`, 'not-released', null],
   [`${REDIS}countsRefusals`, 'not-released', /failed attempt/],
   [`${REDIS}sharedTtl`, 'never-expires', /its own deadline/],
   [`${REDIS}waitsWithSharedTtl`, 'never-expires', /its own deadline/],
   [`${REDIS}counter`, 'never-expires', /its own deadline/],
   [`${REDIS}tokenList`, 'never-expires', /its own deadline/],
-  [`${REDIS}ofPackage`, 'client-clock', /clock of the server/],
+  [`${REDIS}ofPackage`, 'client-clock', /read TIME in the script/],
   [`${POSTGRES}countsThenInserts`, 'granted-twice', /in one step/],
   [`${POSTGRES}counter`, 'never-expires', /its own deadline/],
 ]

@@ -14,8 +14,8 @@ export interface Truth {
   /** The limits that must be reported, and those that may be. Without `may`, limits are not judged. */
   readonly limits?: string
   readonly may?: string
-  /** The repair of one of its defects, or else of its first limit. */
-  readonly fix?: RegExp
+  /** The repair of one of its defects, or else of its first limit. Null if no repair is known, so that they must have none. */
+  readonly fix?: RegExp | null
   /** What its first screen must show. */
   readonly shows?: RegExp
   /** Set if the examination decides without any saved run. A broken lock then stops at its first defect. */

@@ -61,25 +61,25 @@ describe('jobs of one process', () => {
     }),
   ]
 
-  it('are named in the headline, and the fix names the module if they share a token', async () => {
+  it('are named in the headline, and the fix names the token that they share', async () => {
     const page = join(folder, 'shared.html')
     const { text } = await said(...overtaken(shared), '--html', page)
     expect(text).toContain(`shared: ${JOBS}; `)
-    expect(text).toContain('create it in acquire() in shared.sim.ts')
+    expect(text).toContain('fix: keep the owner value with its hold')
     expect(readFileSync(page, 'utf8')).toContain('are jobs of one process')
-    expect(readFileSync(page, 'utf8')).toContain('jobs share an object or other state')
+    expect(readFileSync(page, 'utf8')).toContain('not in a variable or a map that holds share')
   })
 
   it('are named by fuzz, with the same fix', async () => {
     const { text } = await said('fuzz', shared, '--runs', '100', '--workers', '1')
     expect(text).toContain(JOBS)
-    expect(text).toContain('create it in acquire() in shared.sim.ts')
+    expect(text).toContain('fix: keep the owner value with its hold')
   })
 
   it('get the usual fix if separate processes have the defect too', async () => {
     const { text } = await said(...overtaken(blind))
     expect(text).toContain(JOBS)
-    expect(text).toContain('hold: compare the owner and delete in one step')
+    expect(text).toContain('fix: compare the owner and delete in one step')
   })
 
   it('are named in a run without a violation, and in the full report', async () => {

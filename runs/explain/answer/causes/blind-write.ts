@@ -54,7 +54,10 @@ export const blindWrite: Cause = (suspect) => {
     return repairs.length === 0 ? undefined : { requests, fact, repairs }
   }
   const mine = storedBy(takeOf())
-  const seen = examinedBy(write).find(
+  // LPOP and GETDEL return the value only when they have removed it.
+  const isOneCommand =
+    write.store === 'redis' && write.accesses.length === 1 && write.verb !== 'EVAL'
+  const seen = (isOneCommand ? [] : examinedBy(write)).find(
     (one) => storedBy(theirs).includes(one) && !mine.includes(one) && /[a-z]/.test(one),
   )
   if (seen === undefined)

@@ -8,7 +8,11 @@ import type { LoggedRequest } from '../../../engine/requests/request-log.ts'
 import { nameOfRequest } from './cause.ts'
 import type { Cause } from './cause.ts'
 
-const leaseMsOf = ({ after, done }: LoggedRequest): number => (after?.untilMs ?? NaN) - done.atMs
+const leaseMsOf = ({ after, done, accesses }: LoggedRequest): number => {
+  const leaseMs = (after?.untilMs ?? NaN) - done.atMs
+  // Redis keeps a key through the last millisecond of its TTL.
+  return accesses[0]?.command === undefined ? leaseMs : Math.ceil(leaseMs) - 1
+}
 
 const repairFor = (ratio: number): Hint => {
   const factor = Math.max(ratio, 1 / ratio)

@@ -48,7 +48,7 @@ export const pictureHeadline = (
   const [main] = answer.findings
   const cutOff = answer.cutOff === undefined ? [] : [`this run was ${answer.cutOff}`]
   if (main !== undefined) {
-    const { wrong, harm } = main.cause
+    const { wrong, harm, hasNeedlessFaults } = main.cause
     if (forgetsUnknownIn(input.verdicts))
       return {
         tone: 'harm',
@@ -60,7 +60,8 @@ export const pictureHeadline = (
     const isOfGuarantee = main.guarantee === input.explained
     // Without the store there would have been harm.
     const isPrevented = !isHarmful && !isOfGuarantee && refused !== undefined
-    const causes = wrong.length === 0 ? ['without any fault'] : wrong
+    const calm = hasNeedlessFaults ? 'no fault was needed' : 'without any fault'
+    const causes = wrong.length === 0 ? [calm] : wrong
     return {
       tone: isHarmful ? 'harm' : 'warning',
       text: isPrevented
