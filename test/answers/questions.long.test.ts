@@ -65,8 +65,8 @@ describe('does my renewal work?', () => {
     async (name) => {
       const { defects, screen } = answerOf(await lockNamed(name), { runs: 200 })
       expect(defects).toMatchObject([{ ending: { name: 'not-renewed' }, anyLease: false }])
-      expect(screen).toMatch(
-        /^✗ \S+ has a defect: client-\d loses the lock 10 s into its work\.\n.* No fault is needed/,
+      expect(unwrapped(screen)).toMatch(
+        /^✗ \S+ has a defect: client-\d loses the lock 10 s into its work\. No fault is needed/,
       )
     },
   )
@@ -111,13 +111,13 @@ describe('what do I change?', () => {
     const text = unwrapped(out)
     expect(text).toMatch(/^✗ plain-del has a defect: client-\d removes the lock of client-\d/)
     expect(text).toMatch(/\(lock\.mjs:40\): DEL my-lock → 1 before: held by client-2/)
-    expect(text).toContain('hold: compare the owner and delete in one step')
+    expect(text).toContain('fix: compare the owner and delete in one step')
     expect(beyondScreen(out)).toEqual([])
   })
 
   it.each([
-    ['que-pool', /advisory unlock → database: false.* fix: .* unlock on the connection/],
-    ['goodjob-twice', /advisory unlock → database: true.* fix: .* unlock as often/],
+    ['que-pool', /advisory unlock → database: false.* fix: unlock on the connection/],
+    ['goodjob-twice', /advisory unlock → database: true.* fix: unlock as often/],
   ])(
     'for %s is not a TTL, and the story of a run has the reply that explains it',
     async (name, expected) => {

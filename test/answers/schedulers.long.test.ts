@@ -39,7 +39,7 @@ describe('an ordinary lock that is given due times', () => {
     const fixes = defects
       .filter(({ ending }) => ending.name === 'runs-twice')
       .map(({ repair }) => adviceText(repair, ''))
-    expect(fixes).toEqual([expect.stringMatching(/: keep the lock after the work/)])
+    expect(fixes).toEqual([expect.stringMatching(/^keep the lock after the work/)])
     expect(fixes[0]).not.toContain('releasedBy')
   })
 })

@@ -94,13 +94,15 @@ it.each([
   ['row-cached.mjs#published', /until <= now\(\) .* never sent again.* fix: do not count/],
   ['../ladder/missed-delete.mjs', /comparison failed .* fix: begin to listen/],
   ['renew-in-ms.sim.mjs', /ran: GET .*; PEXPIRE .* fix: correct the unit/],
-  ['zk-writelock', /DELETE .* after: held by client-1 .* EXISTS .* → no node/],
-  [
-    'redisson-lock',
-    /a second time .* reentrant-acquire .* only the inner grant .* reentrant-release/,
-  ],
   ['no-lock', /^(?!.*fix:).*works without the lock/],
 ])('the first defect of %s says %s', async (name, words) => {
   const lock = await lockNamed(name.includes('.') ? `../../examination/locks/${name}` : name)
   expect(unwrapped(wholeAnswerOf(lock, { runs: 300, until: 'defect' }).screen)).toMatch(words)
+})
+
+it('the story of a waiter shows the release that it has missed', async () => {
+  const request = { runs: 500, faults: [], effort: 0 }
+  expect(unwrapped(wholeAnswerOf(await lockNamed('zk-writelock'), request).screen)).toMatch(
+    /DELETE .* after: held by client-(\d) .* client-\1 sends in acquire: EXISTS .* → no node/,
+  )
 })

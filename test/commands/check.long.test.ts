@@ -69,7 +69,7 @@ describe('check, for people', () => {
     expect(err).toBe('')
     expect(out).toMatch(/^✗ {2}redis-set-px {2}1 difference in 1 counterexample, 5 fresh runs\n/)
     expect(out).toContain('✗ exclusion/effect should hold: still violated, by the same run')
-    expect(out).toContain('▶ client-1 is paused for 15,000 ms')
+    expect(out).toContain('▶ client-1 is paused for 15 s')
     const command = / {2}(npx locksim check \S+ --runs 5 --update)\n$/.exec(out)?.[1]
     expect(command).toBe(`npx locksim check ${folder} --runs 5 --update`)
     const long = out.split('\n').filter((line) => line.length > 80)

@@ -23,7 +23,7 @@ const PLAN = {
   clients: 20,
   eventsMax: 500,
 } as const
-const FIRST_LINE = /^\? redis-set-px, cut off at [\d,.]+ ms: no violation, but this run is/
+const FIRST_LINE = /^\? redis-set-px, cut off at [\d,.]+ s: no violation, but this run is/
 
 describe('a run that was cut off at its limit of events', () => {
   writeFileSync(at('plan.json'), JSON.stringify(PLAN))

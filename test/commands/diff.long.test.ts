@@ -39,7 +39,7 @@ describe('diff with a version that is worse', () => {
     expect(out).toMatch(/✗ redis +client-1 removes the lock of client-2/)
     expect(unwrapped(out)).toMatch(/ownership was violated in \d+ of \d+ similar runs, with main/)
     expect(out).toMatch(/^✗ file-lock is worse than main: it violates ownership/m)
-    expect(unwrapped(out)).toContain('hold: compare the owner and delete in one step')
+    expect(unwrapped(out)).toContain('fix: compare the owner and delete in one step')
     expect(out).toMatch(/^show: {2}npx locksim run \S+lock\.ts --plan '.*' --guarantee ownership$/m)
     expect(out).toMatch(
       /^again: npx locksim diff main \S+ --runs 300 --seed 0 --guarantee ownership$/m,

@@ -34,6 +34,25 @@ export interface DiffTextInput extends DiffReportInput {
   readonly docs: string
 }
 
+/** What a report leaves out to fit the screen. With `rows`, its story has no legend. */
+interface Shortening {
+  readonly rows?: number
+  readonly without?: readonly ('command' | 'gaps' | 'effects' | 'code')[]
+}
+
+const FEWER_ROWS: readonly Shortening[] = [{ rows: 7 }, { rows: 6 }, { rows: 5 }]
+
+/** The steps of evidence all stay. The command of a fixed run takes six lines, so it goes first. */
+const LESS_AROUND_EVIDENCE: readonly Shortening[] = [
+  { rows: 5, without: ['command'] },
+  { rows: 5, without: ['command', 'gaps'] },
+  { rows: 5, without: ['command', 'gaps', 'effects'] },
+  { rows: 5, without: ['command', 'gaps', 'effects', 'code'] },
+]
+
+const hasEvidence = ({ counterexample, evidence }: FoundDifference): boolean =>
+  isScripted(counterexample.plan) && evidence !== undefined
+
 const showLines = (
   difference: FoundDifference,
   { references, htmlOf }: DiffTextInput,
@@ -52,12 +71,12 @@ const storyLines = (
   difference: FoundDifference,
   { result, stories }: DiffTextInput,
   style: Style,
-  rows?: number,
+  { rows, without = [] }: Shortening = {},
 ): readonly string[] => {
   const { failing, guarantee, counterexample, byName } = difference
   const { name } = result.versions[failing]
-  const isQuoted = isScripted(counterexample.plan) && difference.evidence !== undefined
-  // Evidence cannot be shortened, and says all that the sentence says.
+  const isQuoted = hasEvidence(difference)
+  // Evidence says all that the sentence says.
   const hasSentence = byName && !(isQuoted && rows !== undefined)
   return [
     ...statement(
@@ -68,7 +87,7 @@ const storyLines = (
     ...(hasSentence ? indented(2, counterexample.sentence, style) : []),
     '',
     isQuoted
-      ? pageOf(evidenceLines(difference.evidence, style))
+      ? pageOf(evidenceLines(difference.evidence, style, !without.includes('effects')))
       : (rows === undefined ? storyText : eventTable)(
           {
             ...highlightsOf(stories.get(difference) as Story, guarantee, rows),
@@ -113,9 +132,6 @@ export const plansText = ({ runs, stopped, preparedLeftOut, operations }: DiffRe
     ? `${countOf(operations.before.runs + operations.after.runs, 'fixed run')}, and ${countOf(runs, 'random run')} of each version${STOPPED[stopped]}`
     : `${countOf(runs, 'plan')} with both versions${STOPPED[stopped]}${preparedLeftOut === 0 ? '' : `; ${countOf(preparedLeftOut, 'prepared plan')} left out`}`
 
-/** The rows of a story without its legend, if the usual story does not fit the screen. */
-const FEWER_ROWS = [7, 6, 5] as const
-
 export const diffReport = (input: DiffTextInput, style: Style): string => {
   const { result, names, isUnchanged, repeat, full } = input
   const { dim } = style.paint
@@ -125,7 +141,7 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
   const [top] = worse
   // The conclusion on an operation says all that this list would.
   const others = result.operations === undefined ? worse.slice(1) : []
-  const stories = (rows?: number): readonly string[] =>
+  const stories = (shortening: Shortening): readonly string[] =>
     full
       ? [...worse, ...changes, ...better].flatMap((difference) => [
           ...storyLines(difference, input, style),
@@ -135,14 +151,17 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
         ])
       : top === undefined
         ? []
-        : [...storyLines(top, input, style, rows), ...listLines('also new:', others, input, style)]
+        : [
+            ...storyLines(top, input, style, shortening),
+            ...listLines('also new:', others, input, style),
+          ]
   const changed = changeTexts(input)
   const counts = [
     plansText(result),
     ...(full || top === undefined ? [] : [similarText(top, names)]),
     ...(shared.length === 0 ? [] : [`violated by both: ${listed(shared)}`]),
   ].join('; ')
-  const below = [
+  const below = ({ without = [] }: Shortening) => [
     ...(full ? [] : listLines('no longer found:', better, input, style)),
     ...changed.flatMap((text) => statement('aside', text, style)),
     ...(changed.length === 0 ? [] : ['']),
@@ -151,14 +170,28 @@ export const diffReport = (input: DiffTextInput, style: Style): string => {
     ),
     // The full report is long, so its answer is repeated where the reader is.
     ...(full ? answer : []),
-    ...fixLines(top?.repair, input.docs, style),
-    ...(full || top === undefined ? [] : showLines(top, input, style)),
+    ...fixLines(top?.repair, input.docs, style, {
+      code: without.includes('code') ? 'none' : 'statements',
+    }),
+    ...(full || top === undefined || without.includes('command')
+      ? []
+      : showLines(top, input, style)),
     ...(full || worse.length + better.length + changes.length === 0
       ? []
-      : [dim('more:  --full shows each difference with its events')]),
+      : [
+          dim(
+            `more:  --full shows each difference with its ${without.includes('command') ? 'command' : 'events'}`,
+          ),
+        ]),
     `${dim('again:')} ${repeat}`,
   ]
-  const page = (rows?: number): string => pageOf([...answer, '', ...stories(rows), ...below])
-  if (full || fitsScreen(page(), style)) return page()
-  return page(FEWER_ROWS.find((rows) => fitsScreen(page(rows), style)) ?? FEWER_ROWS.at(-1))
+  const page = (shortening: Shortening = {}): string => {
+    const text = pageOf([...answer, '', ...stories(shortening), ...below(shortening)])
+    return shortening.without?.includes('gaps') === true ? text.replaceAll(/\n\n+/g, '\n') : text
+  }
+  if (full) return page()
+  const shorter = [...FEWER_ROWS, ...(top && hasEvidence(top) ? LESS_AROUND_EVIDENCE : [])]
+  return (
+    [{}, ...shorter].map(page).find((text) => fitsScreen(text, style)) ?? page(FEWER_ROWS.at(-1))
+  )
 }

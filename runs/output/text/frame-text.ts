@@ -4,8 +4,8 @@ import type { CodeFrame } from '../../engine/endings/endings.ts'
 import { printable } from './style.ts'
 import type { Style } from './style.ts'
 
-/** How much of the code a report has room for. */
-export type CodeShown = 'context' | 'statements' | 'none'
+/** How much of the code a report has room for. The last statement is the one that does the harm. */
+export type CodeShown = 'context' | 'statements' | 'last' | 'none'
 
 const GUTTER_COLUMNS = 9
 
@@ -20,11 +20,12 @@ const numbered = ({ firstLine, above, lines, below }: CodeFrame, hasContext: boo
 }
 
 export const frameLines = (
-  frames: readonly CodeFrame[],
+  all: readonly CodeFrame[],
   shown: CodeShown,
   { paint, glyphs, columns }: Style,
 ): readonly string[] => {
   if (shown === 'none') return []
+  const frames = shown === 'last' ? all.slice(-1) : all
   const hasContext = shown === 'context' && frames.length === 1
   const room = columns - GUTTER_COLUMNS
   return [...new Set(frames.map(({ path }) => path))].flatMap((path) => {

@@ -14,6 +14,7 @@ import { fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
 import { evictionNotes } from './eviction-note.ts'
 import { evidenceLines } from './evidence-text.ts'
+import type { CodeShown } from './frame-text.ts'
 import {
   acceptingTexts,
   coverageText,
@@ -41,7 +42,9 @@ import type { Style } from './style.ts'
 import { operationBrief } from './operation-brief.ts'
 import { briefSearchText, searchTexts } from './search-text.ts'
 
-type Without = readonly ('details' | 'hints' | 'gaps' | 'counts' | 'effects' | 'context' | 'code')[]
+type Without = readonly (
+  'details' | 'hints' | 'gaps' | 'counts' | 'effects' | 'context' | 'earlier' | 'code'
+)[]
 
 /** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
 const SHORTER: readonly Without[] = [
@@ -52,8 +55,15 @@ const SHORTER: readonly Without[] = [
   ['details', 'hints', 'gaps'],
   ['details', 'hints', 'gaps', 'counts'],
   ['details', 'hints', 'gaps', 'counts', 'effects'],
+  ['details', 'hints', 'gaps', 'counts', 'effects', 'earlier'],
   ['details', 'hints', 'gaps', 'counts', 'effects', 'code'],
 ]
+
+const codeShown = (without: Without): CodeShown => {
+  if (without.includes('code')) return 'none'
+  if (without.includes('earlier')) return 'last'
+  return without.length > 0 ? 'statements' : 'context'
+}
 
 /** With fewer rows, a story would lose its cause. */
 const STORY_ROWS = 9
@@ -78,9 +88,7 @@ const defectLines = (
       !without.includes('effects') || one.repair?.cause === undefined,
     ),
     '',
-    ...fixLines(one.repair, docs, style, {
-      code: without.includes('code') ? 'none' : without.length > 0 ? 'statements' : 'context',
-    }),
+    ...fixLines(one.repair, docs, style, { code: codeShown(without) }),
     '',
   ]
 }

@@ -48,6 +48,8 @@ const verdictLines = (
 export interface BriefContent {
   /** Shows the events that explain the run, without this many of the parts that can be left out. */
   readonly show: (highlights: Story, leftOut: number) => string
+  /** The most events to show, if not as many as a story has. */
+  readonly rows?: number
   /** How many parts can be left out if the page would be too long. */
   readonly optional?: number
   /** The options that show more, if there is room to name them. */
@@ -57,7 +59,7 @@ export interface BriefContent {
 /** One screen about a run: a sentence on what happened, this content, the verdicts, advice, and how to repeat it. */
 export const briefPage = (
   input: RunReportInput,
-  { show, optional = 0, more }: BriefContent,
+  { show, rows = Infinity, optional = 0, more }: BriefContent,
   style: Style,
 ): string => {
   const { setup, answer, repeat, story, remarks = [] } = input
@@ -92,7 +94,7 @@ export const briefPage = (
       ...(more === undefined ? [] : hanging(dim('more:  '), more, style)),
       `${dim('again:')} ${repeat}`,
     ])
-  let rowsMax = storyStyleOf(story.setup).briefRows
+  let rowsMax = Math.min(rows, storyStyleOf(story.setup).briefRows)
   let leftOut = 0
   while (!fitsScreen(page(rowsMax, leftOut), style)) {
     if (rowsMax > ROWS_MIN) rowsMax--

@@ -64,13 +64,13 @@ describe('the timeline of a run', () => {
       data      ─ 0 ────────────────────────────────────────▼─ 1 ─────────✗─ 1, not 2
                 1  2      3              4        5         6             7
 
-      1      2.125    client-1  gets the lock, valid until 9,898
-      2      3.125  ✗ client-1  reads 0
-      3    504.375  ▶ client-1 is paused for 15,000 ms
-      4 10,002        redis-2   the lease of client-1 expires
-      5 11,002.25     client-2  gets the lock too, valid until 20,898
-      6 12,005.875  ✗ client-2  writes 1 over 0
-      7 15,505.875  ✗ client-1  writes 1 over 1
+      1   2 ms    client-1  gets the lock, valid until 9.9 s
+      2   3 ms  ✗ client-1  reads 0
+      3 504 ms  ▶ client-1 is paused for 15 s
+      4   10 s    redis-2   the lease of client-1 expires
+      5   11 s    client-2  gets the lock too, valid until 20.9 s
+      6   12 s  ✗ client-2  writes 1 over 0
+      7 15.5 s  ✗ client-1  writes 1 over 1
 
       ✓ held: exclusion/service, exclusion/validity, deadlock-freedom, ownership
       ~ violated, but not guaranteed by redlock: exclusion/belief, lost-update

@@ -6,6 +6,7 @@ import { keysShown } from '../../explain/story/picture/job-spans.ts'
 import { drawPicture } from '../../explain/story/picture/picture.ts'
 import type { Picture } from '../../explain/story/picture/picture.ts'
 import { nodesShown, serversShown } from '../../explain/story/picture/shown-nodes.ts'
+import { storyStyleOf } from '../../explain/story/story-styles.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { jobTableOf } from './job-story-text.ts'
 import { briefPage } from './run-brief.ts'
@@ -129,5 +130,6 @@ export const runTimeline = (input: RunReportInput, style: Style): string => {
     const text = `${lanes}${leftOut < 2 ? '\n' : ''}${(picture.operation ? requestsText : sentencesText)(highlights, style)}`
     return leftOut === OPTIONAL ? text.trimEnd() : text
   }
-  return briefPage(input, { show, optional: OPTIONAL }, style)
+  const rows = storyStyleOf(input.story.setup).keyMoments
+  return briefPage(input, { show, rows, optional: OPTIONAL }, style)
 }

@@ -250,6 +250,7 @@ export const REPORTED: readonly Truth[] = [
     also: 'without-lock',
     limits: 'late cut-off forgets failover',
     may: 'clock',
+    shows: /a second time .* reentrant-acquire .* only the inner grant .* reentrant-release/,
     fix: /new random owner value/,
   },
   {

@@ -45,6 +45,9 @@ export const blindWrite: Cause = (suspect) => {
   )
     return undefined
   const { write, victim, effect } = foreign
+  // A new entry in a queue may displace the holder without touching its entry.
+  if (write.accesses.length > 0 && write.accesses.every(({ before }) => before === undefined))
+    return undefined
   const theirs = takeOf(victim.hold)
   const requests = [...(theirs ? [theirs] : []), write]
   const what = `${nameOfRequest(write)} ${effect} the lock of ${victim.client === write.client ? 'another hold' : victim.client}`

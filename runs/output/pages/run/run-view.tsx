@@ -91,17 +91,22 @@ const useWidth = () => {
   useLayoutEffect(() => {
     const { current } = element
     if (current === null) return undefined
-    const measure = (): void => setWidth(Math.max(280, current.clientWidth))
+    let isPrinting = false
+    const measure = (): void =>
+      setWidth(isPrinting ? PRINTED_WIDTH : Math.max(280, current.clientWidth))
     measure()
     const observer = new ResizeObserver(measure)
     observer.observe(current)
-    const print = (): void => setWidth(PRINTED_WIDTH)
+    const print = ({ type }: Event): void => {
+      isPrinting = type === 'beforeprint'
+      measure()
+    }
     addEventListener('beforeprint', print)
-    addEventListener('afterprint', measure)
+    addEventListener('afterprint', print)
     return () => {
       observer.disconnect()
       removeEventListener('beforeprint', print)
-      removeEventListener('afterprint', measure)
+      removeEventListener('afterprint', print)
     }
   }, [])
   return { element, width }
