@@ -94,6 +94,10 @@ it.each([
   ['row-cached.mjs#published', /until <= now\(\) .* never sent again.* fix: do not count/],
   ['../ladder/missed-delete.mjs', /comparison failed .* fix: begin to listen/],
   ['renew-in-ms.sim.mjs', /ran: GET .*; PEXPIRE .* fix: correct the unit/],
+  [
+    'generation.sim.mjs',
+    /DELETE .* its condition is true for both holds .* new random owner value/,
+  ],
   ['no-lock', /^(?!.*fix:).*works without the lock/],
 ])('the first defect of %s says %s', async (name, words) => {
   const lock = await lockNamed(name.includes('.') ? `../../examination/locks/${name}` : name)

@@ -15,6 +15,7 @@ import { withShortTimes } from '../../engine/plan/time-words.ts'
 import {
   decidingRequests,
   effectOf,
+  isFraming,
   withRequests,
 } from '../../engine/requests/deciding-requests.ts'
 import { evidenceOf } from '../../engine/requests/evidence-steps.ts'
@@ -56,7 +57,9 @@ const linesOfStage = (
 ) => {
   const own = deciding.filter(
     (one) =>
-      one.hold === hold && one.verb !== 'BEGIN' && (one.stage === stage || one.stage === 'idle'),
+      one.hold === hold &&
+      (one.verb === 'COMMIT' || !isFraming(one)) &&
+      (one.stage === stage || one.stage === 'idle'),
   )
   if (stage !== 'release' || own.some((one) => one.stage === stage) || !isLoaded(lock))
     return (own.length > 0 ? own : deciding.slice(-1)).map(({ line }) => line)
@@ -92,6 +95,9 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
     hints.length > 0 &&
     !hints.some((one) => Object.values<string>(UNTESTED_HINTS).includes(one))
   const blamed = cause?.requests.filter(({ hold }) => hold === breach.hold || isWait)
+  // That hint asks the reader to compare the renewal with this request.
+  const take = hint === HINTS.moveExpiry ? suspect.takeOf() : undefined
+  const added = [...(cause?.requests ?? []), ...(take ? [take] : [])]
   // Beside a cause, other requests matter only if they have changed the lock.
   const shown = groups.filter(
     ({ volley, repeats }) =>
@@ -118,7 +124,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
     },
     evidence: [
       ...settingOf(algorithm, plan),
-      ...evidenceOf(log, withRequests(log, shown, cause?.requests ?? []), breach, {
+      ...evidenceOf(log, withRequests(log, shown, added), breach, {
         events,
         isWait,
         showsHolder: algorithm.holderBy !== 'told',

@@ -44,7 +44,7 @@ const CAUSES: Readonly<Record<string, readonly [RegExp, readonly string[]]>> = {
     ],
   ],
   blindWrite: [
-    /without a check of its owner|although it found/,
+    /without a check of its owner|true for both holds|although it found/,
     [
       'pg-rows.sim.mjs#renewsAny',
       'pg-rows.sim.mjs#deletesAny',

@@ -8,7 +8,7 @@ const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   [
     'renewal-swapped',
     'hold-lasts',
-    /mjs:\d+\): EVAL <script> 1 lock 10000 \S+ → 0 .* move the expiry .* renews: false/,
+    /SET lock .*mjs:\d+\): EVAL <script> 1 lock 10000 \S+ → 0 .* move the expiry .* renews: false/,
   ],
   ['renew-in-ms', 'hold-lasts', /set a lease of 10 s, but .* set 10 ms .* correct the unit/],
   ['options-ignored', 'one-holder', /SET lock \S+ → OK before: held by client-1 without expiry/],

@@ -51,7 +51,9 @@ export const blindWrite: Cause = (suspect) => {
   const theirs = takeOf(victim.hold)
   const requests = [...(theirs ? [theirs] : []), write]
   const what = `${nameOfRequest(write)} ${effect} the lock of ${victim.client === write.client ? 'another hold' : victim.client}`
-  const fact = `${what} without a check of its owner`
+  const fact = / and /i.test(conditionIn(write))
+    ? `${what}: its condition is true for both holds`
+    : `${what} without a check of its owner`
   if (write.stage === 'acquire' || factOf('granted') === undefined) {
     const repairs = repairsOfAttempt(suspect, foreign)
     return repairs.length === 0 ? undefined : { requests, fact, repairs }

@@ -31,7 +31,7 @@ const workedAnyway: Cause = ({ log, own, factOf }) => {
       ? undefined
       : found(`took ${won} of ${votes.size} servers`, HINTS.needMajority)
   if (last.result === 'error' || !isKnown(last))
-    return found(isKnown(last) ? 'failed' : 'got no reply in time', HINTS.errorIsRefusal)
+    return found(isKnown(last) ? 'failed' : 'got no reply', HINTS.errorIsRefusal)
   if (last.result !== 'nothing' || last.accesses.at(0)?.hasWritten === true) return undefined
   // After a later read, the code has decided by that.
   return found(
