@@ -104,6 +104,13 @@ it.each([
   expect(unwrapped(wholeAnswerOf(lock, { runs: 300, until: 'defect' }).screen)).toMatch(words)
 })
 
+it('the story of a request that is delivered twice has the effect of its copy', async () => {
+  const request = { runs: 500, faults: ['message' as const], effort: 0 }
+  expect(unwrapped(wholeAnswerOf(await lockNamed('redis-queue'), request).screen)).toMatch(
+    /delivered twice .* LPOP .* the repeated request of client-\d removes the lock of client-\d/,
+  )
+})
+
 it('the story of a waiter shows the release that it has missed', async () => {
   const request = { runs: 500, faults: [], effort: 0 }
   expect(unwrapped(wholeAnswerOf(await lockNamed('zk-writelock'), request).screen)).toMatch(

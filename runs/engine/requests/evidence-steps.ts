@@ -108,6 +108,19 @@ const endOfLastMet = (groups: readonly RequestGroup[], past: readonly FactEvent[
   return last?.kind === 'service-revoked' ? last : undefined
 }
 
+/** The log has a request that was delivered twice only once, so the effect of its copy needs a step. */
+const repeatedRemovals = (log: RequestLog, past: readonly FactEvent[]): Told =>
+  log.result.plan.faults.some((one) => one.kind === 'message' && one.action === 'duplicate')
+    ? past.flatMap((fact): Told =>
+        fact.kind === 'service-revoked' &&
+        fact.cause === 'request' &&
+        fact.by !== undefined &&
+        requestBehindChange(log, fact) === undefined
+          ? [[fact, `the repeated request of ${fact.by.client} removes the lock of ${fact.client}`]]
+          : [],
+      )
+    : []
+
 /** The steps around the deciding requests: faults, grants and their ends, and errors. */
 export const evidenceOf = (
   log: RequestLog,
@@ -167,7 +180,12 @@ export const evidenceOf = (
         ? { ...at, text: `${client} waits for ${what}` }
         : [],
     ),
-    ...[...errorSteps(past, senders), ...faultSteps(past), ...ofHolds].map(([fact, text]) => ({
+    ...[
+      ...errorSteps(past, senders),
+      ...faultSteps(past),
+      ...repeatedRemovals(log, past),
+      ...ofHolds,
+    ].map(([fact, text]) => ({
       atMs: fact.atMs,
       index: indexOf(fact),
       text,

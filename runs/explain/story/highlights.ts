@@ -108,9 +108,12 @@ const premiseRows = (
 ) =>
   nodes.flatMap((node) => {
     const last = clashing.findLast((at) => rows[at]?.actor === node) ?? clashing.at(-1) ?? 0
-    return (PREMISES[guarantee] ?? []).map((premise) =>
-      rows.findLastIndex(({ kind, actor }, at) => at <= last && kind === premise && actor === node),
-    )
+    return (PREMISES[guarantee] ?? []).flatMap((premise) => {
+      const isPremise = (row: Row | undefined) => row?.kind === premise && row.actor === node
+      // A later one belongs to another hold, unless the node clashes with itself.
+      if (nodes.length > 1 && clashing.some((at) => isPremise(rows[at]))) return []
+      return rows.findLastIndex((row, at) => at <= last && isPremise(row))
+    })
   })
 
 /** A participant that aborts because of its own vote has only the row of that vote. */
