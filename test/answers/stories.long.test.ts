@@ -1,6 +1,7 @@
 /** First screens are true, and in order. */
 
 import fc from 'fast-check'
+import { formatRun, planScenario, scenarioNamed } from 'locksim'
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import type { TraceEvent } from '#sim'
@@ -96,12 +97,19 @@ it.each([
   ['renew-in-ms.sim.mjs', /ran: GET .*; PEXPIRE .* fix: correct the unit/],
   [
     'generation.sim.mjs',
-    /DELETE .* its condition is true for both holds .* new random owner value/,
+    /DELETE .* its condition is true for both holds .* fix: make a new random owner value/,
   ],
   ['no-lock', /^(?!.*fix:).*works without the lock/],
 ])('the first defect of %s says %s', async (name, words) => {
   const lock = await lockNamed(name.includes('.') ? `../../examination/locks/${name}` : name)
   expect(unwrapped(wholeAnswerOf(lock, { runs: 300, until: 'defect' }).screen)).toMatch(words)
+})
+
+it('the longer path of installed docs costs empty lines, and no row that leads to the violation', async () => {
+  const plan = planScenario(scenarioNamed('gc-pause'), await lockNamed('redlock'), 42)
+  const text = formatRun(run(plan))
+  expect(unwrapped(text)).toMatch(/client-2 reads 0 .* client-1 resumes, .* node_modules/)
+  expect(text.trimEnd().split('\n').length).toBeLessThan(24)
 })
 
 it('the story of a request that is delivered twice has the effect of its copy', async () => {

@@ -7,6 +7,7 @@ export const HINTS = {
   heedRefusal: 'begin the work only after a reply which says that the lock was taken',
   needMajority: 'go on only with a majority of all servers; count neither errors nor refusals',
   newValue: 'make a new random owner value in each acquire',
+  compareNewValue: 'make a new random owner value in each acquire, and put it into the condition',
   keepValue: 'keep the owner value with its hold, not in a variable or a map that holds share',
   correctComparison: 'correct its condition: it may act only if the stored owner is its own',
   checkInStatement: 'check and write in one step: repeat the condition in the WHERE of the write',

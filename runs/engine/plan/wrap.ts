@@ -8,6 +8,14 @@ export const listed = (entries: readonly string[], separator = ','): string =>
 const wordsOf = (text: string, columns: number): readonly string[] =>
   text.split(' ').flatMap((word) => (word.length > columns ? word.split('\u00A0') : [word]))
 
+/** Of a text that is longer than `max`, the whole words at both ends. */
+export const withoutMiddleWords = (text: string, max: number): string => {
+  if (text.length <= max) return text
+  const head = text.slice(0, max / 2 + 1).replace(/ \S*$/, '')
+  const tail = text.slice(-max / 2 - 1).replace(/^\S* /, '')
+  return `${head} … ${tail}`
+}
+
 /** Breaks a text into lines of at most `columns`. A single longer word gets a line of its own. */
 export const wrap = (text: string, columns: number): string[] => {
   const lines: string[] = []

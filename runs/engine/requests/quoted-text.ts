@@ -1,5 +1,6 @@
 /** A request in the words of its protocol: `EVAL <script> 1 lock bcfe… 10000`. */
 
+import { withoutMiddleWords } from '../plan/wrap.ts'
 import { requestText } from './message-rows.ts'
 
 const LONG_ID = /\b(?!\d+\b)([\da-f]{4})[\da-f-]{16,}…?/g
@@ -46,8 +47,7 @@ const LENGTH_MAX = 280
 /** Words as one line, with random values shortened. */
 export const spokenWords = (words: readonly unknown[]): string => {
   const text = words.join(' ').replaceAll(LONG_ID, '$1…').replaceAll(/\s+/g, ' ').trim()
-  const half = LENGTH_MAX / 2
-  return text.length <= LENGTH_MAX ? text : `${text.slice(0, half)} … ${text.slice(-half)}`
+  return withoutMiddleWords(text, LENGTH_MAX)
 }
 
 export const quotedText = (body: unknown): string => spokenWords(wordsOf(body))

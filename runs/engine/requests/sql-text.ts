@@ -1,6 +1,7 @@
 /** A request of real code to PostgreSQL as text: its SQL in one line, with the values in place of `$1`, `$2` …. */
 
 import type { SqlReply } from '#sim'
+import { withoutMiddleWords } from '../plan/wrap.ts'
 
 /** A query as it is in a trace. */
 export interface SqlQuery {
@@ -52,12 +53,7 @@ export const sqlText = (query: SqlQuery): string => {
 export const briefSqlText = (query: SqlQuery): string => {
   const whole = sqlText(query)
   if (whole.length <= BRIEF_MAX) return whole
-  const text = whole.replace(/^(insert into \S+?) ?\([^()]*\)/i, '$1')
-  if (text.length <= BRIEF_MAX) return text
-  const half = BRIEF_MAX / 2
-  const head = text.slice(0, half + 1).replace(/ \S*$/, '')
-  const tail = text.slice(-half - 1).replace(/^\S* /, '')
-  return `${head} … ${tail}`
+  return withoutMiddleWords(whole.replace(/^(insert into \S+?) ?\([^()]*\)/i, '$1'), BRIEF_MAX)
 }
 
 /** The fields of a reply in a trace; none unless it is from PostgreSQL. */

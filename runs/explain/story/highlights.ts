@@ -95,6 +95,9 @@ const causeRows = (
       ]
 }
 
+/** Readers can infer a resumption or a premise, so these give way if the screen is full. */
+const INFERABLE = 0.25
+
 /** What an event follows from, by guarantee: the last such row of each node in the clash. */
 const PREMISES: Readonly<Record<string, readonly Row['kind'][]>> = {
   'exclusion/effect': ['store-read'],
@@ -139,9 +142,8 @@ const rankFor = (rows: readonly Row[], clash: Clash): Rank => {
     )
   return (row, index) => {
     if (clashing.includes(index)) return 0
-    // Readers can infer a resumption or a premise, so these give way if the screen is full.
-    if (cause.includes(index)) return row.kind === 'resumed' ? 0.25 : 0
-    if (premises.includes(index)) return 0.25
+    if (cause.includes(index)) return row.kind === 'resumed' ? INFERABLE : 0
+    if (premises.includes(index)) return INFERABLE
     // Writes that the store refuses afterwards did no harm.
     if (index > last) return isOneOf(['store-refused'], row) ? 2 : undefined
     if (isSignalToOthers(row, clash)) return 4
@@ -188,6 +190,13 @@ const rankIn = ({ setup, rows }: Story, clash: Clash | undefined): Rank => {
     return clash === undefined ? rankOfTurns : withRequests(rows, rankFor(rows, clash))
   const isWait = clash !== undefined && isLiveness(clash.guarantee)
   return rankOf(rows, isWait ? (clashingRows(rows, clash).at(-1) ?? rows.length) : undefined)
+}
+
+/** How many rows lead to the violation of a lock, with those that readers could infer. */
+export const countOfCauseRows = (story: Story, guarantee: string | undefined): number => {
+  const clash = story.clashes.find((one) => one.guarantee === guarantee)
+  if (clash === undefined || storyStyleOf(story.setup).rankOf !== undefined) return 0
+  return story.rows.map(rankIn(story, clash)).filter((rank = Infinity) => rank <= INFERABLE).length
 }
 
 /** So many rows leave room for the rest of a report on one screen. */

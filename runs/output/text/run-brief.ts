@@ -4,7 +4,7 @@ import { KIND_WORDS } from '../../engine/plan/run-kinds.ts'
 import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { listed } from '../../engine/plan/wrap.ts'
-import { highlightsOf } from '../../explain/story/highlights.ts'
+import { countOfCauseRows, highlightsOf } from '../../explain/story/highlights.ts'
 import { nearMissText } from '../../explain/story/near-miss.ts'
 import { storyStyleOf } from '../../explain/story/story-styles.ts'
 import type { Story } from '../../explain/story/story.ts'
@@ -21,6 +21,8 @@ import type { Style } from './style.ts'
 
 /** Fewer rows explain nothing: a narrow terminal has to scroll. */
 const ROWS_MIN = 5
+
+const denseOf = (page: string): string => page.replaceAll(/\n+/g, '\n')
 
 /** The verdicts in one line for each sign. Those that decide are last, where people look first. */
 const verdictLines = (
@@ -96,13 +98,16 @@ export const briefPage = (
     ])
   let rowsMax = Math.min(rows, storyStyleOf(story.setup).briefRows)
   let leftOut = 0
+  const causeRows = countOfCauseRows(story, main?.guarantee)
   while (!fitsScreen(page(rowsMax, leftOut), style)) {
+    // Empty lines give way before a row that leads to the violation.
+    if (rowsMax === causeRows && fitsScreen(denseOf(page(rowsMax, leftOut)), style)) break
     if (rowsMax > ROWS_MIN) rowsMax--
     else if (leftOut < optional) leftOut++
     else break
   }
   const text = page(rowsMax, leftOut)
-  const dense = text.replaceAll(/\n+/g, '\n')
+  const dense = denseOf(text)
   return !fitsScreen(text, style) && fitsScreen(dense, style) ? dense : text
 }
 

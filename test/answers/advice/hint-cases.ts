@@ -119,6 +119,15 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
     undoing(KEY, ['crypto.randomUUID()', "'worker'"]),
     undoing(mutated('postgres-fenced'), ['randomUUID()', "'app'"]),
   ],
+  compareNewValue: [
+    applying(
+      examined('generation'),
+      ['generation int', 'generation text'],
+      ['($1, 1, ', '($1, $2, '],
+      ['l.generation + 1', 'excluded.generation'],
+      ['[name],', '[name, crypto.randomUUID()],'],
+    ),
+  ],
   keepValue: [
     undoing(
       UNRENEWED,

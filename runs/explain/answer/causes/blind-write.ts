@@ -7,6 +7,7 @@ import { haveSameTarget, isSeenBefore, nameOfRequest } from './cause.ts'
 import type { Cause, ForeignWrite, SuspectHold } from './cause.ts'
 import {
   carries,
+  checksMoreThanName,
   compareOwner,
   conditionIn,
   examinedBy,
@@ -51,7 +52,7 @@ export const blindWrite: Cause = (suspect) => {
   const theirs = takeOf(victim.hold)
   const requests = [...(theirs ? [theirs] : []), write]
   const what = `${nameOfRequest(write)} ${effect} the lock of ${victim.client === write.client ? 'another hold' : victim.client}`
-  const fact = / and /i.test(conditionIn(write))
+  const fact = checksMoreThanName(write)
     ? `${what}: its condition is true for both holds`
     : `${what} without a check of its owner`
   if (write.stage === 'acquire' || factOf('granted') === undefined) {

@@ -12,6 +12,10 @@ import type { ForeignWrite, SuspectHold } from './cause.ts'
 export const conditionIn = ({ text }: LoggedRequest): string =>
   / (?:where|if) (.*?)(?: (?:returning|then) .*)?$/i.exec(text)?.[1] ?? ''
 
+/** Whether the condition of a request asks for more than the name of the lock. */
+export const checksMoreThanName = (request: LoggedRequest): boolean =>
+  / and /i.test(conditionIn(request))
+
 const literalsIn = (text: string): readonly string[] =>
   text.split("'").filter((_part, at) => at % 2 === 1)
 
@@ -75,6 +79,7 @@ export const compareOwner = (
     take !== undefined &&
     take.accesses.length > 0 &&
     storedBy(take).every((one) => theirs.includes(one))
+  if (lacksValue && checksMoreThanName(write)) return [HINTS.compareNewValue]
   const isRelease = effect === 'removed' || (effect === 'overwrote' && write.stage === 'release')
   return [
     isRelease ? HINTS.compareAndDelete : HINTS.compareAndRenew,
