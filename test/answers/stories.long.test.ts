@@ -107,6 +107,7 @@ it.each([
 
 it('the longer path of installed docs costs empty lines, and no row that leads to the violation', async () => {
   const plan = planScenario(scenarioNamed('gc-pause'), await lockNamed('redlock'), 42)
+  if ('skip' in plan) throw new Error(plan.skip)
   const text = formatRun(run(plan))
   expect(unwrapped(text)).toMatch(/client-2 reads 0 .* client-1 resumes, .* node_modules/)
   expect(text.trimEnd().split('\n').length).toBeLessThan(24)
