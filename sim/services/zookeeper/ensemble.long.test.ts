@@ -210,6 +210,27 @@ describe('ensemble', () => {
     expect(promises(2, true)).toBe(1)
   })
 
+  it('asks again if a history was meant for the log that it has lost with its disk', () => {
+    const three = new Ensemble(3)
+    const connection = three.connect(2, 1)
+    three.settle()
+    three.ask(2, connection, 1, create('/a'))
+    three.settle()
+    const restart = (): void => {
+      three.take(0, { kind: 'crash' })
+      three.take(0, { kind: 'restart' })
+    }
+    restart()
+    while (!three.posts.some(({ body }) => body.op === 'history')) three.deliver(0)
+    const late = three.posts.splice(0).filter(({ body }) => body.op === 'history')
+    three.servers[0] = new Ensemble(3).servers[0] as ZooKeeperState
+    restart()
+    while (!three.posts.some(({ body }) => body.op === 'promise')) three.deliver(0)
+    three.posts.unshift(...late)
+    three.pass(3_000)
+    expect(zookeeper.view(three.servers[0]).exists('/a')).toBe(true)
+  })
+
   it('never commits two entries at one position, after any loss, reordering or crash; and recovers', () => {
     const step = fc.oneof(
       { weight: 12, arbitrary: fc.record({ kind: fc.constant('deliver'), at: fc.nat(6) }) },

@@ -35,6 +35,11 @@ const onStream = (
   const { epoch, join, leader } = following
   switch (message.op) {
     case 'history':
+      if (message.from > state.log.length) {
+        // It answers a promise from before the loss of the disk, which also reset the count of joins.
+        look(state, nowMs, out)
+        return
+      }
       state.log.length = message.from
       for (const entry of message.entries) state.log.push(entry)
       state.currentEpoch = epoch
