@@ -68,9 +68,12 @@ function* runStep(running: Running, step: Step, runCommand: RunCommand): Executi
       runCommand,
     )
   if (step.kind === 'sql') yield* runStatement(running, step.tree, runCommand)
+  if (step.kind === 'assign' || (step.kind === 'return' && step.value))
+    unmodelled('DO with variables')
   if (step.kind === 'raise') {
-    if (step.code === 'P0001') raise(step.code, step.text)
-    warn(running, step.code, step.text)
+    if (step.values.length > 0) unmodelled('DO with this form of RAISE')
+    if (step.isError) raise(step.code, step.texts.join())
+    warn(running, step.code, step.texts.join())
   }
   return step.kind === 'return'
 }

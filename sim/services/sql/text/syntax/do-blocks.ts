@@ -1,9 +1,10 @@
-/** Reads the part of PL/pgSQL with which migrations make statements conditional (manual, plpgsql-control-structures). */
+/** Reads the part of PL/pgSQL with which migrations make statements conditional, and triggers change rows (manual, plpgsql-control-structures). */
 
 import { statement } from './commands.ts'
 import { expression } from './queries.ts'
 import { SqlReader } from './reader.ts'
-import type { Term, Tree } from './tree.ts'
+import type { Term, Tree, TypeName } from './tree.ts'
+import { typeName } from './type-names.ts'
 
 export interface Block {
   readonly kind: 'block'
@@ -24,8 +25,26 @@ export type Step =
       readonly steps: readonly Step[]
       readonly otherwise: readonly Step[]
     }
-  | { readonly kind: 'raise'; readonly code: string; readonly text: string }
-  | { readonly kind: 'null' | 'return' }
+  | Raise
+  /** `names` is a variable, or a record and its field. */
+  | { readonly kind: 'assign'; readonly names: readonly string[]; readonly value: Term }
+  | { readonly kind: 'return'; readonly value: Term | undefined }
+  | { readonly kind: 'null' }
+
+export interface Raise {
+  readonly kind: 'raise'
+  readonly isError: boolean
+  readonly code: string
+  /** The texts around its values. */
+  readonly texts: readonly string[]
+  readonly values: readonly Term[]
+}
+
+export interface FunctionBody {
+  readonly variables: readonly { readonly name: string; readonly type: TypeName }[]
+  /** It begins with the first values of the variables. */
+  readonly steps: readonly Step[]
+}
 
 /** Manual, errcodes-appendix. */
 const CONDITIONS = {
@@ -50,6 +69,7 @@ const CONDITIONS = {
   foreign_key_violation: '23503',
   unique_violation: '23505',
   check_violation: '23514',
+  exclusion_violation: '23P01',
   lock_not_available: '55P03',
 }
 
@@ -94,17 +114,48 @@ const branches = (reader: SqlReader): Step => {
   return { ...head, otherwise }
 }
 
-const raising = (reader: SqlReader): Step => {
-  const code = reader.choose({ notice: '00000', warning: '01000', exception: 'P0001' })
-  if (code === undefined || reader.key(1) !== ';') reader.refuse('DO with this form of RAISE')
-  return { kind: 'raise', code, text: reader.text('string').replaceAll('%%', '%') }
+const errorCode = (reader: SqlReader): string => {
+  const text = reader.text('string')
+  if (text.length === 5 && text === text.toUpperCase()) return text
+  const [, code] = Object.entries(CONDITIONS).find(([name]) => name === text) ?? []
+  return code ?? reader.refuse(`RAISE with the condition ${text}`)
 }
 
+const raising = (reader: SqlReader): Step => {
+  const level = reader.choose({ notice: '00000', warning: '01000', exception: 'P0001' }) ?? 'P0001'
+  if (reader.peek().kind !== 'string') reader.refuse('DO with this form of RAISE')
+  const texts = reader
+    .text('string')
+    .replaceAll('%%', '\0')
+    .split('%')
+    .map((text) => text.replaceAll('\0', '%'))
+  const values = reader.repeat(() => reader.take(',') && expression(reader))
+  const code = reader.take('using', 'errcode', '=') ? errorCode(reader) : level
+  if (!reader.sees(';') || texts.length !== values.length + 1)
+    reader.refuse('DO with this form of RAISE')
+  return { kind: 'raise', isError: level === 'P0001', code, texts, values }
+}
+
+const returning = (reader: SqlReader): Step => ({
+  kind: 'return',
+  value: reader.sees(';') ? undefined : expression(reader),
+})
+
+const isAssignment = (key: string): boolean => key === ':=' || key === '='
+
+/** `names` has been read. */
+const assignedTo = (reader: SqlReader, names: readonly string[]): Step => {
+  reader.text(reader.peek().kind)
+  return { kind: 'assign', names, value: expression(reader) }
+}
+
+const assignment = (reader: SqlReader): Step => assignedTo(reader, reader.qualifiedName())
+
 const step = (reader: SqlReader): Step => {
-  const rule = reader.choose({ begin: block, if: branches, raise: raising })
+  const rule = reader.choose({ begin: block, if: branches, raise: raising, return: returning })
   if (rule) return rule(reader)
-  const kind = reader.choose({ null: 'null', return: 'return' })
-  if (kind) return { kind }
+  if (reader.take('null')) return { kind: 'null' }
+  if (isAssignment(reader.key(reader.key(1) === '.' ? 3 : 1))) return assignment(reader)
   if (PROCEDURAL.test(reader.key())) reader.refuse(`DO with ${reader.key().toUpperCase()}`)
   reader.startStatement()
   return { kind: 'sql', tree: statement(reader) }
@@ -116,5 +167,23 @@ export const parseBlock = (body: string, isLenient: boolean): Block => {
   if (reader.sees('declare')) reader.refuse('DO with variables')
   reader.expect('begin')
   const found = block(reader)
+  return reader.startStatement() ? reader.fail() : found
+}
+
+/** Reads the text of a function. */
+export const parseFunction = (body: string): FunctionBody => {
+  const reader = new SqlReader(body)
+  const first: Step[] = []
+  const variable = (): FunctionBody['variables'][number] | undefined => {
+    if (reader.sees('begin')) return undefined
+    const found = { name: reader.name(), type: typeName(reader) }
+    if (isAssignment(reader.key()) || reader.sees('default'))
+      first.push(assignedTo(reader, [found.name]))
+    reader.expect(';')
+    return found
+  }
+  const variables = reader.take('declare') ? reader.repeat(variable) : []
+  reader.expect('begin')
+  const found = { variables, steps: [...first, block(reader)] }
   return reader.startStatement() ? reader.fail() : found
 }
