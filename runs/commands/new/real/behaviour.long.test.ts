@@ -160,6 +160,13 @@ export default new Locks()`,
       PAIR.replace(`'1'`, `process.env.HOSTNAME || 'server'`),
       'HOSTNAME: crypto.randomUUID()',
     ],
+    [
+      'may end like the name of a value',
+      `${PAIR.replace('grab', 'lockOrderById')}export const lockKey = (id: string) => 'order:' + id
+export const lockNews = (id: string) => redis.set('news:' + id, '1', 'EX', 10, 'NX')`,
+      'await lockOrderById(name)',
+      'as in #lockNews.',
+    ],
     ['may have no release', PAIR.replace(/.*letGo.*/, ''), 'staysAfterRelease: true'],
   ])('%s', (...row) => expectModule(...row))
 
@@ -407,6 +414,20 @@ describe('a lock that does not start', () => {
     const { problem } = await moduleFor(`const send = async () => { throw new Error('bad date') }
 export const withLock = (${KEY_AND_WORK}) => send().then(fn, () => false)`)
     expect(problem).toMatch(/the last error was: bad date \(\S*lock\.ts, line 1\)$/)
+  })
+
+  it.each([
+    [
+      'that locksim refuses',
+      `await pool.query('SELECT 1'); require('node:child_process').exec('ls')`,
+    ],
+    ['that has none', `await pool.query('SELECT 1')`],
+  ])('gets no error from an earlier attempt at a run %s', async (_what, body) => {
+    const { problem } = await moduleFor(`import { Pool } from 'pg'
+const pool = new Pool({ host: 'db' })
+export const withLock = async (${KEY_AND_WORK}) => { ${body} }`)
+    expect(problem).toBeDefined()
+    expect(problem).not.toContain('the last error')
   })
 
   it('is not replaced by the pair inside it', async () => {

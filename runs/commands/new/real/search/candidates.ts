@@ -19,7 +19,9 @@ const LOCK_NAME =
 export const RELEASE_NAME =
   /release|unlock|^free|dispose|relinquish|resign|step_?down|^(?:drop|remove|delete|clear)\w*lock/i
 const OTHER_NAME =
-  /^(?:is|has|check|extend|renew|refresh|force|list|reset|clean|stop|close|build|on[A-Z]\w*(?:Destroy|Shutdown))|(?:Key|Name|Id|Info|Status|Stats|Owner|Holder|Ttl|Error)s?$/
+  /^(?:is|has|check|extend|renew|refresh|force|list|reset|clean|stop|close|build|on[A-Z]\w*(?:Destroy|Shutdown))/
+/** `lockKey` makes a key, but `lockOrderById` takes a lock. */
+const NAMES_VALUE = /(?:Key|Name|Id|Info|Status|Stats|Owner|Holder|Ttl|Error)s?$/
 /** Stand-ins for tests, and locks that admit several holders. */
 const SECOND_CHOICE = /fake|mock|noop|memory|shared|read(?!y)|semaphore/i
 const STARTS_LOOP = /^set(?:Interval|Timeout)$|^(?:sleep|delay)$/
@@ -119,6 +121,9 @@ export const encloses = (outer: Candidate, { called: { at } }: Candidate): boole
 const mentions = (candidate: Candidate, pattern: RegExp): boolean =>
   [...reachOf(candidate)].some((node) => wordsIn(node).some((word) => pattern.test(word)))
 
+export const isAsync = ({ at }: Member): boolean =>
+  at !== undefined && 'async' in at.node && at.node.async === true
+
 export const isNamedLikeLock = ({ called }: Candidate): boolean => LOCK_NAME.test(called.name)
 
 /** A release runs no work, so its callback is one in the style of Node. */
@@ -145,6 +150,8 @@ export const likelihoodOf = (candidate: Candidate): number => {
   if (OTHER_NAME.test(name) || (RELEASE_NAME.test(name) && !/acquire|^with/i.test(name))) return 0
   const hasStatements = mentions(candidate, TAKES_LOCK) || mentions(candidate, /^(?:try)?acquire/i)
   const form = formOfCandidate(candidate)
+  if (NAMES_VALUE.test(name) && form === 'pair' && !mentions(candidate, TAKES_LOCK))
+    return Number(hasStatements || (isNamedLikeLock(candidate) && isAsync(candidate.called)))
   if (isNamedLikeLock(candidate) || form === 'leader' || (hasStatements && form === 'wrapper'))
     return 2
   return Number(

@@ -10,6 +10,7 @@ import {
   encloses,
   formOfCandidate,
   inTrialOrder,
+  isAsync,
   isNamedLikeLock,
   likelihoodOf,
   releaseCallsBack,
@@ -126,11 +127,7 @@ export class LockSearch {
     const { owners, called } = draft.candidate
     if (owners.length >= OWNERS_MAX || progressOf(bench, draft) >= PROGRESS.asked) return []
     const [result] = bench.run({ ...draft, form: 'pair' }).grants.map(resultIn)
-    const node = called.at?.node
-    const owner = {
-      ...called,
-      isAsync: node !== undefined && 'async' in node && node.async === true,
-    }
+    const owner = { ...called, isAsync: isAsync(called) }
     const members = reader.isForeign(result) ? [] : reader.membersOf(result)
     const products = candidatesAmong(members, [...owners, owner])
     // What an async function returns without parameters is a release.

@@ -60,7 +60,9 @@ const errorsIn = (bench: Workbench, text: string): readonly Error[] => {
   bench.save(`Error.stackTraceLimit = 50; ${text}`)
   const stop = promiseHooks.onSettled((promise) => settled.push(promise)) as () => void
   try {
-    tryModule(bench.target.module, { hasStacks: true })
+    const onRun = (): void => void settled.splice(0)
+    // If locksim has refused the run, the errors of the code are not the reason.
+    if (tryModule(bench.target.module, { hasStacks: true, onRun }).events.length === 0) onRun()
   } finally {
     stop()
   }

@@ -21,6 +21,8 @@ export interface TrialOptions extends CalmWorkload {
   readonly skipsFirstLock?: boolean
   /** Whether errors keep their stacks. */
   readonly hasStacks?: boolean
+  /** Called before each run. A run is repeated when it has found a new server. */
+  readonly onRun?: () => void
 }
 
 export interface Trial {
@@ -84,7 +86,10 @@ const observeCall = (path: string, module: string, options: TrialOptions): Trial
     freesLate: true,
     skipsFirstLock: options.skipsFirstLock === true,
   }
-  const watch = () => Object.values(backends).map((backend) => backend.watch(lock, declared))
+  const watch = () => {
+    options.onRun?.()
+    return Object.values(backends).map((backend) => backend.watch(lock, declared))
+  }
   lock.realm.hasStacks = options.hasStacks === true
   const calm = runCalm(lock, watch, { until: isHopeless, ...options })
   const { events, watches, endpoints } = calm
