@@ -17,7 +17,15 @@ import { allEnums } from './storage/named-types.ts'
 import type { Tree } from './syntax/tree.ts'
 import { contextOf } from './value-context.ts'
 import { fromBinary, toBinary } from './values/binary.ts'
-import { aboutType, arrayOf, enumType, textOf, TYPE_NAMES, valueIn } from './values/types.ts'
+import {
+  aboutType,
+  arrayOf,
+  enumType,
+  EXTENSION_TYPE_NAMES,
+  textOf,
+  TYPE_NAMES,
+  valueIn,
+} from './values/types.ts'
 import type { Datum, Type } from './values/types.ts'
 
 /** A statement after Parse. */
@@ -50,7 +58,7 @@ export const typesFor = (running: Running, oids: readonly number[]): Declared =>
     if (oid === 0 || oid === aboutType('unknown').oid) return undefined
     return (
       typeAmong(TYPE_NAMES, oid) ??
-      typeAmong(allEnums(running).map(enumType), oid) ??
+      typeAmong([...EXTENSION_TYPE_NAMES, ...allEnums(running).map(enumType)], oid) ??
       unmodelled(`a parameter of the type with the OID ${oid}`)
     )
   })

@@ -5,7 +5,8 @@ import { CATALOG } from '../wal.ts'
 import type { Running } from './backend.ts'
 import { unmodelled } from './errors.ts'
 import { settingOf } from './settings.ts'
-import { definitionIn, entryOf, lookUp, nameIn, noRelation } from './storage/catalog.ts'
+import { definitionIn, entryOf, lookUp, nameIn, noRelation, searchPath } from './storage/catalog.ts'
+import { schemaOfExtension } from './storage/named-types.ts'
 import type { EnumDefinition } from './storage/named-types.ts'
 import { namedByOid, oidOf, shownName } from './storage/oids.ts'
 import type { Context } from './values/context.ts'
@@ -26,6 +27,12 @@ export const contextOf = (running: Running): Context => ({
   relationName(oid) {
     const named = namedByOid(running, oid)
     return named === undefined ? String(oid || '-') : shownName(running, named)
+  },
+  // PostgreSQL would silently compare a `citext` as a `text`, unless a setting of the database or the role adds the schema.
+  checkExtension(name) {
+    const schema = schemaOfExtension(running, name)
+    if (running.backend.loading === undefined && !searchPath(running).includes(schema))
+      unmodelled(`an operator of ${name} without its schema "${schema}" in search_path`)
   },
   isNewLabel(id, label) {
     const committed = tableOf(running.state, CATALOG).committed.get(id)

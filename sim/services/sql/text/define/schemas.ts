@@ -2,10 +2,11 @@
 
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
-import { entryOf, hasSchema } from '../storage/catalog.ts'
+import { entryOf, hasSchema, searchPath } from '../storage/catalog.ts'
 import type { Definitions } from '../syntax/definition-tree.ts'
 import { beginDefining, create } from './entries.ts'
 import { inSchema, reportTaken, unqualified } from './names.ts'
+import { givenIn } from './sequences.ts'
 
 export function* createSchema(
   running: Running,
@@ -21,10 +22,11 @@ export function* createSchema(
 /** Every extension is available, in every version and schema. A type or function of one that is not modelled still ends the run. */
 export function* createExtension(
   running: Running,
-  { extname, if_not_exists: mayExist }: Definitions['CreateExtensionStmt'],
+  { extname, options, if_not_exists: mayExist }: Definitions['CreateExtensionStmt'],
 ): Execution<string> {
   const tag = beginDefining(running, 'CREATE EXTENSION')
-  const named = unqualified('extension', extname)
+  const schema = givenIn(options).get('schema')?.String?.sval ?? searchPath(running)[0] ?? ''
+  const named = { ...unqualified('extension', extname), schema }
   // Libraries make sure of their extensions at each start, and the database of a run is not at its first.
   const isAssumed = mayExist === true && !running.backend.loading
   if (isAssumed || entryOf(running, named.id))

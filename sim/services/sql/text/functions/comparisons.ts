@@ -6,11 +6,27 @@ import type { Form, Functions, Generic, Overload } from '../values/overloads.ts'
 import { aboutType, orderOf, TYPE_NAMES } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
 
+/** One operator serves all types of such a category. */
+const isGeneric = (type: Type): boolean =>
+  ['array', 'enum', 'range'].includes(aboutType(type).category)
+
 /** The others are compared as `text` or `oid`. */
 const ORDERED = TYPE_NAMES.filter(
   (type) =>
-    aboutType(type).compare !== undefined && !['varchar', 'regclass', 'unknown'].includes(type),
+    aboutType(type).compare !== undefined &&
+    !isGeneric(type) &&
+    !['varchar', 'regclass', 'unknown'].includes(type),
 )
+
+/** Whether each operator holds for the result of a comparison. */
+export const ORDERS = {
+  '=': (order: number) => order === 0,
+  '<>': (order: number) => order !== 0,
+  '<': (order: number) => order < 0,
+  '<=': (order: number) => order <= 0,
+  '>': (order: number) => order > 0,
+  '>=': (order: number) => order >= 0,
+}
 
 const comparison = (holds: (order: number) => boolean): readonly Form[] => {
   const between = (one: Type, other = one): Overload => {
@@ -19,9 +35,9 @@ const comparison = (holds: (order: number) => boolean): readonly Form[] => {
       Number(holds(compare(left, right))),
     )
   }
-  const ofEnumsOrArrays: Generic = (...given) => {
+  const generic: Generic = (...given) => {
     const [type = 'unknown', another] = new Set(given.filter((each) => each !== 'unknown'))
-    return another !== undefined || TYPE_NAMES.includes(type) ? undefined : between(type)
+    return another !== undefined || !isGeneric(type) ? undefined : between(type)
   }
   return [
     ...ORDERED.map((type) => between(type)),
@@ -29,7 +45,7 @@ const comparison = (holds: (order: number) => boolean): readonly Form[] => {
     between('float8', 'float4'),
     between('name', 'text'),
     between('text', 'name'),
-    ofEnumsOrArrays,
+    generic,
   ]
 }
 
@@ -51,12 +67,12 @@ const counting =
     )
 
 export const COMPARISONS: Functions = {
-  '=': [...comparison((order) => order === 0), ...ofXids(true)],
-  '<>': [...comparison((order) => order !== 0), ...ofXids(false)],
-  '<': comparison((order) => order < 0),
-  '<=': comparison((order) => order <= 0),
-  '>': comparison((order) => order > 0),
-  '>=': comparison((order) => order >= 0),
+  '=': [...comparison(ORDERS['=']), ...ofXids(true)],
+  '<>': [...comparison(ORDERS['<>']), ...ofXids(false)],
+  '<': comparison(ORDERS['<']),
+  '<=': comparison(ORDERS['<=']),
+  '>': comparison(ORDERS['>']),
+  '>=': comparison(ORDERS['>=']),
   num_nulls: [counting(true)],
   num_nonnulls: [counting(false)],
 }

@@ -4,11 +4,14 @@ import { SERVER_FUNCTIONS } from '../server-functions.ts'
 import type { Form, Functions } from '../values/overloads.ts'
 import { ARRAY_FUNCTIONS } from './arrays.ts'
 import { BYTE_FUNCTIONS } from './bytes.ts'
+import { CITEXT_FUNCTIONS } from './citext.ts'
 import { COMPARISONS } from './comparisons.ts'
 import { JSON_BUILDERS } from './json-building.ts'
 import { JSON_FUNCTIONS } from './json.ts'
 import { NUMBER_FUNCTIONS } from './numbers.ts'
 import { PATTERN_FUNCTIONS } from './patterns.ts'
+import { PERIOD_FUNCTIONS } from './periods.ts'
+import { RANGE_FUNCTIONS } from './ranges.ts'
 import { TEXT_FUNCTIONS } from './texts.ts'
 import { FIELD_FUNCTIONS } from './time-fields.ts'
 import { FORMAT_FUNCTIONS } from './time-formats.ts'
@@ -20,10 +23,13 @@ const GROUPS: readonly Functions[] = [
   NUMBER_FUNCTIONS,
   TEXT_FUNCTIONS,
   PATTERN_FUNCTIONS,
+  CITEXT_FUNCTIONS,
   BYTE_FUNCTIONS,
   TIME_FUNCTIONS,
   FIELD_FUNCTIONS,
   FORMAT_FUNCTIONS,
+  PERIOD_FUNCTIONS,
+  RANGE_FUNCTIONS,
   ARRAY_FUNCTIONS,
   JSON_FUNCTIONS,
   JSON_BUILDERS,

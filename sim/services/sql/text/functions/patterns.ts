@@ -1,9 +1,9 @@
 /** LIKE, and the regular expressions that mean the same in JavaScript (manual, functions-matching). */
 
 import { raise, unmodelled } from '../errors.ts'
+import { lower } from '../values/built-in-types.ts'
 import { lastOptional, predicate, pure } from '../values/overloads.ts'
 import type { Functions } from '../values/overloads.ts'
-import { lower } from './texts.ts'
 
 const literally = (character: string): string =>
   `\\u{${(character.codePointAt(0) as number).toString(16)}}`
@@ -66,6 +66,12 @@ const replaced = (text: string, pattern: string, by: string, flags?: string): st
 const matched = (text: string, pattern: string): string | null =>
   locating(pattern).exec(text)?.slice(0, 2).at(-1) ?? null
 
+export const isLikeInAnyCase = (text: string, pattern: string): boolean =>
+  isLike(lower(text), lower(pattern))
+
+export const matchesInAnyCase = (text: string, pattern: string): boolean =>
+  regExpOf(pattern, 'i').test(text)
+
 /** An operator and its negation. The spaces at the end of a `char(n)` count here. */
 const matching = (symbol: string, matches: typeof isLike): Functions => {
   const forms = (wanted: boolean) =>
@@ -80,9 +86,9 @@ const matching = (symbol: string, matches: typeof isLike): Functions => {
 
 export const PATTERN_FUNCTIONS: Functions = {
   ...matching('~~', isLike),
-  ...matching('~~*', (text, pattern) => isLike(lower(text), lower(pattern))),
+  ...matching('~~*', isLikeInAnyCase),
   ...matching('~', (text, pattern) => regExpOf(pattern).test(text)),
-  ...matching('~*', (text, pattern) => regExpOf(pattern, 'i').test(text)),
+  ...matching('~*', matchesInAnyCase),
   like_escape: [pure(['text', 'text'], 'text', withBackslashes)],
   substring: [
     pure(['text', 'text'], 'text', matched),

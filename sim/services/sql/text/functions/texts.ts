@@ -4,6 +4,7 @@ import { toBytes } from '../../../utf8.ts'
 import type { Value } from '../../values.ts'
 import { raise, unmodelled } from '../errors.ts'
 import { quotedName } from '../syntax/keywords.ts'
+import { lower } from '../values/built-in-types.ts'
 import { conversion } from '../values/casts.ts'
 import type { Context } from '../values/context.ts'
 import { lastOptional, orText, predicate, pure, stable, takingNull } from '../values/overloads.ts'
@@ -14,9 +15,6 @@ import type { Datum, Type } from '../values/types.ts'
 const TWO = ['text', 'text'] as const
 const THREE = [...TWO, 'text'] as const
 const LENGTH_MAX = 10_000_000
-
-/** Only ASCII, as with the collation C. */
-export const lower = (text: string): string => text.replace(/[A-Z]+/g, (word) => word.toLowerCase())
 
 const upper = (text: string): string => text.replace(/[a-z]+/g, (word) => word.toUpperCase())
 

@@ -4,7 +4,7 @@ import type { Value } from '../../values.ts'
 import { raise, unmodelled } from '../errors.ts'
 import type { FunctionCall, Term } from '../syntax/tree.ts'
 import { DECIMAL } from '../values/decimals.ts'
-import { isText, orderOf, valueIn } from '../values/types.ts'
+import { isRange, isText, orderOf, valueIn } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
 import { argumentOf, immediate, labelOf, typed } from './coerce.ts'
 import { COLLECTING } from './collecting.ts'
@@ -36,7 +36,7 @@ const ofValues =
 
 const extreme = (name: string, sign: number): Aggregation =>
   ofValues((type) => {
-    if (['bool', 'uuid', 'json', 'jsonb'].includes(type))
+    if (['bool', 'uuid', 'json', 'jsonb'].includes(type) || isRange(type))
       raise('42883', `function ${name}(${labelOf({ type })}) does not exist`)
     const compare = orderOf(type)
     return [

@@ -44,8 +44,8 @@ export const operatorFor = (name: string, given: readonly Planned[]): Overload =
   if (forms.length === 0) return unmodelled(`the operator ${name}`)
   const types = given.map(({ type }) => type)
   const [best, another] = bestOverloads(forms, types, true)
-  // Ranges and shapes have these operators, too.
-  const untyped = /^(?:@>|<@|&&|\?\|)$/.test(name)
+  // Multiranges and shapes have these operators, too.
+  const untyped = /^(?:@>|<@|&[&<>]|\?\||-\|-)$/.test(name)
     ? types.filter((type) => type === 'unknown').length
     : 0
   if (best !== undefined && another === undefined && untyped < 2) return best

@@ -4,9 +4,16 @@ import type { Running } from '../backend.ts'
 import { unknownToModel, unmodelled } from '../errors.ts'
 import type { TypeName, Word } from '../syntax/tree.ts'
 import type { SizedType } from '../values/casts.ts'
-import { arrayOf, elementOf, enumOf, enumType, TYPE_NAMES } from '../values/types.ts'
+import {
+  arrayOf,
+  elementOf,
+  enumOf,
+  enumType,
+  EXTENSION_TYPE_NAMES,
+  TYPE_NAMES,
+} from '../values/types.ts'
 import type { Enum, Type } from '../values/types.ts'
-import { allNamed, lookUp, nameText } from './catalog.ts'
+import { allNamed, lookUp, namedAs, nameText } from './catalog.ts'
 import type { Named, TableName } from './catalog.ts'
 
 export interface EnumDefinition extends Named, Enum {
@@ -28,15 +35,30 @@ export const enumNamed = (running: Running, name: TableName): EnumDefinition | u
 export const allEnums = (running: Running): readonly EnumDefinition[] =>
   allNamed(running).filter((named): named is EnumDefinition => named.kind === 'e')
 
+/** An extension that the migrations do not create counts as installed in `public`. */
+export const schemaOfExtension = (running: Running, name: string): string =>
+  namedAs(running, `extension ${name}`)?.schema || 'public'
+
+/** Each has the name of its extension. */
+const extensionTypeNamed = (
+  running: Running,
+  { schemaname, relname }: TableName,
+): Type | undefined =>
+  schemaname === undefined || schemaname === schemaOfExtension(running, relname)
+    ? EXTENSION_TYPE_NAMES.find((type) => type === relname)
+    : undefined
+
 const scalarNamed = (running: Running, name: TableName): Type => {
   const { schemaname = 'pg_catalog', relname } = name
   if (schemaname === 'pg_catalog' && TYPE_NAMES.includes(relname as Type)) return relname as Type
-  return enumType(
-    enumNamed(running, name) ??
-      unknownToModel(`the type ${nameText(name).replace('pg_catalog.', '')}`, {
-        kind: 'type',
-        name: relname,
-      }),
+  const own = enumNamed(running, name)
+  if (own !== undefined) return enumType(own)
+  return (
+    extensionTypeNamed(running, name) ??
+    unknownToModel(`the type ${nameText(name).replace('pg_catalog.', '')}`, {
+      kind: 'type',
+      name: relname,
+    })
   )
 }
 

@@ -1,7 +1,7 @@
 /** The views of the system from which programs and migrations learn which tables, columns, constraints and indexes exist. */
 
 import type { Running } from '../backend.ts'
-import { aboutType, elementOf, enumOf } from '../values/types.ts'
+import { aboutType, elementOf, enumOf, TYPE_NAMES } from '../values/types.ts'
 import type { Type } from '../values/types.ts'
 import { allNamed, isTable, namedAs } from './catalog.ts'
 import type { Named, TableDefinition } from './catalog.ts'
@@ -46,7 +46,7 @@ const columnRows = ({ columns }: TableDefinition, running: Running): readonly Vi
     is_nullable: isRequired ? 'NO' : 'YES',
     data_type: elementOf(type)
       ? 'ARRAY'
-      : type.startsWith('enum ') || writtenType
+      : !TYPE_NAMES.includes(type) || writtenType
         ? 'USER-DEFINED'
         : aboutType(type).label,
     udt_name: writtenType ?? catalogNameOf(running, type),

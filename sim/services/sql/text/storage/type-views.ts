@@ -2,20 +2,11 @@
 
 import type { Running } from '../backend.ts'
 import { CATEGORIES } from '../values/built-in-types.ts'
-import { aboutType, TYPE_NAMES } from '../values/types.ts'
+import { RANGE_TYPES } from '../values/ranges.ts'
+import { aboutType, EXTENSION_TYPE_NAMES, TYPE_NAMES } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
-import { allEnums } from './named-types.ts'
+import { allEnums, schemaOfExtension } from './named-types.ts'
 import { schemaOid } from './oids.ts'
-
-/** Clients ask for them when they connect. Their values are not modelled. */
-const RANGES: readonly (readonly [name: string, oid: number, of: Type])[] = [
-  ['int4range', 3904, 'int4'],
-  ['numrange', 3906, 'numeric'],
-  ['tsrange', 3908, 'timestamp'],
-  ['tstzrange', 3910, 'timestamptz'],
-  ['daterange', 3912, 'date'],
-  ['int8range', 3926, 'int8'],
-]
 
 /** The type of the elements of a `name`. */
 const CHAR_OID = 18
@@ -45,13 +36,13 @@ const typeRows = (
     : [own, [`_${name}`, arrayOid, 0, 'b', 'A', oid, 0, ',', schemaOid(schema)]]
 }
 
-const BUILT_IN_ROWS = [
-  ...TYPE_NAMES.flatMap((type) => {
-    const { oid, arrayOid, category } = aboutType(type)
-    return typeRows(type, oid, arrayOid, arrayOid === 0 ? 'p' : 'b', CATEGORIES[category])
-  }),
-  ...RANGES.flatMap(([name, oid]) => typeRows(name, oid, oid + 1, 'r', 'R')),
-]
+const rowsOf = (type: Type, schema?: string): readonly (readonly Datum[])[] => {
+  const { oid, arrayOid, category } = aboutType(type)
+  const kind = category === 'range' ? 'r' : arrayOid === 0 ? 'p' : 'b'
+  return typeRows(type, oid, arrayOid, kind, CATEGORIES[category], schema)
+}
+
+const BUILT_IN_ROWS = TYPE_NAMES.flatMap((type) => rowsOf(type))
 
 export const TYPE_VIEWS = {
   'pg_catalog.pg_type': {
@@ -68,6 +59,7 @@ export const TYPE_VIEWS = {
     },
     rows: (running: Running) => [
       ...BUILT_IN_ROWS,
+      ...EXTENSION_TYPE_NAMES.flatMap((type) => rowsOf(type, schemaOfExtension(running, type))),
       ...allEnums(running).flatMap(({ name, oid, schema }) =>
         typeRows(name, oid, oid - 1, 'e', 'E', schema),
       ),
@@ -82,6 +74,6 @@ export const TYPE_VIEWS = {
   },
   'pg_catalog.pg_range': {
     columns: { rngtypid: 'oid', rngsubtype: 'oid' },
-    rows: () => RANGES.map(([, oid, of]) => [oid, aboutType(of).oid]),
+    rows: () => Object.values(RANGE_TYPES).map(([oid, of]) => [oid, aboutType(of).oid]),
   },
 } as const

@@ -23,7 +23,7 @@ sequences server statistics subscription system table tablespace text transform 
 const PHRASES =
   `full join,full outer join,natural join,natural left join,window,over,within group,grouping sets,union,intersect,except,
 with ties,with recursive,not materialized,
-tablesample,only,where current of,overriding,collate,similar to,escape,overlaps,is unknown,
+tablesample,only,where current of,overriding,collate,similar to,escape,is unknown,
 between symmetric,current_time,at local,
 deferrable,not deferrable,
 partition by,partition of,inherits,tablespace,authorization,and chain,commit prepared,

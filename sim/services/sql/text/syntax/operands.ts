@@ -1,6 +1,6 @@
 /** Reads the expressions that have no operator at their top: literals, columns, calls, CASE and subqueries. */
 
-import { KEYWORD_CALLS, valueFunction } from './keyword-calls.ts'
+import { KEYWORD_CALLS, syntaxCall, valueFunction } from './keyword-calls.ts'
 import { field, numberConstant, textConstant, wordsOf } from './nodes.ts'
 import type { SqlReader } from './reader.ts'
 import type { Case, FunctionCall, Select, Term, TypeName } from './tree.ts'
@@ -112,6 +112,15 @@ const named = (reader: SqlReader, rules: InnerRules): Term => {
   return subscripted(reader, rules, { ColumnRef: { fields: wordsOf(...names) } })
 }
 
+/** Reads `OVERLAPS (start, end)` after a row, if it comes next. */
+const withOverlaps = (reader: SqlReader, { expression }: InnerRules, left: Term): Term => {
+  if (!('RowExpr' in left) || left.RowExpr.args.length !== 2 || !reader.take('overlaps'))
+    return left
+  reader.take('row')
+  const right = reader.listInParentheses(expression)
+  return right.length === 2 ? syntaxCall('overlaps', ...left.RowExpr.args, ...right) : reader.fail()
+}
+
 /** `c_expr` of PostgreSQL's grammar. */
 export const operand = (reader: SqlReader, rules: InnerRules): Term => {
   const { kind, text } = reader.peek()
@@ -129,7 +138,8 @@ export const operand = (reader: SqlReader, rules: InnerRules): Term => {
   }
   if (reader.sees('(')) {
     const args = reader.listInParentheses(rules.expression)
-    if (args.length > 1) return { RowExpr: { args, row_format: 'COERCE_IMPLICIT_CAST' } }
+    if (args.length > 1)
+      return withOverlaps(reader, rules, { RowExpr: { args, row_format: 'COERCE_IMPLICIT_CAST' } })
     return subscripted(reader, rules, args[0] as Term)
   }
   if (reader.take('array')) return array(reader, rules)
@@ -140,5 +150,10 @@ export const operand = (reader: SqlReader, rules: InnerRules): Term => {
   if (value) return value
   if (reader.key(1) !== '(') return reader.choose(KEYWORD_VALUES) ?? named(reader, rules)
   const inner = reader.choose(KEYWORD_CALLS)
-  return inner ? reader.inParentheses(() => inner(reader, rules)) : named(reader, rules)
+  if (inner === undefined) return named(reader, rules)
+  return withOverlaps(
+    reader,
+    rules,
+    reader.inParentheses(() => inner(reader, rules)),
+  )
 }

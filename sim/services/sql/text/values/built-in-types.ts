@@ -23,6 +23,7 @@ export const CATEGORIES = {
   address: 'I',
   number: 'N',
   void: 'P',
+  range: 'R',
   text: 'S',
   interval: 'T',
   other: 'U',
@@ -125,6 +126,9 @@ const bitsIn = (text: string): string => {
 /** The spaces at the end of a `char(n)` do not count. */
 export const unpadded = (text: string): string => text.replace(/ +$/, '')
 
+/** Only ASCII, as with the collation C. */
+export const lower = (text: string): string => text.replace(/[A-Z]+/g, (word) => word.toLowerCase())
+
 const placeOf = (tid: string): readonly number[] => tid.slice(1, -1).split(',').map(Number)
 
 const tidIn = (text: string): string | undefined => {
@@ -206,4 +210,9 @@ export const BUILT_IN_TYPES = {
   void: defineType([2278, 0, 'void'], 'void', { read: () => '', compare: undefined }),
   /** The type of a quoted literal or a parameter until its place decides. */
   unknown: defineType([705, 0, 'unknown'], 'unknown'),
+}
+
+/** A real server numbers them when it creates the extension. */
+export const EXTENSION_TYPES = {
+  citext: defineType([16_385, 16_390, 'citext'], 'text', comparedBy(lower)),
 }

@@ -150,6 +150,9 @@ const CASTS: Readonly<Record<string, Cast>> = {
 }
 
 const toText = (from: Type, to: Type): Cast => {
+  if (to === 'citext') return ['assignment', toText(from, 'text')[1]]
+  if (from === 'citext' && (to === 'bpchar' || to === 'name'))
+    return ['assignment', toText('text', to)[1]]
   if (from === 'bpchar') return ['implicit', (text: string) => valueIn(to, unpadded(text))]
   if (from === 'bool' && to !== 'name') return ['assignment', (value) => String(value === 1)]
   if (from === 'inet' && to !== 'name') return ['assignment', withPrefix]

@@ -11,6 +11,8 @@ export interface Context {
   relationName(oid: number): string
   /** Whether the open transaction has added this label to an older enum. */
   isNewLabel(enumId: string, label: string): boolean
+  /** Ends the run if the session does not find the operators of an extension. */
+  checkExtension(name: string): void
 }
 
 export const NO_SESSION: Context = {
@@ -18,4 +20,5 @@ export const NO_SESSION: Context = {
   relationOid: () => unmodelled('a regclass in this place'),
   relationName: String,
   isNewLabel: () => false,
+  checkExtension: () => undefined,
 }

@@ -1,19 +1,23 @@
-/** The types of values: built-in ones, enums, and arrays of both. */
+/** The types of values: built-in ones, those of extensions, enums, and arrays of them. */
 
 import type { Value } from '../../values.ts'
 import { raise, unmodelled } from '../errors.ts'
 import { arrayIn, arrayText, mapElements, packed, severalDimensions, unpacked } from './arrays.ts'
-import { BITS, BUILT_IN_TYPES, defineType, storedWhole } from './built-in-types.ts'
+import { BITS, BUILT_IN_TYPES, defineType, EXTENSION_TYPES, storedWhole } from './built-in-types.ts'
 import type { TypeDefinition, WholeType } from './built-in-types.ts'
 import { NO_SESSION } from './context.ts'
 import type { Context } from './context.ts'
 import { compareLists } from './order.ts'
+import { compareRanges, mapBounds, RANGE_TYPES, rangeIn, rangeText } from './ranges.ts'
+import type { Elements, RangeType } from './ranges.ts'
+import { DAY_MS } from './times.ts'
 
 /** A value, or NULL. */
 export type Datum = Value | null
 
 /** The type of an enum contains its JSON. So it means the same in every run, and a changed enum is another type. */
-type ScalarType = keyof typeof BUILT_IN_TYPES | `enum ${string}`
+type ScalarType =
+  keyof typeof BUILT_IN_TYPES | RangeType | keyof typeof EXTENSION_TYPES | `enum ${string}`
 
 export type Type = ScalarType | `${ScalarType}[]`
 
@@ -67,16 +71,43 @@ const arrayDefinition = (element: Type): TypeDefinition => {
   })
 }
 
-/** The built-in types, without their arrays. */
-export const TYPE_NAMES = Object.keys(BUILT_IN_TYPES) as readonly Type[]
+export const isRange = (type: Type): type is RangeType => Object.hasOwn(RANGE_TYPES, type)
 
-const definitions = new Map<string, TypeDefinition>(Object.entries(BUILT_IN_TYPES))
+const nextOf = (type: Type): Elements['next'] => {
+  if (type === 'int4' || type === 'int8') return (whole) => wholeAs(type, BigInt(whole) + 1n)
+  return type === 'date' ? (ms) => Number(ms) + DAY_MS : undefined
+}
+
+export const elementsOfRange = (type: RangeType): Elements => {
+  const [, element] = RANGE_TYPES[type]
+  return { compare: orderOf(element), next: nextOf(element) }
+}
+
+const rangeDefinition = (type: RangeType): TypeDefinition => {
+  const [[oid, element], elements] = [RANGE_TYPES[type], elementsOfRange(type)]
+  return defineType([oid, oid + 1, type], 'range', {
+    read: (text, context) => rangeIn(elements, text, (each) => valueIn(element, each, context)),
+    write: (range: string, context) => rangeText(range, (each) => textOf(element, each, context)),
+    compare: (left: string, right: string) => compareRanges(elements, left, right),
+    key: (range: string) => mapBounds(range, (each) => hashKeyOf(element, each)),
+  })
+}
+
+/** The built-in types, without their arrays. */
+export const TYPE_NAMES = Object.keys({ ...BUILT_IN_TYPES, ...RANGE_TYPES }) as readonly Type[]
+
+export const EXTENSION_TYPE_NAMES = Object.keys(EXTENSION_TYPES) as readonly Type[]
+
+const definitions = new Map<string, TypeDefinition>(
+  Object.entries({ ...BUILT_IN_TYPES, ...EXTENSION_TYPES }),
+)
 
 export const aboutType = (type: Type): TypeDefinition => {
   let definition = definitions.get(type)
   if (definition === undefined) {
     const element = elementOf(type)
-    definition = element === undefined ? enumDefinition(enumOf(type)) : arrayDefinition(element)
+    if (element !== undefined) definition = arrayDefinition(element)
+    else definition = isRange(type) ? rangeDefinition(type) : enumDefinition(enumOf(type))
     definitions.set(type, definition)
   }
   return definition
@@ -90,7 +121,8 @@ export const isText = (type: Type): boolean => aboutType(type).category === 'tex
 export const isEnum = (type: Type): boolean => aboutType(type).category === 'enum'
 
 /** Whether the value of a text depends on the session. */
-export const needsContext = (type: Type): boolean => /^(?:timestamptz|regclass|enum)/.test(type)
+export const needsContext = (type: Type): boolean =>
+  /^(?:timestamptz|tstzrange|regclass|enum)/.test(type)
 
 /** The result of a computation with whole numbers. */
 export const wholeAs = (type: WholeType, whole: bigint): Value =>

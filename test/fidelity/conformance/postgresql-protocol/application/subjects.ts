@@ -1,11 +1,13 @@
 /** The subjects with the SQL of whole applications. Some of it is newer than PostgreSQL 15, so only 18 plays them. */
 
+import { citextSubjects } from './citext.ts'
 import { containerSubjects } from './containers.ts'
 import { definitionSubjects } from './definitions.ts'
 import { enumSubjects } from './enums.ts'
 import { expressionSubjects } from './expressions.ts'
 import { foreignKeySubjects } from './foreign-keys.ts'
 import { querySubjects } from './queries.ts'
+import { rangeSubjects } from './ranges.ts'
 import { serverSubjects } from './server.ts'
 import { timeSubjects } from './times.ts'
 export const applicationSubjects = {
@@ -15,6 +17,8 @@ export const applicationSubjects = {
   ...timeSubjects,
   ...containerSubjects,
   ...enumSubjects,
+  ...rangeSubjects,
+  ...citextSubjects,
   ...querySubjects,
   ...foreignKeySubjects,
 }
