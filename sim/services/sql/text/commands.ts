@@ -15,6 +15,7 @@ import { createIndex } from './define/indexes.ts'
 import { rename, setSchema } from './define/rename.ts'
 import { createExtension, createSchema } from './define/schemas.ts'
 import { alterSequence, createSequence } from './define/sequences.ts'
+import { createFunction, createTrigger } from './define/triggers.ts'
 import { lockTables, truncateTables } from './define/whole-tables.ts'
 import { raise } from './errors.ts'
 import { defer, notify } from './notifications.ts'
@@ -64,6 +65,8 @@ const COMMANDS: {
   VariableSetStmt: set,
   CreateStmt: createTable,
   IndexStmt: createIndex,
+  CreateTrigStmt: createTrigger,
+  CreateFunctionStmt: createFunction,
   CreateSeqStmt: createSequence,
   CreateSchemaStmt: createSchema,
   CreateExtensionStmt: createExtension,

@@ -9,12 +9,14 @@ import type { Running } from './backend.ts'
 import { failTransaction, finish } from './blocks.ts'
 import { noteDeadlock } from './describe-deadlock.ts'
 import { CANCELED, raise, SqlError } from './errors.ts'
+import { withAdvice } from './gap-advice.ts'
 import { rememberZone, restoreZone } from './pooled-zones.ts'
 import { bind, described, execute, prepare, typesFor } from './portals.ts'
 import type { Portal, Prepared } from './portals.ts'
 import { emptyNotes, replyFieldsOf } from './request-notes.ts'
 import type { Answer, Answered, Query, FrontendMessage } from './requests.ts'
 import { settingOf, timeoutMsOf } from './settings.ts'
+import { UnusableTable } from './storage/gaps.ts'
 import { parse } from './syntax/parse.ts'
 import { aboutType } from './values/types.ts'
 
@@ -175,6 +177,7 @@ export function* handleMessages(
     try {
       if (!backend.isSkipping || said.type === 'sync') yield* take(running, said)
     } catch (error) {
+      if (error instanceof UnusableTable) throw withAdvice(running, error)
       if (!(error instanceof SqlError)) throw error
       report(running, error)
     }

@@ -13,6 +13,7 @@ import { mistakes } from './mistakes.ts'
 import { replay } from './replay.ts'
 import { start } from './server.ts'
 import type { Recording, Sequence } from './steps.ts'
+import { tableRuleSubjects } from './table-rules.ts'
 
 /** The first word of each text, and how it ended. */
 function* covers({ steps }: Recording): Iterable<Covered> {
@@ -30,7 +31,7 @@ const WITH_15: Comparison<Sequence, Recording> = {
   name: 'postgresql-protocol',
   server: 'PostgreSQL 15, through the client pg',
   needs: { [POSTGRES_FOLDER]: 'postgresql' },
-  subjects,
+  subjects: { ...subjects, ...tableRuleSubjects },
   examples,
   lanes: 4,
   known: knownOf15,
@@ -48,7 +49,7 @@ export const postgresql18Protocol = defineComparison<Sequence, Recording>({
   name: 'postgresql-18-protocol',
   server: 'PostgreSQL 18, through the client pg',
   needs: { 'postgres 18': { condaForge: 'postgresql=18' } },
-  subjects: { ...subjects, ...applicationSubjects },
+  subjects: { ...subjects, ...applicationSubjects, ...tableRuleSubjects },
   known: [],
   start: () => start(dirname(programFile('postgres 18'))),
 })

@@ -7,24 +7,37 @@ import type { Running } from '../backend.ts'
 import { raise } from '../errors.ts'
 import { fitted, labelOf, typed } from '../plan/coerce.ts'
 import { planIn } from '../plan/expressions.ts'
-import { rowFunction } from '../plan/row-functions.ts'
+import { generatedValue, rowFunction } from '../plan/row-functions.ts'
 import { Scope } from '../plan/scope.ts'
 import type { Planned } from '../plan/scope.ts'
 import { newPlanner } from '../plan/statement.ts'
 import { defaultOf } from '../plan/target.ts'
 import { lockTable } from '../storage/catalog.ts'
 import type { Column, TableDefinition } from '../storage/catalog.ts'
+import { unknownValues } from '../storage/gaps.ts'
+import type { Gap } from '../storage/gaps.ts'
 import type { Alteration } from '../syntax/definition-tree.ts'
 import { columnFrom, typeFields, withDefault, withIdentity } from './columns.ts'
 import { checkFilled, checkRows } from './constraints.ts'
-import { change, changeColumn, remove, tableAt } from './entries.ts'
-import { gapFrom } from './find-gaps.ts'
+import { change, changeColumn, remove, tableAt, withChanged } from './entries.ts'
+import { gapFrom, newGap } from './find-gaps.ts'
 import { checkKey, usesColumn } from './foreign-keys.ts'
+import { checkGenerated } from './generated-columns.ts'
 import { checkUnique } from './indexes.ts'
 import { columnOf, columnText, findColumn, reportTaken } from './names.ts'
 import { givenIn, setOptions, typeOption } from './sequences.ts'
 import { newestRows, rewriteRows, withValues } from './stored-rows.ts'
 import { columnTerm, inheritedGap } from './stored-terms.ts'
+
+function* loseValues(
+  running: Running,
+  table: TableDefinition,
+  name: string,
+  { what }: Gap,
+): Execution<void> {
+  if (newestRows(running, table).length > 0)
+    yield* changeColumn(running, table, name, { valuesGap: newGap(running, what) })
+}
 
 /** Computes a column of the rows that exist. If the model cannot, and there are any, the column gets a gap. */
 function* fill(
@@ -41,8 +54,7 @@ function* fill(
       withValues(running, table, name, (row) => value(running, row)),
     )
   } catch (error) {
-    const gap = gapFrom(running, error, `the values of "${name}"`)
-    if (newestRows(running, table).length > 0) yield* changeColumn(running, table, name, { gap })
+    yield* loseValues(running, table, name, gapFrom(running, error, `the values of "${name}"`))
   }
 }
 
@@ -56,8 +68,15 @@ export function* addColumn(
     return reportTaken(running, mayExist, '42701', columnText(table, name))
   const column = yield* columnFrom(running, table, def.ColumnDef)
   yield* change(running, table.id, ({ columns }) => ({ columns: [...columns, column] }))
-  if (!column.gap && (column.byDefault ?? column.sequence) !== undefined)
-    yield* fill(running, table, name, ({ planner }) => defaultOf(planner, column))
+  yield* checkGenerated(running, tableAt(running, table.id), column)
+  if (unknownValues(columnOf(tableAt(running, table.id), name))) return
+  const hasValues = column.generatedAs ?? column.byDefault ?? column.sequence ?? column.mayBeDomain
+  if (hasValues && column.gap) yield* loseValues(running, table, name, column.gap)
+  else if (hasValues) {
+    yield* fill(running, table, name, (scope) =>
+      column.generatedAs ? generatedValue(scope, column) : defaultOf(scope.planner, column),
+    )
+  }
   checkFilled(running, tableAt(running, table.id), name)
 }
 
@@ -101,22 +120,30 @@ export function* changeType(
   const using = def.ColumnDef.raw_default
   const term = using ?? columnTerm(name)
   const after = { ...before, ...typeFields(running, name, def.ColumnDef) }
-  const inherited = inheritedGap(table, term)
-  const staysUnknown = before.isGenerated === true || newestRows(running, table).length > 0
-  yield* changeColumn(running, table, name, {
-    ...after,
-    gap: after.gap ?? (staysUnknown ? inherited : undefined),
-  })
-  if (!after.gap && !inherited) {
+  const keepsNulls =
+    !using &&
+    !before.valuesGap &&
+    newestRows(running, table).every(({ version }) => !Object.hasOwn(version.columns, name))
+  // In `tables`, the user says how to read the texts that a column of an unknown type has kept.
+  const isReread = before.gap && !using && running.backend.loading?.file === undefined
+  const source = isReread
+    ? { ...table, columns: withChanged(table.columns, name, { gap: undefined }) }
+    : table
+  const gap = after.gap ?? inheritedGap(source, term)
+  yield* changeColumn(running, table, name, { ...after, valuesGap: undefined })
+  if (gap === undefined) {
     yield* fill(
       running,
-      table,
+      source,
       name,
       (scope) =>
-        fitted(planIn(scope, 'transform expressions', term), after, 'assignment') ??
-        notCast(using ? 'result of USING clause for column' : 'column', after),
+        fitted(
+          planIn(scope, 'transform expressions', term),
+          after,
+          isReread ? 'explicit' : 'assignment',
+        ) ?? notCast(using ? 'result of USING clause for column' : 'column', after),
     )
-  }
+  } else if (!keepsNulls) yield* loseValues(running, table, name, gap)
   const { defaultGap } = withConvertedDefault(running, before, after)
   yield* changeColumn(running, table, name, { defaultGap })
   if (before.isIdentity) setOptions(running, before.sequence as string, [typeOption(after)])

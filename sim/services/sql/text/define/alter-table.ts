@@ -19,20 +19,12 @@ import {
 import { constraintsIn } from './columns.ts'
 import { addConstraint, alterConstraint, setNotNull, validateConstraint } from './constraints.ts'
 import { dropColumn, dropConstraint } from './drop-parts.ts'
-import {
-  addGap,
-  altered,
-  beginDefining,
-  change,
-  kindIn,
-  ownedBy,
-  removeGaps,
-  tableAt,
-} from './entries.ts'
-import { newGap } from './find-gaps.ts'
+import { altered, beginDefining, change, kindIn, ownedBy, tableAt } from './entries.ts'
+import { dropExpression } from './generated-columns.ts'
 import { columnOf, findColumn, namesOf } from './names.ts'
 import { setOptions } from './sequences.ts'
 import { newestRows, rewriteRows } from './stored-rows.ts'
+import { switchTriggers } from './triggers.ts'
 
 function* setLogging(
   running: Running,
@@ -87,11 +79,16 @@ const ACTIONS: {
   AT_DropConstraint: dropConstraint,
   AT_SetLogged: setLogging,
   AT_SetUnLogged: setLogging,
-  AT_EnableRowSecurity: (running, table) =>
-    addGap(running, table, { kind: 'row security', ...newGap(running, 'row level security') }),
-  AT_DisableRowSecurity: (running, table) =>
-    removeGaps(running, table, ({ kind }) => kind === 'row security'),
-  // FORCE has an effect only together with ENABLE.
+  AT_DropExpression: dropExpression,
+  AT_EnableTrig: switchTriggers,
+  AT_EnableAlwaysTrig: switchTriggers,
+  AT_EnableReplicaTrig: switchTriggers,
+  AT_DisableTrig: switchTriggers,
+  AT_EnableTrigUser: switchTriggers,
+  AT_DisableTrigUser: switchTriggers,
+  // Row level security does not apply to a superuser, and SET ROLE ends the run.
+  AT_EnableRowSecurity: onlyLock,
+  AT_DisableRowSecurity: onlyLock,
   AT_ForceRowSecurity: onlyLock,
   AT_NoForceRowSecurity: onlyLock,
   AT_ChangeOwner: onlyLock,
@@ -109,7 +106,7 @@ const kindOf = (said: Alteration): string => {
 }
 
 const modeOf = (said: Alteration): number => {
-  if (kindOf(said) === 'CONSTR_FOREIGN') return MODE.shareRowExclusive
+  if (/CONSTR_FOREIGN|Trig/.test(kindOf(said))) return MODE.shareRowExclusive
   return /Validate|RelOptions|Statistics/.test(said.subtype)
     ? MODE.shareUpdateExclusive
     : MODE.accessExclusive
@@ -121,7 +118,7 @@ const PASSES = [
   /ColumnType/,
   /AddColumn/,
   /SetNotNull/,
-  /PRIMARY|UNIQUE/,
+  /PRIMARY|UNIQUE|EXCLUSION/,
   /CONSTR|Default|AddIdentity/,
   /^/,
 ]

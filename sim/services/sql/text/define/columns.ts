@@ -15,6 +15,7 @@ import type { Type } from '../values/types.ts'
 import { gapFrom, gapIn, newGap } from './find-gaps.ts'
 import { namesOf, notNullName, unqualified } from './names.ts'
 import { sequenceFor } from './sequences.ts'
+import { mapColumns } from './stored-terms.ts'
 
 const SERIALS = new Map<string, Type>([
   ['smallserial', 'int2'],
@@ -34,18 +35,20 @@ export const typeFields = (
   running: Running,
   name: string,
   { typeName, collClause }: ColumnType,
-): Pick<Column, 'type' | 'sizes' | 'gap' | 'writtenType'> => {
+): Pick<Column, 'type' | 'sizes' | 'gap' | 'writtenType' | 'mayBeDomain'> => {
   const type = namesOf(typeName.names).at(-1) as string
+  const mayBeDomain = entryOf(running, unqualified('other type', type).id) && true
   try {
     const collation = namesOf(collClause?.collname).at(-1)
     if (!isPlainCollation(collation)) unmodelled(`the collation ${collation}`)
-    if (entryOf(running, unqualified('other type', type).id)) unmodelled(`the type ${type}`)
-    return { ...typeNamed(running, typeName), gap: undefined, writtenType: undefined }
+    if (mayBeDomain) unmodelled(`the type ${type}`)
+    return { ...typeNamed(running, typeName), gap: undefined, writtenType: undefined, mayBeDomain }
   } catch (error) {
     return {
       type: 'text',
       sizes: [],
       writtenType: type,
+      mayBeDomain,
       gap: gapFrom(running, error, `the column "${name}"`),
     }
   }
@@ -69,10 +72,8 @@ export const withDefault = (running: Running, column: Column, term: Term | undef
   if (term === undefined || ('A_Const' in term && term.A_Const.isnull)) return bare
   const after = { ...bare, byDefault: term }
   const plan = () => defaultOf(newPlanner(running, term, undefined), after)
-  return {
-    ...after,
-    defaultGap: column.gap ?? gapIn(running, `the default of "${column.name}"`, plan),
-  }
+  const place = `the default of "${column.name}"`
+  return { ...after, defaultGap: column.gap ? newGap(running, place) : gapIn(running, place, plan) }
 }
 
 export const required = (table: Named, column: Column, constraint?: string): Column => ({
@@ -125,8 +126,8 @@ export function* columnFrom(
   if (identity) return yield* withIdentity(running, table, column, identity)
   if (serial)
     return { ...required(table, column), sequence: yield* sequenceFor(running, table, column) }
-  if (own('CONSTR_GENERATED').length > 0)
-    return { ...column, isGenerated: true, gap: newGap(running, `the generated column "${name}"`) }
+  const generatedAs = own('CONSTR_GENERATED')[0]?.raw_expr
+  if (generatedAs) return { ...column, isGenerated: true, generatedAs: mapColumns(generatedAs) }
   return withDefault(running, column, byDefault?.raw_expr)
 }
 

@@ -10,10 +10,12 @@ import { newPlanner } from '../plan/statement.ts'
 import { idOf, lockTable, namedAs } from '../storage/catalog.ts'
 import type { Check, TableDefinition, UniqueIndex } from '../storage/catalog.ts'
 import { constraintsOf, ownKeys } from '../storage/constraints.ts'
+import { unknownValues } from '../storage/gaps.ts'
 import type { Alteration, Constraint } from '../syntax/definition-tree.ts'
 import type { Term } from '../syntax/tree.ts'
 import { required } from './columns.ts'
 import { change, changeColumn, create, tableAt, withChanged } from './entries.ts'
+import { addExclusion } from './exclusions.ts'
 import { gapIn, newGap } from './find-gaps.ts'
 import { addForeignKey, changeKey, checkKey } from './foreign-keys.ts'
 import { addUnique, renameIndex } from './indexes.ts'
@@ -26,10 +28,10 @@ export const constraintText = (table: TableDefinition, name: string): string =>
 
 /** Fails if a column is NOT NULL, and a row has no value in it. */
 export const checkFilled = (running: Running, table: TableDefinition, column: string): void => {
-  const { isRequired, gap } = columnOf(table, column)
+  const found = columnOf(table, column)
   if (
-    isRequired &&
-    !gap &&
+    found.isRequired &&
+    !unknownValues(found) &&
     newestRows(running, table).some(({ version }) => !Object.hasOwn(version.columns, column))
   )
     raise('23502', `${columnText(table, column)} contains null values`, {
@@ -66,9 +68,9 @@ export const checkRows = (
     })
 }
 
-/** Checks are evaluated in the order of their names. */
-export const inOrder = (checks: readonly Check[]): readonly Check[] =>
-  checks.toSorted((left, right) => (left.name < right.name ? -1 : 1))
+/** Checks and triggers are evaluated in the order of their names. */
+export const inOrder = <Item extends { readonly name: string }>(items: readonly Item[]): Item[] =>
+  items.toSorted((left, right) => (left.name < right.name ? -1 : 1))
 
 function* addCheck(running: Running, table: TableDefinition, said: Constraint): Execution<void> {
   const term = mapColumns(said.raw_expr as Term)
@@ -143,7 +145,10 @@ function* addKey(running: Running, table: TableDefinition, said: Constraint): Ex
   const { name, columns } = yield* said.indexname === undefined
     ? newIndex(running, table, said)
     : adoptedIndex(running, table, said.indexname, said.conname)
-  const timing = said.deferrable && { gap: newGap(running, `the deferrable key "${name}"`) }
+  const timing = said.deferrable && {
+    isDeferrable: said.deferrable,
+    gap: newGap(running, `the deferrable key "${name}"`),
+  }
   yield* change(running, table.id, ({ uniques }) => ({
     uniques: withChanged(uniques, name, { constraint, ...timing }),
   }))
@@ -156,6 +161,7 @@ export const addConstraint = (
   said: Constraint,
 ): Execution<void> => {
   if (said.contype === 'CONSTR_CHECK') return addCheck(running, table, said)
+  if (said.contype === 'CONSTR_EXCLUSION') return addExclusion(running, table, said)
   return (said.contype === 'CONSTR_FOREIGN' ? addForeignKey : addKey)(running, table, said)
 }
 
@@ -168,7 +174,7 @@ export function* validateConstraint(
   table: TableDefinition,
   { name }: Alteration<'AT_ValidateConstraint'>,
 ): Execution<void> {
-  if (/PRIMARY|UNIQUE/.test(typeOf(table, name)))
+  if (/PRIMARY|UNIQUE|EXCLUDE/.test(typeOf(table, name)))
     raise('42809', `cannot validate ${constraintText(table, name)}`)
   const valid = { isUnchecked: false }
   const key = ownKeys(table).find((each) => each.name === name)

@@ -9,6 +9,7 @@ import { columnFrom, constraintsIn } from './columns.ts'
 import { addConstraint } from './constraints.ts'
 import { addGap, beginDefining, create, tableAt } from './entries.ts'
 import { newGap } from './find-gaps.ts'
+import { checkGenerated } from './generated-columns.ts'
 import { isFree, newName } from './names.ts'
 
 export const newTable = (named: Named, columns: readonly Column[] = []): TableDefinition => ({
@@ -24,6 +25,8 @@ const shapeOf = (key: Constraint): string =>
   JSON.stringify([
     key.keys,
     key.including,
+    key.exclusions,
+    key.where_clause,
     key.nulls_not_distinct,
     key.deferrable,
     key.initdeferred,
@@ -33,7 +36,7 @@ const shapeOf = (key: Constraint): string =>
 const inOrder = (all: readonly Constraint[]): readonly Constraint[] => {
   const of = (kind: Constraint['contype']) => all.filter(({ contype }) => contype === kind)
   const keys = of('CONSTR_PRIMARY')
-  for (const key of of('CONSTR_UNIQUE')) {
+  for (const key of all.filter(({ contype }) => /UNIQUE|EXCLUSION/.test(contype))) {
     const at = keys.findIndex((each) => shapeOf(each) === shapeOf(key))
     if (at < 0) keys.push(key)
     else keys[at] = { ...key, ...keys[at] }
@@ -54,6 +57,7 @@ export function* createTable(running: Running, tree: CreateTable): Execution<str
     columns.push(yield* columnFrom(running, named, ColumnDef))
   }
   yield* create(running, newTable(named, columns))
+  for (const column of columns) yield* checkGenerated(running, tableAt(running, named.id), column)
   const constraints = tableElts.flatMap((each) =>
     'ColumnDef' in each ? constraintsIn(each.ColumnDef) : each.Constraint,
   )

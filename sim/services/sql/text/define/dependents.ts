@@ -22,7 +22,12 @@ export interface Dependent {
   drop(): Execution<void>
 }
 
-const KINDS: Partial<Record<Named['kind'], string>> = { r: 'table', i: 'index', S: 'sequence' }
+const KINDS: Partial<Record<Named['kind'], string>> = {
+  r: 'table',
+  i: 'index',
+  S: 'sequence',
+  function: 'function',
+}
 
 /** An object as messages name it. */
 export const described = (running: Running, { kind, schema, name }: Named): string => {

@@ -6,6 +6,7 @@ import { idOf } from '../storage/catalog.ts'
 import type { TableDefinition } from '../storage/catalog.ts'
 import { constraintsOf, keysTo, ownKeys } from '../storage/constraints.ts'
 import type { Alteration } from '../syntax/definition-tree.ts'
+import type { Term } from '../syntax/tree.ts'
 import { dropNotNull } from './alter-columns.ts'
 import { constraintText } from './constraints.ts'
 import {
@@ -15,11 +16,13 @@ import {
   described,
   dropDependents,
 } from './dependents.ts'
-import { change, ownedBy, remove, without } from './entries.ts'
+import type { Dependent } from './dependents.ts'
+import { change, ownedBy, remove, tableAt, without } from './entries.ts'
 import { dropKey } from './foreign-keys.ts'
 import { columnText, findColumn, reportMissing } from './names.ts'
 import { rewriteRows, withValues } from './stored-rows.ts'
 import { columnsIn } from './stored-terms.ts'
+import { changeTriggers } from './triggers.ts'
 
 /** Removes an index or a sequence of a table. */
 export function* removeOwned(
@@ -54,6 +57,32 @@ export function* dropConstraint(
   yield* removeOwned(running, table, name)
 }
 
+/** The generated columns and the triggers that name a column. */
+const usersOf = (
+  running: Running,
+  table: TableDefinition,
+  column: string,
+  on: string,
+): readonly Dependent[] => {
+  const { id, columns, triggers = [] } = table
+  const owner = described(running, table)
+  const isIn = (term: Term | undefined): boolean => columnsIn(table, [term]).includes(column)
+  return [
+    ...columns
+      .filter(({ name, generatedAs }) => name !== column && isIn(generatedAs))
+      .map(({ name }) => ({
+        text: `column ${name} of ${owner}`,
+        drop: () => dropColumn(running, tableAt(running, id), { name, behavior: 'DROP_CASCADE' }),
+      })),
+    ...triggers
+      .filter((each) => each.columns?.includes(column) === true || isIn(each.when))
+      .map(({ name }) => ({
+        text: `trigger ${name} on ${owner}`,
+        drop: () => changeTriggers(running, table, (all) => without(all, name)),
+      })),
+  ].map((dependent) => ({ ...dependent, on, id }))
+}
+
 /** The constraints, indexes and sequences of its own table go with it. */
 export function* dropColumn(
   running: Running,
@@ -76,7 +105,7 @@ export function* dropColumn(
   yield* dropDependents(
     running,
     [text],
-    [...dependentKeys(running, others, text), ...defaults],
+    [...usersOf(running, table, name, text), ...dependentKeys(running, others, text), ...defaults],
     behavior,
   )
   for (const key of own) yield* dropKey(running, key)

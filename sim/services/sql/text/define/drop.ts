@@ -24,6 +24,7 @@ import { dropKey } from './foreign-keys.ts'
 import { partsOf } from './names.ts'
 import { findObject } from './objects.ts'
 import { deleteRows } from './stored-rows.ts'
+import { dropTrigger } from './triggers.ts'
 
 /** Removes an object with all that belongs to it, unless it is gone. */
 export function* removeObject(running: Running, id: string): Execution<void> {
@@ -111,6 +112,7 @@ export function* drop(
   isInBlock: boolean,
 ): Execution<string> {
   const { removeType: type, concurrent, missing_ok: mayLack } = tree
+  if (type === 'OBJECT_TRIGGER') return yield* dropTrigger(running, tree)
   const tag = beginDefining(running, `DROP ${kindIn(type)}`)
   if (concurrent) checkOutsideBlock(running, tag, isInBlock)
   const mode = concurrent ? MODE.shareUpdateExclusive : MODE.accessExclusive

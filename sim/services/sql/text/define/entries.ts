@@ -18,7 +18,7 @@ import {
   tableNamed,
 } from '../storage/catalog.ts'
 import type { Column, Named, TableDefinition, TableName } from '../storage/catalog.ts'
-import { refuseTable } from '../storage/gaps.ts'
+import { refuseTable, wholeGapOf } from '../storage/gaps.ts'
 import type { TableGap } from '../storage/gaps.ts'
 import type { Altered } from '../syntax/definition-tree.ts'
 import { checkSchema, isFree, reportMissing } from './names.ts'
@@ -42,6 +42,7 @@ export const kindIn = (type: string): string => type.slice('OBJECT_'.length)
 const CATALOG_INDEXES: Partial<Record<Named['kind'], string>> = {
   i: 'pg_class_relname_nsp_index',
   S: 'pg_class_relname_nsp_index',
+  function: 'pg_proc_proname_args_nsp_index',
   schema: 'pg_namespace_nspname_index',
   extension: 'pg_extension_name_index',
 }
@@ -123,9 +124,7 @@ export function* locked(
   const found = lookUp(running, name)
   if (found === undefined) return undefined
   if (isTable(found) && !running.backend.loading) {
-    const gap = found.gaps.find(
-      ({ kind }) => kind === 'shape' || kind === 'rows' || kind === 'partitions',
-    )
+    const gap = wholeGapOf(found)
     if (gap !== undefined) refuseTable(found, gap)
   }
   yield* lockTable(running, found, mode, waits)

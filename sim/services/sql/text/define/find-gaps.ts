@@ -3,7 +3,7 @@
 import type { Running } from '../backend.ts'
 import { Unmodelled } from '../errors.ts'
 import { allNamed } from '../storage/catalog.ts'
-import { UnusableTable } from '../storage/gaps.ts'
+import { UnusableTable, wholeGapOf } from '../storage/gaps.ts'
 import type { Gap } from '../storage/gaps.ts'
 import { setOf } from '../syntax/keywords.ts'
 
@@ -42,7 +42,10 @@ export const newGap = ({ backend }: Running, what: string): Gap => ({
 
 /** The gap that an error stands for. Any other error is thrown again. */
 export const gapFrom = (running: Running, error: unknown, place?: string): Gap => {
-  if (error instanceof UnusableTable) return error.gap
+  if (error instanceof UnusableTable) {
+    // Unknown rows and definitions spread with their cause.
+    return error.gap === wholeGapOf(error.table) ? error.gap : newGap(running, error.gap.what)
+  }
   if (!(error instanceof Unmodelled) || isMistake(running, error)) throw error
   return newGap(running, place === undefined ? error.what : `${error.what} in ${place}`)
 }

@@ -1,6 +1,7 @@
 /** CREATE INDEX. An index that is not unique changes no answer, so only its name and its columns are kept. */
 
 import { MODE } from '../../named-locks.ts'
+import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
 import { raise, SqlError, unmodelled } from '../errors.ts'
@@ -10,6 +11,7 @@ import { calledName, hasPart, isVolatile } from '../plan/terms.ts'
 import { allNamed, lockTable } from '../storage/catalog.ts'
 import type { Named, TableDefinition, UniqueIndex } from '../storage/catalog.ts'
 import { entryFor, keyText } from '../storage/indexes.ts'
+import type { UsableIndex } from '../storage/indexes.ts'
 import type { CreateIndex, IndexColumn } from '../syntax/definition-tree.ts'
 import type { Term } from '../syntax/tree.ts'
 import { isPlainCollation } from './columns.ts'
@@ -25,26 +27,41 @@ import { beginDefining, change, create, lockedTable, remove, withChanged } from 
 import { gapIn, newGap } from './find-gaps.ts'
 import { columnOf, freeName, inSchema, isFree, namesOf } from './names.ts'
 import { newestRows } from './stored-rows.ts'
-import { columnsIn, columnTerm, inheritedGap, mapColumns } from './stored-terms.ts'
+import {
+  columnsIn,
+  columnTerm,
+  gapAmong,
+  indexedColumns,
+  inheritedGap,
+  mapColumns,
+} from './stored-terms.ts'
+
+const raiseForRows = (table: TableDefinition, index: UsableIndex, ...rows: Columns[]): never => {
+  const [one = '', other = ''] = rows.map((row) => keyText(table, index, row))
+  const names = { table: table.name, constraint: index.name }
+  if (index.excludes === undefined) {
+    const detail = `${other} is duplicated.`
+    return raise('23505', `could not create unique index "${index.name}"`, { detail, ...names })
+  }
+  const detail = `${one} conflicts with k${other.slice(1)}.`
+  return raise('23P01', `could not create exclusion constraint "${index.name}"`, {
+    detail,
+    ...names,
+  })
+}
 
 export const checkUnique = (running: Running, table: TableDefinition, index: UniqueIndex): void => {
-  if (inheritedGap(table, [index, index.columns.map(columnTerm)])) return
+  if (gapAmong(table, indexedColumns(table, index))) return
   const usable = planIndex(newPlanner(running, index, undefined), table, index)(running)
-  const entries = new Set<string>()
-  for (const {
-    version: { columns },
-  } of newestRows(running, table)) {
+  const entries = new Map<string, Columns[]>()
+  for (const { version } of newestRows(running, table)) {
+    const { columns } = version
     const entry = usable.covers(columns) ? entryFor(table, usable, columns) : undefined
     if (entry === undefined) continue
-    if (entries.has(entry)) {
-      const detail = `${keyText(table, usable, columns)} is duplicated.`
-      raise('23505', `could not create unique index "${index.name}"`, {
-        detail,
-        table: table.name,
-        constraint: index.name,
-      })
-    }
-    entries.add(entry)
+    const earlier = entries.get(entry) ?? []
+    const other = earlier.find((each) => usable.excludes?.(each, columns) !== false)
+    if (other !== undefined) raiseForRows(table, usable, other, columns)
+    entries.set(entry, [...earlier, columns])
   }
 }
 
@@ -55,7 +72,9 @@ export function* addUnique(
 ): Execution<void> {
   const gap =
     index.gap ??
-    gapIn(running, `the index "${index.name}"`, () => checkUnique(running, table, index))
+    gapIn(running, `the ${index.constraint ? 'constraint' : 'index'} "${index.name}"`, () =>
+      checkUnique(running, table, index),
+    )
   yield* change(running, table.id, ({ uniques }) => ({ uniques: [...uniques, { ...index, gap }] }))
 }
 
@@ -67,7 +86,7 @@ export function* renameIndex(running: Running, index: Named, name: string): Exec
   }))
 }
 
-const termOf = ({ IndexElem: { name = '', expr } }: IndexColumn): Term =>
+export const termOf = ({ IndexElem: { name = '', expr } }: IndexColumn): Term =>
   expr ? mapColumns(expr) : columnTerm(name)
 
 /** What an expression adds to the name of an index. */
@@ -80,7 +99,7 @@ const labelOf = (term: Term): string => {
   return last && 'String' in last ? last.String.sval : 'expr'
 }
 
-const labelsOf = (terms: readonly Term[]): readonly string[] =>
+export const labelsOf = (terms: readonly Term[]): readonly string[] =>
   terms
     .map(labelOf)
     .map(
@@ -100,13 +119,20 @@ const readsClock = (term: Term): boolean =>
   ('FuncCall' in term &&
     /^(?:now|(?:transaction|statement)_timestamp)$/.test(calledName(term.FuncCall)))
 
-const checkImmutable = (place: string, term: Term | undefined): void => {
-  if (term && (isVolatile(term) || hasPart(term, readsClock)))
-    raise('42P17', `functions in index ${place} must be marked IMMUTABLE`)
+export const checkImmutable = (terms: readonly Term[], where: Term | undefined): void => {
+  const found = [where, ...terms].find(
+    (term) => term && (isVolatile(term) || hasPart(term, readsClock)),
+  )
+  const place = found === where ? 'predicate' : 'expression'
+  if (found) raise('42P17', `functions in index ${place} must be marked IMMUTABLE`)
 }
 
 /** The operator classes of a type agree on which values are equal, but collations do not. */
-const indexFrom = (running: Running, name: string, tree: CreateIndex): UniqueIndex => {
+export const indexFrom = (
+  running: Running,
+  name: string,
+  tree: Pick<CreateIndex, 'indexParams' | 'whereClause' | 'nulls_not_distinct'>,
+): UniqueIndex => {
   const terms = tree.indexParams.map(termOf)
   const collation = tree.indexParams
     .map(({ IndexElem }) => namesOf(IndexElem.collation).at(-1))
@@ -168,8 +194,7 @@ export function* createIndex(
     gapIn(running, name, () => planIndex(newPlanner(running, index, undefined), table, index))
   for (const term of terms)
     if ('ColumnRef' in term) columnOf(table, labelOf(term), `column "${labelOf(term)}"`)
-  checkImmutable('predicate', tree.whereClause)
-  for (const term of terms) checkImmutable('expression', term)
+  checkImmutable(terms, tree.whereClause)
   const named = {
     ...inSchema('i', table.schema, name),
     owner: table.id,

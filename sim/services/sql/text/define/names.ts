@@ -106,7 +106,7 @@ export const freeName = (
   running: Running,
   table: Named,
   columns: readonly string[],
-  label: 'idx' | 'seq' | 'key' | 'pkey' | 'fkey' | 'check',
+  label: 'idx' | 'seq' | 'key' | 'pkey' | 'fkey' | 'check' | 'excl',
 ): string => {
   const isTaken = (name: string): boolean =>
     label === 'fkey' || label === 'check'

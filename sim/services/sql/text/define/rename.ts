@@ -38,6 +38,7 @@ import {
 } from './names.ts'
 import { deleteRows, newestRows, rewriteRows } from './stored-rows.ts'
 import { mapColumns } from './stored-terms.ts'
+import { renameTrigger } from './triggers.ts'
 
 function* renameColumn(
   running: Running,
@@ -50,8 +51,14 @@ function* renameColumn(
   const renamed = (each: string): string => (each === former ? name : each)
   const withKeys = <Item>(record: Readonly<Record<string, Item>> = {}) =>
     Object.fromEntries(Object.entries(record).map(([key, value]) => [renamed(key), value]))
-  yield* change(running, table.id, ({ columns, checks, uniques }) => ({
-    columns: withChanged(columns, former, { name }),
+  yield* change(running, table.id, ({ columns, checks, uniques, triggers }) => ({
+    columns: withChanged(mapColumns(columns, renamed), former, { name }),
+    ...(triggers && {
+      triggers: mapColumns(triggers, renamed).map((trigger) => ({
+        ...trigger,
+        columns: trigger.columns?.map(renamed),
+      })),
+    }),
     checks: mapColumns(checks, renamed),
     uniques: mapColumns(uniques, renamed).map((index) => ({
       ...index,
@@ -83,7 +90,7 @@ function* renameConstraint(
   const { type } =
     constraintsOf(table).find((each) => each.name === former) ??
     raise('42704', `constraint "${former}" for table "${table.name}" does not exist`)
-  if (type === 'UNIQUE' || type === 'PRIMARY KEY')
+  if (type === 'UNIQUE' || type === 'PRIMARY KEY' || type === 'EXCLUDE')
     yield* renameIndex(running, namedAs(running, idOf(table.schema, former)) as Named, name)
   checkConstraintName(table, name)
   for (const key of ownKeys(table))
@@ -141,11 +148,12 @@ export function* move(
 
 export function* rename(running: Running, tree: RenameRelation): Execution<string> {
   const { renameType: type, relation, subname, newname } = tree
-  const tag = beginDefining(running, `ALTER ${subname === undefined ? kindIn(type) : 'TABLE'}`)
+  const isOfTable = subname !== undefined && type !== 'OBJECT_TRIGGER'
+  const tag = beginDefining(running, `ALTER ${isOfTable ? 'TABLE' : kindIn(type)}`)
   const found = yield* altered(running, tree, MODE.accessExclusive)
   if (found === undefined) return tag
   if (subname !== undefined)
-    yield* (type === 'OBJECT_COLUMN' ? renameColumn : renameConstraint)(
+    yield* (type === 'OBJECT_COLUMN' ? renameColumn : isOfTable ? renameConstraint : renameTrigger)(
       running,
       tableNamed(running, relation),
       subname,

@@ -8,9 +8,17 @@ import { raise } from '../errors.ts'
 import { lockTable, putEntry } from '../storage/catalog.ts'
 import { keysTo } from '../storage/constraints.ts'
 import { refuseTable, unknownRows } from '../storage/gaps.ts'
+import { gapOfTrigger, triggersFor } from '../storage/triggers.ts'
 import { option } from '../syntax/clauses.ts'
 import type { Commands } from '../syntax/tree.ts'
-import { beginDefining, lockedTable, ownedBy, removeGaps, tableAt } from './entries.ts'
+import {
+  beginDefining,
+  changeColumn,
+  lockedTable,
+  ownedBy,
+  removeGaps,
+  tableAt,
+} from './entries.ts'
 import { setOptions } from './sequences.ts'
 import { deleteRows } from './stored-rows.ts'
 
@@ -25,12 +33,9 @@ export function* truncateTables(
   // Also visits the tables that are added meanwhile.
   for (const id of ids) {
     const table = tableAt(running, id)
-    const gap = table.gaps.find(
-      ({ kind, outline = '' }) =>
-        (kind === 'shape' && !running.backend.loading) ||
-        (kind === 'trigger' && outline.includes(' truncate ')),
-    )
+    const gap = table.gaps.find(({ kind }) => kind === 'shape' && !running.backend.loading)
     if (gap !== undefined) refuseTable(table, gap)
+    for (const trigger of triggersFor(table, 'truncate')) refuseTable(table, gapOfTrigger(trigger))
     for (const key of keysTo(table)) {
       if (ids.has(key.child)) continue
       const child = tableAt(running, key.child)
@@ -47,6 +52,8 @@ export function* truncateTables(
     deleteRows(running, table)
     putEntry(running, table.id, table, true)
     if (unknownRows(table)) yield* removeGaps(running, table, ({ kind }) => kind === 'rows')
+    for (const { name, valuesGap } of table.columns)
+      if (valuesGap) yield* changeColumn(running, table, name, { valuesGap: undefined })
     for (const { id, kind } of tree.restart_seqs ? ownedBy(running, table) : [])
       if (kind === 'S') setOptions(running, id, [option('restart')])
   }

@@ -9,6 +9,7 @@ import { givesNoRows } from './empty-results.ts'
 import { Marks } from './marks.ts'
 import { applyRules, bodyOf, CREATIONS, hasNoEffect } from './other-objects.ts'
 import {
+  HOLE,
   itemsIn,
   objectsIn,
   outlineOf,
@@ -33,9 +34,6 @@ const WRITE =
 /** Such a function of an extension may change the table that its text names, as `create_hypertable('t')` does. */
 const CALL_ON_TABLE =
   / (?:select|perform|call|from) (?!to_reg|pg_|has_|format |count |coalesce |exists |unnest )[\w.]+ \( (?:\w+ (?:=>|:=) )?('\S+)/g
-
-/** Stands for a part of dynamic SQL that is computed. */
-const HOLE = '_computed_'
 
 /** The names of the objects that a statement is about. */
 const TARGETS =

@@ -85,7 +85,7 @@ export function* loadStatement(running: Running, sql: string): Execution<Gap | u
     const outline = outlineOf(sql)
     if (
       error instanceof Unmodelled &&
-      ((yield* applyRules(running, [...CREATIONS, ...REMOVALS], outline)) || hasNoEffect(outline))
+      ((yield* applyRules(running, [...REMOVALS, ...CREATIONS], outline)) || hasNoEffect(outline))
     )
       return undefined
     const gap = gapFor(running, outline, error)

@@ -25,7 +25,7 @@ const unusableAfter = (sql: string): string =>
     .filter((table) => {
       const { a } = smallPostgres(SCHEMA + sql)
       try {
-        a(`SELECT FROM ${table}`)
+        a(`SELECT * FROM ${table}`)
         return false
       } catch (error) {
         expect(String(error)).toContain(`it uses the table "${table}" with`)
@@ -36,12 +36,14 @@ const unusableAfter = (sql: string): string =>
 
 describe('what is not modelled', () => {
   it.each([
-    ['c', TRIGGER],
-    ['', `${TRIGGER} DROP TRIGGER t ON c`],
-    ['', `${TRIGGER} DROP FUNCTION fill() CASCADE`],
-    ['c', `${TRIGGER} UPDATE c SET p = 1`],
+    ['', TRIGGER],
+    ['', `${TRIGGER} DROP TRIGGER t ON c; DELETE FROM p`],
+    ['', `${TRIGGER} DROP FUNCTION fill() CASCADE; DELETE FROM p`],
+    ['p c e', `${procedure(TRIGGER)}; DELETE FROM p`],
+    ['p c e', `ALTER FUNCTION fill() RENAME TO g; ${TRIGGER.replace('fill', 'g')} DELETE FROM p`],
+    ['', `${TRIGGER} UPDATE c SET p = 1`],
     ['p c e', `${TRIGGER} DELETE FROM p`],
-    ['c', `${TRIGGER} INSERT INTO e SELECT p FROM c`],
+    ['', `${TRIGGER} INSERT INTO e SELECT p FROM c`],
     ['p', 'UPDATE p SET n = f()'],
     ['p c', 'UPDATE p SET id = f()'],
     ['', 'UPDATE p SET id = f(); TRUNCATE p CASCADE'],
@@ -51,18 +53,15 @@ describe('what is not modelled', () => {
     ['p', 'INSERT INTO p SELECT f() FROM e UNION SELECT 2'],
     ['p', 'INSERT INTO p VALUES (f(), (SELECT n FROM e))'],
     ['p', 'WITH e AS (SELECT 1) INSERT INTO p SELECT f() FROM e'],
-    ['e', 'SELECT public.fill()'],
+    [
+      'e',
+      `CREATE FUNCTION g() RETURNS void AS 'INSERT INTO e VALUES (1)' LANGUAGE sql; SELECT public.g()`,
+    ],
     ['e', 'CREATE VIEW v AS SELECT * FROM e; INSERT INTO v VALUES (1)'],
     ['', 'CREATE VIEW v AS SELECT * FROM e; GRANT UPDATE ON p TO app; ANALYZE p'],
-    ['e', 'ALTER TABLE e ADD x tsvector'],
     ['', 'ALTER TABLE e ADD x tsvector CHECK (x IS NULL); ALTER TABLE e DROP x'],
     ['', 'ALTER TABLE e ADD x int DEFAULT f(); ALTER TABLE e ALTER x DROP DEFAULT'],
     ['p', 'ALTER TABLE p ADD x int DEFAULT f(); ALTER TABLE p ALTER x DROP DEFAULT'],
-    ['e', 'ALTER TABLE e ADD x int GENERATED ALWAYS AS (n + 1) STORED'],
-    ['e', 'ALTER TABLE e ADD EXCLUDE USING gist (n WITH =)'],
-    ['e', 'ALTER TABLE e ADD UNIQUE (n) DEFERRABLE'],
-    ['e', 'ALTER TABLE e ENABLE ROW LEVEL SECURITY'],
-    ['e', 'CREATE UNIQUE INDEX ON e ((n + f())); CREATE INDEX ON p ((n + f()))'],
     ['e', 'CREATE TABLE x () INHERITS (e)'],
     ['e', `${procedure('ALTER TABLE e ADD x int')}; ALTER TABLE e DROP x`],
     ['e', procedure('CREATE UNIQUE INDEX ON e (n)')],
@@ -105,8 +104,8 @@ describe('what is not modelled', () => {
   })
 
   it('advises a dump for a table that a procedure may have changed', () => {
-    const { a } = smallPostgres(SCHEMA + forTables('true'))
-    expect(() => a('SELECT FROM p')).toThrow('pg_dump --schema-only')
+    const { a } = smallPostgres(SCHEMA + scriptOf([{ file: '2.sql', sql: forTables('true') }]))
+    expect(() => a('SELECT FROM p')).toThrow('npx locksim new --dump <module>')
   })
 
   it('ends a run at the parent of a table that a procedure has created', () => {

@@ -14,10 +14,12 @@ import { hasUnknownShape, unknownRows } from '../storage/gaps.ts'
 import type { Gap } from '../storage/gaps.ts'
 import { isPlainKey } from '../storage/indexes.ts'
 import { enumNamed, hasType } from '../storage/named-types.ts'
+import { functionOf, triggersFor } from '../storage/triggers.ts'
+import { quotedName } from '../syntax/keywords.ts'
 import { wordsOf } from '../syntax/nodes.ts'
 import { givesNoRows, isEmpty } from './empty-results.ts'
 import { noteType, putUnknownTable } from './other-objects.ts'
-import { itemsIn, nameOf, objectsIn, tablesIn, topLevelOf } from './outline.ts'
+import { itemsIn, nameOf, objectsIn, outlineOf, tablesIn, topLevelOf } from './outline.ts'
 
 const CHANGE = 'a change that needs '
 
@@ -57,11 +59,18 @@ export class Marks {
     if (seen.has(`${command} ${id}`)) return []
     seen.add(`${command} ${id}`)
     const changes = findsRows && (command === 'insert' || !isEmpty(running, table))
-    const fired = table.gaps.flatMap(({ kind, outline: own = '' }) =>
-      kind !== 'policy' && own.includes(` ${command} `) && (changes || !own.includes(' each row '))
-        ? (/ (?:execute \w+|do)( .*)/.exec(own)?.[1] ?? [])
-        : [],
-    )
+    const fired = [
+      ...table.gaps.flatMap(({ kind, outline: own = '' }) =>
+        kind === 'rule' && own.includes(` ${command} `) ? (/ do( .*)/.exec(own)?.[1] ?? []) : [],
+      ),
+      ...triggersFor(table, command)
+        .filter(({ isForRows }) => changes || !isForRows)
+        .flatMap((trigger) => [
+          `${quotedName(trigger.functionName)}()`,
+          functionOf(running, trigger)?.source ?? '',
+        ])
+        .map(outlineOf),
+    ]
     if (!changes) return fired
     if (!unknownRows(table)) {
       this.count++

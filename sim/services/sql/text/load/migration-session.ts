@@ -9,7 +9,7 @@ import type { Answer } from '../requests.ts'
 import { isTable, lookUp } from '../storage/catalog.ts'
 import type { TableDefinition } from '../storage/catalog.ts'
 import { ownKeys } from '../storage/constraints.ts'
-import { hasUnknownShape } from '../storage/gaps.ts'
+import { hasUnknownShape, needsDump } from '../storage/gaps.ts'
 import { catalogNameOf } from '../storage/schema-views.ts'
 import { tokensOf } from '../syntax/tokens.ts'
 import { aboutType, elementOf, enumOf } from '../values/types.ts'
@@ -73,6 +73,7 @@ export class MigrationSession extends TableLoader {
     return {
       ...table,
       isKnown: !hasUnknownShape(table),
+      needsDump: needsDump(table),
       columns: this.columnsOf(table),
       foreignKeys: ownKeys(table),
       indexes,

@@ -1,17 +1,19 @@
-/** Keeps track of the objects that are not modelled: functions, triggers, rules, policies, views and domains. */
+/** Keeps track of the objects that are not modelled: functions, rules, views and domains. */
 
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
 import { newTable } from '../define/create-table.ts'
 import { removeObject } from '../define/drop.ts'
-import { addGap, allTables, remove, removeGaps } from '../define/entries.ts'
+import { addGap, remove, removeGaps } from '../define/entries.ts'
 import { newGap } from '../define/find-gaps.ts'
 import { newName, unqualified } from '../define/names.ts'
 import { move } from '../define/rename.ts'
 import { namedAs, putEntry, tableNamed } from '../storage/catalog.ts'
 import type { Named, TableDefinition } from '../storage/catalog.ts'
 import type { TableGap } from '../storage/gaps.ts'
-import { nameOf, tablesIn, textOf, topLevelOf, withBody } from './outline.ts'
+import { triggerFunctionNamed } from '../storage/triggers.ts'
+import { itemsIn, nameOf, outlineOf, tablesIn, textOf, withBody } from './outline.ts'
+import { doubtFunction, doubtTrigger, dropFunction } from './skipped-triggers.ts'
 
 /** What to do for a statement whose outline matches. */
 export type Rule = readonly [
@@ -57,36 +59,43 @@ export function* noteType(running: Running, _: string, item: string): Execution<
   putEntry(running, type.id, type, true)
 }
 
-function* attach(
-  running: Running,
-  outline: string,
-  kind: string,
-  item: string,
-  table: string,
-): Execution<void> {
+function* addRule(running: Running, outline: string, item: string, table: string): Execution<void> {
   const name = textOf(item)
-  yield* addGap(running, tableNamed(running, nameOf(table)), {
-    ...newGap(running, `the ${kind} "${name}"`),
-    kind: kind as TableGap['kind'],
-    name,
-    outline,
-  })
+  const gap = { ...newGap(running, `the rule "${name}"`), name, outline }
+  const kind = outline.includes(' on select to ') ? 'shape' : 'rule'
+  yield* addGap(running, tableNamed(running, nameOf(table)), { ...gap, kind })
 }
+
+/** The functions without arguments in the list of a DROP. */
+const FUNCTION_NAMES = /(?:^| , )(\S+)(?: \( \))?(?= , | cascade | restrict | $)/g
 
 /** These only add gaps, so they also apply to a statement that may not be executed. */
 export const CREATIONS: readonly Rule[] = [
-  [/^ create (?:constraint )?(trigger|policy) (\S+) (?:.*? )??on (\S+)/, attach],
-  [/^ create (rule) (\S+) as on \w+ to (\S+)/, attach],
+  [/^ (?:create (?:constraint )?|alter |drop )trigger (\S+) (?:.*? )??on (\S+)/, doubtTrigger],
+  [/^ create rule (\S+) as on \w+ to (\S+)/, addRule],
   [
     /^ create (?:function|procedure|aggregate) (\S+) (\( .*)/,
     function* (running, _, item, rest) {
       addBody(running, item, withBody(` ${rest}`))
+      if (rest.startsWith('( ) ')) yield* doubtFunction(running, item)
     },
   ],
   [
     /^ alter (?:function|procedure) (\S+) .*rename to (\S+)/,
     function* (running, _, former, item) {
-      addBody(running, item, bodyOf(running, former))
+      const { source = '' } = triggerFunctionNamed(running, nameOf(former)) ?? {}
+      addBody(running, item, `${bodyOf(running, former) ?? ''} ;${outlineOf(source)}`)
+      yield* doubtFunction(running, former)
+    },
+  ],
+  [
+    /^ alter function (\S+) (?:\( \) )?set (?!search_path )/,
+    (running, _, item) => doubtFunction(running, item),
+  ],
+  [
+    /^ drop function (.*)/,
+    function* (running, _, list) {
+      for (const item of itemsIn(list, FUNCTION_NAMES)) yield* doubtFunction(running, item)
     },
   ],
   [
@@ -100,25 +109,16 @@ export const CREATIONS: readonly Rule[] = [
 
 export const REMOVALS: readonly Rule[] = [
   [
-    /^ drop (trigger|policy|rule) (\S+) on (\S+)/,
-    function* (running, _, kind, item, owner) {
+    /^ drop rule (\S+) on (\S+)/,
+    function* (running, _, item, owner) {
       for (const table of tablesIn(running, owner))
-        yield* removeGaps(running, table, (gap) => gap.kind === kind && gap.name === textOf(item))
+        yield* removeGaps(running, table, (gap) => gap.kind === 'rule' && gap.name === textOf(item))
     },
   ],
   [
-    /^ drop function (.*) cascade $/,
+    /^ drop function (.*)/,
     function* (running, _, list) {
-      const names = new Set(
-        topLevelOf(list)
-          .split(' ')
-          .map((item) => nameOf(item).relname),
-      )
-      const calls = ({ kind, outline = '' }: TableGap): boolean =>
-        kind === 'trigger' &&
-        names.has(nameOf(/ execute \w+ (\S+)/.exec(outline)?.[1] ?? '').relname)
-      for (const table of allTables(running))
-        if (table.gaps.some(calls)) yield* removeGaps(running, table, calls)
+      for (const item of itemsIn(list, FUNCTION_NAMES)) yield* dropFunction(running, item)
     },
   ],
   [
@@ -145,14 +145,15 @@ const WITHOUT_EFFECT = [
   // Clients connect as a superuser.
   /^ (?:grant .* to|revoke .* from|alter default privileges|reassign owned|(?:re)?set role) /,
   /^ (?:create|alter|drop) (?:role|user|group) (?!.* set )/,
+  /^ (?:create|alter|drop|comment on) policy /,
   /^ alter (?!table )[^;]* owner to \S+ $/,
   // These change how data is stored or copied.
   /^ (?:analy[sz]e|vacuum|reindex|cluster|checkpoint|refresh materialized view) /,
   /^ (?:create|alter|drop) (?:publication|statistics) /,
   /^ (?:re)?set (?:local |session )?(?:check_function_bodies|xmloption|row_security|default_(?:tablespace|table_access_method|with_oids)|\w*work_mem|max_parallel_\w+) /,
   // Whatever uses one of these has a gap already.
-  /^ (?:alter|drop|comment on) (?:function|procedure|aggregate|trigger|policy|rule|(?:materialized )?view|domain) /,
-  /^ (?:(?:create|alter|drop|comment on) (?:collation|text search)|alter extension|comment on database) /,
+  /^ (?:alter|drop|comment on) (?:function|procedure|aggregate|rule|(?:materialized )?view|domain) /,
+  /^ (?:(?:create|alter|drop|comment on) (?:collation|text search)|alter extension|comment on (?:database|trigger)) /,
 ]
 
 /** Whether a statement changes no answer about a table that can be used. */

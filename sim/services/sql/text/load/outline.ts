@@ -8,6 +8,9 @@ import { tokensOf } from '../syntax/tokens.ts'
 
 const MARKS: Readonly<Record<string, string>> = { quoted: '"', string: "'" }
 
+/** Stands for a part of dynamic SQL that is computed. */
+export const HOLE = '_computed_'
+
 const encoded = (text: string): string =>
   text.replace(/\W/g, (letter) => `%${letter.charCodeAt(0)}%`)
 

@@ -59,19 +59,28 @@ const currentOf = ({ rows }: Evaluation, { range }: Target): StoredRow =>
 export const planUpdate = (scope: Scope, tree: Update): QueryPlan =>
   planChange(scope, tree, ['UPDATE', tree.fromClause], (target, join) => {
     const newValues = target.assignments(tree.targetList)
+    const newRow = target.planNewRow('update', tree.targetList)
+    const lock = (evaluation: Evaluation, changesKey: boolean) =>
+      lockMatch(evaluation, [[target.range, lockingForChange(changesKey)]], join)
+    // Even a trigger that does not fire makes it lock each row first (trigger.c, GetTupleForTrigger).
+    const locksFirst = (target.table.triggers ?? []).some(
+      ({ isBefore, isForRows, events }) => isBefore && isForRows && events.includes('update'),
+    )
+    const setsKey = target.setsKey(tree.targetList)
     return function* (evaluation) {
       for (;;) {
         const row = currentOf(evaluation, target)
-        const wasLocked = target.isLocked(evaluation, row)
+        const wasLocked = locksFirst || target.isLocked(evaluation, row)
         // The values are computed before the wait for the lock, and again only if the row has changed: a time in them may be old.
-        const columns = target.check(evaluation.running, yield* newValues(evaluation))
-        const changesKey = target.keyColumns.some(
-          (name) => columns[name] !== row.version.columns[name],
-        )
-        const outcome = yield* lockMatch(
+        const proposed = yield* newValues(evaluation)
+        const first = locksFirst ? yield* lock(evaluation, setsKey) : 'same'
+        if (first === 'left out') return false
+        if (first === 'changed') continue
+        const columns = yield* newRow(evaluation, row.version.columns, proposed)
+        if (columns === undefined) return false
+        const outcome = yield* lock(
           evaluation,
-          [[target.range, lockingForChange(changesKey)]],
-          join,
+          target.keyColumns.some((name) => columns[name] !== row.version.columns[name]),
         )
         if (outcome === 'left out') return false
         if (outcome === 'changed') continue
@@ -83,10 +92,10 @@ export const planUpdate = (scope: Scope, tree: Update): QueryPlan =>
 
 export const planDelete = (scope: Scope, tree: Delete): QueryPlan =>
   planChange(scope, tree, ['DELETE', tree.usingClause], (target, join) => {
+    const remove = target.planDeletion()
     const locks = [[target.range, lockingForChange(true)]] as const
     return function* (evaluation) {
       if ((yield* lockMatch(evaluation, locks, join)) === 'left out') return false
-      target.delete(evaluation, currentOf(evaluation, target))
-      return true
+      return yield* remove(evaluation, currentOf(evaluation, target))
     }
   })

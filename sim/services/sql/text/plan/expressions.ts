@@ -30,6 +30,8 @@ import { rowAsValue } from './row-comparisons.ts'
 import { valueAt, valuesOf } from './scope.ts'
 import type { Planned, Range, Scope } from './scope.ts'
 import { planSubquery } from './subqueries.ts'
+import { usable } from './unknown-columns.ts'
+import type { Passage } from './unknown-columns.ts'
 
 export const columnOf = ({ slot, table }: Range, name: string, type: Type): Planned => {
   const [, ofHeader] = SYSTEM_COLUMNS.get(name) ?? []
@@ -39,6 +41,16 @@ export const columnOf = ({ slot, table }: Range, name: string, type: Type): Plan
     const header = rows[slot]?.stored?.version.header
     return header === undefined ? null : ofHeader(header, tableOf(running.state, table.id))
   })
+}
+
+const columnRef = (scope: Scope, { fields }: Terms['ColumnRef'], passage?: Passage): Planned => {
+  const names = fields.map((field) =>
+    'String' in field ? field.String.sval : unmodelled('a whole row as a value'),
+  )
+  const name = names.at(-1) as string
+  const [range, type] = scope.find(names.at(-2), name)
+  if (names.length > 2 && range.table && range.table.schema !== names[0]) scope.noRange(range.name)
+  return usable(scope.planner, range, name, columnOf(range, name, type), passage)
 }
 
 const castTo = (inner: Planned, sized: SizedType): Planned =>
@@ -113,16 +125,7 @@ const planAll = (scope: Scope, terms: readonly Term[]): readonly Planned[] =>
 const PLANS: { readonly [Kind in keyof Terms]: (scope: Scope, tree: Terms[Kind]) => Planned } = {
   A_Const: (scope, tree) => literal(scope.planner, tree),
   ParamRef: (scope, { number }) => parameter(scope.planner, number),
-  ColumnRef(scope, { fields }) {
-    const names = fields.map((field) =>
-      'String' in field ? field.String.sval : unmodelled('a whole row as a value'),
-    )
-    const name = names.at(-1) as string
-    const [range, type] = scope.find(names.at(-2), name)
-    if (names.length > 2 && range.table && range.table.schema !== names[0])
-      scope.noRange(range.name)
-    return columnOf(range, name, type)
-  },
+  ColumnRef: columnRef,
   TypeCast: cast,
   A_Expr: (scope, tree) => writtenOperation(scope, tree, (term) => planTerm(scope, term)),
   FuncCall: (scope, tree) => writtenCall(scope, tree, (term) => planTerm(scope, term)),
@@ -133,7 +136,10 @@ const PLANS: { readonly [Kind in keyof Terms]: (scope: Scope, tree: Terms[Kind])
     return junction(name === 'OR' ? 1 : 0, parts)
   },
   NullTest: (scope, { arg, nulltesttype }) =>
-    test(planTerm(scope, arg), (value) => (value === null) === (nulltesttype === 'IS_NULL')),
+    test(
+      planPassed(scope, arg, 'opaque'),
+      (value) => (value === null) === (nulltesttype === 'IS_NULL'),
+    ),
   BooleanTest(scope, { arg, booltesttype: kind }) {
     const inner = argumentOf(kind.replaceAll('_', ' '), planTerm(scope, arg), 'bool')
     return test(
@@ -182,6 +188,10 @@ export const planTerm = (scope: Scope, term: Term): Planned => {
   const [[kind, tree]] = Object.entries(term) as [[keyof Terms, never]]
   return PLANS[kind](scope, tree)
 }
+
+/** Plans an expression in a place that also allows a column whose type is not modelled. */
+export const planPassed = (scope: Scope, term: Term, passage: Passage): Planned =>
+  'ColumnRef' in term ? columnRef(scope, term.ColumnRef, passage) : planTerm(scope, term)
 
 /** Plans an expression in a clause that allows no aggregates. */
 export const planIn = (scope: Scope, clause: string, term: Term): Planned => {

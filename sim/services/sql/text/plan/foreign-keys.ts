@@ -10,6 +10,7 @@ import { defer } from '../notifications.ts'
 import { noteReplicaRead, passPoint } from '../request-notes.ts'
 import { namedAs } from '../storage/catalog.ts'
 import type { Column, ForeignKey, TableDefinition } from '../storage/catalog.ts'
+import { refuseTable } from '../storage/gaps.ts'
 import { concurrentChange } from '../storage/heap.ts'
 import { keyText } from '../storage/indexes.ts'
 import { isInSnapshot } from '../storage/visibility.ts'
@@ -24,10 +25,10 @@ import type { StatementPlan } from './statement.ts'
 type KeyValues = readonly { readonly type: Type; readonly value: Datum }[]
 
 const valuesIn = (table: TableDefinition, names: readonly string[], row: Columns): KeyValues =>
-  names.map((name) => ({
-    type: (table.columns.find((each) => each.name === name) as Column).type,
-    value: valueAt(row, name),
-  }))
+  names.map((name) => {
+    const { type, gap } = table.columns.find((each) => each.name === name) as Column
+    return gap ? refuseTable(table, gap) : { type, value: valueAt(row, name) }
+  })
 
 const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
 

@@ -17,7 +17,7 @@ import {
   turnOf,
 } from '../storage/heap.ts'
 import type { StoredRow } from '../storage/heap.ts'
-import { findConflict } from '../storage/indexes.ts'
+import { findConflict, raiseConflict } from '../storage/indexes.ts'
 import { isInSnapshot } from '../storage/visibility.ts'
 import type { Insert, OnConflict, Term } from '../syntax/tree.ts'
 import type { Datum } from '../values/types.ts'
@@ -27,7 +27,7 @@ import { planIn, planWhere } from './expressions.ts'
 import { columnsFrom, rowOf, valuesOf } from './scope.ts'
 import type { Evaluation, Planned, QueryPlan, Scope } from './scope.ts'
 import { expressionsFor, rowsOfValues } from './set-operations.ts'
-import { defaultOf, Target } from './target.ts'
+import { Target } from './target.ts'
 import { conjunctsOf, signatureOf } from './terms.ts'
 
 /** Gives the functions that compute the new rows, each when its turn has come. */
@@ -55,7 +55,7 @@ const planRows = (scope: Scope, target: Target, tree: Insert): NewRows => {
       const value = values[listed.indexOf(column)]
       if (value && column.isGenerated)
         raise('428C9', `cannot insert a non-DEFAULT value into column "${column.name}"`)
-      return value ?? defaultOf(planner, column)
+      return value ?? target.defaultFor(column)
     })
   }
   const source = tree.selectStmt?.SelectStmt
@@ -107,6 +107,8 @@ const arbitersOf = (
     const named = table.uniques.find(
       ({ name, constraint }) => name === conname && constraint !== undefined,
     )
+    if (named?.operators && action !== 'ONCONFLICT_NOTHING')
+      raise('42809', 'ON CONFLICT DO UPDATE not supported with exclusion constraints')
     return [
       named ?? raise('42704', `constraint "${conname}" for table "${table.name}" does not exist`),
     ]
@@ -119,7 +121,8 @@ const arbitersOf = (
     },
   )
   planWhere(scope, whereClause)
-  const fitting = table.uniques.filter(({ columns, terms = columns.map(columnTerm) }) => {
+  const uniques = table.uniques.filter(({ operators }) => !operators)
+  const fitting = uniques.filter(({ columns, terms = columns.map(columnTerm) }) => {
     const own = terms.map((term) => signatureOf(scope, term))
     return own.every((part) => asked.includes(part)) && asked.every((part) => own.includes(part))
   })
@@ -127,7 +130,7 @@ const arbitersOf = (
   if (
     fitting.length === 0 &&
     indexElems.some(({ IndexElem }) => IndexElem.expr) &&
-    table.uniques.some(({ terms }) => terms)
+    uniques.some(({ terms }) => terms)
   )
     unmodelled('ON CONFLICT with an expression that is written differently in its index')
   const given = conjunctsOf(whereClause).map((term) => signatureOf(scope, term))
@@ -170,11 +173,10 @@ const planResolve = (
   }
   const excluded = scope.addRange({ name: 'excluded', columns: target.table.columns })
   const newValues = target.assignments(targetList)
+  const newRow = target.planNewRow('update', targetList)
   const where = planWhere(scope, whereClause)
   scope.ranges = [target.range]
-  const locking = lockingForChange(
-    targetList.some(({ ResTarget }) => target.keyColumns.includes(ResTarget.name)),
-  )
+  const locking = lockingForChange(target.setsKey(targetList))
   return function* (evaluation, other, proposed) {
     const { running, rows, changes } = evaluation
     const { key, version } = other
@@ -194,14 +196,9 @@ const planResolve = (
     rows[target.range.slot] = rowOf(other)
     rows[excluded.slot] = { columns: proposed }
     if ((yield* where.get(evaluation)) !== 1) return false
-    yield* target.write(
-      evaluation,
-      key,
-      other,
-      target.check(running, yield* newValues(evaluation)),
-      true,
-    )
-    return true
+    const columns = yield* newRow(evaluation, version.columns, yield* newValues(evaluation))
+    if (columns !== undefined) yield* target.write(evaluation, key, other, columns, true)
+    return columns !== undefined
   }
 }
 
@@ -214,6 +211,8 @@ export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
   scope.ranges = [target.range]
   const clause = tree.onConflictClause
   const arbiters = (clause ? arbitersOf(scope, target, clause) : []).map(({ name }) => name)
+  target.arbiters = arbiters
+  const newRow = target.planNewRow('insert')
   const resolve = clause && planResolve(scope, target, clause)
 
   function* conflictOf(
@@ -227,9 +226,10 @@ export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
     const canRace = other === undefined && handled.length < all.length
     if (!canRace || !(yield* passPoint(running, 'snapshot'))) return other
     // A row that has come since that check is a conflict only for the arbiters. For any other index it is a duplicate (execIndexing.c).
-    for (const index of all.filter((one) => !handled.includes(one)))
-      if (yield* findConflict(running, table, [index], key, columns))
-        target.raiseDuplicate(index, columns)
+    for (const index of all.filter((one) => !handled.includes(one))) {
+      const duplicate = yield* findConflict(running, table, [index], key, columns)
+      if (duplicate) raiseConflict(table, index, columns, duplicate)
+    }
     return yield* findConflict(running, table, handled, key, columns)
   }
 
@@ -251,11 +251,10 @@ export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
     *run(evaluation) {
       const rows: Datum[][] = []
       for (const compute of yield* newRows(evaluation)) {
-        const columns = target.check(
-          evaluation.running,
-          columnsFrom(table.columns, yield* compute()),
-        )
-        if (yield* insert(evaluation, columns)) rows.push(yield* target.returned(evaluation))
+        const proposed = columnsFrom(table.columns, yield* compute())
+        const columns = yield* newRow(evaluation, undefined, proposed)
+        if (columns && (yield* insert(evaluation, columns)))
+          rows.push(yield* target.returned(evaluation))
         yield* passPoint(evaluation.running, 'lock')
       }
       return { rows }

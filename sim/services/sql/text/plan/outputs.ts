@@ -2,7 +2,7 @@
 
 import { raise, unmodelled } from '../errors.ts'
 import type { Output, Term } from '../syntax/tree.ts'
-import { planTerm } from './expressions.ts'
+import { planPassed } from './expressions.ts'
 import { columnsOf } from './scope.ts'
 import type { ColumnUse, Planned, Scope } from './scope.ts'
 import { namesIn, signatureOf, termFor } from './terms.ts'
@@ -70,7 +70,7 @@ export const planOutputs = (
     const planned = (name: string, term: Term): PlannedOutput => ({
       name,
       term,
-      value: planTerm(scope, term),
+      value: planPassed(scope, term, { output: name }),
     })
     const [last, table] = namesIn(output.ResTarget.val).toReversed()
     if (last !== '*') return planned(nameOf(output), output.ResTarget.val)

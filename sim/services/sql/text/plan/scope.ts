@@ -133,6 +133,8 @@ export interface Planner {
   writes: string | undefined
   slots: number
   readonly subqueries: Map<Subquery, PlannedSubquery>
+  /** For each output whose type is not modelled, what ends the run. */
+  readonly unknownOutputs: Map<string, () => never>
   /** Plans a query within the statement. `types` are given to its columns that have none. */
   query(tree: DataStatement, outer: Scope, types?: readonly Type[]): QueryPlan
 }

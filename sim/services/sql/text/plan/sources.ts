@@ -5,7 +5,7 @@ import type { Running } from '../backend.ts'
 import { raise, unmodelled } from '../errors.ts'
 import { tableNamed } from '../storage/catalog.ts'
 import type { TableDefinition } from '../storage/catalog.ts'
-import { checkUsable } from '../storage/gaps.ts'
+import { refuseTable, wholeGapOf } from '../storage/gaps.ts'
 import { systemView } from '../storage/system-views.ts'
 import type {
   FunctionCall,
@@ -32,7 +32,8 @@ export const useTable = (scope: Scope, name: Relation, mode: number): TableRange
   const { planner } = scope
   if (systemView(name, planner.tree) !== undefined) unmodelled(`a change of ${name.relname}`)
   const table = tableNamed(planner.running as Running, name)
-  checkUsable(planner.running as Running, table, mode)
+  const gap = wholeGapOf(table)
+  if (gap !== undefined) refuseTable(table, gap)
   planner.uses.push({ name, table, mode })
   const range = { name: name.alias?.aliasname ?? name.relname, columns: table.columns, table }
   return scope.addRange(range) as TableRange

@@ -15,6 +15,7 @@ import type { Evaluation, Planner, QueryPlan } from './scope.ts'
 import { planSelect } from './select.ts'
 import { planCombined } from './set-operations.ts'
 import { renamed } from './sources.ts'
+import { checkTypeError } from './unknown-columns.ts'
 
 export interface StatementPlan {
   readonly query: QueryPlan
@@ -98,6 +99,7 @@ export const newPlanner = (running: Running, tree: object, declared: Declared): 
   writes: undefined,
   slots: 0,
   subqueries: new Map(),
+  unknownOutputs: new Map(),
   query: planWithin,
 })
 
@@ -111,6 +113,7 @@ function* planAnew(
     return planWith(planner, tree)
   } catch (error) {
     if (!(error instanceof SqlError)) throw error
+    checkTypeError(planner, error)
     // PostgreSQL locks a table before it looks for its columns, and so waits for an ALTER TABLE that adds them.
     for (const { table, mode } of planner.uses) yield* lockTable(running, table, mode)
     if (isCurrent(running, { planner })) throw error

@@ -5,8 +5,12 @@ import { MODE } from '../../named-locks.ts'
 import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
+import { findColumn } from '../define/names.ts'
+import { indexedColumns } from '../define/stored-terms.ts'
 import { raise } from '../errors.ts'
-import type { Column, TableDefinition } from '../storage/catalog.ts'
+import { passPoint } from '../request-notes.ts'
+import type { Column, TableDefinition, TriggerEvent } from '../storage/catalog.ts'
+import { refuseTable } from '../storage/gaps.ts'
 import { deleteRow, markLocked, writeRow } from '../storage/heap.ts'
 import type { StoredRow } from '../storage/heap.ts'
 import {
@@ -15,7 +19,7 @@ import {
   entryFor,
   findConflict,
   isPlainKey,
-  keyText,
+  raiseConflict,
 } from '../storage/indexes.ts'
 import type { UsableIndex } from '../storage/indexes.ts'
 import { nextNumber } from '../storage/sequences.ts'
@@ -23,12 +27,15 @@ import { noteWrite } from '../storage/serializable.ts'
 import type { Assignment, Modification } from '../syntax/tree.ts'
 import type { Datum } from '../values/types.ts'
 import { assigned, constant, immediate, typed } from './coerce.ts'
-import { planIn } from './expressions.ts'
+import { planIn, planPassed } from './expressions.ts'
 import { planOutputs } from './outputs.ts'
-import { planIndex, rowCondition } from './row-functions.ts'
+import { gapOfIndex, planRowChecks } from './row-checks.ts'
+import { planIndex } from './row-functions.ts'
 import { columnsFrom, columnsOf, NO_ROW, rowOf, Scope, valueAt, valuesOf } from './scope.ts'
 import type { ColumnUse, Evaluation, Planned, Planner, Range, ResultColumn } from './scope.ts'
 import { useTable } from './sources.ts'
+import { planTriggers } from './triggers.ts'
+import type { Fire } from './triggers.ts'
 
 export const defaultOf = (planner: Planner, column: Column): Planned => {
   const { sequence, byDefault, type } = column
@@ -51,7 +58,11 @@ export class Target {
   /** The columns to which a foreign key could refer. */
   readonly keyColumns: readonly string[]
   private readonly scope: Scope
-  private readonly checks
+  /** The indexes whose conflicts ON CONFLICT handles. */
+  arbiters: readonly string[] = []
+  private readonly rowChecks
+  private readonly indexed: readonly string[]
+  private readonly afterTriggers: Partial<Record<TriggerEvent, Fire | undefined>> = {}
   private readonly plannedIndexes
   private returning: readonly Planned[] | undefined
   /** `old` and `new` of RETURNING. */
@@ -64,15 +75,25 @@ export class Target {
     this.range = useTable(scope, relation, MODE.rowExclusive)
     const table = (this.table = this.range.table)
     this.keyColumns = table.uniques.filter(isPlainKey).flatMap(({ columns }) => columns)
-    this.checks = table.checks.map(({ name, term }) => ({
-      name,
-      test: rowCondition(planner, table, term),
-    }))
-    this.plannedIndexes = table.uniques.map((index) => planIndex(planner, table, index))
+    this.rowChecks = planRowChecks(planner, table)
+    this.plannedIndexes = table.uniques
+      .filter((index) => !gapOfIndex(table, index))
+      .map((index) => planIndex(planner, table, index))
+    this.indexed = table.uniques.flatMap((index) => indexedColumns(table, index))
   }
 
   indexes(running: Running): readonly UsableIndex[] {
     return this.plannedIndexes.map((usable) => usable(running))
+  }
+
+  setsKey(list: readonly Assignment[]): boolean {
+    return list.some(({ ResTarget }) => this.keyColumns.includes(ResTarget.name))
+  }
+
+  defaultFor(column: Column): Planned {
+    const { defaultGap, generatedAs } = column
+    if (defaultGap && !generatedAs) refuseTable(this.table, defaultGap)
+    return defaultOf(this.scope.planner, column)
   }
 
   column(name: string): Column {
@@ -86,9 +107,11 @@ export class Target {
   /** Plans SET. Its function returns the new values of the current row. */
   assignments(list: readonly Assignment[]): (evaluation: Evaluation) => Execution<Columns> {
     const { scope, table, range } = this
-    const values = list.map(({ ResTarget: { val } }) =>
-      'SetToDefault' in val ? undefined : planIn(scope, 'UPDATE', val),
-    )
+    const values = list.map(({ ResTarget: { name, val } }) => {
+      if ('SetToDefault' in val) return undefined
+      const isCopy = 'ColumnRef' in val && findColumn(table, name)?.gap
+      return isCopy ? planPassed(scope, val, 'opaque') : planIn(scope, 'UPDATE', val)
+    })
     const set = new Map<string, Planned>()
     for (const [
       at,
@@ -100,15 +123,15 @@ export class Target {
       if (set.has(name)) raise('42601', `multiple assignments to same column "${name}"`)
       if (value !== undefined && column.isGenerated)
         raise('428C9', `column "${name}" can only be updated to DEFAULT`)
-      set.set(
-        name,
-        value === undefined ? defaultOf(scope.planner, column) : assigned(value, column),
-      )
+      set.set(name, value === undefined ? this.defaultFor(column) : assigned(value, column))
     }
     const all = table.columns.map(
-      ({ name, type }) =>
+      ({ name, type, generatedAs }) =>
         set.get(name) ??
-        immediate(type, ({ rows }) => valueAt(rows[range.slot]?.columns ?? {}, name)),
+        immediate(type, ({ rows }) =>
+          // Triggers see NULL in a generated column.
+          generatedAs ? null : valueAt(rows[range.slot]?.columns ?? {}, name),
+        ),
     )
     return function* (evaluation) {
       return columnsFrom(table.columns, yield* valuesOf(evaluation, all))
@@ -144,48 +167,43 @@ export class Target {
     return valuesOf(evaluation, this.returning ?? [])
   }
 
-  /** Checks NOT NULL and CHECK. */
-  check(running: Running, columns: Columns): Columns {
-    const table = this.table.name
-    for (const { name, isRequired } of this.table.columns) {
-      if (!isRequired || Object.hasOwn(columns, name)) continue
-      raise(
-        '23502',
-        `null value in column "${name}" of relation "${table}" violates not-null constraint`,
-        { table, column: name },
-      )
+  /** Plans the triggers and checks of an INSERT or UPDATE. Its function returns the row to write, or undefined if a trigger skips it. */
+  planNewRow(event: 'insert' | 'update', list: readonly Assignment[] = []): Fire {
+    const { scope, table, rowChecks } = this
+    const assigned = list.map(({ ResTarget }) => ResTarget.name)
+    const { before, after } = planTriggers(scope.planner, table, event, assigned)
+    this.afterTriggers[event] = after
+    return function* (evaluation, old, proposed) {
+      const row = before ? yield* before(evaluation, old, proposed) : proposed
+      return row && rowChecks.checked(evaluation.running, old, row)
     }
-    for (const { name, test } of this.checks) {
-      if (test(running, columns) !== 0) continue
-      raise('23514', `new row for relation "${table}" violates check constraint "${name}"`, {
-        table,
-        constraint: name,
-      })
-    }
-    return columns
   }
 
-  raiseDuplicate(index: UsableIndex, columns: Columns): never {
-    const { table } = this
-    return raise('23505', `duplicate key value violates unique constraint "${index.name}"`, {
-      detail: `${keyText(table, index, columns)} already exists.`,
-      table: table.name,
-      constraint: index.name,
-    })
+  /** Its function deletes a row that is locked; false if a trigger skips it. */
+  planDeletion(): (evaluation: Evaluation, row: StoredRow) => Execution<boolean> {
+    const { scope, table, rowChecks } = this
+    const { before, after } = planTriggers(scope.planner, table, 'delete')
+    return function* (evaluation, row) {
+      const { running, changes } = evaluation
+      const old = row.version.columns
+      if (before && !(yield* before(evaluation, old, undefined))) return false
+      rowChecks.checkDeletion(old)
+      noteWrite(running, {
+        table: tableOf(running.state, table.id),
+        key: row.key,
+        isIndexed: false,
+      })
+      deleteRow(running, table, row)
+      changes.push({ table, before: row, after: undefined })
+      if (after) yield* after(evaluation, old, undefined)
+      return true
+    }
   }
 
   /** Whether a transaction has locked this version without changing it. */
   isLocked({ running }: Evaluation, { key, version }: StoredRow): boolean {
     const { locks, lockers } = tableOf(running.state, this.table.id)
     return locks.has(key) && lockers.has(version.header?.tuple ?? 0)
-  }
-
-  /** Deletes a row that is locked. */
-  delete({ running, changes }: Evaluation, row: StoredRow): void {
-    const { table } = this
-    noteWrite(running, { table: tableOf(running.state, table.id), key: row.key, isIndexed: false })
-    deleteRow(running, table, row)
-    changes.push({ table, before: row, after: undefined })
   }
 
   /**
@@ -203,9 +221,11 @@ export class Target {
     const { table } = this
     const stored = tableOf(running.state, table.id)
     const old = before?.version.columns
+    // An exclusion constraint is checked again after any change that needs new entries in the indexes.
     const changed = this.indexes(running).filter(
       (index) =>
         old === undefined ||
+        (index.excludes && this.indexed.some((name) => old[name] !== columns[name])) ||
         entryFor(table, index, old) !== entryFor(table, index, columns) ||
         index.covers(old) !== index.covers(columns),
     )
@@ -217,13 +237,20 @@ export class Target {
     if (wasLocked) markLocked(running, stored, version)
     // While it waits at one index, other sessions already find it in those before.
     for (const index of changed) {
+      if (index.excludes && !this.arbiters.includes(index.name)) {
+        // It adds its entry before it looks for others, so two writers can each wait for the other.
+        addEntries(stored, table, [index], key, columns)
+        yield* passPoint(running, 'lock')
+      }
       const conflict = yield* findConflict(running, table, [index], key, columns)
       // Another transaction may have committed during the wait. A failure to serialize goes before a duplicate.
       noteWrite(running, change)
-      if (conflict !== undefined) this.raiseDuplicate(index, columns)
+      if (conflict !== undefined) raiseConflict(table, index, columns, conflict)
       addEntries(stored, table, [index], key, columns)
     }
     changes.push({ table, before, after: { key, version } })
     rows[this.range.slot] = rowOf({ key, version })
+    const after = this.afterTriggers[old ? 'update' : 'insert']
+    if (after) yield* after(evaluation, old, columns)
   }
 }

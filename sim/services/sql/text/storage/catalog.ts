@@ -26,10 +26,17 @@ export interface Column extends SizedType {
   /** GENERATED ALWAYS: statements must not set it. */
   readonly isGenerated?: boolean
   readonly isIdentity?: boolean
-  /** Its type or its values are unknown. */
+  /** The expression of a generated column. */
+  readonly generatedAs?: Term | undefined
+  /** Its type is not modelled. It keeps the texts that were written to it, and only NULL can be read. */
   readonly gap?: Gap | undefined
+  /** That type may be a domain, which has its own default and constraints. */
+  readonly mayBeDomain?: true | undefined
+  /** A migration has given its rows values that are unknown. */
+  readonly valuesGap?: Gap | undefined
   /** The name of its type, if that is not modelled. */
   readonly writtenType?: string | undefined
+  /** Of its default, or of `generatedAs`. */
   readonly defaultGap?: Gap | undefined
 }
 
@@ -41,18 +48,22 @@ export interface Check {
   readonly gap?: Gap | undefined
 }
 
+/** A unique index, or that of an exclusion constraint. */
 export interface UniqueIndex {
   readonly name: string
   readonly columns: readonly string[]
   /** All its parts, if one is an expression. `columns` is then empty. */
   readonly terms?: readonly Term[]
+  /** Of EXCLUDE: one for each of `terms`. Two rows conflict if all are true. */
+  readonly operators?: readonly string[]
   /** NULLS NOT DISTINCT. */
   readonly nullsAreEqual?: boolean | undefined
   readonly gap?: Gap | undefined
   /** Of a partial index. */
   readonly where?: Term | undefined
   /** Missing if CREATE INDEX has made it. */
-  readonly constraint?: 'PRIMARY KEY' | 'UNIQUE'
+  readonly constraint?: 'PRIMARY KEY' | 'UNIQUE' | 'EXCLUDE'
+  readonly isDeferrable?: true
 }
 
 /** What happens to the rows that refer to a deleted or changed key. */
@@ -69,6 +80,27 @@ export interface ForeignKey extends Omit<Check, 'term'> {
   readonly onUpdate: KeyAction
   /** INITIALLY DEFERRED: it is checked at the commit. */
   readonly isDeferred: boolean
+}
+
+export type TriggerEvent = 'insert' | 'update' | 'delete' | 'truncate'
+
+export interface Trigger {
+  readonly name: string
+  readonly events: readonly TriggerEvent[]
+  /** Of UPDATE OF. */
+  readonly columns?: readonly string[] | undefined
+  readonly isBefore: boolean
+  readonly isForRows: boolean
+  readonly when?: Term | undefined
+  readonly functionName: string
+  /** Missing unless the function is one in PL/pgSQL. */
+  readonly functionId?: string | undefined
+  readonly args: readonly string[]
+  readonly isDisabled?: boolean
+  /** A statement that was not executed may have created or changed it, or its function. */
+  readonly isUncertain?: true
+  /** The migration that has created it. */
+  readonly file?: string | undefined
 }
 
 /** What has a name in a schema, or a schema. `kind` is that of `pg_class.relkind`. */
@@ -92,6 +124,8 @@ export interface TableDefinition extends Named {
   readonly checks: readonly Check[]
   /** Those of which it is the child, the parent or both, in the order of their creation. */
   readonly foreignKeys: readonly ForeignKey[]
+  /** In the order of their names, in which they fire. */
+  readonly triggers?: readonly Trigger[]
   readonly gaps: readonly TableGap[]
   readonly isView?: boolean
   /** It ends with the migrations. */

@@ -4,7 +4,7 @@ import type { ForeignKey, TableDefinition } from './catalog.ts'
 
 export interface ListedConstraint {
   readonly name: string
-  readonly type: 'PRIMARY KEY' | 'UNIQUE' | 'FOREIGN KEY' | 'CHECK' | 'NOT NULL'
+  readonly type: 'PRIMARY KEY' | 'UNIQUE' | 'EXCLUDE' | 'FOREIGN KEY' | 'CHECK' | 'NOT NULL'
   readonly columns?: readonly string[]
   readonly parent?: string
   readonly isUnchecked?: boolean | undefined

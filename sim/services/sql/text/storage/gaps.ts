@@ -1,9 +1,7 @@
-/** What a table has that is not modelled. The table can be defined, but its use ends the run. */
+/** What a table has that is not modelled. The table can be defined, but a statement that such a gap can affect ends the run. */
 
-import { MODE } from '../../named-locks.ts'
-import type { Running } from '../backend.ts'
 import { Unmodelled } from '../errors.ts'
-import type { TableDefinition } from './catalog.ts'
+import type { Column, TableDefinition } from './catalog.ts'
 
 export interface Gap {
   /** Completes "a table with …". */
@@ -12,13 +10,13 @@ export interface Gap {
   readonly file?: string | undefined
 }
 
-/** A gap that belongs to no column or constraint. */
+/** A gap that belongs to no column, constraint or trigger. */
 export interface TableGap extends Gap {
   /** `rows`: its rows are unknown. `shape`: its definition is, too. */
-  readonly kind: 'rows' | 'shape' | 'trigger' | 'rule' | 'policy' | 'row security' | 'partitions'
-  /** Of a trigger, rule or policy. */
+  readonly kind: 'rows' | 'shape' | 'rule' | 'partitions'
+  /** Of a rule. */
   readonly name?: string
-  /** The outline of the statement that has created a trigger, rule or view. */
+  /** The outline of the statement that has created a rule or view. */
   readonly outline?: string
   /** Of `shape`: the table is known to have no rows. */
   readonly isEmpty?: boolean
@@ -30,36 +28,39 @@ export const hasUnknownShape = ({ gaps }: TableDefinition): boolean =>
 export const unknownRows = ({ gaps }: TableDefinition): Gap | undefined =>
   gaps.find(({ kind, isEmpty }) => kind === 'rows' || (kind === 'shape' && isEmpty !== true))
 
-/** The first reason why a table cannot be used. */
-const gapOf = ({
-  id,
-  gaps,
-  columns,
-  uniques,
-  checks,
-  foreignKeys,
-}: TableDefinition): Gap | undefined =>
-  gaps.find(({ kind }) => kind !== 'rows') ??
-  [...columns, ...uniques, ...checks, ...foreignKeys.filter(({ child }) => child === id)].find(
-    ({ gap }) => gap,
-  )?.gap ??
-  columns.find(({ defaultGap }) => defaultGap)?.defaultGap ??
-  gaps[0]
+export const unknownValues = ({ valuesGap, generatedAs, defaultGap }: Column): Gap | undefined =>
+  valuesGap ?? (generatedAs && defaultGap)
 
-const wayAround = (gap: Gap): string => {
-  if ('kind' in gap && gap.kind === 'rows')
-    return '. If the lock needs none of its rows, TRUNCATE it in `tables`'
-  return gap.what.includes(' DO ')
-    ? '. Name a file with the output of `pg_dump --schema-only` in `migrations` instead'
-    : ''
+/** The gap that affects every statement. */
+export const wholeGapOf = ({ gaps }: TableDefinition): TableGap | undefined =>
+  gaps.find(({ kind }) => kind === 'shape' || kind === 'partitions') ??
+  gaps.find(({ kind }) => kind === 'rows')
+
+/** Whether the loader has lost track of a migration, so that a dump of the real database would remove a gap. */
+export const needsDump = (table: TableDefinition): boolean => {
+  const { isView, gaps, columns, triggers = [] } = table
+  const staysInDump = ({ kind, what }: TableGap): boolean =>
+    kind !== 'rows' && /PARTITION|INHERIT/.test(what)
+  if (isView === true || gaps.some(staysInDump)) return false
+  return [
+    ...gaps.filter(({ kind }) => kind !== 'rule'),
+    ...columns.flatMap(({ valuesGap }) => valuesGap ?? []),
+    ...triggers.filter(({ isUncertain }) => isUncertain),
+  ].some(({ file }) => file !== undefined)
 }
 
+export const gapText = ({ what, file }: Gap): string =>
+  file === undefined ? what : `${what} (from ${file})`
+
 export class UnusableTable extends Unmodelled {
+  readonly table: TableDefinition
   readonly gap: Gap
 
-  constructor({ id, isView }: TableDefinition, gap: Gap) {
+  constructor(table: TableDefinition, gap: Gap, advice = '') {
+    const { id, isView } = table
     const what = isView ? `the view "${id}"` : `the table "${id}" with ${gap.what}`
-    super(gap.file === undefined ? what : `${what} (from ${gap.file})`, undefined, wayAround(gap))
+    super(gapText({ ...gap, what }), undefined, advice)
+    this.table = table
     this.gap = gap
   }
 }
@@ -70,11 +71,6 @@ export const refuseTable = (table: TableDefinition, gap: Gap): never => {
 
 /** Whether the stored rows are those that a real server has. */
 export const isReadable = (table: TableDefinition): boolean =>
-  !hasUnknownShape(table) && !unknownRows(table) && table.columns.every(({ gap }) => !gap)
-
-/** Ends the run if a table has a gap. A migration may still read it, so that the gap does not spread to the tables that it fills. */
-export const checkUsable = ({ backend }: Running, table: TableDefinition, mode: number): void => {
-  const gap = gapOf(table)
-  if (gap === undefined || (backend.loading && mode <= MODE.rowShare && isReadable(table))) return
-  refuseTable(table, gap)
-}
+  !hasUnknownShape(table) &&
+  !unknownRows(table) &&
+  table.columns.every((column) => !column.gap && !unknownValues(column))

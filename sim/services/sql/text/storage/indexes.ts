@@ -1,4 +1,4 @@
-/** Unique indexes: which rows have, had or are about to have the same values as a new one (manual, index-unique-checks). */
+/** Unique indexes and exclusion constraints: which rows have, had or are about to have values that conflict with new ones (execIndexing.c). */
 
 import type { Table, Version } from '../../memory.ts'
 import { waitForEndOf } from '../../postgres.ts'
@@ -6,7 +6,7 @@ import { newestOf } from '../../rows.ts'
 import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
-import { raiseFor } from '../errors.ts'
+import { raise, raiseFor } from '../errors.ts'
 import { hashKeyOf, textOf } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
 import type { TableDefinition, UniqueIndex } from './catalog.ts'
@@ -25,6 +25,8 @@ interface KeyPart {
 export interface UsableIndex extends UniqueIndex {
   covers(columns: Columns): boolean
   readonly compute: ((columns: Columns) => readonly KeyPart[]) | undefined
+  /** Of an exclusion constraint. */
+  readonly excludes: ((one: Columns, other: Columns) => boolean) | undefined
 }
 
 type Index = UniqueIndex & Partial<UsableIndex>
@@ -44,7 +46,7 @@ const partsOf = (definition: TableDefinition, index: Index, columns: Columns): r
     value: columns[name] ?? null,
   }))
 
-/** The entry of a row in an index; undefined if a value is NULL, which equals nothing. */
+/** The entry of a row in an index; undefined if a value is NULL, which equals nothing. It has only the parts that must be equal. */
 export const entryFor = (
   definition: TableDefinition,
   index: Index,
@@ -52,9 +54,10 @@ export const entryFor = (
 ): string | undefined => {
   // An expression may fail for a row that the index leaves out.
   if (columns === undefined || (index.terms && index.covers?.(columns) !== true)) return undefined
-  const values = partsOf(definition, index, columns).map(({ type, value }) =>
-    value === null ? null : hashKeyOf(type, value),
-  )
+  const values = partsOf(definition, index, columns).map(({ type, value }, at) => {
+    if (value === null) return null
+    return (index.operators?.[at] ?? '=') === '=' ? hashKeyOf(type, value) : ''
+  })
   return values.includes(null) && !index.nullsAreEqual
     ? undefined
     : JSON.stringify([index.name, ...values])
@@ -126,7 +129,10 @@ export function* findConflict(
     const entry = entryFor(definition, index, columns)
     if (entry === undefined || !index.covers(columns)) continue
     const isSame = (other: Columns | undefined): boolean =>
-      other !== undefined && entryFor(definition, index, other) === entry && index.covers(other)
+      other !== undefined &&
+      entryFor(definition, index, other) === entry &&
+      index.covers(other) &&
+      index.excludes?.(other, columns) !== false
     for (const key of entriesOf(table, definition, indexes).get(entry) ?? []) {
       if (key === own) continue
       const version = newestOf(table, key, session)
@@ -152,4 +158,24 @@ export const keyText = (
   const parts = partsOf(definition, index, columns)
   const values = parts.map(({ type, value }) => (value === null ? 'null' : textOf(type, value)))
   return `Key (${parts.map(({ name }) => name).join(', ')})=(${values.join(', ')})`
+}
+
+/** Fails a write because of the row that `findConflict` has found. */
+export const raiseConflict = (
+  table: TableDefinition,
+  index: UsableIndex,
+  columns: Columns,
+  other: StoredRow,
+): never => {
+  const [key, names] = [
+    keyText(table, index, columns),
+    { table: table.name, constraint: index.name },
+  ]
+  if (index.excludes === undefined) {
+    const text = `duplicate key value violates unique constraint "${index.name}"`
+    return raise('23505', text, { detail: `${key} already exists.`, ...names })
+  }
+  const existing = keyText(table, index, other.version.columns).replace('Key', 'existing key')
+  const text = `conflicting key value violates exclusion constraint "${index.name}"`
+  return raise('23P01', text, { detail: `${key} conflicts with ${existing}.`, ...names })
 }

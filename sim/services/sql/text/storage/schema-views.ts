@@ -75,10 +75,12 @@ export const SCHEMA_VIEWS = {
   'information_schema.table_constraints': viewOf(
     { ...OF_CONSTRAINT, constraint_type: 'varchar' },
     perTable((table) =>
-      constraintsOf(table).map(({ name, type }) => ({
-        constraint_name: name,
-        constraint_type: type === 'NOT NULL' ? 'CHECK' : type,
-      })),
+      constraintsOf(table)
+        .filter(({ type }) => type !== 'EXCLUDE')
+        .map(({ name, type }) => ({
+          constraint_name: name,
+          constraint_type: type === 'NOT NULL' ? 'CHECK' : type,
+        })),
     ),
   ),
   'information_schema.key_column_usage': viewOf(
@@ -125,6 +127,12 @@ export const SCHEMA_VIEWS = {
           relkind: isTable(named) && named.isView ? 'v' : named.kind,
         })),
   ),
+  'pg_catalog.pg_trigger': viewOf(
+    { tgname: 'name', tgrelid: 'oid' },
+    perTable((table) =>
+      (table.triggers ?? []).map(({ name }) => ({ tgname: name, tgrelid: oidOf(table) })),
+    ),
+  ),
   'pg_catalog.pg_constraint': viewOf(
     {
       conname: 'name',
@@ -138,7 +146,7 @@ export const SCHEMA_VIEWS = {
       constraintsOf(table).map(({ name, type, isUnchecked, parent }) => ({
         conname: name,
         connamespace: schemaOid(table.schema),
-        contype: type.charAt(0).toLowerCase(),
+        contype: type === 'EXCLUDE' ? 'x' : type.charAt(0).toLowerCase(),
         convalidated: Number(!isUnchecked),
         conrelid: oidOf(table),
         confrelid: parent === undefined ? 0 : oidFor(parent),

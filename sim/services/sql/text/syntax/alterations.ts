@@ -65,6 +65,11 @@ const OF_COLUMN: Rules<[name: string]> = {
     def: { Constraint: identity(reader) ?? reader.fail() },
   }),
   'drop identity': (reader, name) => ({ subtype: 'AT_DropIdentity', name, ...ifExists(reader) }),
+  'drop expression': (reader, name) => ({
+    subtype: 'AT_DropExpression',
+    name,
+    ...ifExists(reader),
+  }),
   'set statistics': (reader, name) => ({
     subtype: 'AT_SetStatistics',
     name,
@@ -83,6 +88,10 @@ const dropped = (reader: SqlReader) => ({
   name: reader.name(),
   behavior: behaviour(reader),
 })
+
+/** ALL also stands for the triggers of foreign keys. */
+const triggerName = (reader: SqlReader): string =>
+  reader.sees('all') ? reader.refuse('DISABLE or ENABLE TRIGGER ALL') : reader.name()
 
 const OF_TABLE: Rules<[]> = {
   add(reader) {
@@ -116,6 +125,12 @@ const OF_TABLE: Rules<[]> = {
     return { subtype: 'AT_SetIdentity', name, def: { List: { items } } }
   },
   'validate constraint': (reader) => ({ subtype: 'AT_ValidateConstraint', name: reader.name() }),
+  'enable trigger user': () => ({ subtype: 'AT_EnableTrigUser' }),
+  'disable trigger user': () => ({ subtype: 'AT_DisableTrigUser' }),
+  'enable trigger': (reader) => ({ subtype: 'AT_EnableTrig', name: triggerName(reader) }),
+  'disable trigger': (reader) => ({ subtype: 'AT_DisableTrig', name: triggerName(reader) }),
+  'enable always trigger': (reader) => ({ subtype: 'AT_EnableAlwaysTrig', name: reader.name() }),
+  'enable replica trigger': (reader) => ({ subtype: 'AT_EnableReplicaTrig', name: reader.name() }),
   'set logged': () => ({ subtype: 'AT_SetLogged' }),
   'set unlogged': () => ({ subtype: 'AT_SetUnLogged' }),
   'enable row level security': () => ({ subtype: 'AT_EnableRowSecurity' }),

@@ -1,6 +1,6 @@
 /** The part of `tree.ts` for the statements that define tables, indexes and sequences. */
 
-import type { Listed, Relation, SortBy, Term, TypeName, Unread, Word } from './tree.ts'
+import type { Listed, Relation, SetVariable, SortBy, Term, TypeName, Unread, Word } from './tree.ts'
 
 /** `inh` is missing after ONLY, which changes nothing for a table without children. `u` is for UNLOGGED. */
 export interface DefinedRelation extends Pick<Relation, 'schemaname' | 'relname'> {
@@ -14,6 +14,7 @@ export interface OptionValue extends Partial<Word & Listed<Word>> {
   readonly Float?: { readonly fval: string }
   readonly Boolean?: { readonly boolval: boolean }
   readonly TypeName?: TypeName
+  readonly VariableSetStmt?: SetVariable
 }
 
 /** An option of a sequence or an extension, or a parameter of storage. */
@@ -39,7 +40,7 @@ export interface Timing {
 export interface Constraint extends Timing {
   readonly contype:
     | `CONSTR_${'NULL' | 'NOTNULL' | 'DEFAULT' | 'IDENTITY' | 'GENERATED'}`
-    | `CONSTR_${'CHECK' | 'PRIMARY' | 'UNIQUE' | 'FOREIGN'}`
+    | `CONSTR_${'CHECK' | 'PRIMARY' | 'UNIQUE' | 'FOREIGN' | 'EXCLUSION'}`
     | `CONSTR_ATTR_${'DEFERRABLE' | 'NOT_DEFERRABLE' | 'DEFERRED' | 'IMMEDIATE'}`
   readonly conname?: string
   /** Of DEFAULT, CHECK and a generated column. */
@@ -48,6 +49,12 @@ export interface Constraint extends Timing {
   readonly keys?: readonly Word[]
   readonly including?: readonly Word[]
   readonly nulls_not_distinct?: true
+  /** The parts of EXCLUDE, each with its operator. */
+  readonly exclusions?: readonly {
+    readonly List: { readonly items: readonly [IndexColumn, Listed<Word>] }
+  }[]
+  readonly access_method?: string
+  readonly where_clause?: Term
   /** USING INDEX. */
   readonly indexname?: string
   /** Of an identity or an index. */
@@ -120,13 +127,30 @@ export interface CreateIndex {
   readonly if_not_exists?: true
 }
 
+export interface CreateTrigger extends Timing {
+  readonly replace?: true
+  readonly isconstraint?: true
+  readonly trigname: string
+  /** Missing for AFTER. */
+  readonly timing?: number
+  readonly events: number
+  /** Of UPDATE OF. */
+  readonly columns?: readonly Word[]
+  readonly relation: Relation
+  readonly transitionRels?: readonly object[]
+  readonly row?: true
+  readonly whenClause?: Term
+  readonly funcname: readonly Word[]
+  readonly args?: readonly Word[]
+}
+
 export interface Role {
   readonly roletype: `ROLESPEC_${'CSTRING' | 'CURRENT_USER'}`
   readonly rolename?: string
 }
 
 interface OfPart {
-  /** Of a column or a constraint. */
+  /** Of a column, a constraint or a trigger. */
   readonly name: string
 }
 
@@ -156,6 +180,13 @@ export interface Alterations {
   }
   readonly AT_ValidateConstraint: OfPart
   readonly AT_DropConstraint: OfPart
+  readonly AT_DropExpression: OfPart
+  readonly AT_EnableTrig: OfPart
+  readonly AT_EnableAlwaysTrig: OfPart
+  readonly AT_EnableReplicaTrig: OfPart
+  readonly AT_DisableTrig: OfPart
+  readonly AT_EnableTrigUser: object
+  readonly AT_DisableTrigUser: object
   readonly AT_SetLogged: object
   readonly AT_SetUnLogged: object
   readonly AT_EnableRowSecurity: object
@@ -191,7 +222,7 @@ export interface Altered {
 }
 
 export interface RenameRelation extends Altered {
-  readonly renameType: RelationType | 'OBJECT_COLUMN' | 'OBJECT_TABCONSTRAINT'
+  readonly renameType: RelationType | 'OBJECT_COLUMN' | 'OBJECT_TABCONSTRAINT' | 'OBJECT_TRIGGER'
   /** The second is the JSON for none. */
   readonly relationType: 'OBJECT_TABLE' | 'OBJECT_ACCESS_METHOD'
   readonly subname?: string
@@ -227,6 +258,14 @@ interface OfSequence {
 export interface Definitions {
   readonly CreateStmt: CreateTable
   readonly IndexStmt: CreateIndex
+  readonly CreateTrigStmt: CreateTrigger
+  /** Only for the function of a trigger in PL/pgSQL. */
+  readonly CreateFunctionStmt: {
+    readonly replace?: true
+    readonly funcname: readonly Word[]
+    readonly returnType: TypeName
+    readonly options: readonly Option[]
+  }
   readonly CreateSeqStmt: OfSequence & { readonly if_not_exists?: true }
   readonly AlterSeqStmt: OfSequence & { readonly missing_ok?: true }
   readonly CreateSchemaStmt: {
@@ -257,7 +296,7 @@ export interface Definitions {
   }
   readonly DropStmt: {
     readonly objects: readonly ObjectName[]
-    readonly removeType: ObjectType
+    readonly removeType: ObjectType | 'OBJECT_TRIGGER'
     readonly behavior: Behaviour
     readonly missing_ok?: true
     readonly concurrent?: true

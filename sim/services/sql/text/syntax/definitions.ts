@@ -21,6 +21,7 @@ import { indexColumn } from './queries.ts'
 import type { SqlReader } from './reader.ts'
 import { nullsNotDistinct, storedTerm, tableElement } from './table-elements.ts'
 import type { Tree } from './tree.ts'
+import { functionCreation, triggerCreation } from './triggers.ts'
 import { typeName } from './type-names.ts'
 
 const table = (reader: SqlReader, relpersistence: 'p' | 'u'): Tree => {
@@ -130,10 +131,30 @@ export const DEFINITIONS: Readonly<Record<string, (reader: SqlReader) => Tree>> 
   }),
   'create type': enumCreation,
   'alter type': enumAlteration,
+  'create function': (reader) => functionCreation(reader, false),
+  'create or replace function': (reader) => functionCreation(reader, true),
+  'create trigger': (reader) => triggerCreation(reader, {}),
+  'create or replace trigger': (reader) => triggerCreation(reader, { replace: true }),
+  'create constraint trigger': (reader) => triggerCreation(reader, { isconstraint: true }),
   create: (reader) => reader.fail(),
   'alter table': (reader) => alteration(reader, 'OBJECT_TABLE'),
   'alter index': (reader) => alteration(reader, 'OBJECT_INDEX'),
   'alter sequence': (reader) => alteration(reader, 'OBJECT_SEQUENCE'),
+  'alter trigger'(reader) {
+    const subname = reader.name()
+    reader.expect('on')
+    const head = { renameType: 'OBJECT_TRIGGER', subname, relation: relation(reader) } as const
+    reader.expect('rename', 'to')
+    const rest = { relationType: 'OBJECT_ACCESS_METHOD', behavior: 'DROP_RESTRICT' } as const
+    return { RenameStmt: { ...head, ...rest, newname: reader.name() } }
+  },
+  'drop trigger'(reader) {
+    const head = { removeType: 'OBJECT_TRIGGER', ...ifExists(reader) } as const
+    const name = reader.name()
+    reader.expect('on')
+    const objects = [{ List: { items: wordsOf(...reader.qualifiedName(), name) } }]
+    return { DropStmt: { ...head, objects, behavior: behaviour(reader) } }
+  },
   drop(reader) {
     const removeType = objectType(reader) ?? reader.fail()
     return {

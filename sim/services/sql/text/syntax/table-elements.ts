@@ -9,8 +9,8 @@ import type {
   Timing,
 } from './definition-tree.ts'
 import { setOf } from './keywords.ts'
-import { field, relation } from './nodes.ts'
-import { defaultValue, expression } from './queries.ts'
+import { field, relation, wordsOf } from './nodes.ts'
+import { defaultValue, expression, indexColumn } from './queries.ts'
 import type { SqlReader } from './reader.ts'
 import type { Term } from './tree.ts'
 import { typeName } from './type-names.ts'
@@ -123,6 +123,33 @@ const withValidity = (reader: SqlReader, constraint: Constraint): Constraint => 
   return reader.take('not', 'valid') ? { ...rest, skip_validation: true } : constraint
 }
 
+/** pg_dump writes the operator of an extension as `OPERATOR(public.=)`. */
+const operatorName = (reader: SqlReader): readonly string[] => {
+  if (!reader.take('operator', '(')) return [reader.text('operator')]
+  const schema = reader.name()
+  reader.expect('.')
+  const name = reader.text('operator')
+  reader.expect(')')
+  return [schema, name]
+}
+
+const exclusion = (reader: SqlReader): Constraint => {
+  reader.expect('exclude')
+  return {
+    contype: 'CONSTR_EXCLUSION',
+    access_method: reader.take('using') ? reader.name() : 'btree',
+    exclusions: reader.listInParentheses(() => {
+      const part = indexColumn(reader)
+      reader.expect('with')
+      return { List: { items: [part, { List: { items: wordsOf(...operatorName(reader)) } }] } }
+    }),
+    ...field('including', reader.take('include') && columnNames(reader)),
+    ...withStorage(reader),
+    ...field('where_clause', reader.take('where') && reader.inParentheses(storedTerm)),
+    ...timing(reader),
+  }
+}
+
 const ofTable = (reader: SqlReader): Constraint | undefined => {
   if (reader.take('foreign', 'key'))
     return withValidity(reader, {
@@ -130,9 +157,11 @@ const ofTable = (reader: SqlReader): Constraint | undefined => {
       ...references(reader),
       ...timing(reader),
     })
-  // It is kept as a check that nobody can evaluate.
-  if (reader.sees('exclude', 'using') || reader.sees('exclude', '('))
-    return { contype: 'CONSTR_CHECK', raw_expr: reader.orUnread(() => reader.refuse('EXCLUDE')) }
+  if (reader.sees('exclude', 'using') || reader.sees('exclude', '(')) {
+    const found = reader.orUnread(exclusion)
+    // One that cannot be read is kept as a check that nobody can evaluate.
+    return 'Unread' in found ? { contype: 'CONSTR_CHECK', raw_expr: found } : found
+  }
   const key = keyKind(reader)
   if (key === undefined) {
     const found = check(reader)
