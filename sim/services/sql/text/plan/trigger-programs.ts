@@ -183,7 +183,10 @@ export class TriggerProgram {
     const column = (columns.find((each) => each.name === name) ?? unmodelled(name)) as Column
     if (column.gap ?? unknownValues(column)) unmodelled(name)
     const planned = assigned(this.value(term), { ...column, sizes: column.sizes ?? [] })
+    const isDeclared = first !== 'old' && first !== 'new'
     return function* (evaluation) {
+      if (isDeclared && evaluation.rows[slot] === NO_RECORD)
+        raise('55000', `record "${first}" is not assigned yet`)
       const value = yield* planned.get(evaluation)
       const { [name]: _, ...others } = evaluation.rows[slot]?.columns ?? {}
       evaluation.rows[slot] = { columns: value === null ? others : { ...others, [name]: value } }

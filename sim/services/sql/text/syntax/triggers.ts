@@ -56,13 +56,24 @@ export const triggerCreation = (
 ): Tree => {
   const trigname = reader.name()
   const when = reader.choose({ before: BEFORE, after: 0, 'instead of': 64 }) ?? reader.fail()
+  if (kind.isconstraint && when !== 0) reader.fail()
   const head = { ...kind, trigname, ...field('timing', when || undefined), ...events(reader) }
   reader.expect('on')
   const clauses = {
     relation: relation(reader),
     ...(kind.isconstraint && timing(reader)),
-    ...field('transitionRels', reader.take('referencing') && reader.repeat(transition)),
-    ...field('row', forRows(reader)),
+    ...field(
+      'transitionRels',
+      !kind.isconstraint &&
+        reader.take('referencing') && [
+          transition(reader) ?? reader.fail(),
+          ...reader.repeat(transition),
+        ],
+    ),
+    ...field(
+      'row',
+      kind.isconstraint ? reader.take('for', 'each', 'row') || reader.fail() : forRows(reader),
+    ),
     ...field('whenClause', reader.take('when') && reader.inParentheses(storedTerm)),
   }
   if (!reader.take('execute', 'function')) reader.expect('execute', 'procedure')
