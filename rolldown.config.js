@@ -197,10 +197,19 @@ const core = (name, alias) =>
 /** The environment of simulated processes, evaluated in a realm of its own. Parts that few programs need have files of their own. */
 const builtins = defineConfig({
   input: Object.fromEntries(
-    ['index', 'dns', 'fetch', 'fs', 'http', 'net', 'stream', 'tls', 'web', 'zlib'].map((name) => [
-      name,
-      `dist/runs/user-code/node/builtins/${name}.js`,
-    ]),
+    [
+      'index',
+      'dns',
+      'fetch',
+      'fs',
+      'http',
+      'net',
+      'prisma/engine',
+      'stream',
+      'tls',
+      'web',
+      'zlib',
+    ].map((name) => [name, `dist/runs/user-code/node/builtins/${name}.js`]),
   ),
   platform: 'node',
   plugins: [licences],

@@ -132,6 +132,10 @@ export interface HostFunctions {
   part(file: string): Readonly<Record<string, unknown>>
   /** Ends the run with an error that names the call, even if the program catches it. */
   refuse(name: string, refusal: Refusal): never
+  /** The same for the package with this real file. `problem` completes "the package x …". */
+  refusePackage(file: string, problem: string): never
+  /** Notes that the running job begins to wait at a pool, all of whose connections are in use. */
+  waitForPool(size: number, isWaiting: () => boolean): void
   /** Whether a file belongs to the project or to a loaded package. If so, it is recorded as read. */
   isOfProject(file: string): boolean
   /** Notes that the running program has read this file of variables, whose values must be masked. */

@@ -9,14 +9,13 @@ import { createContext, Script } from 'node:vm'
 import { instantIn, timeZoneNamed } from '#sim'
 import type { Caller, Origin } from '#sim'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
-import { endRun, refuse, watchPromises } from '../traps/traps.ts'
+import { watchPromises } from '../traps/traps.ts'
 import { CallRecorder } from './call-recorder.ts'
 import { ActivityLog } from './activity-log.ts'
 import type { KeptModules } from './loader/kept-modules.ts'
 import type { DescribeWait, Jobs } from './jobs.ts'
 import { Links } from './links.ts'
 import { Modules } from './loader/modules.ts'
-import { backendRefusal } from './other-backends.ts'
 import { OwnGlobals } from './own-globals.ts'
 import type { Owner } from './own-globals.ts'
 import type {
@@ -30,7 +29,9 @@ import type {
 } from './outside.ts'
 import { Patcher } from './patches/library-patch.ts'
 import type { ClientLibraries } from './patches/library-patch.ts'
-import { lineOfProgram, packagesOnStack } from './source-line.ts'
+import { fullPool } from './patches/postgres-attribution.ts'
+import { Refusals } from './refusals.ts'
+import { packagesOnStack } from './source-line.ts'
 import type { SourceLine } from './source-line.ts'
 
 /** The client for which code runs. Timers and promises continue in the frame in which they were created. */
@@ -109,6 +110,7 @@ export class Realm {
   readonly inside: Inside
   readonly modules: Modules
   readonly patches: Patcher
+  readonly refusals: Refusals
   /** Whether code has ended a run by using a backend that is not simulated. */
   usedOtherBackend = false
   /** Whether errors have lines, to explain why a module does not load. */
@@ -211,6 +213,7 @@ export class Realm {
       loaded: (file) => this.own.loaded(file),
       forgotten: (file) => this.own.forget(file),
     })
+    this.refusals = new Refusals(this)
     const parts = new Map<string, object>()
     /** Loaded on first use. */
     const partNamed = (name: string): object => {
@@ -229,14 +232,10 @@ export class Realm {
     const host: HostFunctions = {
       builtin: (name) => require(`node:${name}`) as never,
       part: (name) => partNamed(name) as Record<string, unknown>,
-      refuse: (name, refusal) => {
-        const isLoaded = (file: string): boolean => this.modules.isLoaded(file)
-        const message = backendRefusal(name, packagesOnStack(isLoaded))
-        this.usedOtherBackend ||= message !== undefined
-        return message === undefined
-          ? refuse({ name, ...refusal }, lineOfProgram(isLoaded))
-          : endRun(name, message)
-      },
+      refuse: (name, refusal) => this.refusals.call(name, refusal),
+      refusePackage: (file, problem) => this.refusals.package(file, problem),
+      waitForPool: (size, isWaiting) =>
+        this.beginWait(() => (isWaiting() ? fullPool(size) : undefined)),
       isOfProject: (path) => this.modules.isOfProject(path),
       readEnvFile: (file) => this.modules.secrets.addEnvFile(file),
       context: () => this.frame ?? {},

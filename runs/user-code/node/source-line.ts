@@ -135,12 +135,16 @@ export const lineOfProgram = (isOfProgram: (file: string) => boolean): string | 
   return found && `${found.file}, line ${found.line}`
 }
 
-/** The packages of a program on the current stack, the innermost first. */
-export const packagesOnStack = (isOfProgram: (file: string) => boolean): readonly string[] =>
+/** The files of a program on the current stack, the innermost first. */
+export const filesOnStack = (isOfProgram: (file: string) => boolean): readonly string[] =>
   framesNow().flatMap((frame) => {
     const file = fileOf(frame)
-    return file !== undefined && isOfProgram(file) ? (packageWith(file) ?? []) : []
+    return file !== undefined && isOfProgram(file) ? file : []
   })
+
+/** The same for its packages. */
+export const packagesOnStack = (isOfProgram: (file: string) => boolean): readonly string[] =>
+  filesOnStack(isOfProgram).flatMap((file) => packageWith(file) ?? [])
 
 const builtInLine = (frames: Frames): string | undefined => {
   for (const frame of frames) {

@@ -5,15 +5,14 @@ import type { AnyLock } from '#algorithms'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 import { createRealLock } from '../../../runs/commands/new/real/create-real.ts'
 import type { RealLockRequest } from '../../../runs/commands/new/real/create-real.ts'
-import { writeJobModule } from '../../../runs/commands/new/real/job/write-job-module.ts'
-import { writeModule } from '../../../runs/commands/new/real/search/write-module.ts'
+import { searchModule } from '../../../runs/commands/new/real/module-task.ts'
 
 /** What the command reports, the text of its module, and a function that loads it. */
 export const newModule = async (
   request: Pick<RealLockRequest, 'what'> & Partial<RealLockRequest>,
 ) => {
   const made = await createRealLock({ javascript: false, ...request }, async (target) =>
-    target.isJob ? writeJobModule(target) : writeModule(target),
+    searchModule(target),
   )
   const load = async () => (await loadAlgorithms([made.file]))[0] as AnyLock
   return { ...made, text: readFileSync(made.file, 'utf8'), load }

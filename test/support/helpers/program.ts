@@ -20,11 +20,12 @@ export interface Simulated {
   readonly result: RunResult
 }
 
-/** Calls the function `acquire` of a module once in a simulated process. */
+/** Calls the function `acquire` of a module once in a simulated process. With `tables`, it has PostgreSQL at the host `db`. */
 export const simulate = (
   file: string,
   horizonMs = 20_000,
   faults: readonly object[] = [],
+  tables = '',
 ): Simulated => {
   const lines: string[] = []
   const deaths: string[] = []
@@ -37,8 +38,8 @@ export const simulate = (
     backends,
     settings: undefined,
     functions: new Set(['acquire', 'release']),
-    endpoints: { redis: REDIS, sql: [] },
-    tables: '',
+    endpoints: { redis: REDIS, sql: tables === '' ? [] : ['db:5432'] },
+    tables,
     place: keyPlace({ key: 'none', endpoints: REDIS, voters: 1 }),
     leaseMs: Infinity,
     renews: false,

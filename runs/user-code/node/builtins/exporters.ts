@@ -1,7 +1,7 @@
-/** Replacements for packages that export logs and traces with threads, gRPC or native code. */
+/** Replacements for packages that export logs and traces with threads, gRPC or native code, and for the native engine of Prisma. */
 
 import { deaf } from './dgram.ts'
-import { eachOwn, outside } from './environment.ts'
+import { eachOwn, host, outside } from './environment.ts'
 import { EventEmitter } from './events.ts'
 import { makeStub } from './stub.ts'
 
@@ -47,6 +47,7 @@ const grpcExporters = (): unknown => {
 const AGENTS = ['dd-trace', 'dd-trace/init', 'newrelic', '@sentry/profiling-node']
 
 const REPLACEMENTS = new Map<string, () => unknown>([
+  ['locksim:prisma', () => host.part('prisma/engine')],
   ['thread-stream', eachOwn(threadStream)],
   ...['trace', 'metrics', 'logs'].map(
     (kind) => [`@opentelemetry/exporter-${kind}-otlp-grpc`, eachOwn(grpcExporters)] as const,

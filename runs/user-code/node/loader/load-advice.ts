@@ -41,6 +41,9 @@ export const ownImportIn = (imports: readonly FailedImport[]): FailedImport | un
 export const mockKeyOf = ({ id, from }: FailedImport, module: string): string =>
   isPath(id) ? relativeReference(resolve(dirname(from), id), dirname(module)) : id
 
+/** The errors for calls that were refused inside of a package. They have this advice already. */
+export const packageRefusals = new WeakSet<object>()
+
 /** The advice to replace an import. What the module itself imports is most likely the lock or its client. */
 export const mockAdvice = (failed: FailedImport | undefined, module: string): string => {
   if (failed === undefined || failed.from === module) return ''

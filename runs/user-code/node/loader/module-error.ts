@@ -8,7 +8,7 @@ import type { Loading } from '../builtins/loading.ts'
 import { SettingsError } from './early-settings.ts'
 import type { FailedImport } from './failed-imports.ts'
 import { importsIn } from './imports-in.ts'
-import { envAdvice, mockAdvice, ownImportIn } from './load-advice.ts'
+import { envAdvice, mockAdvice, ownImportIn, packageRefusals } from './load-advice.ts'
 import { isPackageFile, packageNameOf } from './package-file.ts'
 import { findImport, isPath } from './resolve-import.ts'
 import { configsFor } from './project-config.ts'
@@ -106,7 +106,8 @@ export const moduleError = (
   const shown = ({ file: other, line }: Place): string =>
     `${other === file ? path : other}${line === undefined ? '' : `, line ${line}`}`
   const failed = ownImportIn(imports)
-  const mock = failure?.isNeeded === true ? '' : mockAdvice(failed, file)
+  const advice = failure?.isNeeded === true ? '' : mockAdvice(failed, file)
+  const mock = packageRefusals.has(error as object) ? '' : advice
   const output = oneLine(printed.join(' '))
   const adviceFor = (text: string): string =>
     (failure === undefined || error instanceof SimulationError

@@ -25,6 +25,7 @@ import type { KeptImport, KeptModules } from './kept-modules.ts'
 import { ModuleFiles } from './module-files.ts'
 import type { ModuleFile } from './module-files.ts'
 import type { PackageSurvey } from './package-survey.ts'
+import { originalRuntime } from './prisma-runtime.ts'
 import { isPath, packageOf } from './resolve-import.ts'
 import { awaitErrors } from './top-level-await.ts'
 import { secretsOf } from '../secrets.ts'
@@ -155,7 +156,8 @@ export class Modules {
   private used: Set<string> | undefined
   /** By program: the paths that it has used besides its imports, whether they exist or not. */
   private readonly looked = new Map<string, Set<string>>()
-  private program = ''
+  /** The program that was loaded last. */
+  program = ''
   private readonly environment: ModuleEnvironment
   private readonly shared = noModules('shared')
   private readonly keptCopies = new WeakMap<KeptModules, Loaded>()
@@ -442,7 +444,7 @@ export class Modules {
       try {
         const { evaluations } = loaded
         if (evaluations !== undefined) evaluations.importing = { id, from }
-        const exports = exportsOf(id)
+        const exports = exportsOf(originalRuntime(id, from) ?? id)
         const waits = evaluations?.endOf(exports, module) !== undefined
         if (waits && !isImport && file.compiled?.isAsync !== true) throw new Error(NEEDS_IMPORT)
         return exports

@@ -70,12 +70,15 @@ interface Pool {
   readonly _pendingQueue?: readonly unknown[]
 }
 
+/** What a caller waits for at a pool of this size. */
+export const fullPool = (size: number): string => `${POOL_CONNECTION} (${size} of ${size} in use)`
+
 /** The wait of the caller that has just asked a pool for a connection. */
 const waitAt = (pool: Pool) => {
   const request = pool._pendingQueue?.at(-1)
   return () =>
     pool._pendingQueue?.includes(request) === true && pool.idleCount === 0
-      ? `${POOL_CONNECTION} (${pool.totalCount} of ${pool.totalCount} in use)`
+      ? fullPool(pool.totalCount)
       : undefined
 }
 

@@ -46,4 +46,9 @@ const ofRuntime: LibraryPatches[string] = (exports, place, module) => {
   module.exports = copy
 }
 
-export const PRISMA_ATTRIBUTION: LibraryPatches = { '@prisma/client/runtime/client.js': ofRuntime }
+export const PRISMA_ATTRIBUTION: LibraryPatches = Object.fromEntries(
+  ['client.js', 'client.mjs', 'library.js', 'library.mjs'].map((file) => [
+    `@prisma/client/runtime/${file}`,
+    ofRuntime,
+  ]),
+)

@@ -245,13 +245,16 @@ export const CLIENT_RECIPES: readonly ClientRecipe[] = [
   drizzleOn('node-postgres', 'pg', guardedPoolIn),
   drizzleOn('postgres-js', 'postgres', postgresIn),
   {
-    title: 'Prisma on its adapter for pg',
+    title: 'a client of Prisma',
     store: 'sql',
     library: '@prisma/client',
     type: /#PrismaClient$/,
     sign: /^\$(?:query|execute|transaction)|prisma/i,
     write(to, { type }) {
       const client = to.import({ from: type?.from ?? '@prisma/client', name: 'PrismaClient' })
+      // Before version 7, only a client that was generated without the native engine needs an adapter.
+      if (majorOf(to, '@prisma/client') < 7 && to.choose('engine of Prisma', [true, false]))
+        return declared(to, 'prisma', `new ${client}({ datasourceUrl: ${DATABASE_URL} })`)
       const adapter = to.import({ from: '@prisma/adapter-pg', name: 'PrismaPg' })
       return declared(to, 'prisma', `new ${client}({ adapter: new ${adapter}(${CONNECTION}) })`)
     },

@@ -15,7 +15,7 @@ import type { Edge } from './source-graph.ts'
 import { aliasNote } from '../../../../user-code/node/loader/module-error.ts'
 
 /** Why an import is a stub. */
-type StubReason = 'monitoring' | 'migrations' | 'missing' | 'failing'
+type StubReason = 'monitoring' | 'migrations' | 'missing' | 'failing' | 'refused'
 
 interface Stub {
   readonly kind: StubReason
@@ -75,7 +75,7 @@ export class MockChoices {
   }
 
   /** Replaces the innermost of these imports that the user has written; false if the lock or the job may need it. */
-  stub(imports: readonly FailedImport[]): boolean {
+  stub(imports: readonly FailedImport[], kind: 'failing' | 'refused' = 'failing'): boolean {
     const failed = ownImportIn(imports)
     if (failed === undefined) return false
     const { id, from } = failed
@@ -87,10 +87,7 @@ export class MockChoices {
     const isGiven = this.files.some((file) => this.specifierOf(file) === key)
     if (isGiven || this.stubs.has(key) || this.isLockPart(id, from)) return false
     const exists = (this.graph.fileOf(id, from) ?? findImport(id, from, true)) !== undefined
-    this.stubs.set(
-      key,
-      exists ? { kind: 'failing' } : { kind: 'missing', note: aliasNote(id, from) },
-    )
+    this.stubs.set(key, exists ? { kind } : { kind: 'missing', note: aliasNote(id, from) })
     this.update()
     return this.chosen.has(key)
   }
@@ -149,6 +146,8 @@ export class MockChoices {
       const stub = this.stubs.get(key)
       if (stub !== undefined) chosen.set(key, stub)
     }
+    // A package may be imported in a way that the sources do not show.
+    for (const [key, stub] of this.stubs) if (stub.kind === 'refused') chosen.set(key, stub)
     this.chosen = chosen
     this.sources = files.filter((file) => !isPackageFile(file))
   }

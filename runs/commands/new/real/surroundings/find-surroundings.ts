@@ -91,6 +91,7 @@ const passCheck = (env: EnvChoices, trial: () => LoadResult): void => {
 const search = ({ files, module, job, variables = [] }: Request): Surroundings => {
   const mocks = new MockChoices(files, module, job)
   const env = new EnvChoices(files)
+  const { refusals } = theRealm()
   const trial = ({ hasStacks = false, check = '' } = {}): LoadResult => {
     const lines = [
       ...importsText(mocks.chosen),
@@ -100,8 +101,13 @@ const search = ({ files, module, job, variables = [] }: Request): Surroundings =
     ]
     writeWhole(module, lines.join('\n'))
     theRealm().modules.forget(module)
-    return loadAlone(module, { hasStacks })
+    const refused = new Map(refusals.imports)
+    const result = loadAlone(module, { hasStacks })
+    // For an import that fails there may be a narrower repair than its stub.
+    if (result.failure !== undefined) refusals.imports = refused
+    return result
   }
+  for (const refused of refusals.imports.values()) mocks.stub([refused], 'refused')
   env.read(mocks.sources)
   for (const name of variables) if (!env.chosen.has(name)) env.advance(name)
   let result = trial()

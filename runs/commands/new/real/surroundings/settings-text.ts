@@ -55,6 +55,7 @@ const SENTENCES: Readonly<Record<EnvChoice['source'] | ChosenMock['kind'], strin
   migrations: 'Migrations are skipped by a stub',
   missing: 'Not found, and replaced by a stub',
   failing: 'Does not load in a simulated process, and is replaced by a stub',
+  refused: 'Does what a simulated process cannot, and is replaced by a stub',
   source: 'Not built, and loaded from its source',
   index: 'Replaced by the files that define the imported names',
 }
