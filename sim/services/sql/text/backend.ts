@@ -11,6 +11,7 @@ import type { Answer } from './requests.ts'
 import type { Reservation } from './storage/sequences.ts'
 import type { SerialTransaction } from './storage/serializable.ts'
 import type { ViewRow } from './storage/session-views.ts'
+import type { Datum, Field } from './values/types.ts'
 
 /** The settings that differ from their defaults, as SHOW prints them. */
 export type Variables = Readonly<Record<string, string>>
@@ -22,12 +23,19 @@ export type Deferred =
   | { readonly kind: 'unlisten'; readonly channel: string | undefined }
   | { readonly kind: 'notify'; readonly channel: string; readonly payload: string }
 
+export interface TemporaryFunction {
+  readonly columns: readonly Field[]
+  call(running: Running): Execution<readonly Datum[]>
+}
+
 /** The part of a transaction that a rollback to a savepoint restores. Never changed in place. */
 interface Revocable {
   /** What SET has set, and what SET LOCAL has. */
   readonly settings: Variables
   readonly local: Variables
   readonly deferred: readonly Deferred[]
+  /** Those in `pg_temp`, if there are any. */
+  readonly functions?: ReadonlyMap<string, TemporaryFunction> | undefined
 }
 
 export interface Savepoint {

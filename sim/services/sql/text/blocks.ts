@@ -7,7 +7,7 @@ import { begin, commit, rollback, undoTo } from '../transactions.ts'
 import type { Execution } from '../waits.ts'
 import { warn } from './backend.ts'
 import type { Running, Savepoint } from './backend.ts'
-import { raise } from './errors.ts'
+import { raise, unmodelled } from './errors.ts'
 import { commitDeferred } from './notifications.ts'
 import { refuseCommit } from './refuse-statement.ts'
 import { applySettings, settingOf, setVariable } from './settings.ts'
@@ -39,7 +39,7 @@ export const checkWritable = (running: Running, command: string): void => {
 
 const cleanUp = (running: Running): void => {
   const { backend, session } = running
-  const { settings, local, deferred } = backend.revocable
+  const { settings, local, deferred, functions } = backend.revocable
   session.explicit = session.transaction === 'failed'
   backend.savepoints.length = 0
   backend.portals.clear()
@@ -48,7 +48,12 @@ const cleanUp = (running: Running): void => {
   backend.seenActivity = undefined
   backend.transactions++
   forgetSerial(running)
-  if (settings === backend.settled && Object.keys(local).length + deferred.length === 0) return
+  if (
+    settings === backend.settled &&
+    !functions &&
+    Object.keys(local).length + deferred.length === 0
+  )
+    return
   backend.revocable = { settings: backend.settled, local: {}, deferred: [] }
   applySettings(running)
 }
@@ -62,6 +67,7 @@ const abort = (running: Running, becomes: 'none' | 'failed' = 'none'): void => {
 /** Commits the open transaction. If that fails, the block ends all the same. */
 export function* finish(running: Running): Execution<void> {
   const { state, session, backend, request } = running
+  if (backend.revocable.functions) unmodelled('a temporary function that outlives its transaction')
   session.explicit = false
   backend.savepoints.length = 0
   for (const action of backend.revocable.deferred)

@@ -15,6 +15,7 @@ import { createIndex } from './define/indexes.ts'
 import { rename, setSchema } from './define/rename.ts'
 import { createExtension, createSchema } from './define/schemas.ts'
 import { alterSequence, createSequence } from './define/sequences.ts'
+import { changeTemporaryFunction, isAboutTemporaryFunction } from './define/temporary-functions.ts'
 import { createFunction, createTrigger } from './define/triggers.ts'
 import { lockTables, truncateTables } from './define/whole-tables.ts'
 import { raise } from './errors.ts'
@@ -58,6 +59,10 @@ function* set(running: Running, tree: SetVariable, isInBlock: boolean): Executio
   return tree.kind.startsWith('VAR_RESET') ? 'RESET' : 'SET'
 }
 
+/** For the statements in a block of PL/pgSQL. */
+const runWithin = (running: Running, tree: Tree): Execution<string> =>
+  runCommand(running, tree, true)
+
 const COMMANDS: {
   readonly [Kind in Exclude<keyof Commands, 'VariableShowStmt'>]: Command<Commands[Kind]>
 } = {
@@ -79,7 +84,7 @@ const COMMANDS: {
   CreateEnumStmt: createEnum,
   AlterEnumStmt: alterEnum,
   CommentStmt: comment,
-  DoStmt: (running, tree) => doBlock(running, tree, (inner) => runCommand(running, inner, true)),
+  DoStmt: (running, tree) => doBlock(running, tree, runWithin),
   DropStmt: drop,
   TruncateStmt: truncateTables,
   LockStmt: (running, tree, isInBlock) =>
@@ -113,6 +118,7 @@ const COMMANDS: {
 }
 
 export const runCommand = (running: Running, tree: Tree, isInBlock: boolean): Execution<string> => {
+  if (isAboutTemporaryFunction(tree)) return changeTemporaryFunction(running, tree, runWithin)
   const [[kind, body]] = Object.entries(tree) as [[keyof typeof COMMANDS, never]]
   return COMMANDS[kind](running, body, isInBlock)
 }

@@ -7,8 +7,11 @@ import type { Context } from '../values/context.ts'
 import { asJsonb, jsonArray, plainText } from '../values/json.ts'
 import { orText, stable, takingNull } from '../values/overloads.ts'
 import type { Functions, Generic, Overload } from '../values/overloads.ts'
-import { elementOf, isTime, textOf } from '../values/types.ts'
+import { elementOf, fieldsOf, isTime, textOf } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
+
+export const isContainer = (type: Type): boolean =>
+  (elementOf(type) ?? fieldsOf(type)) !== undefined
 
 export const jsonOf = (type: Type, value: Datum, context: Context): string => {
   if (value === null) return 'null'
@@ -18,6 +21,15 @@ export const jsonOf = (type: Type, value: Datum, context: Context): string => {
     return `[${unpacked(value)
       .map((each) => jsonOf(element, each, context))
       .join()}]`
+  const fields = fieldsOf(type)
+  if (fields !== undefined) {
+    const values = unpacked(value)
+    const entries = fields.map(
+      (field, at) =>
+        `${JSON.stringify(field.name)}:${jsonOf(field.type, values[at] ?? null, context)}`,
+    )
+    return `{${entries.join()}}`
+  }
   const text = textOf(type, value, context)
   if (type === 'json' || type === 'jsonb' || NUMBERS.includes(type)) return text
   return JSON.stringify(isTime(type) ? text.replace(' ', 'T').replace(/[+-]\d\d$/, '$&:00') : text)
@@ -30,7 +42,7 @@ const objectFrom = (gives: Type, types: readonly Type[], parts: readonly string[
     const key = plainText(parts[at] as string)
     if (key === null && gives === 'json') raise('22004', 'null value not allowed for object key')
     if (key === null) raise('22023', `argument ${at + 1}: key must not be null`)
-    if (type.startsWith('json') || elementOf(type) !== undefined)
+    if (type.startsWith('json') || isContainer(type))
       raise('22023', 'key value must be scalar, not array, composite, or json')
     return `${JSON.stringify(key)} : ${parts[at + 1] as string}`
   })
@@ -56,4 +68,11 @@ const builders = (gives: 'json' | 'jsonb'): Functions => {
   }
 }
 
-export const JSON_BUILDERS: Functions = { ...builders('json'), ...builders('jsonb') }
+const ofRow: Generic = (type = 'unknown') =>
+  fieldsOf(type) && stable([type], 'json', (context, row: Datum) => jsonOf(type, row, context))
+
+export const JSON_BUILDERS: Functions = {
+  ...builders('json'),
+  ...builders('jsonb'),
+  row_to_json: [ofRow],
+}

@@ -25,10 +25,7 @@ export const immediate = (type: Type, read: (evaluation: Evaluation) => Datum): 
 export const constant = (type: Type, value: Datum): Planned => immediate(type, () => value)
 
 /** Looks something up in the session. The plan is only used where that gives the same. */
-const assumed = <Found extends Datum>(
-  planner: Planner,
-  find: (running: Running) => Found,
-): Found => {
+export const assumed = <Found>(planner: Planner, find: (running: Running) => Found): Found => {
   const found = find(planner.running as Running)
   planner.assumptions.push((running) => find(running) === found)
   return found

@@ -1,11 +1,11 @@
 /** The aggregates that collect rows in an array or in JSON. They keep NULLs. */
 
-import { jsonOf } from '../functions/json-building.ts'
+import { isContainer, jsonOf } from '../functions/json-building.ts'
 import { contextOf } from '../value-context.ts'
 import { packed } from '../values/arrays.ts'
 import type { Context } from '../values/context.ts'
 import { asJsonb } from '../values/json.ts'
-import { arrayOf, elementOf } from '../values/types.ts'
+import { arrayOf } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
 import type { Aggregation } from './aggregates.ts'
 
@@ -24,7 +24,7 @@ const collecting =
 
 const inJson: Collect = (values, type, context) => {
   const parts = values.map((value, at) => {
-    const beginsLine = at > 0 && value !== null && elementOf(type) !== undefined
+    const beginsLine = at > 0 && value !== null && isContainer(type)
     return (beginsLine ? '\n ' : '') + jsonOf(type, value, context)
   })
   return `[${parts.join(', ')}]`

@@ -8,7 +8,7 @@ import type { Case, Term, Terms } from '../syntax/tree.ts'
 import { severalDimensions } from '../values/arrays.ts'
 import type { SizedType } from '../values/casts.ts'
 import { withLastField } from '../values/interval-fields.ts'
-import { elementOf, orderOf } from '../values/types.ts'
+import { elementOf, fieldsOf, orderOf } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
 import { arrayFrom, subscripted } from './arrays.ts'
 import { functionCall, operation, writtenCall } from './calls.ts'
@@ -30,8 +30,18 @@ import { rowAsValue } from './row-comparisons.ts'
 import { valueAt, valuesOf } from './scope.ts'
 import type { Planned, Range, Scope } from './scope.ts'
 import { planSubquery } from './subqueries.ts'
+import { termFor } from './terms.ts'
 import { usable } from './unknown-columns.ts'
 import type { Passage } from './unknown-columns.ts'
+import {
+  argumentsOf,
+  fieldOf,
+  rangeIn,
+  rowOrValue,
+  scalarOf,
+  simplified,
+  wholeRowAsValue,
+} from './whole-rows.ts'
 
 export const columnOf = ({ slot, table }: Range, name: string, type: Type): Planned => {
   const [, ofHeader] = SYSTEM_COLUMNS.get(name) ?? []
@@ -43,13 +53,16 @@ export const columnOf = ({ slot, table }: Range, name: string, type: Type): Plan
   })
 }
 
-const columnRef = (scope: Scope, { fields }: Terms['ColumnRef'], passage?: Passage): Planned => {
-  const names = fields.map((field) =>
-    'String' in field ? field.String.sval : unmodelled('a whole row as a value'),
+const columnRef = (scope: Scope, tree: Terms['ColumnRef'], passage?: Passage): Planned => {
+  const whole = rangeIn(scope, { ColumnRef: tree })
+  if (whole !== undefined) return planTerm(scope, termFor(scalarOf(whole) ?? wholeRowAsValue()))
+  const names = tree.fields.map((field) =>
+    'String' in field ? field.String.sval : wholeRowAsValue(),
   )
   const name = names.at(-1) as string
   const [range, type] = scope.find(names.at(-2), name)
   if (names.length > 2 && range.table && range.table.schema !== names[0]) scope.noRange(range.name)
+  if (fieldsOf(type) !== undefined) wholeRowAsValue()
   return usable(scope.planner, range, name, columnOf(range, name, type), passage)
 }
 
@@ -128,7 +141,12 @@ const PLANS: { readonly [Kind in keyof Terms]: (scope: Scope, tree: Terms[Kind])
   ColumnRef: columnRef,
   TypeCast: cast,
   A_Expr: (scope, tree) => writtenOperation(scope, tree, (term) => planTerm(scope, term)),
-  FuncCall: (scope, tree) => writtenCall(scope, tree, (term) => planTerm(scope, term)),
+  FuncCall: (scope, tree) =>
+    writtenCall(
+      scope,
+      tree,
+      argumentsOf(scope, tree, (term) => planTerm(scope, term)),
+    ),
   BoolExpr(scope, { boolop, args }) {
     const name = boolop.replace('_EXPR', '')
     const parts = args.map((term) => argumentOf(name, planTerm(scope, term), 'bool'))
@@ -152,8 +170,19 @@ const PLANS: { readonly [Kind in keyof Terms]: (scope: Scope, tree: Terms[Kind])
     return castTo(functionCall(name, []), { type, sizes: typmod < 0 ? [] : [typmod] })
   },
   A_ArrayExpr: (scope, { elements = [] }) => arrayFrom(planAll(scope, elements)),
-  A_Indirection: (scope, { arg, indirection: [{ A_Indices }] }) =>
-    subscripted(planTerm(scope, arg), planTerm(scope, A_Indices.uidx)),
+  A_Indirection(scope, tree) {
+    const plan = (term: Term): Planned => planTerm(scope, term)
+    const column = simplified(scope, { A_Indirection: tree })
+    if ('ColumnRef' in column) return plan(column)
+    const {
+      arg,
+      indirection: [part],
+    } = tree
+    if ('A_Indices' in part) return subscripted(plan(arg), plan(part.A_Indices.uidx))
+    return 'String' in part
+      ? fieldOf(rowOrValue(scope, arg, plan), part.String.sval)
+      : wholeRowAsValue()
+  },
   RowExpr: rowAsValue,
   CoalesceExpr(scope, { args }) {
     const [type, alternatives] = unified('COALESCE', planAll(scope, args))

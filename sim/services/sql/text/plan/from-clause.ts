@@ -2,11 +2,12 @@
 
 import { raise, unmodelled } from '../errors.ts'
 import { wordsOf } from '../syntax/nodes.ts'
-import type { From, JoinTree, Term } from '../syntax/tree.ts'
+import type { From, JoinTree, Locking, Term } from '../syntax/tree.ts'
 import { planFilters } from './filters.ts'
 import type { Filter } from './filters.ts'
 import { Join, rangesOf } from './joins.ts'
 import type { JoinPart, RowSource } from './joins.ts'
+import { withLocks } from './locked-subqueries.ts'
 import { columnsOf } from './scope.ts'
 import type { ColumnUse, Scope } from './scope.ts'
 import { functionSource, namedSource, querySource } from './sources.ts'
@@ -20,8 +21,8 @@ export interface PlannedFrom {
   readonly columns: readonly ColumnUse[]
 }
 
-/** Whether a SELECT locks the rows of the entry with this name. */
-type IsLocked = (name: string | undefined) => boolean
+/** The locking clauses that apply to the entry with this name. */
+type LocksOf = (name: string | undefined) => readonly Locking[]
 
 const together = (entries: readonly PlannedFrom[]): PlannedFrom => ({
   parts: entries.flatMap(({ parts }) => parts),
@@ -48,11 +49,8 @@ const usingColumn = ({ columns }: PlannedFrom, name: string, side: string): Colu
   )
 }
 
-const planJoin = (scope: Scope, tree: JoinTree, isLocked: IsLocked): PlannedFrom => {
-  const [left, right] = [
-    planEntry(scope, tree.larg, isLocked),
-    planEntry(scope, tree.rarg, isLocked),
-  ]
+const planJoin = (scope: Scope, tree: JoinTree, locksOf: LocksOf): PlannedFrom => {
+  const [left, right] = [planEntry(scope, tree.larg, locksOf), planEntry(scope, tree.rarg, locksOf)]
   const both = together([left, right])
   const isRight = tree.jointype === 'JOIN_RIGHT'
   if (isRight && new Join(right.parts, []).needs.length > 0) unmodelled('RIGHT JOIN with LATERAL')
@@ -76,20 +74,19 @@ const planJoin = (scope: Scope, tree: JoinTree, isLocked: IsLocked): PlannedFrom
   return { parts: [...kept.parts, outer], filters: kept.filters, columns }
 }
 
-const planEntry = (scope: Scope, from: From, isLocked: IsLocked): PlannedFrom => {
-  if ('JoinExpr' in from) return planJoin(scope, from.JoinExpr, isLocked)
+const planEntry = (scope: Scope, from: From, locksOf: LocksOf): PlannedFrom => {
+  if ('JoinExpr' in from) return planJoin(scope, from.JoinExpr, locksOf)
   if ('RangeFunction' in from) return alone(functionSource(scope, from.RangeFunction))
   if ('RangeVar' in from) {
     const { alias, relname } = from.RangeVar
-    return alone(namedSource(scope, from.RangeVar, isLocked(alias?.aliasname ?? relname)))
+    return alone(namedSource(scope, from.RangeVar, locksOf(alias?.aliasname ?? relname).length > 0))
   }
-  if (isLocked(from.RangeSubselect.alias?.aliasname))
-    unmodelled('a locking clause for a subquery in FROM')
-  return alone(querySource(scope, from.RangeSubselect))
+  const source = from.RangeSubselect
+  return alone(querySource(scope, withLocks(source, locksOf(source.alias?.aliasname))))
 }
 
 export const planFrom = (
   scope: Scope,
   from: readonly From[] = [],
-  isLocked: IsLocked = () => false,
-): PlannedFrom => together(from.map((each) => planEntry(scope, each, isLocked)))
+  locksOf: LocksOf = () => [],
+): PlannedFrom => together(from.map((each) => planEntry(scope, each, locksOf)))

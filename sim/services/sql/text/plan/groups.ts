@@ -10,6 +10,7 @@ import { keyColumnsOf, rowIdentity } from './ordering.ts'
 import { columnsFrom, valuesOf } from './scope.ts'
 import type { Aggregates, ColumnUse, Evaluation, Planned, Row, Scope } from './scope.ts'
 import { columnIn, partsOf, signatureOf, termFor } from './terms.ts'
+import { rangeIn, simplified, useOf } from './whole-rows.ts'
 
 /** Fails if one of the terms uses a column that can differ within a group (parse_agg.c). */
 export const checkGrouped = (scope: Scope, keys: readonly Term[], terms: readonly Term[]): void => {
@@ -22,9 +23,11 @@ export const checkGrouped = (scope: Scope, keys: readonly Term[], terms: readonl
     const isDependent = primary?.columns.every((name) => isKey(termFor({ ...column, name })))
     return isDependent !== true && !isKey(termFor(column))
   }
-  const check = (term: Term): void => {
+  const check = (written: Term): void => {
+    const term = simplified(scope, written)
     if (isKey(term) || ('FuncCall' in term && isAggregate(term.FuncCall))) return
-    const own = columnIn(scope, term)
+    const whole = scope.ranges.find((range) => range === rangeIn(scope, term))
+    const own = whole === undefined ? columnIn(scope, term) : useOf(whole)
     if (own !== undefined && differs(own))
       raise(
         '42803',

@@ -6,6 +6,7 @@ import { planPassed } from './expressions.ts'
 import { columnsOf } from './scope.ts'
 import type { ColumnUse, Planned, Scope } from './scope.ts'
 import { namesIn, signatureOf, termFor } from './terms.ts'
+import { allFields } from './whole-rows.ts'
 
 export interface PlannedOutput {
   readonly name: string
@@ -22,7 +23,13 @@ const ownName = (term: Term): string | undefined => {
   if ('FuncCall' in term) return term.FuncCall.funcname.at(-1)?.String.sval
   if ('TypeCast' in term) return ownName(term.TypeCast.arg)
   if ('CaseExpr' in term) return term.CaseExpr.defresult && ownName(term.CaseExpr.defresult)
-  if ('A_Indirection' in term) return ownName(term.A_Indirection.arg)
+  if ('A_Indirection' in term) {
+    const {
+      arg,
+      indirection: [part],
+    } = term.A_Indirection
+    return 'String' in part ? part.String.sval : ownName(arg)
+  }
   if ('A_ArrayExpr' in term) return 'array'
   if ('CoalesceExpr' in term) return 'coalesce'
   if ('MinMaxExpr' in term) return term.MinMaxExpr.op.replace('IS_', '').toLowerCase()
@@ -41,7 +48,7 @@ const ownName = (term: Term): string | undefined => {
 
 const nameOf = ({ ResTarget: { name, val } }: Output): string => {
   if (name === undefined && 'A_Indirection' in val)
-    return nameOf({ ResTarget: { val: val.A_Indirection.arg } })
+    return ownName(val) ?? nameOf({ ResTarget: { val: val.A_Indirection.arg } })
   const type = 'TypeCast' in val ? val.TypeCast.typeName.names.at(-1)?.String.sval : undefined
   return name ?? ownName(val) ?? type ?? ('CaseExpr' in val ? 'case' : '?column?')
 }
@@ -72,6 +79,9 @@ export const planOutputs = (
       term,
       value: planPassed(scope, term, { output: name }),
     })
+    const fields = allFields(scope, output.ResTarget.val, (term) => planTerm(scope, term))
+    if (fields !== undefined)
+      return fields.map((val) => planned(nameOf({ ResTarget: { val } }), val))
     const [last, table] = namesIn(output.ResTarget.val).toReversed()
     if (last !== '*') return planned(nameOf(output), output.ResTarget.val)
     return columnsOfStar(scope, table, all).map((column) =>

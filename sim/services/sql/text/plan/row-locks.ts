@@ -36,7 +36,8 @@ const checkNames = (scope: Scope, clause: Locking): void => {
     const range =
       scope.ranges.find(({ name }) => name === relname) ??
       raise('42P01', `relation "${relname}" in ${text} clause not found in FROM clause`)
-    if (range.table === undefined) unmodelled(`${text} OF ${relname}, which is no table,`)
+    if (range.table === undefined && !range.isSubquery)
+      unmodelled(`${text} OF ${relname}, which is no table,`)
   }
 }
 
@@ -80,8 +81,10 @@ export const planRowLocks = (
       scope.ranges.filter(({ name }) => name === RangeVar.relname),
     )
     for (const range of named ?? scope.ranges) {
-      if (range.table === undefined) continue
+      if (range.table === undefined && !range.isSubquery) continue
       if (nullable.includes(range)) checkNullable(range, filters, nullable, clauseText(clause))
+      // A subquery locks its own rows.
+      if (range.isSubquery) continue
       scope.planner.writes ??= `SELECT ${clauseText(clause)}`
       locks.set(range, lockingFor(clauses.filter((each) => appliesTo(each, range.name))))
     }

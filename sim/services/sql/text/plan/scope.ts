@@ -93,6 +93,9 @@ export interface Range {
   readonly table?: TableDefinition
   /** Whether the real one has more columns. */
   readonly isPartial?: boolean
+  /** Whether it is a function with one value, which its name then stands for. */
+  readonly isScalar?: boolean
+  readonly isSubquery?: boolean
 }
 
 export interface ColumnUse extends ResultColumn {
@@ -233,8 +236,6 @@ export class Scope {
     )
       return unmodelled(`the system column ${name}`)
     const ranges = this.ranges.filter((range) => table === undefined || range.name === table)
-    if (table === undefined && ranges.some((range) => range.name === name))
-      return unmodelled('a whole row as a value')
     const partial = ranges.find(({ isPartial }) => isPartial)
     if (partial !== undefined) return unmodelled(`the column ${name} of ${partial.name}`)
     if (table !== undefined && ranges.length > 0)

@@ -19,20 +19,12 @@ import { outputAt, planOutputs } from './outputs.ts'
 import type { PlannedOutput } from './outputs.ts'
 import { appliesTo, clauseText, lockMatch, planRowLocks } from './row-locks.ts'
 import type { RangeLock } from './row-locks.ts'
-import { columnsOf, restoreRows } from './scope.ts'
-import type {
-  Aggregates,
-  ColumnUse,
-  Evaluation,
-  Planned,
-  QueryPlan,
-  Row,
-  RowCheck,
-  Scope,
-} from './scope.ts'
+import { restoreRows } from './scope.ts'
+import type { Aggregates, Evaluation, Planned, QueryPlan, Row, RowCheck, Scope } from './scope.ts'
 import { SET_FUNCTIONS } from './set-functions.ts'
 import { functionSource } from './sources.ts'
 import { calledName, columnIn, signatureOf, takesAdvisoryLock, termFor } from './terms.ts'
+import { scalarOf } from './whole-rows.ts'
 
 /** `SELECT unnest(…)` is planned as if the function were the last entry of FROM. */
 const withSetsInFrom = (
@@ -48,7 +40,9 @@ const withSetsInFrom = (
       functions: [{ List: { items: [val, {}] } }],
       alias: { aliasname: '' },
     })
-    const column = columnsOf(source.range)[0] as ColumnUse
+    const column =
+      scalarOf(source.range) ??
+      unmodelled(`${calledName(val.FuncCall)}() with several columns in a list`)
     sources.push(source)
     scope.qualifiedOnly.push(column)
     return { ResTarget: { name: name ?? calledName(val.FuncCall), val: termFor(column) } }
@@ -206,7 +200,7 @@ const withoutList = (join: Join): QueryPlan => ({
 export const planSelect = (scope: Scope, tree: Select, types: readonly Type[] = []): QueryPlan => {
   const clauses = (tree.lockingClause ?? []).map((each) => each.LockingClause)
   const from = planFrom(scope, tree.fromClause, (name) =>
-    clauses.some((each) => appliesTo(each, name)),
+    clauses.filter((each) => appliesTo(each, name)),
   )
   const [list, sets] = withSetsInFrom(scope, tree.targetList ?? [])
   const aggregates: Aggregates = (scope.aggregates = { slot: scope.planner.slots++, list: [] })

@@ -22,6 +22,12 @@ export interface PlannedSet {
   values(evaluation: Evaluation): Execution<readonly Datum[]>
 }
 
+/** A planned call with any number of columns. One without a name gets that of the alias. */
+export interface PlannedRows {
+  readonly columns: readonly { readonly name?: string | undefined; readonly type: Type }[]
+  rows(evaluation: Evaluation): Execution<readonly (readonly Datum[])[]>
+}
+
 const SERIES_MAX = 100_000
 
 const tooLong = (): never => unmodelled(`generate_series() with more than ${SERIES_MAX} rows`)

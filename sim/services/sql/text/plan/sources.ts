@@ -7,22 +7,13 @@ import { tableNamed } from '../storage/catalog.ts'
 import type { TableDefinition } from '../storage/catalog.ts'
 import { refuseTable, wholeGapOf } from '../storage/gaps.ts'
 import { systemView } from '../storage/system-views.ts'
-import type {
-  FunctionCall,
-  FunctionSource,
-  QuerySource,
-  Relation,
-  Term,
-  Word,
-} from '../syntax/tree.ts'
+import type { FunctionSource, QuerySource, Relation, Word } from '../syntax/tree.ts'
 import { Cursor } from './cursors.ts'
-import { planIn } from './expressions.ts'
+import { planCall } from './function-sources.ts'
 import type { RowSource } from './joins.ts'
 import { scanOf } from './lookups.ts'
 import { columnsFrom, once, Scope } from './scope.ts'
 import type { LockingQuery, QueryPlan, Range, ResultColumn } from './scope.ts'
-import { SET_FUNCTIONS } from './set-functions.ts'
-import type { PlannedSet } from './set-functions.ts'
 import { calledName } from './terms.ts'
 
 type TableRange = Range & { readonly table: TableDefinition }
@@ -87,46 +78,26 @@ const resultSource = (
   },
 })
 
-const planCall = (scope: Scope, call: FunctionCall): PlannedSet => {
-  const plan = (term: Term) => planIn(scope, 'functions in FROM', term)
-  const planSet = SET_FUNCTIONS.get(calledName(call))
-  if (planSet !== undefined && !(call.agg_order ?? call.agg_distinct ?? call.agg_filter)) {
-    return planSet(
-      (call.args ?? []).map((each) =>
-        'NamedArgExpr' in each
-          ? unmodelled(`a named argument of ${calledName(call)}()`)
-          : plan(each),
-      ),
-    )
-  }
-  const value = plan({ FuncCall: call })
-  return {
-    type: value.type,
-    *values(evaluation) {
-      return [yield* value.get(evaluation)]
-    },
-  }
-}
-
 /** A function sees the entries before it, also without LATERAL. */
 export const functionSource = (
   scope: Scope,
-  { functions, alias, ordinality }: FunctionSource,
+  { functions, alias, ordinality, coldeflist }: FunctionSource,
 ): RowSource => {
   const [{ FuncCall: call }] = functions[0].List.items
   const border = new Scope(scope.planner, scope)
-  const [set, needs] = scope.withRangesUsed(() => planCall(border, call))
+  const [set, needs] = scope.withRangesUsed(() => planCall(border, call, coldeflist))
   const name = alias?.aliasname ?? calledName(call)
-  const own: ResultColumn[] = [{ name: set.column ?? name, type: set.type }]
+  const own = set.columns.map((column) => ({ name: column.name ?? name, type: column.type }))
   if (ordinality) own.push({ name: 'ordinality', type: 'int8' })
   const columns = renamed(`table "${name}"`, own, alias?.colnames)
   const query: QueryPlan = {
     columns,
     *run(evaluation) {
-      return { rows: (yield* set.values(evaluation)).map((value, at) => [value, at + 1]) }
+      return { rows: (yield* set.rows(evaluation)).map((row, at) => [...row, at + 1]) }
     },
   }
-  return resultSource(scope, { name, columns }, query, border.outerUses === 0, needs)
+  const isScalar = columns.length === 1 && coldeflist === undefined
+  return resultSource(scope, { name, columns, isScalar }, query, border.outerUses === 0, needs)
 }
 
 export const querySource = (scope: Scope, { subquery, alias, lateral }: QuerySource): RowSource => {
@@ -139,7 +110,13 @@ export const querySource = (scope: Scope, { subquery, alias, lateral }: QuerySou
   const name = alias?.aliasname ?? `unnamed_subquery_${ranges.length}`
   const columns = renamed(`table "${name}"`, query.columns ?? [], alias?.colnames)
   return {
-    ...resultSource(scope, { name, columns }, query, border.outerUses === 0, needs),
+    ...resultSource(
+      scope,
+      { name, columns, isSubquery: true },
+      query,
+      border.outerUses === 0,
+      needs,
+    ),
     partner: { query, uses: scope.uses.slice(used) },
   }
 }

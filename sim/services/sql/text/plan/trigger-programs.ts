@@ -15,7 +15,7 @@ import { contextOf } from '../value-context.ts'
 import { textOf } from '../values/types.ts'
 import { argumentOf, assigned, typed, writtenType } from './coerce.ts'
 import { planIn } from './expressions.ts'
-import { columnsOf, Scope, valuesOf } from './scope.ts'
+import { columnsOf, NO_ROW, Scope, valuesOf } from './scope.ts'
 import type { Evaluation, Planned, Planner, Range } from './scope.ts'
 import { hasPart, namesIn } from './terms.ts'
 
@@ -23,9 +23,6 @@ import { hasPart, namesIn } from './terms.ts'
 type Returned = { readonly row: Columns | undefined } | undefined
 
 type Action = (evaluation: Evaluation) => Execution<Returned>
-
-/** In the slot of a record that is NULL. */
-const NO_RECORD = { columns: {} }
 
 export class TriggerProgram {
   /** Whether it has no part that ends the run. */
@@ -50,7 +47,7 @@ export class TriggerProgram {
   begin({ rows }: Evaluation, old: Columns | undefined, row: Columns | undefined): void {
     for (const [name, { slot }] of this.records) {
       const columns = name === 'old' ? old : name === 'new' ? row : undefined
-      rows[slot] = columns === undefined ? NO_RECORD : { columns }
+      rows[slot] = columns === undefined ? NO_ROW : { columns }
     }
     if (this.variables) rows[this.variables.slot] = { columns: this.given() }
   }
@@ -174,7 +171,7 @@ export class TriggerProgram {
     if (record !== undefined && field === undefined) {
       const source = this.recordIn(term) ?? unmodelled('a row')
       return function* ({ rows }) {
-        rows[record.slot] = rows[source.slot] ?? NO_RECORD
+        rows[record.slot] = rows[source.slot] ?? NO_ROW
         return undefined
       }
     }
@@ -185,7 +182,7 @@ export class TriggerProgram {
     const planned = assigned(this.value(term), { ...column, sizes: column.sizes ?? [] })
     const isDeclared = first !== 'old' && first !== 'new'
     return function* (evaluation) {
-      if (isDeclared && evaluation.rows[slot] === NO_RECORD)
+      if (isDeclared && evaluation.rows[slot] === NO_ROW)
         raise('55000', `record "${first}" is not assigned yet`)
       const value = yield* planned.get(evaluation)
       const { [name]: _, ...others } = evaluation.rows[slot]?.columns ?? {}
@@ -215,7 +212,7 @@ export class TriggerProgram {
     const record = isNull ? undefined : (this.recordIn(term) ?? unmodelled('this RETURN'))
     return function* ({ rows }) {
       const row = record && rows[record.slot]
-      return { row: row === NO_RECORD ? undefined : row?.columns }
+      return { row: row === NO_ROW ? undefined : row?.columns }
     }
   }
 }

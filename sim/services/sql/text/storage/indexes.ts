@@ -7,6 +7,7 @@ import type { Columns } from '../../values.ts'
 import type { Execution } from '../../waits.ts'
 import type { Running } from '../backend.ts'
 import { raise, raiseFor } from '../errors.ts'
+import { quotedName } from '../syntax/keywords.ts'
 import { hashKeyOf, textOf } from '../values/types.ts'
 import type { Datum, Type } from '../values/types.ts'
 import type { TableDefinition, UniqueIndex } from './catalog.ts'
@@ -155,7 +156,11 @@ export const keyText = (
   index: UniqueIndex,
   columns: Columns,
 ): string => {
-  const parts = partsOf(definition, index, columns)
+  // The errors of a foreign key have no quotes.
+  const isPlain = index.terms !== undefined || 'parent' in index
+  const parts = partsOf(definition, index, columns).map((part) =>
+    isPlain ? part : { ...part, name: quotedName(part.name) },
+  )
   const values = parts.map(({ type, value }) => (value === null ? 'null' : textOf(type, value)))
   return `Key (${parts.map(({ name }) => name).join(', ')})=(${values.join(', ')})`
 }

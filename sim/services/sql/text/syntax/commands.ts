@@ -5,6 +5,7 @@ import { field, negated, numberConstant, relation, textConstant, wholeConstant }
 import type { Constant } from './nodes.ts'
 import { dataStatement } from './queries.ts'
 import type { SqlReader } from './reader.ts'
+import { temporaryFunction } from './temporary-functions.ts'
 import type { Relation, SetVariable, TransactionControl, TransactionMode, Tree } from './tree.ts'
 import { zoneIntervalType } from './type-names.ts'
 
@@ -170,4 +171,4 @@ const COMMANDS: Readonly<Record<string, (reader: SqlReader) => Tree>> = {
 }
 
 export const statement = (reader: SqlReader): Tree =>
-  (reader.choose(COMMANDS) ?? dataStatement)(reader)
+  temporaryFunction(reader) ?? (reader.choose(COMMANDS) ?? dataStatement)(reader)

@@ -26,6 +26,10 @@ export type Step =
       readonly otherwise: readonly Step[]
     }
   | Raise
+  /** A change with `RETURNING … INTO name`. */
+  | { readonly kind: 'into'; readonly tree: Tree; readonly name: string }
+  /** `GET STACKED DIAGNOSTICS name = PG_EXCEPTION_DETAIL`. */
+  | { readonly kind: 'detail'; readonly name: string }
   /** `names` is a variable, or a record and its field. */
   | { readonly kind: 'assign'; readonly names: readonly string[]; readonly value: Term }
   | { readonly kind: 'return'; readonly value: Term | undefined }
@@ -151,14 +155,27 @@ const assignedTo = (reader: SqlReader, names: readonly string[]): Step => {
 
 const assignment = (reader: SqlReader): Step => assignedTo(reader, reader.qualifiedName())
 
+const diagnostics = (reader: SqlReader): Step => {
+  const name = reader.name()
+  if (!isAssignment(reader.key()) || reader.key(1) !== 'pg_exception_detail')
+    reader.refuse('this form of GET DIAGNOSTICS')
+  reader.expect(reader.key(), 'pg_exception_detail')
+  return { kind: 'detail', name }
+}
+
 const step = (reader: SqlReader): Step => {
   const rule = reader.choose({ begin: block, if: branches, raise: raising, return: returning })
   if (rule) return rule(reader)
+  if (reader.take('get', 'stacked', 'diagnostics')) return diagnostics(reader)
   if (reader.take('null')) return { kind: 'null' }
   if (isAssignment(reader.key(reader.key(1) === '.' ? 3 : 1))) return assignment(reader)
   if (PROCEDURAL.test(reader.key())) reader.refuse(`DO with ${reader.key().toUpperCase()}`)
   reader.startStatement()
-  return { kind: 'sql', tree: statement(reader) }
+  const tree = statement(reader)
+  const hasResult = 'returningClause' in (Object.values(tree)[0] as object)
+  return hasResult && reader.take('into')
+    ? { kind: 'into', tree, name: reader.name() }
+    : { kind: 'sql', tree }
 }
 
 /** Reads the text after DO. */

@@ -5,7 +5,8 @@ import { field, relation } from './nodes.ts'
 import { operand, seesSubquery } from './operands.ts'
 import type { InnerRules } from './operands.ts'
 import type { SqlReader } from './reader.ts'
-import type { Alias, From } from './tree.ts'
+import type { Alias, From, FunctionSource } from './tree.ts'
+import { typeName } from './type-names.ts'
 
 const JOIN_TYPES = {
   join: 'JOIN_INNER',
@@ -28,6 +29,18 @@ const aliasWithColumns = (reader: SqlReader): { alias?: Alias } => {
   )
 }
 
+/** It may define the columns: `AS r (id int)`. */
+const functionAlias = (reader: SqlReader): Pick<FunctionSource, 'alias' | 'coldeflist'> => {
+  const at = Number(reader.sees('as')) + Number(!reader.sees('as', '('))
+  const hasTypes = reader.key(at) === '(' && !/^[,)]$/.test(reader.key(at + 2))
+  if (!hasTypes || !(reader.sees('as') || reader.seesName())) return aliasWithColumns(reader)
+  const head = reader.sees('as', '(') && reader.take('as') ? {} : tableAlias(reader, true)
+  const coldeflist = reader.listInParentheses(() => ({
+    ColumnDef: { colname: reader.name(), typeName: typeName(reader), is_local: true } as const,
+  }))
+  return { ...head, coldeflist }
+}
+
 /** The parentheses may also be those of a join. */
 const seesQuery = (reader: SqlReader): boolean =>
   seesSubquery(reader) || reader.sees('(', '(', 'select')
@@ -45,7 +58,7 @@ const single = (reader: SqlReader, rules: InnerRules): From => {
       return reader.refuse('an expression in FROM')
     const functions = [{ List: { items: [call, {}] } }] as const
     const ordinality = field('ordinality', reader.take('with', 'ordinality'))
-    return { RangeFunction: { ...lateral, ...ordinality, functions, ...aliasWithColumns(reader) } }
+    return { RangeFunction: { ...lateral, ...ordinality, functions, ...functionAlias(reader) } }
   }
   if (isLateral) reader.fail()
   if (!reader.sees('('))

@@ -84,6 +84,12 @@ const subscripted = (reader: SqlReader, { expression }: InnerRules, arg: Term): 
   return { A_Indirection: { arg, indirection: [{ A_Indices: { uidx } }] } }
 }
 
+/** What follows `(row).`. */
+const fieldOf = (reader: SqlReader, arg: Term): Term => {
+  const part = reader.take('*') ? { A_Star: {} } : { String: { sval: reader.name('label') } }
+  return { A_Indirection: { arg, indirection: [part] } }
+}
+
 /** What follows ARRAY. */
 const array = (reader: SqlReader, { expression, select }: InnerRules): Term => {
   if (!reader.take('[')) {
@@ -140,7 +146,9 @@ export const operand = (reader: SqlReader, rules: InnerRules): Term => {
     const args = reader.listInParentheses(rules.expression)
     if (args.length > 1)
       return withOverlaps(reader, rules, { RowExpr: { args, row_format: 'COERCE_IMPLICIT_CAST' } })
-    return subscripted(reader, rules, args[0] as Term)
+    return reader.take('.')
+      ? fieldOf(reader, args[0] as Term)
+      : subscripted(reader, rules, args[0] as Term)
   }
   if (reader.take('array')) return array(reader, rules)
   if (reader.take('case')) return { CaseExpr: caseOf(reader, rules) }

@@ -1,6 +1,7 @@
 /** The trees of SQL statements: those of PostgreSQL's parser in the JSON of libpg-query 18, without positions. */
 
 import type { Definitions, IndexColumn } from './definition-tree.ts'
+import type { TemporaryFunctionTree } from './temporary-functions.ts'
 
 // The parser accepts only what these types can express, and the server executes every field of them. So no clause is ever ignored.
 
@@ -119,10 +120,12 @@ export interface Terms {
     readonly typmod?: number
   }
   readonly A_ArrayExpr: { readonly elements?: readonly Term[] }
-  /** A subscript. */
+  /** A subscript, or one or all fields of a row. */
   readonly A_Indirection: {
     readonly arg: Term
-    readonly indirection: readonly [{ readonly A_Indices: { readonly uidx: Term } }]
+    readonly indirection: readonly [
+      { readonly A_Indices: { readonly uidx: Term } } | Word | { readonly A_Star: object },
+    ]
   }
   readonly RowExpr: {
     readonly args: readonly Term[]
@@ -163,6 +166,14 @@ export interface FunctionSource {
   ]
   readonly lateral?: true
   readonly ordinality?: true
+  /** The columns of a function that returns records. */
+  readonly coldeflist?: readonly {
+    readonly ColumnDef: {
+      readonly colname: string
+      readonly typeName: TypeName
+      readonly is_local: true
+    }
+  }[]
   readonly alias?: Alias
 }
 
@@ -356,4 +367,4 @@ export interface Commands extends Definitions {
 }
 
 /** A statement. */
-export type Tree = DataStatement | OneOf<Commands>
+export type Tree = DataStatement | OneOf<Commands> | TemporaryFunctionTree

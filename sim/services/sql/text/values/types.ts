@@ -1,4 +1,4 @@
-/** The types of values: built-in ones, those of extensions, enums, and arrays of them. */
+/** The types of values: built-in ones, those of extensions, enums, rows, and arrays of them. */
 
 import type { Value } from '../../values.ts'
 import { raise, unmodelled } from '../errors.ts'
@@ -17,7 +17,11 @@ export type Datum = Value | null
 
 /** The type of an enum contains its JSON. So it means the same in every run, and a changed enum is another type. */
 type ScalarType =
-  keyof typeof BUILT_IN_TYPES | RangeType | keyof typeof EXTENSION_TYPES | `enum ${string}`
+  | keyof typeof BUILT_IN_TYPES
+  | RangeType
+  | keyof typeof EXTENSION_TYPES
+  | `enum ${string}`
+  | `row ${string}`
 
 export type Type = ScalarType | `${ScalarType}[]`
 
@@ -36,6 +40,27 @@ export const enumType = ({ id, oid, shownAs, labels }: Enum): Type =>
   `enum ${JSON.stringify({ id, oid, shownAs, labels })}`
 
 export const enumOf = (type: Type): Enum => JSON.parse(type.slice('enum '.length)) as Enum
+
+export interface Field {
+  readonly name: string
+  readonly type: Type
+}
+
+/** Its values are stored like arrays. */
+export const rowType = (fields: readonly Field[]): Type =>
+  `row ${JSON.stringify({ fields: fields.map(({ name, type }) => ({ name, type })) })}`
+
+const rowFields = new Map<Type, readonly Field[]>()
+
+/** Undefined for a type that is no row. */
+export const fieldsOf = (type: Type): readonly Field[] | undefined => {
+  if (!type.startsWith('row ')) return undefined
+  if (!rowFields.has(type))
+    rowFields.set(type, (JSON.parse(type.slice('row '.length)) as { fields: Field[] }).fields)
+  return rowFields.get(type)
+}
+
+const ROW = defineType([2249, 0, 'record'], 'other', { compare: undefined })
 
 /** Undefined for a type that is no array. */
 export const elementOf = (type: Type): Type | undefined =>
@@ -107,6 +132,7 @@ export const aboutType = (type: Type): TypeDefinition => {
   if (definition === undefined) {
     const element = elementOf(type)
     if (element !== undefined) definition = arrayDefinition(element)
+    else if (fieldsOf(type) !== undefined) definition = ROW
     else definition = isRange(type) ? rangeDefinition(type) : enumDefinition(enumOf(type))
     definitions.set(type, definition)
   }

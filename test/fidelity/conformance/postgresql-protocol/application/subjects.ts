@@ -6,6 +6,7 @@ import { definitionSubjects } from './definitions.ts'
 import { enumSubjects } from './enums.ts'
 import { expressionSubjects } from './expressions.ts'
 import { foreignKeySubjects } from './foreign-keys.ts'
+import { ormSubjects } from './orms.ts'
 import { querySubjects } from './queries.ts'
 import { rangeSubjects } from './ranges.ts'
 import { serverSubjects } from './server.ts'
@@ -19,6 +20,7 @@ export const applicationSubjects = {
   ...enumSubjects,
   ...rangeSubjects,
   ...citextSubjects,
+  ...ormSubjects,
   ...querySubjects,
   ...foreignKeySubjects,
 }
