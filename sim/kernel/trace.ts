@@ -90,6 +90,8 @@ const lockWait = v.object({
   table: v.exactOptional(text),
   /** Set if the check of a foreign key asks for the lock. */
   isForeignKey: v.exactOptional(flag),
+  /** Set if an exclusion constraint has found that row. */
+  isExclusion: v.exactOptional(flag),
 })
 
 /** A statement in the cycle of a deadlock. */

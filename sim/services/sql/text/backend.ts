@@ -72,6 +72,8 @@ export interface Backend {
   isCancelled: boolean
   /** Whether it executes the query of a foreign key. */
   checksKey: boolean
+  /** Whether it waits for a row that an exclusion constraint has found. */
+  checksExclusion: boolean
   /** Set while it executes `tables`: the current migration, and the names of objects that may or may not exist. */
   loading?: { readonly file: string | undefined; readonly doubtful: Set<string> }
   /** That of its last `uuidv7()`. */
@@ -121,6 +123,7 @@ export const backendOf = (state: SqlState, session: Session): Backend =>
     seenActivity: undefined,
     isCancelled: false,
     checksKey: false,
+    checksExclusion: false,
     reservations: new Map(),
     lastSequence: undefined,
     statements: new Map(),

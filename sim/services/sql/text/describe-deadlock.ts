@@ -28,6 +28,7 @@ export const noteDeadlock = (running: Running): void => {
     ...(link.request?.number !== undefined && { message: link.request.number }),
     ...lockOf(running, link),
     ...(link.session.backend?.checksKey === true && { isForeignKey: true }),
+    ...(link.session.backend?.checksExclusion === true && { isExclusion: true }),
   }))
   session.deadlock = undefined
 }

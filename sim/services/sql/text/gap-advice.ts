@@ -138,7 +138,7 @@ const removalsOf = (running: Running, table: TableDefinition): readonly Removal[
   ]
 }
 
-/** Those that the text of the statement names, and those to which their changes can cascade. */
+/** Those that the text of the statement names, those to which their changes can cascade, and those to which their rows refer. */
 const tablesAround = (running: Running, refused: TableDefinition): readonly TableDefinition[] => {
   const words = tokensOf(running.backend.query, true)
   const names = new Set(words.flatMap(({ kind, text }) => (kind === 'string' ? [] : text)))
@@ -149,26 +149,47 @@ const tablesAround = (running: Running, refused: TableDefinition): readonly Tabl
     for (const { child, gap, onDelete, onUpdate } of keysTo(tableAt(running, id)))
       if (gap ?? /cascade|set/.test(onDelete + onUpdate)) ids.add(child)
   }
+  for (const id of ids) for (const { parent } of ownKeys(tableAt(running, id))) ids.add(parent)
   return [...ids].map((id) => tableAt(running, id))
 }
 
-const lineOf = ({ gap, sql, mayGuard }: Removal): string =>
-  sql === undefined
-    ? `  -- no statement removes ${gapText(gap)}`
-    : `  ${sql}; -- ${mayGuard ? '(!) ' : ''}${gapText(gap)}`
+/** A comment that survives when a terminal wraps the line, and that a template literal can hold. */
+const commentOn = ({ gap, mayGuard }: Removal): string =>
+  `${mayGuard ? '(!) ' : ''}${gapText({ ...gap, what: gap.what.replace(/ \(in `[^]*`\)/, '') })}`
+
+const linesOf = (removals: readonly Removal[]): readonly string[] => [
+  ...new Set(
+    removals.map((removal) =>
+      removal.sql === undefined
+        ? `  /* no statement removes ${commentOn(removal)} */`
+        : `  ${removal.sql}; /* ${commentOn(removal)} */`,
+    ),
+  ),
+]
+
+/** The server does not know which tables later statements use, so it shows those of others while they are few. */
+const OTHERS_MAX = 12
 
 const DUMP = 'let PostgreSQL run the migrations: `npx locksim new --dump <module>`'
 
 export const withAdvice = (running: Running, { table, gap }: UnusableTable): UnusableTable => {
   const tables = tablesAround(running, table)
-  const removals = tables.flatMap((each) => removalsOf(running, each))
+  const own = tables.flatMap((each) => removalsOf(running, each))
+  const all = allTables(running)
+    .filter((each) => !tables.some(({ id }) => id === each.id))
+    .flatMap((each) => removalsOf(running, each))
+    .filter(({ sql }) => sql)
+  const others = all.length > OTHERS_MAX ? [] : all
   const lines = [
-    removals.some(({ sql }) => sql)
+    own.some(({ sql }) => sql)
       ? '. The tables of this statement have these gaps. To remove one, put its line into `tables`, before the rows:'
       : '. The tables of this statement have these gaps:',
-    ...new Set(removals.map(lineOf)),
+    ...linesOf(own),
+    ...(others.length > 0
+      ? ['Other tables, in case your code uses them:', ...linesOf(others)]
+      : []),
   ]
-  if (removals.some(({ mayGuard }) => mayGuard))
+  if ([...own, ...others].some(({ mayGuard }) => mayGuard))
     lines.push(
       '(!) This may be the guard that your code relies on. Without it, locksim can report a defect that your database prevents.',
     )

@@ -115,6 +115,7 @@ describe('a gap', () => {
 
 describe('a refusal', () => {
   const SEVERAL = `${trigger('AFTER UPDATE')} ALTER TABLE t ADD CONSTRAINT sane CHECK (f(n) > 0), ADD x xml;
+    CREATE TABLE unused (at timetz);
     CREATE SCHEMA s; CREATE TABLE s."U" (id positive PRIMARY KEY REFERENCES p, k uuid NOT NULL DEFAULT uuid_generate_v1());`
 
   it('lists all gaps of the tables of its statement, and warns of those that may be the guard', () => {
@@ -122,11 +123,13 @@ describe('a refusal', () => {
     const refusal = refusalOf(migrated(SEVERAL), statement)
     expect(refusal).toMatchInlineSnapshot(`
       "SimulationError: it uses the table "t" with the function f() in the constraint "sane" (from 1.sql), which locksim's PostgreSQL does not model. The tables of this statement have these gaps. To remove one, put its line into \`tables\`, before the rows:
-        DROP TRIGGER IF EXISTS "Log" ON t; -- (!) the trigger "Log" (from 1.sql)
-        ALTER TABLE t DROP CONSTRAINT sane; -- (!) the function f() in the constraint "sane" (from 1.sql)
-        ALTER TABLE t ALTER x TYPE text; -- the type xml in the column "x" (from 1.sql)
-        ALTER TABLE s."U" ALTER id TYPE integer; -- (!) the type positive in the column "id" (from 1.sql)
-        ALTER TABLE s."U" ALTER k SET DEFAULT gen_random_uuid(); -- the function uuid_generate_v1() in the default of "k" (from 1.sql)
+        DROP TRIGGER IF EXISTS "Log" ON t; /* (!) the trigger "Log" (from 1.sql) */
+        ALTER TABLE t DROP CONSTRAINT sane; /* (!) the function f() in the constraint "sane" (from 1.sql) */
+        ALTER TABLE t ALTER x TYPE text; /* the type xml in the column "x" (from 1.sql) */
+        ALTER TABLE s."U" ALTER id TYPE integer; /* (!) the type positive in the column "id" (from 1.sql) */
+        ALTER TABLE s."U" ALTER k SET DEFAULT gen_random_uuid(); /* the function uuid_generate_v1() in the default of "k" (from 1.sql) */
+      Other tables, in case your code uses them:
+        ALTER TABLE unused ALTER at TYPE text; /* the type timetz in the column "at" (from 1.sql) */
       (!) This may be the guard that your code relies on. Without it, locksim can report a defect that your database prevents."
     `)
     const { a } = smallPostgres(migrated(SEVERAL, adviceIn(refusal)))

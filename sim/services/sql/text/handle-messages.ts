@@ -114,7 +114,7 @@ function* take(running: Running, said: FrontendMessage): Execution<void> {
 const report = (running: Running, error: SqlError): void => {
   const { session, backend, answers } = running
   noteDeadlock(running)
-  backend.checksKey = false
+  backend.checksKey = backend.checksExclusion = false
   failTransaction(running)
   if (session.fatal !== undefined) return
   answers.push(

@@ -69,6 +69,11 @@ export const CASES: Readonly<
     scene: TOGETHER,
     says: 'INSERT INTO files lock a row of tickets',
   },
+  writeInTurn: {
+    ...inPostgres('deadlocks#overlapping'),
+    scene: TOGETHER,
+    says: 'at the exclusion constraint of stays',
+  },
   strongestFirst: {
     ...inPostgres('deadlocks#upgrade'),
     scene: TOGETHER,

@@ -126,3 +126,19 @@ export const parallel = {
   ...joined,
   job: () => Promise.allSettled([addAll([1, 2, 1, 2]), addAll([2, 1, 2, 1])]).then(() => 'done'),
 }
+
+const unlessTaken = (error) => (error.code === '23P01' ? 'taken' : Promise.reject(error))
+
+// Each job books two stays, and its second overlaps the first of the other job.
+export const [overlapping, overlappingFixed] = versions(
+  'CREATE TABLE stays (nights int4range, EXCLUDE USING gist (nights WITH &&))',
+  (isFixed) => ({
+    job: (n) =>
+      transaction(async (tx) => {
+        if (isFixed) await tx.query('SELECT pg_advisory_xact_lock(1)')
+        for (const night of pairOf(n))
+          await tx.query('INSERT INTO stays VALUES (int4range($1, $1 + 1))', [night])
+      }).catch(unlessTaken),
+    invariant: async () => (await rows('SELECT FROM stays')).length % 2 === 0,
+  }),
+)

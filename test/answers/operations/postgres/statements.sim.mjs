@@ -150,3 +150,21 @@ export const laterPair = {
       if (free) await tx.query('INSERT INTO tickets VALUES ($1, $2)', [free.id, n])
     }),
 }
+
+// The check for a free room is right only with the constraint behind it.
+export const [doubleBooking, doubleBookingFixed] = versions(
+  (isFixed) =>
+    `CREATE TABLE stays (id int, during tstzrange${isFixed ? ', EXCLUDE USING gist (during WITH &&)' : ''})`,
+  () => ({
+    async job(n) {
+      const during = `[2030-01-01 1${n % 2}:00Z, 2030-01-01 1${(n % 2) + 2}:00Z)`
+      if ((await rows('SELECT FROM stays WHERE during && $1', [during])).length > 0) return
+      await rows('INSERT INTO stays VALUES ($1, $2)', [n, during]).catch((error) => {
+        if (error.code !== '23P01') throw error
+      })
+    },
+    invariant: async () =>
+      (await rows('SELECT FROM stays a, stays b WHERE a.id < b.id AND a.during && b.during'))
+        .length === 0,
+  }),
+)

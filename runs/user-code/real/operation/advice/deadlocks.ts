@@ -19,6 +19,8 @@ const repairOfCycle = (failed: FailedJobs, cycle: readonly LockWait[], atMs: num
   const tables = [...new Set(cycle.map(({ table = '' }) => table))]
   const [table = ''] = tables
   const transactions = cycle.map((wait) => transactionAt(failed, wait, atMs))
+  if (cycle.some(({ isExclusion }) => isExclusion) && tables.length === 1)
+    return JOB_REPAIRS.writeInTurn(table)
   // Rows without a key have no name, so they may be different ones.
   if (otherLock === undefined && !lock.startsWith('a row')) return JOB_REPAIRS.strongestFirst(lock)
   if (tables.includes('')) return JOB_REPAIRS.sortLocks(lock, otherLock ?? lock)

@@ -48,6 +48,11 @@ export const JOB_REPAIRS = {
       'one order of rows',
       `a foreign key makes ${write} lock a row of ${last}: let all jobs lock ${tables} in one order, here with ${last} last`,
     ),
+  writeInTurn: (table: string) =>
+    tested(
+      'pg_advisory_xact_lock',
+      `two jobs wait for each other at the exclusion constraint of ${table}: write that table in transactions that begin with pg_advisory_xact_lock`,
+    ),
   strongestFirst: (lock: string) =>
     tested(
       'the strongest lock first',

@@ -211,7 +211,6 @@ export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
   scope.ranges = [target.range]
   const clause = tree.onConflictClause
   const arbiters = (clause ? arbitersOf(scope, target, clause) : []).map(({ name }) => name)
-  target.arbiters = arbiters
   const newRow = target.planNewRow('insert')
   const resolve = clause && planResolve(scope, target, clause)
 

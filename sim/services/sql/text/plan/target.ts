@@ -8,7 +8,6 @@ import type { Running } from '../backend.ts'
 import { findColumn } from '../define/names.ts'
 import { indexedColumns } from '../define/stored-terms.ts'
 import { raise } from '../errors.ts'
-import { passPoint } from '../request-notes.ts'
 import type { Column, TableDefinition, TriggerEvent } from '../storage/catalog.ts'
 import { refuseTable } from '../storage/gaps.ts'
 import { deleteRow, markLocked, writeRow } from '../storage/heap.ts'
@@ -58,8 +57,6 @@ export class Target {
   /** The columns to which a foreign key could refer. */
   readonly keyColumns: readonly string[]
   private readonly scope: Scope
-  /** The indexes whose conflicts ON CONFLICT handles. */
-  arbiters: readonly string[] = []
   private readonly rowChecks
   private readonly indexed: readonly string[]
   private readonly afterTriggers: Partial<Record<TriggerEvent, Fire | undefined>> = {}
@@ -237,11 +234,8 @@ export class Target {
     if (wasLocked) markLocked(running, stored, version)
     // While it waits at one index, other sessions already find it in those before.
     for (const index of changed) {
-      if (index.excludes && !this.arbiters.includes(index.name)) {
-        // It adds its entry before it looks for others, so two writers can each wait for the other.
-        addEntries(stored, table, [index], key, columns)
-        yield* passPoint(running, 'lock')
-      }
+      // An exclusion constraint gets the entry before the check, so two writers can each wait for the other.
+      if (index.excludes) addEntries(stored, table, [index], key, columns)
       const conflict = yield* findConflict(running, table, [index], key, columns)
       // Another transaction may have committed during the wait. A failure to serialize goes before a duplicate.
       noteWrite(running, change)

@@ -140,8 +140,10 @@ export function* findConflict(
       const pending = table.pending.get(key)
       const isOpen = pending !== undefined && pending.session !== session
       if (isOpen && [version, ...openVersions(table, key)].some((each) => isSame(each?.columns))) {
+        running.backend.checksExclusion = index.excludes !== undefined
         const ending = yield* waitForEndOf(pending.session, turn, key)
         if (ending !== 'granted') raiseFor(ending)
+        running.backend.checksExclusion = false
         return yield* findConflict(running, definition, indexes, own, columns)
       }
       if (version !== undefined && isSame(version.columns)) return { key, version }

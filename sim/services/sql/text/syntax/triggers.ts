@@ -89,6 +89,8 @@ const nameOrText = (reader: SqlReader): string =>
 
 /** Any other setting could change the values of the function. */
 const searchPath = (reader: SqlReader): Option => {
+  reader.expect('set')
+  reader.name()
   if (!reader.take('to')) reader.expect('=')
   const args = reader.list(() => textConstant(nameOrText(reader)))
   return option('set', { VariableSetStmt: { kind: 'VAR_SET_VALUE', name: 'search_path', args } })
@@ -97,13 +99,14 @@ const searchPath = (reader: SqlReader): Option => {
 const functionOption = (reader: SqlReader): Option | undefined => {
   if (reader.take('as')) return option('as', { List: { items: wordsOf(reader.text('string')) } })
   if (reader.take('language')) return option('language', word(nameOrText(reader)))
-  if (reader.take('cost')) return option('cost', { Integer: { ival: whole(reader) } })
+  if (reader.take('cost')) return option('cost', { Integer: field('ival', whole(reader) || undefined) })
   if (reader.take('parallel')) return option('parallel', word(reader.name()))
-  if (reader.take('set', 'search_path')) return searchPath(reader)
+  if (reader.sees('set') && reader.peek(1).text === 'search_path') return searchPath(reader)
   return reader.choose({
     volatile: option('volatility', word('volatile')),
     stable: option('volatility', word('stable')),
     immutable: option('volatility', word('immutable')),
+    'called on null input': option('strict', flag(false)),
     strict: option('strict', flag(true)),
     'security definer': option('security', flag(true)),
     'security invoker': option('security', flag(false)),
