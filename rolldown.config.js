@@ -133,6 +133,7 @@ const node = defineConfig({
     'play-task': 'dist/runs/commands/play/play-task.js',
     'limit-task': 'dist/runs/commands/limit/limit-task.js',
     'module-task': 'dist/runs/commands/new/real/module-task.js',
+    'dump-child': 'dist/runs/commands/new/dump/dump-child.js',
     workers: 'dist/runs/commands/fuzz/workers.js',
     schedule: 'dist/runs/commands/fuzz/schedule.js',
     'diff-jobs': 'dist/runs/commands/diff/diff-jobs.js',

@@ -24,6 +24,7 @@ interface NewOptions {
   readonly from?: string
   readonly real?: string
   readonly job?: string
+  readonly dump?: string
   readonly ci?: string | true
   readonly shards?: number
   readonly service?: readonly string[]
@@ -71,14 +72,15 @@ const jobLines = (created: NewRealLock, io: Io): readonly string[] => {
 
 /** The result of trying real code, or the reason why it does not run yet. */
 const realLines = (created: NewRealLock, io: Io): readonly string[] => {
-  const { file, steps, problem, toChange, next } = created
+  const { file, dump, steps, problem, toChange, next } = created
   const style = styleOf(io)
   const answer =
     problem === undefined
       ? [`${file}  runs your lock; this is what it did:`, ...indented(2, steps.join(' '), style)]
       : [
           `${file}  to be completed: it does not run yet`,
-          ...indented(2, problem, style),
+          ...problem.split('\n').flatMap((text) => indented(2, text, style)),
+          ...(dump === undefined ? [] : indented(2, `Its tables are in ${dump}.`, style)),
           ...toChange.flatMap(({ line, code }) => hanging(`  change line ${line}: `, code, style)),
           ...indented(
             2,
@@ -101,11 +103,32 @@ const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promi
     })
     .finally(clear)
   if (created === undefined) return exitCode(EXIT.inconclusive)
-  const { file, problem = null, steps, guesses, toChange, next } = created
+  const { file, dump = [], problem = null, steps, guesses, toChange, next } = created
+  const files = [file, dump].flat()
   const help = problem === null ? [] : ['', START_HELP]
-  if (json) writeJson(newJson({ files: [file], problem, steps, guesses, toChange, next }), io)
+  if (json) writeJson(newJson({ files, problem, steps, guesses, toChange, next }), io)
   else writeLines([...(isJob ? jobLines : realLines)(created, io), ...help], io)
   return problem === null || isJob ? EXIT.held : EXIT.input
+}
+
+/** `--dump`: returns the exit code. */
+const writeDump = async (module: string, json: boolean, io: Io): Promise<number> => {
+  const { createDump } = await import('../../runs/commands/new/dump/make-dump.ts')
+  const { signal, follow, clear, exitCode } = liveCampaign(io)
+  follow(() => ({ subject: module, phase: 'building its tables in PGlite' }))
+  const created = await createDump(module, signal)
+    .catch((error: unknown) => {
+      if (!signal.aborted) throw error
+    })
+    .finally(clear)
+  if (created === undefined) return exitCode(EXIT.inconclusive)
+  const { file, steps, next } = created
+  if (json) writeJson(newJson({ files: [file], steps, next }), io)
+  else {
+    const lines = steps.flatMap((text) => indented(2, text, styleOf(io)))
+    writeLines([`${file}  is the dump; commit it`, ...lines, ...nextLines(next)], io)
+  }
+  return EXIT.held
 }
 
 const workflowLine = ({ path, isNew }: Workflow, shards = 1): string =>
@@ -170,6 +193,8 @@ const NOT_WITH_FROM = [
   ['js', 'the copy is TypeScript, which locksim runs in any project without a compiler'],
 ] as const
 
+const NOT_WITH_DUMP = ['from', 'real', 'job', 'ci', 'shards', 'service', 'dir', 'js']
+
 /** `--from`: returns the exit code. */
 const writeCopy = async (
   name: string | undefined,
@@ -207,6 +232,10 @@ export const command = defineCommand<NewOptions>({
         'test a whole operation: write the module that runs this function or method (./bank.ts#Bank.withdraw) as a job; you add the invariant on its data',
       )
       .option(
+        '--dump <module>',
+        'let PGlite build the tables of a module from its migrations or entities, and write or refresh their dump; the module stays as it is',
+      )
+      .option(
         '--ci [lock]',
         `record what a lock does today in the folder ${CI_FOLDER} or in --dir, and write a workflow for GitHub Actions that checks it`,
       )
@@ -226,6 +255,13 @@ export const command = defineCommand<NewOptions>({
   },
   async run([name], options, io) {
     const { from, real, job, ci, service, dir, js = false, json = false } = options
+    if (options.dump !== undefined) {
+      const [other] = Object.keys(options).filter((flag) => NOT_WITH_DUMP.includes(flag))
+      if (other === undefined && name === undefined) return writeDump(options.dump, json, io)
+      throw new InputError(
+        `--dump takes only a module that exists, and no ${other === undefined ? 'name' : `--${other}`}; --real and --job write a dump by themselves if they need one`,
+      )
+    }
     for (const [flag, why] of from === undefined ? [] : NOT_WITH_FROM) {
       if (options[flag] !== undefined)
         throw new InputError(`--from cannot be used with --${flag}: ${why}`)

@@ -20,6 +20,8 @@ import { installedVersion } from './installed.ts'
 import { refuseLocks, refuseBackendClient } from './refuse.ts'
 import type { WrittenModule } from './search/write-module.ts'
 import { specifierOf } from './text.ts'
+import { writeWithDump } from './with-dump.ts'
+import type { ModuleWithDump } from './with-dump.ts'
 
 /** The options of `locksim new --real` and `--job`. */
 export interface RealLockRequest {
@@ -37,7 +39,7 @@ export interface RealLockRequest {
   readonly signal?: AbortSignal
 }
 
-export interface NewRealLock extends WrittenModule {
+export interface NewRealLock extends ModuleWithDump {
   /** The path of the module from the current folder. */
   readonly file: string
   /** The next commands, in this order. */
@@ -115,7 +117,7 @@ const refuseOtherStore = ({ what, file }: Source, { problem, code }: WrittenModu
 }
 
 /**
- * Writes `<name>.sim.ts`, and nothing else.
+ * Writes `<name>.sim.ts`, and `<name>.schema.sql` if it needs a dump.
  *
  * @param write searches for the module
  * @throws InputError if there is nothing to run, or the file exists; then nothing is written
@@ -141,7 +143,11 @@ export const createRealLock = async (
     )
   }
   try {
-    const written = await write({ ...source, chosen, isJob, module: resolve(path) }, request.signal)
+    const written = await writeWithDump(
+      { ...source, chosen, isJob, module: resolve(path) },
+      write,
+      request.signal,
+    )
     refuseOtherStore(source, written)
     const next = isJob
       ? [`${commandLine(['fuzz', file])}  # after you have written the invariant`]

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import type { Dirent } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve, sep } from 'node:path'
 import * as v from 'valibot'
 import { readCode } from '../../../files/read-text.ts'
 import { InputError } from '../../../engine/plan/errors.ts'
@@ -81,7 +81,7 @@ const filesIn = (folder: string): readonly string[] => {
 }
 
 /** @throws InputError if there is no such file or folder */
-export const existing = (path: string): string => {
+const existing = (path: string): string => {
   if (!existsSync(path))
     throw new InputError(`${path} does not exist; a path starts at the folder of the module`)
   return path
@@ -92,10 +92,37 @@ export const existing = (path: string): string => {
  *
  * @throws InputError if there is none
  */
-export const migrationFiles = (path: string): readonly string[] => {
+const migrationFiles = (path: string): readonly string[] => {
   const files = statSync(existing(path)).isDirectory() ? filesIn(path) : [path]
   if (files.length > 0) return files
   throw new InputError(
     `${path} has no migrations; expected .sql files, folders with a migration.sql, or classes of TypeORM`,
   )
 }
+
+/** The files for each path of the setting `migrations`. Those that begin with `!` are left out. */
+export const listMigrations = (folder: string, paths: readonly string[]) => {
+  const excluded = paths
+    .filter((path) => path.startsWith('!'))
+    .map((path) => existing(resolve(folder, path.slice(1))))
+  const isWanted = (file: string): boolean =>
+    !excluded.some((path) => file === path || file.startsWith(path + sep))
+  const listed = paths
+    .filter((path) => !path.startsWith('!'))
+    .map((path) => resolve(folder, path))
+    .map((path) => ({
+      path,
+      files: migrationFiles(path).filter(isWanted),
+      isFolder: statSync(path).isDirectory(),
+    }))
+  return { listed, isWanted }
+}
+
+/** A schema of Prisma is a file, or a folder of files. */
+export const prismaFilesAt = (path: string): readonly string[] =>
+  statSync(existing(path)).isDirectory()
+    ? readdirSync(path, { recursive: true, encoding: 'utf8' })
+        .filter((name) => name.endsWith('.prisma'))
+        .map((name) => join(path, name))
+        .toSorted()
+    : [path]

@@ -1,7 +1,7 @@
 /** The setting `migrations`: turns its files into the SQL that the database executes before `tables`. */
 
-import { readdirSync, statSync } from 'node:fs'
-import { basename, dirname, join, relative, resolve, sep } from 'node:path'
+import { readdirSync } from 'node:fs'
+import { basename, dirname, join, relative, sep } from 'node:path'
 import { countOf } from '#checkers'
 import { MigrationSession, scriptOf, serverWith } from '#migrations'
 import type { ScriptPart } from '#migrations'
@@ -12,7 +12,9 @@ import { isScript } from '../../../engine/plan/reference.ts'
 import { ownWork } from '../../../engine/run/heartbeat.ts'
 import { theRealm } from '../backends/index.ts'
 import type { Declared } from '../module-exports.ts'
-import { candidatesIn, existing, journalOf, migrationFiles, sqlIn } from './migration-files.ts'
+import { checkFresh, dumpCommand, headerOf, isDump } from './dump-file.ts'
+import type { DumpHeader } from './dump-file.ts'
+import { candidatesIn, journalOf, listMigrations, sqlIn } from './migration-files.ts'
 import { runTypeOrm } from './typeorm-migrations.ts'
 import { looksLikeUndo } from './undo.ts'
 
@@ -21,7 +23,22 @@ const PRISMA_HISTORY = `CREATE TABLE IF NOT EXISTS _prisma_migrations (id varcha
   finished_at timestamptz, migration_name varchar(255) NOT NULL, logs text, rolled_back_at timestamptz,
   started_at timestamptz NOT NULL DEFAULT now(), applied_steps_count int NOT NULL DEFAULT 0);`
 
+type Listed = ReturnType<typeof listMigrations>['listed'][number]
+
 const EMPTIES_SEARCH_PATH = "set_config('search_path', '', false)"
+
+/** What a file of SQL makes the database execute, and what is doubtful about that. */
+export const migrationSql = (file: string, name: string): ReturnType<typeof sqlIn> => {
+  const { sql, ...doubt } = sqlIn(file)
+  if (sql.startsWith('PGDMP') || sql.startsWith('toc.dat\0'))
+    throw new InputError(
+      `${name} is an archive of pg_dump, not SQL; convert it with \`pg_restore --schema-only -f schema.sql ${name}\``,
+    )
+  const needsHistory = name.endsWith('migration.sql') && sql.includes('_prisma_migrations')
+  // A dump is restored in a session of its own.
+  const reset = sql.includes(EMPTIES_SEARCH_PATH) ? '\n;RESET search_path' : ''
+  return { ...doubt, sql: (needsHistory ? PRISMA_HISTORY : '') + sql + reset }
+}
 
 /** Migrations in their order. Those in SQL are executed only if something needs the database after them. */
 export class Migrations {
@@ -31,40 +48,28 @@ export class Migrations {
   readonly warnings: string[] = []
   private readonly session = new MigrationSession(EPOCH_MS)
   private executed = 0
+  private readonly folder: string
+  private readonly module: string
+  /** The files that may be migrations, and that no dump accounts for. */
+  private readonly candidates = new Set<string>()
 
   /** @param paths from `folder` to folders and files; those that begin with `!` are left out */
   constructor(folder: string, paths: readonly string[], module?: string) {
-    const nameOf = (file: string): string => relative(folder, file).replaceAll(sep, '/')
-    const excluded = paths
-      .filter((path) => path.startsWith('!'))
-      .map((path) => existing(resolve(folder, path.slice(1))))
-    const isWanted = (file: string): boolean =>
-      !excluded.some((path) => file === path || file.startsWith(path + sep))
-    const seen = new Set<string>()
-    for (const path of paths
-      .filter((each) => !each.startsWith('!'))
-      .map((each) => resolve(folder, each))) {
-      const files = migrationFiles(path).filter(isWanted)
-      const isFolder = statSync(path).isDirectory()
-      if (isFolder) for (const file of candidatesIn(path)) seen.add(file)
+    this.folder = folder
+    this.module = module ?? folder
+    const { nameOf } = this
+    const { listed, isWanted } = listMigrations(folder, paths)
+    for (const one of listed) {
+      const { files } = one
+      this.note(one)
       this.files.push(...files)
-      theRealm().modules.noteUsed(isFolder ? [...files, journalOf(path)] : files)
-      // A new or changed file anywhere in the folder may become a migration.
-      for (const name of isFolder
-        ? ['', ...readdirSync(path, { recursive: true, encoding: 'utf8' })]
-        : [])
-        theRealm()
-          .modules.pathsOf(module ?? folder)
-          .add(join(path, name))
       if (files.some(isScript))
         this.executed = this.parts.push(...runTypeOrm(this.database(), files, nameOf, module))
-      else for (const file of files) this.addSql(nameOf(file), sqlIn(file))
-      for (const file of files.filter((each) => isFolder && looksLikeUndo(basename(each))))
-        this.warnings.push(
-          `the migration ${nameOf(file)} ran, because no file beside it is what it would undo; leave it out with '!${nameOf(file)}'`,
-        )
+      else for (const file of files) this.addSql(file)
     }
-    const leftOut = [...seen].filter((file) => isWanted(file) && !this.files.includes(file))
+    const leftOut = [...this.candidates].filter(
+      (file) => isWanted(file) && !this.files.includes(file),
+    )
     if (leftOut.length > 0)
       this.warnings.push(
         `not run as migrations: ${leftOut.map(nameOf).join(', ')}; list each in \`locksim.migrations\`, with "!" in front if it must not run`,
@@ -77,16 +82,47 @@ export class Migrations {
     return this.session
   }
 
-  private addSql(file: string, { sql, doubt }: ReturnType<typeof sqlIn>): void {
-    if (sql.startsWith('PGDMP') || sql.startsWith('toc.dat\0'))
-      throw new InputError(
-        `${file} is an archive of pg_dump, not SQL; convert it with \`pg_restore --schema-only -f schema.sql ${file}\``,
+  private readonly nameOf = (file: string): string =>
+    relative(this.folder, file).replaceAll(sep, '/')
+
+  /** Records the files on which the module depends, and the doubts about them. */
+  private note({ path, files, isFolder }: Listed): void {
+    const { modules } = theRealm()
+    modules.noteUsed(isFolder ? [...files, journalOf(path)] : files)
+    if (!isFolder) return
+    for (const file of candidatesIn(path)) this.candidates.add(file)
+    // A new or changed file anywhere in the folder may become a migration.
+    for (const name of ['', ...readdirSync(path, { recursive: true, encoding: 'utf8' })])
+      modules.pathsOf(this.module).add(join(path, name))
+    for (const name of files.filter((file) => looksLikeUndo(basename(file))).map(this.nameOf))
+      this.warnings.push(
+        `the migration ${name} ran, because no file beside it is what it would undo; leave it out with '!${name}'`,
       )
-    if (doubt !== undefined) this.warnings.push(`the migration ${file} ${doubt}`)
-    const needsHistory = file.endsWith('migration.sql') && sql.includes('_prisma_migrations')
-    // A dump is restored in a session of its own.
-    const reset = sql.includes(EMPTIES_SEARCH_PATH) ? '\n;RESET search_path' : ''
-    this.parts.push({ file, sql: (needsHistory ? PRISMA_HISTORY : '') + sql + reset })
+  }
+
+  private addSql(file: string): void {
+    const name = this.nameOf(file)
+    const header = headerOf(file)
+    if (header !== undefined) this.noteSources(file, header)
+    const { sql, doubt } = migrationSql(file, name)
+    if (doubt !== undefined) this.warnings.push(`the migration ${name} ${doubt}`)
+    this.parts.push({ file: name, sql })
+  }
+
+  private noteSources(dump: string, header: DumpHeader): void {
+    const { modules } = theRealm()
+    const files = checkFresh(dump, header, this.module)
+    modules.noteUsed(files)
+    for (const file of files) modules.pathsOf(this.module).add(file)
+    if (header.settings !== undefined)
+      this.warnings.push(
+        `the dump ${this.nameOf(dump)} lacks what its migrations set for all sessions: ${header.settings.join(', ')}`,
+      )
+    if (header.from !== 'migrations') return
+    const { listed, isWanted } = listMigrations(dirname(dump), header.paths)
+    for (const one of listed) this.note(one)
+    for (const file of this.candidates)
+      if (files.includes(file) || !isWanted(file)) this.candidates.delete(file)
   }
 }
 
@@ -96,6 +132,12 @@ interface FirstSql {
   readonly inputs: readonly string[]
   readonly warnings: readonly string[]
 }
+
+/** Whether the model has failed at a migration that is not a dump already. */
+const mayNeedDump = (error: Error, read: Migrations | undefined): boolean =>
+  error instanceof SimulationError &&
+  error.message.startsWith('the migration ') &&
+  read?.files.some(isDump) !== true
 
 /** @throws InputError if a migration cannot be read, or fails */
 export const firstSqlOf = (
@@ -117,8 +159,13 @@ export const firstSqlOf = (
     }
   } catch (error) {
     if (!(error instanceof InputError || error instanceof SimulationError)) throw error
+    const advice = mayNeedDump(error, read)
+      ? [`If PostgreSQL accepts these migrations, let it run them: ${dumpCommand(file)}`]
+      : []
     throw new InputError(
-      [`${path}: locksim.migrations: ${error.message}`, ...(read?.warnings ?? [])].join('\n'),
+      [`${path}: locksim.migrations: ${error.message}`, ...(read?.warnings ?? []), ...advice].join(
+        '\n',
+      ),
     )
   }
 }

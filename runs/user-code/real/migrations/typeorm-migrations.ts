@@ -47,7 +47,7 @@ const migrationsIn = (loader: Loader, file: string): readonly Migration[] => {
     })
   if (found.length > 0) return found
   throw new InputError(
-    'it exports no class with the method `up`. For other tools than TypeORM, name the output of `pg_dump --schema-only`',
+    'it exports no class with the method `up`. For knex, Kysely and Sequelize, let PostgreSQL run the migrations: `npx locksim new --dump <module>`. For other tools, name the output of `pg_dump --schema-only`',
   )
 }
 

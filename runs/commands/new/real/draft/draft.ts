@@ -16,6 +16,8 @@ export interface Target {
   readonly typescript: boolean
   /** Whether the chosen function is the job of an operation. */
   readonly isJob: boolean
+  /** The absolute path of the dump that has its tables. */
+  readonly dump?: string
 }
 
 /** A function that may be the lock. */

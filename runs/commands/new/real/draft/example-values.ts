@@ -27,6 +27,9 @@ const TEXTS: readonly (readonly [name: RegExp, text: string])[] = [
 const COLLABORATOR =
   /(?:service|repo(?:sitory)?|gateway|queue|api|sdk|provider|mailer|bus)$|^_?(?:res|response|reply)$/i
 
+/** Begins the question whether two jobs share the key of their request. */
+export const KEY_QUESTION = 'sharing of '
+
 const asWords = (name: string): string =>
   name
     .replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ')
@@ -87,7 +90,11 @@ export const exampleFor = (to: ModuleBuilder, { name, type }: Parameter): string
         ? undefined
         : quantityFor(name)
   if (shape.kind === 'bigint') return `${quantity ?? id}n`
-  if (OF_ONE_JOB.test(words)) return shape.kind === 'number' ? 'n' : 'crypto.randomUUID()'
+  if (OF_ONE_JOB.test(words))
+    return to.choose(
+      KEY_QUESTION + name,
+      shape.kind === 'number' ? ['requestOf(n)', 'n'] : ['keyOf(n)', 'crypto.randomUUID()'],
+    )
   if (shape.kind === 'number') return `${quantity ?? id}`
   if (quantity !== undefined) return shape.kind === 'string' ? `'${quantity}'` : `${quantity}`
   const [, text] = TEXTS.find(([pattern]) => pattern.test(words)) ?? []

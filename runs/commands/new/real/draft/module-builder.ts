@@ -8,7 +8,8 @@ import type { ModuleDraft, Slot, Target } from './draft.ts'
 /** Names that the module itself uses. */
 const RESERVED =
   'acquire release withLock campaign resign isLeader locksim name work value held ready start tx elected deposed default'
-const RESERVED_FOR_JOB = 'setup job invariant services n assert query openRedis logging'
+const RESERVED_FOR_JOB =
+  'setup job invariant services n assert query openRedis logging requestOf keyOf'
 
 /** Code around a function body, which gets a transaction as `tx`. */
 export type Enclosure = (body: string) => string

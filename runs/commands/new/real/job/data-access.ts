@@ -7,7 +7,7 @@ import type { Target } from '../draft/draft.ts'
 import type { ModuleBuilder } from '../draft/module-builder.ts'
 import { installedVersion } from '../installed.ts'
 import { objectLiteral, stringLiteral } from '../text.ts'
-import { SUPPLY } from './example-rows.ts'
+import { SUPPLY } from './column-values.ts'
 import type { UsedKey } from './used-data.ts'
 
 /** The function `query`, with the driver that the project has. */

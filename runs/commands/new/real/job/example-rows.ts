@@ -1,102 +1,218 @@
-/** Makes up the rows that a job looks for, from the definition of their table and the conditions of its statements. */
+/** Makes up the rows that a job looks for. Each is tried on a copy of the database, and changed until its table accepts it. */
 
-import type { SqlQuery } from '../../../../engine/requests/sql-text.ts'
-import { markFor } from '../draft/slots.ts'
-import { sqlName, tablesOf } from './schema.ts'
+import type { SqlError } from '#migrations'
+import { ownWork } from '../../../../engine/run/heartbeat.ts'
+import {
+  columnsIn,
+  exampleFor,
+  isNumber,
+  isSupply,
+  otherValuesFor,
+  SUPPLY,
+} from './column-values.ts'
+import type { Column } from './column-values.ts'
+import type { Wanted, Wish } from './row-wishes.ts'
+import { Scratch, sqlName, tablesOf } from './schema.ts'
 import type { Table } from './schema.ts'
-import type { UsedTable } from './used-data.ts'
 
-type Column = Table['columns'][number]
-/** The values that rows should have, as SQL, by column. */
-type Wanted = (column: string) => readonly string[]
+/** Values as SQL, by column. */
+type Row = ReadonlyMap<string, string>
 
-/** So much that the jobs of a run do not use it up. */
-export const SUPPLY = 1_000
+export interface ExampleRow {
+  readonly table: string
+  readonly sql: string
+  /** Why the table refuses it. The user must then write this row. */
+  readonly refusal?: string
+}
 
-const IS_SUPPLY =
-  /balance|stock|quantity|qty|credit|cents|amount|price|points|capacity|seats|remaining|available|left|limit|quota|max|total/i
-const NUMBER = /^(?:smallint|integer|bigint|numeric|real|double)/
-const COMPARISON = /"?(\w+)"?\s*(?:=|\bin\s*\()\s*(?:\$(\d+)|('[^']*'|\d+|true|false))/gi
+export interface RowRequest {
+  readonly wishes: readonly Wish[]
+  /** Whether all quantities are large, whatever their names. */
+  readonly isRich?: boolean
+}
 
-const comparedIn = (queries: readonly SqlQuery[]): Wanted => {
-  const pairs = queries.flatMap(({ statement, messages = [] }) => {
-    const values = messages.find(({ type }) => type === 'bind')?.parameters ?? []
-    const [condition = ''] = /\bwhere\b.*/is.exec(statement) ?? []
-    return [...condition.matchAll(COMPARISON)].map(([, name, place, literal]) => {
-      const value = values[Number(place) - 1]
-      return {
-        name,
-        value: typeof value === 'string' ? `'${value.replaceAll("'", "''")}'` : literal,
-      }
-    })
+/** For one row. */
+const ATTEMPTS_MAX = 2_000
+const [MISSING_PARENT, DUPLICATE] = ['23503', '23505']
+
+const isOfValue = (error: SqlError | undefined): boolean =>
+  ['22', '42'].includes(error?.code.slice(0, 2) ?? '')
+
+const insertOf = ({ id, columns }: Table, row: Row): string => {
+  if (row.size === 0) return `INSERT INTO ${sqlName(id)} DEFAULT VALUES`
+  const overrides = columns.some(({ name, isGenerated }) => isGenerated === true && row.has(name))
+  const names = [...row.keys()].map(sqlName).join(', ')
+  return `INSERT INTO ${sqlName(id)} (${names}) ${overrides ? 'OVERRIDING SYSTEM VALUE ' : ''}VALUES (${[...row.values()].join(', ')})`
+}
+
+/** The rows that differ in one of these columns, and then in two. */
+function* changed(table: Table, row: Row, columns: readonly Column[]): Generator<Row> {
+  const changes = columns.map((column) => {
+    const value = row.get(column.name) ?? ''
+    // A unique text may have to keep its format.
+    const similar = value.startsWith("'") ? ['b', 'c'].map((one) => `'${one}${value.slice(1)}`) : []
+    return [...otherValuesFor(column, table.checks), ...similar].map(
+      (other) => [column.name, other] as const,
+    )
   })
-  return (column) => [
-    ...new Set(pairs.flatMap(({ name, value }) => (name === column && value) || [])),
-  ]
+  for (const change of changes.flat()) yield new Map([...row, change])
+  for (const [at, own] of changes.entries())
+    for (const one of own)
+      for (const other of changes.slice(at + 1).flat()) yield new Map([...row, one, other])
 }
 
-const exampleFor = (
-  { name, typeName, labels, isArray }: Column,
-  isKey: boolean,
-  row: number,
-): string => {
-  if (isArray || typeName.startsWith('json')) return `'{}'`
-  if (labels !== undefined) return `'${labels[0]}'`
-  if (NUMBER.test(typeName)) return `${isKey ? row + 1 : IS_SUPPLY.test(name) ? SUPPLY : 0}`
-  if (/^(?:time|date)/.test(typeName))
-    return /expir|until|end/i.test(name) ? `'2100-01-01'` : 'now()'
-  if (typeName === 'boolean') return `${/active|enabled/i.test(name)}`
-  return `'${typeName === 'uuid' ? markFor('string', row) : row + 1}'`
-}
+class RowMaker {
+  readonly rows: ExampleRow[] = []
+  private readonly schema: string
+  private readonly request: RowRequest
+  private readonly database: Scratch
+  /** The next value of each sequence when `setup` runs. Refused attempts would use up values, so they state theirs. */
+  private readonly next = new Map<string, number>()
+  private readonly visited = new Set<string>()
 
-/** The values of each column that the rows state. */
-const columnsFor = (table: Table, wanted: Wanted): ReadonlyMap<string, readonly string[]> => {
-  const unique = table.uniques.flatMap(({ columns }) => columns)
-  const keys = [...unique, ...table.foreignKeys.flatMap(({ columns }) => columns)]
-  const isStated = ({ name, typeName, isRequired, isGenerated, byDefault, sequence }: Column) => {
-    if (isGenerated === true || (sequence !== undefined && wanted(name).length < 2)) return false
-    if (wanted(name).length > 0) return true
-    const isQuantity = NUMBER.test(typeName) && !keys.includes(name)
-    return byDefault === undefined ? isRequired || isQuantity : isQuantity && IS_SUPPLY.test(name)
+  constructor(schema: string, request: RowRequest) {
+    this.schema = schema
+    this.request = request
+    this.database = new Scratch(schema)
   }
-  const length = Math.max(1, ...unique.map((name) => wanted(name).length))
-  return new Map(
-    table.columns.filter(isStated).map((column) => {
-      const [given, isKey] = [wanted(column.name), keys.includes(column.name)]
-      return [
-        column.name,
-        Array.from(
-          { length },
-          (_, row) => given[row] ?? given[0] ?? exampleFor(column, isKey, row),
-        ),
-      ]
-    }),
-  )
-}
 
-const insertOf = ({ id }: Table, columns: ReadonlyMap<string, readonly string[]>): string => {
-  const all = [...columns.values()]
-  const rows = all[0]?.map((_, row) => `(${all.map((values) => values[row]).join(', ')})`)
-  const names = [...columns.keys()].map(sqlName).join(', ')
-  return `INSERT INTO ${sqlName(id)} ${rows ? `(${names}) VALUES ${rows.join(', ')}` : 'DEFAULT VALUES'}`
-}
-
-/** An INSERT by table, those for the foreign keys first. */
-export const exampleRows = (schema: string, used: UsedTable): ReadonlyMap<string, string> => {
-  const inserts = new Map<string, string>()
-  const seen = new Set<string>()
-  const add = (table: Table | undefined, wanted: Wanted): void => {
-    if (table === undefined || seen.has(table.id)) return
-    seen.add(table.id)
-    const stated = columnsFor(table, wanted)
-    for (const { parent, parentColumns, columns } of table.foreignKeys) {
-      if (!columns.some((name) => stated.has(name))) continue
-      add(tablesOf(schema)(parent), (name) => [
-        ...new Set(stated.get(columns[parentColumns.indexOf(name)] ?? '')),
-      ])
+  /** The rows that are wanted in a table, after those of its parents. */
+  fill(id: string): void {
+    const table = tablesOf(this.schema)(id)
+    if (table === undefined || this.visited.has(id)) return
+    this.visited.add(id)
+    for (const { parent } of table.foreignKeys) this.fill(parent)
+    const wanted = this.wantedIn(table)
+    if (wanted === undefined) return
+    const unique = table.uniques.flatMap(({ columns }) => columns)
+    const count = Math.max(1, ...unique.map((name) => wanted.get(name)?.length ?? 0))
+    for (let at = 0; at < count; at++) {
+      // A key cannot repeat the first value, unless it has other columns.
+      const isSingle = (name: string) =>
+        table.uniques.some(({ columns }) => String(columns) === name)
+      const given = [...wanted].flatMap(([name, values]) => {
+        const value = values[at] ?? (isSingle(name) ? undefined : values[0])
+        return value === undefined ? [] : [[name, value] as const]
+      })
+      this.add(table, new Map(given), [])
     }
-    inserts.set(table.id, insertOf(table, stated))
   }
-  add(used.table, comparedIn(used.queries))
-  return inserts
+
+  private wantedIn({ id }: Table): Wanted | undefined {
+    return this.request.wishes.find(({ table }) => table === id)?.wanted
+  }
+
+  private firstRow(table: Table, given: Row): Row {
+    const keys = [...table.uniques, ...table.foreignKeys].flatMap(({ columns }) => columns)
+    const count = this.rows.filter((one) => one.table === table.id).length
+    const valueOf = (column: Column): string | undefined => {
+      const { name, sequence, isGenerated, isRequired, byDefault } = column
+      if (sequence !== undefined) return given.get(name) ?? `${this.nextOf(sequence)}`
+      if (isGenerated === true) return undefined
+      if (given.has(name)) return given.get(name)
+      const isQuantity = isNumber(column) && !keys.includes(name)
+      if (isQuantity && this.request.isRich === true) return `${SUPPLY}`
+      const isStated = byDefault ? isQuantity && isSupply(column) : isRequired || isQuantity
+      return isStated ? exampleFor(column, keys.includes(name), count) : undefined
+    }
+    return new Map(
+      table.columns.flatMap((column) => {
+        const value = valueOf(column)
+        return value === undefined ? [] : [[column.name, value] as const]
+      }),
+    )
+  }
+
+  private nextOf(sequence: string): number {
+    if (!this.next.has(sequence)) this.next.set(sequence, this.database.nextValue(sequence))
+    return this.next.get(sequence) as number
+  }
+
+  /** Replaces the values that do not fit their types. */
+  private fitted(table: Table, row: Row): Row {
+    const probe = new Scratch(this.schema)
+    const fitting = (column: Column, first: string): string =>
+      [first, ...otherValuesFor(column, table.checks)].find(
+        (value) => !isOfValue(probe.attempt(insertOf(table, new Map([[column.name, value]])))),
+      ) ?? first
+    return new Map(
+      table.columns.flatMap((column) => {
+        const value = row.get(column.name)
+        return value === undefined ? [] : [[column.name, fitting(column, value)] as const]
+      }),
+    )
+  }
+
+  /**
+   * Returns whether the table has such a row now.
+   *
+   * @param children the tables that wait for it
+   */
+  private add(table: Table, given: Row, children: readonly string[]): boolean {
+    const first = this.firstRow(table, given)
+    let [row, attempts] = [first, 0]
+    const attempt = (one: Row) => (attempts++, this.database.attempt(insertOf(table, one)))
+    let error = attempt(row)
+    if (isOfValue(error)) error = attempt((row = this.fitted(table, row)))
+    const met = new Set<string | undefined>()
+    while (error !== undefined && !met.has(error.details.constraint)) {
+      const { constraint } = error.details
+      met.add(constraint)
+      const key = table.foreignKeys.find(({ name }) => name === constraint)
+      if (error.code === MISSING_PARENT && key !== undefined) {
+        if (children.includes(table.id) || !this.addParent(key, row, [...children, table.id])) break
+        error = attempt(row)
+        continue
+      }
+      const unique = table.uniques.find(({ name }) => name === constraint)
+      const names = [
+        ...(unique?.columns ?? []),
+        ...columnsIn([unique, table.checks.find(({ name }) => name === constraint)]),
+      ]
+      const free = table.columns.filter(({ name }) => names.includes(name) && !given.has(name))
+      // The migrations have that row already.
+      if (error.code === DUPLICATE && free.length === 0) return true
+      for (const other of changed(table, row, free)) {
+        if (attempts > ATTEMPTS_MAX) break
+        const next = attempt(other)
+        if (next !== undefined && (isOfValue(next) || met.has(next.details.constraint))) continue
+        ;[row, error] = [other, next]
+        break
+      }
+    }
+    this.note(table, row, error)
+    return error === undefined
+  }
+
+  private addParent(key: Table['foreignKeys'][number], row: Row, children: readonly string[]) {
+    const parent = tablesOf(this.schema)(key.parent)
+    const given = key.parentColumns.flatMap((name, at) => {
+      const value = row.get(key.columns[at] ?? '')
+      return value === undefined ? [] : [[name, value] as const]
+    })
+    return parent !== undefined && this.add(parent, new Map(given), children)
+  }
+
+  /** A value that its sequence gives anyway is left to it, so that later rows get other ones. */
+  private note(table: Table, row: Row, error: SqlError | undefined): void {
+    const shown = new Map(row)
+    for (const { name, sequence } of error === undefined ? table.columns : []) {
+      if (sequence === undefined) continue
+      const next = this.nextOf(sequence)
+      if (![`${next}`, `'${next}'`].includes(row.get(name) ?? '')) continue
+      shown.delete(name)
+      this.next.set(sequence, next + 1)
+    }
+    const sql = insertOf(table, shown)
+    if (!this.rows.some((one) => one.table === table.id && one.refusal !== undefined) || !error)
+      this.rows.push({ table: table.id, sql, ...(error && { refusal: error.text }) })
+  }
 }
+
+/** The rows in the order in which they can be inserted. */
+export const exampleRows = (schema: string, request: RowRequest): readonly ExampleRow[] =>
+  ownWork(() => {
+    const maker = new RowMaker(schema, request)
+    for (const { table } of request.wishes) maker.fill(table)
+    return maker.rows
+  })

@@ -4,18 +4,22 @@ import { UNBUILT } from '../../../../user-code/real/operation/unfit-operation.ts
 import { shapeOfText } from '../../../../engine/requests/job-requests.ts'
 import { isSqlQuery } from '../../../../engine/requests/sql-text.ts'
 import type { Target } from '../draft/draft.ts'
+import { KEY_QUESTION } from '../draft/example-values.ts'
 import { otherReadings } from '../search/get-running.ts'
 import { serverErrorsIn } from '../search/trial-run.ts'
 import type { Workbench } from '../search/workbench.ts'
 import { declaringFiles } from '../source/nearby-exports.ts'
 import { usesIn } from '../surroundings/variable-uses.ts'
-import { keyFilling, queryCall } from './data-access.ts'
+import { keyFilling } from './data-access.ts'
 import { exampleRows } from './example-rows.ts'
+import type { RowRequest } from './example-rows.ts'
 import { writeJob } from './job-text.ts'
 import type { JobDraft } from './job-text.ts'
 import { tryJob } from './job-trial.ts'
 import type { JobTrial } from './job-trial.ts'
-import { usedKeys, usedTables } from './used-data.ts'
+import { behaviourIn, requestKeysIn } from './repeated-keys.ts'
+import { otherStates, wishesOf, withWish } from './row-wishes.ts'
+import { usedKeys } from './used-data.ts'
 import type { UsedKey } from './used-data.ts'
 
 export interface TriedJob {
@@ -25,6 +29,7 @@ export interface TriedJob {
 
 /** A limit in runs and not in seconds, so that every machine writes the same module. */
 const RUNS_MAX = 40
+const STATES_MAX = 12
 const KEYS_MAX = 8
 /** It does not match the error for the HTTP interface of a store, which no stub may replace. */
 const MISSING_HOST = / to (\S+), but no service answers there; /
@@ -66,16 +71,7 @@ const progressOf = ({ trial: { requests, events, problem } }: TriedJob): number 
   )
 }
 
-/** For each table that the job has used, the statements for `setup`. Tables into which it inserts stay empty, so that their rows can be counted. */
-export const rowSeedsFor = (trial: JobTrial): readonly JobDraft['seeds'][] => {
-  const all = usedTables(trial)
-  const inserted = new Set(all.flatMap(({ table, isInserted }) => (isInserted ? table.id : [])))
-  return all
-    .map((used) => [...exampleRows(trial.schema, used)].filter(([table]) => !inserted.has(table)))
-    .map((inserts) => new Map(inserts.map(([table, sql]) => [table, queryCall(sql)])))
-}
-
-/** The same for each key. */
+/** For each key that the job has used, the statement for `setup`. */
 export const keySeedsFor = (target: Target, trial: JobTrial): readonly JobDraft['seeds'][] =>
   dataKeysIn(trial).flatMap((key) => {
     const call = keyFilling(target, key)
@@ -99,7 +95,9 @@ function* variantsOf(
   bench: Workbench,
   { draft, trial }: TriedJob,
 ): Generator<readonly [JobDraft, gain: number]> {
-  const questions = [...writeJob(bench, draft).built.questions]
+  const questions = [...writeJob(bench, draft).built.questions].filter(
+    ([question]) => !question.startsWith(KEY_QUESTION),
+  )
   if (lacksService(trial)) {
     // With other data, the job would only avoid that service.
     for (const question of questions.filter(([name]) => name.startsWith('service ')))
@@ -110,22 +108,30 @@ function* variantsOf(
     ...draft,
     seeds: new Map([...draft.seeds, ...seeds]),
   })
-  for (const seeds of rowSeedsFor(trial)) {
-    // A longer statement meets more conditions of the job.
-    const fresh = [...seeds].filter(
-      ([name, call]) => call.length > (draft.seeds.get(name)?.length ?? 0),
-    )
-    if (fresh.length > 0) yield [seeded(new Map(fresh)), 0]
-  }
+  const { wanted } = draft
+  const withRows = (request: RowRequest): JobDraft => ({
+    ...draft,
+    wanted: request,
+    rows: exampleRows(trial.schema, request),
+  })
+  for (const wish of wishesOf(trial))
+    yield [withRows({ ...wanted, wishes: withWish(wanted.wishes, wish) }), 0]
   for (const seeds of keySeedsFor(bench.target, trial)) yield [seeded(seeds), 1]
   yield [{ ...draft, variables: serviceVariablesOf(bench.target) }, 1]
   if (trial.problem === undefined && trial.serverErrors.length === 0) return
+  yield [withRows({ ...wanted, isRich: true }), 1]
   const values = questions.filter(([question]) => question.startsWith('value '))
   // One statement may take several ids.
   for (const reading of [1, 2]) {
     const choices = Object.fromEntries(values.map(([question]) => [question, reading]))
     yield [{ ...draft, choices: { ...choices, ...draft.choices } }, 1]
   }
+  const states = otherStates(trial, wanted.wishes).map(
+    (wish) => () => withRows({ ...wanted, wishes: withWish(wanted.wishes, wish) }),
+  )
+  // After an error of the server, an argument is the more likely cause.
+  if (trial.serverErrors.length === 0)
+    for (const state of states.slice(0, STATES_MAX)) yield [state(), 1]
   for (const question of trial.requests.length > 0 ? [...values, ...questions] : questions)
     for (const reading of otherReadings(draft, question)) yield [reading, 1]
 }
@@ -143,9 +149,25 @@ export const improveJob = (
     if (seen.has(text)) continue
     seen.add(text)
     const tried = runJob(bench, draft)
-    const leadsToService = draft.seeds !== best.draft.seeds && lacksService(tried.trial)
+    const hasOtherData = draft.seeds !== best.draft.seeds || draft.rows !== best.draft.rows
+    const leadsToService = hasOtherData && lacksService(tried.trial)
     if (leadsToService || progressOf(tried) >= progressOf(best) + gain)
       return improveJob(bench, tried, seen)
   }
   return best
+}
+
+/** Jobs share a key that is named for that purpose, or whose repetition changes what a second job does. */
+export const withRequestKeys = (bench: Workbench, tried: TriedJob): TriedJob => {
+  const twoJobs = (draft: JobDraft): string => {
+    bench.save(writeJob(bench, draft).text)
+    return behaviourIn(tryJob(bench.target.module, 2))
+  }
+  let { draft } = tried
+  for (const { question, name, isShared } of requestKeysIn(writeJob(bench, draft).built)) {
+    if (!isShared || tried.trial.problem !== undefined) continue
+    const own = { ...draft, choices: { ...draft.choices, [question]: 1 } }
+    if (!name.toLowerCase().includes('idempoten') && twoJobs(own) === twoJobs(draft)) draft = own
+  }
+  return { ...tried, draft }
 }

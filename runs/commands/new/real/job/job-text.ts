@@ -15,15 +15,21 @@ import {
 import { CallWriter } from '../draft/write-calls.ts'
 import { reachOf } from '../search/candidates.ts'
 import type { Workbench } from '../search/workbench.ts'
+import { skipOwnSync } from '../source/own-sync.ts'
 import type { Surroundings } from '../surroundings/find-surroundings.ts'
 import { indent } from '../text.ts'
-import { OPEN_REDIS, openRedisLine, queryLines, servicesLines } from './data-access.ts'
+import { OPEN_REDIS, openRedisLine, queryCall, queryLines, servicesLines } from './data-access.ts'
+import type { ExampleRow, RowRequest } from './example-rows.ts'
+import { keyLines } from './repeated-keys.ts'
 
 export interface JobDraft extends ModuleDraft {
   /** Variables of the environment that get a value although the files load without one. */
   readonly variables: readonly string[]
   readonly hosts: readonly string[]
-  /** The statements of `setup`, by the table or key that they fill. */
+  /** The rows that `setup` inserts, and what they are made from. */
+  readonly rows: readonly ExampleRow[]
+  readonly wanted: RowRequest
+  /** Its other statements, by the key that they fill. */
   readonly seeds: ReadonlyMap<string, string>
   readonly usesSql?: boolean
   /** The address of the Redis server that has data. */
@@ -58,8 +64,34 @@ const setupLines = (body: readonly string[]): readonly string[] => [
   '}',
 ]
 
-/** Without its placeholder it does not run either, so it is never green by accident. */
-const invariantLines = (reads: readonly string[]): readonly string[] => [
+const rowLines = ({ table, sql, refusal }: ExampleRow): readonly string[] =>
+  refusal === undefined
+    ? [queryCall(sql)]
+    : [
+        `// TODO: correct this made-up row of ${table}, and insert it: ${refusal}.`,
+        `// ${queryCall(sql)}`,
+      ]
+
+const COUNTS_JOBS = [
+  `  const ok = jobs.filter(({ outcome }) => outcome === 'ok').length`,
+  '  // After a fault, a job that threw or was cut off may or may not have taken effect.',
+  `  const unknown = jobs.filter(({ outcome }) => outcome === 'unknown').length`,
+]
+
+const COUNTS_REQUESTS = [
+  '  const requestsWith = (...outcomes«: string[]») =>',
+  '    new Set(jobs.filter((one) => outcomes.includes(one.outcome)).map((one) => requestOf(one.n))).size',
+  `  const ok = requestsWith('ok')`,
+  '  // After a fault, a job that threw or was cut off may or may not have taken effect.',
+  `  const unknown = requestsWith('ok', 'unknown') - ok`,
+]
+
+/**
+ * Without its placeholder it does not run either, so it is never green by accident.
+ *
+ * @param repeats whether two jobs are one request, which must take effect only once
+ */
+const invariantLines = (reads: readonly string[], repeats = false): readonly string[] => [
   '// It runs in a new process after all jobs, and throws if the data are wrong.',
   'export const invariant = async (jobs«: readonly JobResult[]») => {',
   '  // TODO: read your data, and set `booked` to the number of jobs that took effect.',
@@ -67,9 +99,7 @@ const invariantLines = (reads: readonly string[]): readonly string[] => [
   `  const booked«: number» = assert.fail('${UNWRITTEN}')`,
   '',
   '  // A job is `ok` if it returned; if yours can return without an effect, test its `value`, too.',
-  `  const ok = jobs.filter(({ outcome }) => outcome === 'ok').length`,
-  '  // After a fault, a job that threw or was cut off may or may not have taken effect.',
-  `  const unknown = jobs.filter(({ outcome }) => outcome === 'unknown').length`,
+  ...(repeats ? COUNTS_REQUESTS : COUNTS_JOBS),
   '  assert.ok(ok <= booked && booked <= ok + unknown, `${booked} booked, ${ok} ok, ${unknown} unknown`)',
   '}',
 ]
@@ -77,6 +107,7 @@ const invariantLines = (reads: readonly string[]): readonly string[] => [
 const writeCall = (built: ModuleBuilder): string => {
   writeApplicationStart(built)
   const { call } = new CallWriter(built)
+  skipOwnSync(built)
   return (built.draft.opensTransaction && built.enclosure?.(`await ${call}`)) || `return ${call}`
 }
 
@@ -111,8 +142,9 @@ export const writeJob = (bench: Workbench, draft: JobDraft) => {
         ],
     setupLines([
       ...processStart(built, new Set()).waiting,
-      ...bodyLines([...seeds.values()], suggested?.seeds),
+      ...bodyLines([...draft.rows.flatMap(rowLines), ...seeds.values()], suggested?.seeds),
     ]),
+    keyLines(used),
     [
       '// Several processes call it at once. Its argument counts the jobs from 1.',
       `export const job = async (${used.has('n') ? '' : '_'}n«: number») => {`,
@@ -121,7 +153,7 @@ export const writeJob = (bench: Workbench, draft: JobDraft) => {
       indent(body),
       '}',
     ],
-    invariantLines(bodyLines(probes, suggested?.reads)),
+    invariantLines(bodyLines(probes, suggested?.reads), keyLines(used).length > 0),
   )
   return { text, built, around }
 }

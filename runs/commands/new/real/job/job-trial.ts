@@ -1,4 +1,4 @@
-/** Runs a draft of an operation with one job and no fault. */
+/** Runs a draft of an operation without faults. */
 
 import type { TraceEvent } from '#sim'
 import { relativeReference } from '../../../../files/module-path.ts'
@@ -29,7 +29,8 @@ export interface JobTrial extends Pick<InputError, 'code'> {
   readonly problem: string | undefined
 }
 
-export const tryJob = (module: string): JobTrial => {
+/** @param jobs how many run, one after the other */
+export const tryJob = (module: string, jobs = 1): JobTrial => {
   const path = relativeReference(module)
   let events: TraceEvent[] = []
   let schema = ''
@@ -50,7 +51,8 @@ export const tryJob = (module: string): JobTrial => {
       const exported = { name: 'job', exportName: undefined, form, functions, settings }
       const lock = unobservedOperation(unobservedLock(module, declared, exported))
       schema = lock.tables
-      const calm = runCalm(lock, watch, { plan: ONE_JOB })
+      const workload = { scripts: [Array.from({ length: jobs }, () => ({}))] }
+      const calm = runCalm(lock, watch, { plan: { ...ONE_JOB, workload } })
       return { ...seen(), redisEndpoints: calm.endpoints.redis, problem: whyFailing(lock, calm) }
     })
   } catch (error) {

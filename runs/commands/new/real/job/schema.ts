@@ -1,6 +1,7 @@
-/** The definitions of the tables of a module. */
+/** The definitions of the tables of a module, and copies of its database. */
 
-import { MigrationSession } from '#migrations'
+import { MigrationSession, SqlError } from '#migrations'
+import { SimulationError } from '#sim'
 import { EPOCH_MS } from '../../../../user-code/node/node-process.ts'
 import { ownWork } from '../../../../engine/run/heartbeat.ts'
 
@@ -24,3 +25,29 @@ export const sqlName = (name: string): string =>
   name.replace(/[^.]+/g, (part) =>
     /^[a-z_][a-z_\d]*$/.test(part) && !RESERVED.test(part) ? part : `"${part}"`,
   )
+
+/** A copy of the database on which statements are tried. */
+export class Scratch {
+  private readonly session: MigrationSession
+
+  constructor(schema: string) {
+    this.session = new MigrationSession(EPOCH_MS, schema)
+  }
+
+  /** The error of PostgreSQL. A statement that is not modelled has none: the trial run reports it. */
+  attempt(sql: string): SqlError | undefined {
+    try {
+      this.session.load({ file: 'setup', sql })
+      return undefined
+    } catch (error) {
+      if (!(error instanceof SimulationError)) throw error
+      return error.cause instanceof SqlError ? error.cause : undefined
+    }
+  }
+
+  nextValue(sequence: string): number {
+    this.session.begin('setup')
+    const answers = this.session.query(`SELECT nextval('${sqlName(sequence)}')`)
+    return Number(answers?.find((answer) => answer.type === 'row')?.cells[0] ?? 1)
+  }
+}

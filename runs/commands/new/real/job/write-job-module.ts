@@ -4,18 +4,20 @@ import { readCode } from '../../../../files/read-text.ts'
 import { STORE } from '../../../../engine/plan/lock-setup.ts'
 import { jobsIn } from '../../../../engine/requests/job-requests.ts'
 import type { Target } from '../draft/draft.ts'
-import type { CheckedModule } from '../search/final-check.ts'
 import { listing } from '../search/guesses.ts'
 import { Workbench } from '../search/workbench.ts'
 import { finish } from '../search/write-module.ts'
 import type { WrittenModule } from '../search/write-module.ts'
 import { chooseJob, unnamedJobError } from './choose-job.ts'
 import { hostReading, keyCall, keyReading, queryCall } from './data-access.ts'
-import { dataKeysIn, improveJob, keySeedsFor, rowSeedsFor, runJob } from './job-search.ts'
+import { exampleRows } from './example-rows.ts'
+import { dataKeysIn, improveJob, keySeedsFor, runJob, withRequestKeys } from './job-search.ts'
 import type { TriedJob } from './job-search.ts'
 import { jobSkeleton, writeJob } from './job-text.ts'
 import type { JobTrial } from './job-trial.ts'
 import { withPassedUses } from './passed-parameters.ts'
+import { keyGuesses } from './repeated-keys.ts'
+import { wishesOf, withWish } from './row-wishes.ts'
 import { sqlName } from './schema.ts'
 import { usedKeys, usedTables } from './used-data.ts'
 
@@ -61,11 +63,16 @@ const suggestionsFor = (bench: Workbench, { draft, trial: plain }: TriedJob) => 
   const { target } = bench
   const probes = dataKeysIn(plain).map((key) => keyCall(target, key, 'type'))
   const trial = probes.length === 0 ? plain : runJob(bench, { ...draft, probes }).trial
-  const seeds = new Map(
-    [...rowSeedsFor(trial), ...keySeedsFor(target, trial)].flatMap((one) => [...one]),
+  const wishes = wishesOf(trial).reduce(withWish, draft.wanted.wishes)
+  const rows = exampleRows(trial.schema, { ...draft.wanted, wishes }).filter(
+    ({ table, refusal }) => refusal === undefined && draft.rows.every((one) => one.table !== table),
   )
+  const seeds = keySeedsFor(target, trial).flatMap((one) => [...one])
   return {
-    seeds: [...seeds].flatMap(([name, call]) => (draft.seeds.has(name) ? [] : call)),
+    seeds: [
+      ...rows.map(({ sql }) => queryCall(sql)),
+      ...seeds.flatMap(([name, call]) => (draft.seeds.has(name) ? [] : call)),
+    ],
     reads: [
       ...assigned(
         'rows',
@@ -84,7 +91,7 @@ const finishJob = (
   bench: Workbench,
   text: string,
   guesses: readonly string[],
-  checked: CheckedModule,
+  checked: Parameters<typeof finish>[3],
 ): WrittenModule => {
   const written = finish(bench, text, guesses, checked, [])
   const marked = readCode(bench.target.module)
@@ -115,16 +122,25 @@ export const writeJobModule = (target: Target): WrittenModule => {
     slots: {},
     variables: [],
     hosts: [],
+    rows: [],
+    wanted: { wishes: [] },
     seeds: new Map(),
   })
-  const best = improveJob(bench, first)
+  const best = withRequestKeys(bench, improveJob(bench, first))
   const { draft, trial } = best
   const { text, built, around } = writeJob(bench, {
     ...draft,
     suggested: suggestionsFor(bench, best),
   })
   const guesses = [
-    ...listing('Filled with made-up data in `setup`', draft.seeds.keys()),
+    ...listing(
+      'Filled with made-up data in `setup`',
+      new Set([
+        ...draft.rows.flatMap(({ table, refusal }) => (refusal === undefined ? table : [])),
+        ...draft.seeds.keys(),
+      ]),
+    ),
+    ...keyGuesses(built),
     ...listing(
       'Made-up settings',
       built.slots.map(({ name, value }) => `${name}=${value}`),
@@ -136,5 +152,10 @@ export const writeJobModule = (target: Target): WrittenModule => {
     ...around.guesses,
   ]
   const problem = around.problem ?? trial.problem
-  return finishJob(bench, text, guesses, { steps: stepsOf(trial), problem, code: trial.code })
+  return finishJob(bench, text, guesses, {
+    steps: stepsOf(trial),
+    problem,
+    code: trial.code,
+    usedTables: usedTables(trial).map(({ table }) => table.id),
+  })
 }

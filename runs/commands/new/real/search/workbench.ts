@@ -13,6 +13,7 @@ import { writeCalls } from '../draft/write-calls.ts'
 import type { WrittenCalls } from '../draft/write-calls.ts'
 import { LockTables } from '../source/lock-tables.ts'
 import { MemberReader } from '../source/member-reader.ts'
+import { skipOwnSync } from '../source/own-sync.ts'
 import { findSurroundings } from '../surroundings/find-surroundings.ts'
 import type { Surroundings } from '../surroundings/find-surroundings.ts'
 import { inLanguage, stringLiteral } from '../text.ts'
@@ -42,7 +43,7 @@ export class Workbench {
 
   constructor(target: Target) {
     this.target = target
-    this.tables = new LockTables(target.file, target.module, target.isJob)
+    this.tables = new LockTables(target)
   }
 
   /** The surroundings for the lock's file and these others. */
@@ -69,6 +70,7 @@ export class Workbench {
     const built = new ModuleBuilder(this.target, draft)
     const calls = ownWork(() => writeCalls(built))
     const around = this.around(built.files)
+    ownWork(() => skipOwnSync(built))
     const stays = draft.form === 'pair' && draft.release === 'none' && !usesTransaction(draft)
     const settings = [
       ...(draft.key === undefined ? [] : [`key: ${stringLiteral(draft.key)}`]),

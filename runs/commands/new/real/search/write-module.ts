@@ -3,11 +3,14 @@
 import { dirname } from 'node:path'
 import { relativeReference } from '../../../../files/module-path.ts'
 import { didYouMean, InputError } from '../../../../engine/plan/errors.ts'
+import { ownWork } from '../../../../engine/run/heartbeat.ts'
 import { labelOf } from '../draft/draft.ts'
 import type { Target } from '../draft/draft.ts'
 import { commentOn, skeletonText } from '../draft/module-text.ts'
 import { knownModule } from '../known-packages.ts'
 import { refuseModule } from '../refuse.ts'
+import { wantedDump } from '../source/wanted-dump.ts'
+import type { WantedDump } from '../source/wanted-dump.ts'
 import { inLanguage } from '../text.ts'
 import { likelihoodOf } from './candidates.ts'
 import { isNamed, LockSearch } from './choose-lock.ts'
@@ -23,6 +26,8 @@ export interface WrittenModule extends CheckedModule {
   readonly guesses: readonly string[]
   /** The lines of the module to change, if it does not run. */
   readonly toChange: readonly { readonly line: number; readonly code: string }[]
+  /** Set if PostgreSQL could build tables that the module lacks. */
+  readonly wantedDump?: WantedDump | undefined
 }
 
 const TODO = 'TODO'
@@ -32,7 +37,7 @@ export const finish = (
   bench: Workbench,
   code: string,
   guesses: readonly string[],
-  checked: CheckedModule,
+  checked: CheckedModule & { readonly usedTables?: readonly string[] },
   marks: readonly string[],
 ): WrittenModule => {
   const plain = (text: string): string => inLanguage(text, bench.target.typescript)
@@ -50,7 +55,8 @@ export const finish = (
   const named = plain(code).split('\n')[Number(own?.[1]) - 1]?.trim()
   const toChange =
     problem === undefined ? [] : linesWith(plain(text), named ? [named] : marks.map(plain))
-  return { steps, problem, code: checked.code, guesses, toChange }
+  const wanted = ownWork(() => wantedDump(bench.tables, problem, checked.usedTables))
+  return { steps, problem, code: checked.code, guesses, toChange, wantedDump: wanted }
 }
 
 const finishAttempt = (

@@ -1,6 +1,6 @@
 /** Finds the statements that create the tables of a lock: in its source, or in the migrations of its project. */
 
-import { dirname, join } from 'node:path'
+import { dirname } from 'node:path'
 import type { Node } from '@babel/types'
 import { itemsIn, nameOf, outlineOf, SqlError, statementsIn } from '#migrations'
 import { readCode } from '../../../../files/read-text.ts'
@@ -10,14 +10,11 @@ import { isPackageFile } from '../../../../user-code/node/loader/package-file.ts
 import { projectFolder } from '../../../../user-code/node/loader/project-view.ts'
 import { packageOf } from '../../../../user-code/node/loader/resolve-import.ts'
 import { isScript } from '../../../../engine/plan/reference.ts'
-import {
-  entriesIn,
-  isSqlFile,
-  sqlIn,
-} from '../../../../user-code/real/migrations/migration-files.ts'
+import { sqlIn } from '../../../../user-code/real/migrations/migration-files.ts'
+import type { Target } from '../draft/draft.ts'
 import { dottedName } from './declarations.ts'
 import { namedCodeIn } from './member-reader.ts'
-import { wholeMigrations } from './whole-migrations.ts'
+import { migrationsIn, WholeMigrations } from './whole-migrations.ts'
 
 const MISSING = /^relation "(?:\w+\.)?(\w+)" does not exist/
 
@@ -29,9 +26,6 @@ const INDEXES = /^ create unique index (?:\S+ )?on (\S+)/g
 const REFERS = / references (\S+)/g
 /** In a migration, these belong to the table as well. */
 const CHANGES = /^ (?:alter table|drop table|insert into) (\S+)/g
-
-const BUILT = /^(?:dist|build|coverage)$/i
-const FOLDERS_DEEP = 6
 
 const lastName = (node: Node): string | undefined => dottedName(node)?.split(/[.#]/).at(-1)
 
@@ -76,15 +70,6 @@ const statementsOf = (text: string): readonly string[] => {
   }
 }
 
-const migrationsIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =>
-  entriesIn(folder)
-    .filter(({ name }) => !BUILT.test(name))
-    .flatMap((entry) => {
-      const path = join(folder, entry.name)
-      if (entry.isDirectory()) return depth === 0 ? [] : migrationsIn(path, depth - 1)
-      return isSqlFile(path) || (isScript(path) && /migrations?$/i.test(folder)) ? path : []
-    })
-
 const tablesAt = (pattern: RegExp, sql = ''): readonly string[] =>
   itemsIn(outlineOf(sql), pattern)
     .map((item) => nameOf(item).relname.toLowerCase())
@@ -118,18 +103,17 @@ const statementsAbout = (table: string, files: readonly string[]): readonly stri
 
 /** The tables of a lock: those that its statements name, and those that the database has missed in a trial run. */
 export class LockTables {
-  private readonly file: string
+  readonly migrations: WholeMigrations
   /** As the database spells them, by their names in small letters. */
-  private readonly missed = new Map<string, string>()
+  readonly missed = new Map<string, string>()
+  /** The absolute paths that any draft has had as its `migrations`. */
+  readonly usedPaths = new Set<string>()
+  readonly target: Target
   private readonly definitions = new Map<string, readonly string[] | undefined>()
-  private readonly folders = new Map<string, string | undefined>()
-  private readonly module: string
-  private readonly takesWholeSchema: boolean
 
-  constructor(file: string, module: string, takesWholeSchema: boolean) {
-    this.takesWholeSchema = takesWholeSchema
-    this.module = module
-    this.file = file
+  constructor(target: Target) {
+    this.target = target
+    this.migrations = new WholeMigrations(target)
   }
 
   /** Takes the errors of a run, and returns whether they name a new table. */
@@ -148,9 +132,11 @@ export class LockTables {
   settingFor(code: readonly Node[], marksUnknown: boolean): readonly string[] {
     const named = code.flatMap(stringsIn).flatMap((text) => tablesAt(USES, text))
     const tables = this.withParents([...named, ...this.missed.keys()])
-    const folder = tables.map((table) => this.folderOf(table)).find(Boolean)
+    const { migrations, target } = this
+    const folder = target.dump ?? tables.map((table) => migrations.creating(table)).find(Boolean)
+    if (folder !== undefined) this.usedPaths.add(folder)
     const lines = tables
-      .filter((table) => folder === undefined || this.folderOf(table) !== folder)
+      .filter((table) => folder === undefined || migrations.creating(table) !== folder)
       .flatMap(
         (table) =>
           this.definitionOf(table)?.map(
@@ -165,7 +151,7 @@ export class LockTables {
     return [
       ...(folder === undefined
         ? []
-        : [`migrations: '${folder.replace(/['\\]/g, String.raw`\$&`)}'`]),
+        : [`migrations: '${migrations.fromModule(folder).replace(/['\\]/g, String.raw`\$&`)}'`]),
       ...(sql === '' ? [] : [`tables: \`\n${sql}\``]),
     ]
   }
@@ -175,24 +161,16 @@ export class LockTables {
     return tables.flatMap((table) => {
       if (seen.has(table)) return []
       seen.add(table)
-      const sql = this.folderOf(table) === undefined ? this.definitionOf(table)?.join() : undefined
+      const sql =
+        this.migrations.creating(table) === undefined ? this.definitionOf(table)?.join() : undefined
       return [...this.withParents(tablesAt(REFERS, sql), seen), table]
     })
   }
 
-  /** The path from the module to the migrations that create a table, if all of them load. */
-  private folderOf(table: string): string | undefined {
-    const { file, module, folders } = this
-    if (!folders.has(table) && !isPackageFile(file)) {
-      const own = packageOf(dirname(file)).folder
-      const files = [...new Set([own, projectFolder(own)])].flatMap((each) => migrationsIn(each))
-      folders.set(table, wholeMigrations(table, files, module, this.takesWholeSchema))
-    }
-    return folders.get(table)
-  }
-
-  private definitionOf(table: string): readonly string[] | undefined {
-    const { file, definitions } = this
+  /** The statements that create a table, if its migrations cannot be used as a whole. */
+  definitionOf(table: string): readonly string[] | undefined {
+    const { definitions } = this
+    const { file } = this.target
     if (!definitions.has(table)) {
       const own = packageOf(dirname(file)).folder
       const migrated = (folder: string) =>

@@ -1,53 +1,116 @@
-/** Finds the folder for the setting `migrations`. */
+/** Finds the folder for the setting `migrations`, and the sources from which PostgreSQL could build a table. */
 
 import { existsSync } from 'node:fs'
-import { basename, dirname, relative, sep } from 'node:path'
+import { basename, dirname, join, relative, sep } from 'node:path'
+import type { MigrationSession } from '#migrations'
 import { SimulationError } from '#sim'
 import { readCode } from '../../../../files/read-text.ts'
 import { InputError } from '../../../../engine/plan/errors.ts'
-import { isSqlFile, journalOf } from '../../../../user-code/real/migrations/migration-files.ts'
+import { isScript } from '../../../../engine/plan/reference.ts'
+import { isPackageFile } from '../../../../user-code/node/loader/package-file.ts'
+import { projectFolder } from '../../../../user-code/node/loader/project-view.ts'
+import { packageOf } from '../../../../user-code/node/loader/resolve-import.ts'
+import { isDump } from '../../../../user-code/real/migrations/dump-file.ts'
+import {
+  entriesIn,
+  isSqlFile,
+  journalOf,
+} from '../../../../user-code/real/migrations/migration-files.ts'
 import { Migrations } from '../../../../user-code/real/migrations/read-migrations.ts'
+import type { Target } from '../draft/draft.ts'
+
+const BUILT = /^(?:dist|build|coverage)$/i
+const OF_MIGRATIONS = /migrations?$/i
+const FOLDERS_DEEP = 6
+
+const filesIn = (folder: string, depth = FOLDERS_DEEP): readonly string[] =>
+  entriesIn(folder)
+    .filter(({ name }) => !BUILT.test(name))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name)
+      if (!entry.isDirectory()) return path
+      return depth === 0 ? [] : filesIn(path, depth - 1)
+    })
+
+/** The dump of another module is left out: it may have only the entities of that module. */
+export const migrationsIn = (folder: string): readonly string[] =>
+  filesIn(folder).filter((file) =>
+    isSqlFile(file) ? !isDump(file) : isScript(file) && OF_MIGRATIONS.test(dirname(file)),
+  )
 
 const folderOf = (file: string): readonly string[] => {
   const folder = dirname(file)
   if (['migration.sql', 'up.sql'].includes(basename(file))) return [dirname(folder)]
-  return /migrations?$/i.test(folder) || existsSync(journalOf(folder)) ? [folder] : []
+  return OF_MIGRATIONS.test(folder) || existsSync(journalOf(folder)) ? [folder] : []
 }
 
-const creates = (folder: string, table: string): boolean => {
+const load = (path: string): MigrationSession | undefined => {
   try {
-    return new Migrations(folder, ['.'])
-      .database()
-      .tableNames()
-      .some((name) => name.toLowerCase() === table)
+    return new Migrations(path, ['.']).database()
   } catch (error) {
-    if (error instanceof InputError || error instanceof SimulationError) return false
+    if (error instanceof InputError || error instanceof SimulationError) return undefined
     throw error
   }
 }
 
-/**
- * Among the folders of these files, the first whose migrations load and create a table; as a path from the module.
- *
- * @param mayBeFile whether a single file such as `schema.sql` will do, if there is no such folder
- */
-export const wholeMigrations = (
-  table: string,
-  files: readonly string[],
-  module: string,
-  mayBeFile: boolean,
-): string | undefined => {
-  const naming = files.filter((file) => readCode(file).toLowerCase().includes(table))
-  const single = naming.filter(
-    (file) => mayBeFile && isSqlFile(file) && folderOf(file).length === 0,
-  )
-  const found = [...new Set(naming.flatMap(folderOf)), ...single].find((folder) =>
-    creates(folder, table),
-  )
-  return (
-    found &&
-    relative(dirname(module), found)
+/** The migrations of the project around a lock or job. Names of tables are in small letters. */
+export class WholeMigrations {
+  private readonly target: Target
+  private readonly sessions = new Map<string, MigrationSession | undefined>()
+  private readonly found = new Map<string, readonly string[]>()
+
+  constructor(target: Target) {
+    this.target = target
+  }
+
+  /** The folders whose migrations name a table. For a job, a single file such as `schema.sql` will do after them. */
+  naming(table: string): readonly string[] {
+    const known = this.found.get(table)
+    if (known !== undefined) return known
+    const files = this.folders()
+      .flatMap(migrationsIn)
+      .filter((file) => readCode(file).toLowerCase().includes(table))
+    const single = files.filter(
+      (file) => this.target.isJob && isSqlFile(file) && folderOf(file).length === 0,
+    )
+    const paths = [...new Set([...files.flatMap(folderOf), ...single])]
+    this.found.set(table, paths)
+    return paths
+  }
+
+  /** The first of them that loads and creates it; only the dump, if there is one. */
+  creating(table: string): string | undefined {
+    const { dump } = this.target
+    return (dump === undefined ? this.naming(table) : [dump]).find((path) =>
+      this.sessionOf(path)
+        ?.tableNames()
+        .some((name) => name.toLowerCase() === table),
+    )
+  }
+
+  /** Undefined if they do not load. */
+  sessionOf(path: string): MigrationSession | undefined {
+    if (!this.sessions.has(path)) this.sessions.set(path, load(path))
+    return this.sessions.get(path)
+  }
+
+  /** The schemas of Prisma that name a table. */
+  prismaSchemas(table: string): readonly string[] {
+    return [...new Set(this.folders().flatMap((folder) => filesIn(folder)))].filter(
+      (file) => file.endsWith('.prisma') && readCode(file).toLowerCase().includes(table),
+    )
+  }
+
+  /** A path as the module has it. */
+  fromModule(path: string): string {
+    return relative(dirname(this.target.module), path)
       .replaceAll(sep, '/')
       .replace(/^(?!\.\.\/)/, './')
-  )
+  }
+
+  private folders(): readonly string[] {
+    const { file } = this.target
+    const own = packageOf(dirname(file)).folder
+    return isPackageFile(file) ? [] : [...new Set([own, projectFolder(own)])]
+  }
 }

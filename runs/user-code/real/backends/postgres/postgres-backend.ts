@@ -43,7 +43,7 @@ const missingTableIn = (events: readonly TraceEvent[]): string | undefined => {
   const [, table] = MISSING_TABLE.exec(JSON.stringify(replies)) ?? []
   return (
     table &&
-    `the table ${table} does not exist; create it with ${lineFor(`tables: 'CREATE TABLE ${table} (…)'`)}, or name the folder of your \`migrations\` there`
+    `the table ${table} does not exist; create it with ${lineFor(`tables: 'CREATE TABLE ${table} (…)'`)}, or name the folder of your \`migrations\` there. For entities of an ORM: \`npx locksim new --dump <module>\``
   )
 }
 

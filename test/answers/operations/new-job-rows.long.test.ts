@@ -1,0 +1,105 @@
+/** `new --job` makes up rows that the schema accepts, and sends a request twice if it has a key. */
+
+import { describe, expect, it } from 'vitest'
+import { newModule } from '../../support/helpers/new-module.ts'
+import { realModule } from '../../support/helpers/real-module.ts'
+
+const newJob = (schema: string, parameters: string, body: string) =>
+  newModule({
+    what: `${realModule({
+      'app.ts': `import pg from 'pg'
+const pool = new pg.Pool({ connectionString: 'postgres://app@postgres/app' })
+const rows = async (sql: string, ...values: unknown[]) => (await pool.query(sql, values)).rows
+export const run = async (${parameters}) => { ${body} }`,
+      'schema.sql': schema,
+      'package.json': '{ "type": "module" }',
+    })}#run`,
+    isJob: true,
+  })
+
+const FINDS = `const [one] = await rows('SELECT * FROM stays WHERE id = $1', id); if (!one) throw new Error('none');`
+
+describe('the rows of new --job', () => {
+  it('satisfy checks, sizes and the foreign keys of their parents', async () => {
+    const { problem, guesses } = await newJob(
+      `CREATE TABLE lands (code varchar(2) PRIMARY KEY CHECK (length(code) = 2));
+       CREATE TABLE guests (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, land varchar(2) NOT NULL REFERENCES lands,
+         email text NOT NULL UNIQUE CHECK (email LIKE '%@%'));
+       CREATE TABLE stays (id serial PRIMARY KEY, guest int NOT NULL REFERENCES guests, host int REFERENCES guests,
+         kind text NOT NULL CHECK (kind IN ('day', 'night')), stars int NOT NULL CHECK (stars BETWEEN 3 AND 5),
+         price numeric(3, 2) NOT NULL, arrives date NOT NULL, leaves date NOT NULL,
+         CHECK (leaves > arrives), CHECK (host IS NOT NULL AND host <> guest))`,
+      'id: number',
+      FINDS,
+    )
+    expect(problem).toBeUndefined()
+    expect(guesses).toContain('Filled with made-up data in `setup`: lands, guests, stays.')
+  })
+
+  it('have the ids that the job names, beside the rows of the migrations', async () => {
+    const { problem, text } = await newJob(
+      `CREATE TABLE users (id serial PRIMARY KEY, name text NOT NULL UNIQUE);
+       INSERT INTO users (name) VALUES ('1');
+       CREATE TABLE moves (payer int NOT NULL REFERENCES users, payee int NOT NULL REFERENCES users)`,
+      '',
+      `await rows('INSERT INTO moves VALUES (7, 9)')`,
+    )
+    expect(problem).toBeUndefined()
+    expect(text).not.toContain('query(`INSERT INTO moves')
+  })
+
+  it.each([
+    ['a state', `state state NOT NULL DEFAULT 'draft'`, `one.state !== 'open'`],
+    ['a quantity', 'beds int NOT NULL', 'one.beds < 2'],
+  ])('get %s without which the job refuses them', async (_, column, refuses) => {
+    const { problem } = await newJob(
+      `CREATE TYPE state AS ENUM ('draft', 'open'); CREATE TABLE stays (id int PRIMARY KEY, ${column})`,
+      'id: number',
+      `${FINDS} if (${refuses}) throw new Error('refused')`,
+    )
+    expect(problem).toBeUndefined()
+  })
+
+  it('are left to the user, with the check that refuses them', async () => {
+    const { problem, toChange, text } = await newJob(
+      `CREATE TABLE stays (id int PRIMARY KEY, code text NOT NULL CONSTRAINT secret CHECK (md5(code) = 'x'))`,
+      'id: number',
+      FINDS,
+    )
+    expect(problem).toContain('none')
+    expect(toChange.map(({ code }) => code)).toContain(
+      '// TODO: correct this made-up row of stays, and insert it: new row for relation "stays" violates check constraint "secret".',
+    )
+    expect(text).toContain(`// await query(\`INSERT INTO stays (id, code) VALUES ('1', '1')\`)`)
+  })
+})
+
+describe('the key of a request', () => {
+  const schema = 'CREATE TABLE paid (key text PRIMARY KEY); CREATE TABLE notes (key text)'
+
+  it.each([
+    ['idempotencyKey', `INSERT INTO notes VALUES ($1)`],
+    ['requestId', `INSERT INTO paid VALUES ($1) ON CONFLICT DO NOTHING`],
+  ])('is shared by two jobs: %s in %s', async (name, sql) => {
+    const { text, guesses } = await newJob(
+      schema,
+      `${name}: string`,
+      `await rows('${sql}', ${name})`,
+    )
+    expect(text).toContain('run(keyOf(n))')
+    expect(text).toContain(`const ok = requestsWith('ok')`)
+    expect(guesses.join()).toContain(
+      `\`${name}\` identifies a request, and each request is sent twice`,
+    )
+  })
+
+  it('is new for each job if the code only records it', async () => {
+    const { text, guesses } = await newJob(
+      schema,
+      'requestId: string',
+      `await rows('INSERT INTO notes VALUES ($1)', requestId)`,
+    )
+    expect(text).toContain('run(crypto.randomUUID())')
+    expect(guesses.join()).toContain('Each job has its own `requestId`')
+  })
+})
