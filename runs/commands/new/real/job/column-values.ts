@@ -93,8 +93,8 @@ export const otherValuesFor = (column: Column, checks: Checks): readonly string[
   const isListed = column.typeName === 'boolean' || (column.labels && !column.isArray)
   return [
     ...new Set([
-      ...choicesFor(column, checks),
       ...(isListed ? [] : usual),
+      ...choicesFor(column, checks),
       ...(column.isRequired ? [] : ['NULL']),
     ]),
   ]

@@ -68,6 +68,8 @@ class RowMaker {
   private readonly database: Scratch
   /** The next value of each sequence when `setup` runs. Refused attempts would use up values, so they state theirs. */
   private readonly next = new Map<string, number>()
+  /** The newest row of each table, with values that it accepts. */
+  private readonly last = new Map<string, Row>()
   private readonly visited = new Set<string>()
 
   constructor(schema: string, request: RowRequest) {
@@ -94,7 +96,7 @@ class RowMaker {
         const value = values[at] ?? (isSingle(name) ? undefined : values[0])
         return value === undefined ? [] : [[name, value] as const]
       })
-      this.add(table, new Map(given), [])
+      this.add(table, new Map(given), new Set(wanted.keys()), [])
     }
   }
 
@@ -103,13 +105,16 @@ class RowMaker {
   }
 
   private firstRow(table: Table, given: Row): Row {
-    const keys = [...table.uniques, ...table.foreignKeys].flatMap(({ columns }) => columns)
+    const unique = table.uniques.flatMap(({ columns }) => columns)
+    const keys = [...unique, ...table.foreignKeys.flatMap(({ columns }) => columns)]
+    const last = this.last.get(table.id)
     const count = this.rows.filter((one) => one.table === table.id).length
     const valueOf = (column: Column): string | undefined => {
       const { name, sequence, isGenerated, isRequired, byDefault } = column
       if (sequence !== undefined) return given.get(name) ?? `${this.nextOf(sequence)}`
       if (isGenerated === true) return undefined
       if (given.has(name)) return given.get(name)
+      if (last?.has(name) && !unique.includes(name)) return last.get(name)
       const isQuantity = isNumber(column) && !keys.includes(name)
       if (isQuantity && this.request.isRich === true) return `${SUPPLY}`
       const isStated = byDefault ? isQuantity && isSupply(column) : isRequired || isQuantity
@@ -144,13 +149,18 @@ class RowMaker {
   }
 
   /**
-   * Returns whether the table has such a row now.
+   * Returns the row, unless the table refuses it.
    *
+   * @param fixed the columns whose values the job needs
    * @param children the tables that wait for it
    */
-  private add(table: Table, given: Row, children: readonly string[]): boolean {
-    const first = this.firstRow(table, given)
-    let [row, attempts] = [first, 0]
+  private add(
+    table: Table,
+    given: Row,
+    fixed: ReadonlySet<string>,
+    children: readonly string[],
+  ): Row | undefined {
+    let [row, attempts] = [this.firstRow(table, given), 0]
     const attempt = (one: Row) => (attempts++, this.database.attempt(insertOf(table, one)))
     let error = attempt(row)
     if (isOfValue(error)) error = attempt((row = this.fitted(table, row)))
@@ -160,8 +170,11 @@ class RowMaker {
       met.add(constraint)
       const key = table.foreignKeys.find(({ name }) => name === constraint)
       if (error.code === MISSING_PARENT && key !== undefined) {
-        if (children.includes(table.id) || !this.addParent(key, row, [...children, table.id])) break
-        error = attempt(row)
+        const linked = children.includes(table.id)
+          ? undefined
+          : this.addParent(key, row, fixed, [...children, table.id])
+        if (linked === undefined) break
+        error = attempt((row = linked))
         continue
       }
       const unique = table.uniques.find(({ name }) => name === constraint)
@@ -169,9 +182,9 @@ class RowMaker {
         ...(unique?.columns ?? []),
         ...columnsIn([unique, table.checks.find(({ name }) => name === constraint)]),
       ]
-      const free = table.columns.filter(({ name }) => names.includes(name) && !given.has(name))
+      const free = table.columns.filter(({ name }) => names.includes(name) && !fixed.has(name))
       // The migrations have that row already.
-      if (error.code === DUPLICATE && free.length === 0) return true
+      if (error.code === DUPLICATE && free.length === 0) return row
       for (const other of changed(table, row, free)) {
         if (attempts > ATTEMPTS_MAX) break
         const next = attempt(other)
@@ -181,16 +194,24 @@ class RowMaker {
       }
     }
     this.note(table, row, error)
-    return error === undefined
+    if (error === undefined) this.last.set(table.id, row)
+    return error === undefined ? row : undefined
   }
 
-  private addParent(key: Table['foreignKeys'][number], row: Row, children: readonly string[]) {
-    const parent = tablesOf(this.schema)(key.parent)
-    const given = key.parentColumns.flatMap((name, at) => {
-      const value = row.get(key.columns[at] ?? '')
-      return value === undefined ? [] : [[name, value] as const]
-    })
-    return parent !== undefined && this.add(parent, new Map(given), children)
+  /** Returns the child with the key that its parent has got. */
+  private addParent(
+    key: Table['foreignKeys'][number],
+    child: Row,
+    fixed: ReadonlySet<string>,
+    children: readonly string[],
+  ): Row | undefined {
+    const table = tablesOf(this.schema)(key.parent)
+    const pairs = key.columns.map((own, at) => [own, key.parentColumns[at] ?? ''] as const)
+    const given = pairs.flatMap(([own, name]) => (child.has(own) ? [[name, child.get(own)]] : []))
+    const needed = new Set(pairs.flatMap(([own, name]) => (fixed.has(own) ? name : [])))
+    const parent = table && this.add(table, new Map(given as [string, string][]), needed, children)
+    const adopted = pairs.map(([own, name]) => [own, parent?.get(name) ?? 'DEFAULT'] as const)
+    return parent && new Map([...child, ...adopted])
   }
 
   /** A value that its sequence gives anyway is left to it, so that later rows get other ones. */

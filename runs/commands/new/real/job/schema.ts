@@ -26,6 +26,8 @@ export const sqlName = (name: string): string =>
     /^[a-z_][a-z_\d]*$/.test(part) && !RESERVED.test(part) ? part : `"${part}"`,
   )
 
+const NOT_MODELLED = '0A000'
+
 /** A copy of the database on which statements are tried. */
 export class Scratch {
   private readonly session: MigrationSession
@@ -34,14 +36,19 @@ export class Scratch {
     this.session = new MigrationSession(EPOCH_MS, schema)
   }
 
-  /** The error of PostgreSQL. A statement that is not modelled has none: the trial run reports it. */
+  /** The error of PostgreSQL, or one that says what is not modelled. */
   attempt(sql: string): SqlError | undefined {
+    const { session } = this
     try {
-      this.session.load({ file: 'setup', sql })
-      return undefined
+      session.begin('setup')
+      const gap = session.execute(sql)
+      session.commit()
+      return gap && new SqlError(NOT_MODELLED, `locksim does not model ${gap.what}`)
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error
-      return error.cause instanceof SqlError ? error.cause : undefined
+      return error.cause instanceof SqlError
+        ? error.cause
+        : new SqlError(NOT_MODELLED, error.message)
     }
   }
 

@@ -31,7 +31,7 @@ const forGap = (tables: LockTables, problem: string, used: readonly string[]) =>
     const blamed = session.tableNames().filter((name) => problem.includes(`"${name}"`))
     const lost = [...blamed, ...withParents(session, used)]
       .map((name) => session.describe(name))
-      .find((table) => table?.gaps.some(({ kind }) => kind === 'rows'))
+      .find((table) => table?.needsDump)
     const paths = [tables.migrations.fromModule(path)]
     return lost === undefined ? [] : { table: lost.name, sources: [{ from: 'migrations', paths }] }
   })
