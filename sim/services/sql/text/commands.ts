@@ -9,6 +9,7 @@ import { alterTable } from './define/alter-table.ts'
 import { comment } from './define/comment.ts'
 import { createTable } from './define/create-table.ts'
 import { doBlock } from './define/do-block.ts'
+import { createDomain } from './define/domains.ts'
 import { drop } from './define/drop.ts'
 import { alterEnum, createEnum, moveEnum } from './define/enums.ts'
 import { createIndex } from './define/indexes.ts'
@@ -81,6 +82,7 @@ const COMMANDS: {
     'object' in tree ? moveEnum(running, tree) : rename(running, tree),
   AlterObjectSchemaStmt: (running, tree) =>
     'object' in tree ? moveEnum(running, tree) : setSchema(running, tree),
+  CreateDomainStmt: createDomain,
   CreateEnumStmt: createEnum,
   AlterEnumStmt: alterEnum,
   CommentStmt: comment,

@@ -136,6 +136,14 @@ describe('a refusal', () => {
     expect([a(statement), a('INSERT INTO s."U" VALUES (1)')]).toEqual(['UPDATE 1', 'INSERT 0 1'])
   })
 
+  it('offers the base type of a domain, with the rows and the default of its column', () => {
+    const sql = `CREATE TABLE w (coins positive DEFAULT 5); INSERT INTO w VALUES (3)`
+    const statement = 'UPDATE w SET coins = coins - 1 RETURNING coins'
+    const advice = adviceIn(refusalOf(migrated(sql), statement))
+    const { a } = smallPostgres(migrated(sql, `${advice} INSERT INTO w DEFAULT VALUES`))
+    expect(a(statement)).toBe('2 4')
+  })
+
   it('also has the way to the rows that `tables` could not write', () => {
     const [sql, rows] = [trigger('BEFORE INSERT'), 'INSERT INTO t VALUES (2)']
     const advice = adviceIn(refusalOf(migrated(sql, rows), STATEMENTS.select))

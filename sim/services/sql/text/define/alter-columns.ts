@@ -87,7 +87,7 @@ const notCast = (what: string, column: Column): never =>
 const withConvertedDefault = (running: Running, before: Column, after: Column): Column => {
   const term = before.byDefault
   if (term === undefined) return after
-  if (!before.defaultGap && !after.gap) {
+  if (!before.defaultGap && !before.gap && !after.gap) {
     const value = planIn(
       new Scope(newPlanner(running, term, undefined)),
       'DEFAULT expressions',

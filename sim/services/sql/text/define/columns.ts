@@ -12,7 +12,8 @@ import type { ColumnDefinition, ColumnType, Constraint } from '../syntax/definit
 import { wordsOf } from '../syntax/nodes.ts'
 import type { Term } from '../syntax/tree.ts'
 import type { Type } from '../values/types.ts'
-import { gapFrom, gapIn, newGap } from './find-gaps.ts'
+import { baseTypeOf } from './domains.ts'
+import { gapFrom, gapIn } from './find-gaps.ts'
 import { namesOf, notNullName, unqualified } from './names.ts'
 import { sequenceFor } from './sequences.ts'
 import { mapColumns } from './stored-terms.ts'
@@ -35,20 +36,27 @@ export const typeFields = (
   running: Running,
   name: string,
   { typeName, collClause }: ColumnType,
-): Pick<Column, 'type' | 'sizes' | 'gap' | 'writtenType' | 'mayBeDomain'> => {
+): Pick<Column, 'type' | 'sizes' | 'gap' | 'writtenType' | 'mayBeDomain' | 'baseType'> => {
   const type = namesOf(typeName.names).at(-1) as string
   const mayBeDomain = entryOf(running, unqualified('other type', type).id) && true
   try {
     const collation = namesOf(collClause?.collname).at(-1)
     if (!isPlainCollation(collation)) unmodelled(`the collation ${collation}`)
     if (mayBeDomain) unmodelled(`the type ${type}`)
-    return { ...typeNamed(running, typeName), gap: undefined, writtenType: undefined, mayBeDomain }
+    return {
+      ...typeNamed(running, typeName),
+      gap: undefined,
+      writtenType: undefined,
+      mayBeDomain,
+      baseType: undefined,
+    }
   } catch (error) {
     return {
       type: 'text',
       sizes: [],
       writtenType: type,
       mayBeDomain,
+      baseType: baseTypeOf(running, typeName),
       gap: gapFrom(running, error, `the column "${name}"`),
     }
   }
@@ -72,8 +80,7 @@ export const withDefault = (running: Running, column: Column, term: Term | undef
   if (term === undefined || ('A_Const' in term && term.A_Const.isnull)) return bare
   const after = { ...bare, byDefault: term }
   const plan = () => defaultOf(newPlanner(running, term, undefined), after)
-  const place = `the default of "${column.name}"`
-  return { ...after, defaultGap: column.gap ? newGap(running, place) : gapIn(running, place, plan) }
+  return { ...after, defaultGap: gapIn(running, `the default of "${column.name}"`, plan) }
 }
 
 export const required = (table: Named, column: Column, constraint?: string): Column => ({

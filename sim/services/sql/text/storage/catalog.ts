@@ -13,6 +13,7 @@ import { raise, raiseFor, unmodelled } from '../errors.ts'
 import { settingOf } from '../settings.ts'
 import type { Term } from '../syntax/tree.ts'
 import type { SizedType } from '../values/casts.ts'
+import type { Type } from '../values/types.ts'
 import type { Gap, TableGap } from './gaps.ts'
 
 export interface Column extends SizedType {
@@ -32,6 +33,8 @@ export interface Column extends SizedType {
   readonly gap?: Gap | undefined
   /** That type may be a domain, which has its own default and constraints. */
   readonly mayBeDomain?: true | undefined
+  /** The type behind that domain. */
+  readonly baseType?: Type | undefined
   /** A migration has given its rows values that are unknown. */
   readonly valuesGap?: Gap | undefined
   /** The name of its type, if that is not modelled. */

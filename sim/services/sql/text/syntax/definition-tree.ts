@@ -82,10 +82,13 @@ export interface ColumnType {
   readonly collClause?: { readonly collname: readonly Word[] }
 }
 
-export interface ColumnDefinition extends ColumnType {
+export interface ConstrainedType extends ColumnType {
+  readonly constraints?: readonly { readonly Constraint: Constraint }[]
+}
+
+export interface ColumnDefinition extends ConstrainedType {
   readonly colname: string
   readonly is_local: true
-  readonly constraints?: readonly { readonly Constraint: Constraint }[]
 }
 
 export type TableElement =
@@ -284,6 +287,7 @@ export interface Definitions {
   }
   readonly RenameStmt: RenameRelation | RenameType
   readonly AlterObjectSchemaStmt: MoveRelation | MoveType
+  readonly CreateDomainStmt: ConstrainedType & { readonly domainname: readonly Word[] }
   readonly CreateEnumStmt: { readonly typeName: readonly Word[]; readonly vals?: readonly Word[] }
   /** ADD VALUE, or with `oldVal` RENAME VALUE. */
   readonly AlterEnumStmt: {

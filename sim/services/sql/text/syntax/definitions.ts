@@ -19,7 +19,7 @@ import { enumAlteration, enumCreation } from './enums.ts'
 import { field, relation, wordsOf } from './nodes.ts'
 import { indexColumn } from './queries.ts'
 import type { SqlReader } from './reader.ts'
-import { nullsNotDistinct, storedTerm, tableElement } from './table-elements.ts'
+import { constrainedType, nullsNotDistinct, storedTerm, tableElement } from './table-elements.ts'
 import type { Tree } from './tree.ts'
 import { functionCreation, triggerCreation } from './triggers.ts'
 import { typeName } from './type-names.ts'
@@ -129,6 +129,11 @@ export const DEFINITIONS: Readonly<Record<string, (reader: SqlReader) => Tree>> 
       ...optionsField(reader.repeat(sequenceOption)),
     },
   }),
+  'create domain'(reader) {
+    const domainname = wordsOf(...reader.qualifiedName())
+    reader.take('as')
+    return { CreateDomainStmt: { domainname, ...constrainedType(reader) } }
+  },
   'create type': enumCreation,
   'alter type': enumAlteration,
   'create function': (reader) => functionCreation(reader, false),

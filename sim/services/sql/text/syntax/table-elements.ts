@@ -4,6 +4,7 @@ import { columnNames, optionsField, path, sequenceOptions, withStorage } from '.
 import type {
   ColumnDefinition,
   ColumnType,
+  ConstrainedType,
   Constraint,
   TableElement,
   Timing,
@@ -199,13 +200,20 @@ const columnConstraint = (reader: SqlReader): { Constraint: Constraint } | undef
     : named(reader, ofColumn)
 }
 
-export const columnDefinition = (reader: SqlReader): ColumnDefinition => {
-  const head = { colname: reader.name(), typeName: typeName(reader), is_local: true } as const
+/** What follows the name of a column or a domain. */
+export const constrainedType = (reader: SqlReader): ConstrainedType => {
+  const head = { typeName: typeName(reader) }
   const early = reader.repeat(columnConstraint)
   const collated = collation(reader)
   const all = [...early, ...reader.repeat(columnConstraint)]
   return { ...head, ...collated, ...field('constraints', all.length > 0 && all) }
 }
+
+export const columnDefinition = (reader: SqlReader): ColumnDefinition => ({
+  colname: reader.name(),
+  is_local: true,
+  ...constrainedType(reader),
+})
 
 export const tableElement = (reader: SqlReader): TableElement =>
   reader.sees('like')
