@@ -125,7 +125,7 @@ const LOADED: Readonly<Record<string, readonly [Files, Files?]>> = {
     ".Cluster(['redis://redis'])",
     "('redis://redis')",
   ),
-  'PostgreSQL does not model': withApp(querying('SELECT row_number() OVER ()'), STUB),
+  'PostgreSQL does not model': withApp(querying('SELECT row_number() OVER w'), STUB),
   'outside of the simulation': withApp(
     "import { execSync } from 'node:child_process'\nexport const before = () => execSync('true')",
     STUB,

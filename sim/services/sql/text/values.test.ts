@@ -49,6 +49,13 @@ it('keeps the time zone of each client that shares a backend of a pooler', () =>
   expect([b(text), a(text)]).toEqual(['UTC', 'Asia/Tokyo'])
 })
 
+it('ends the run where PostgreSQL would silently compare citext as text', () => {
+  const { a } = smallPostgres('CREATE SCHEMA more; CREATE EXTENSION citext WITH SCHEMA more')
+  const text = "SELECT 'a'::more.citext = 'A'"
+  expect(a(`SET LOCAL search_path = public, more; ${text}`)).toBe('t')
+  expect(() => a(text)).toThrow('citext without its schema "more" in search_path')
+})
+
 it.each([
   "'NaN'::numeric",
   "'Jan 2 2030'::date",
@@ -59,6 +66,10 @@ it.each([
   "substring('ab' FROM 'a|ab')",
   "to_char(now(), 'DDth')",
   "now() AT TIME ZONE 'BST'",
+  "replace('A'::citext, 'a', 'b')",
+  't IS NULL FROM (SELECT NULL) t',
+  'array_agg(t) FROM (SELECT 1) t',
+  'sum(1) OVER (ROWS 1 PRECEDING)',
 ])('ends the run at %s, which PostgreSQL accepts, instead of answering wrongly', (value) => {
   expect(() => smallPostgres('').a(`SELECT ${value}`)).toThrow('does not model')
 })

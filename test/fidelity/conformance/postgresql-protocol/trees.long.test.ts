@@ -21,6 +21,7 @@ CREATE TYPE s.e AS ENUM ('a', ''); CREATE TYPE e AS ENUM (); ALTER TYPE e ADD VA
 ALTER TYPE e RENAME VALUE 'a' TO 'b'; ALTER TYPE s.e RENAME TO f; ALTER TYPE e SET SCHEMA s
 SELECT (a, b) OVERLAPS (c, d), NOT ROW(a, b) OVERLAPS ROW(c, d) AND e, (a.b).c, (a).* FROM f(1) AS x (a int, b text), g() AS (c int), h() y (d json)
 CREATE OR REPLACE FUNCTION pg_temp.f(OUT r "T", OUT e text) RETURNS RECORD AS $a$ x $a$ LANGUAGE plpgsql; DROP FUNCTION IF EXISTS pg_temp.f()
+SELECT f() OVER (), count(*) FILTER (WHERE a) OVER (PARTITION BY a, b ORDER BY c DESC) d
 SELECT a_name_that_is_longer_than_the_sixty_three_bytes_that_are_keptééé
 SELECT a OR b AND NOT c = d + e * f ^ g || h, (a AND b) AND c AND (d AND e), a = b IS NULL, a ISNULL = b NOTNULL, a + NOT b
 SELECT a NOT BETWEEN 1 + 1 AND 2 AND b, a NOT LIKE b || c, a = ANY($1::int[]), a LIKE SOME(b), a IN ((SELECT 1)), a IN ((SELECT 1), 2)
@@ -126,7 +127,7 @@ describe('the SQL parser', () => {
 
   it.each([
     ['SELECT * FROM a FULL JOIN b ON true', 'FULL JOIN'],
-    ['SELECT rank() OVER () FROM t', 'OVER'],
+    ['SELECT rank() OVER w FROM t', 'OVER'],
     ['ALTER TABLE t DISABLE RULE a', 'DISABLE RULE'],
     ['CREATE TABLE t (a int) PARTITION BY LIST (a)', 'PARTITION BY'],
     ['CREATE OR REPLACE FUNCTION f()', 'CREATE OR REPLACE FUNCTION'],

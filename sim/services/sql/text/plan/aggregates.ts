@@ -101,9 +101,12 @@ const AGGREGATIONS = new Map<string, Aggregation>([
   ],
 ])
 
-export const isAggregate = (call: FunctionCall): boolean => AGGREGATIONS.has(calledName(call))
+export const isAggregateName = (name: string): boolean => AGGREGATIONS.has(name)
 
-const planAggregate = (
+export const isAggregate = (call: FunctionCall): boolean =>
+  call.over === undefined && isAggregateName(calledName(call))
+
+export const planAggregate = (
   call: FunctionCall,
   plan: (term: Term) => Planned,
 ): readonly [Type, Aggregate] => {

@@ -13,6 +13,7 @@ import { aggregateCall } from './aggregates.ts'
 import { constant, converted, labelOf } from './coerce.ts'
 import { valuesOf } from './scope.ts'
 import type { Planned, Scope } from './scope.ts'
+import { windowCall } from './windows.ts'
 
 /** A call of an overload, to whose types the arguments convert. */
 export const applied = (overload: Overload, given: readonly Planned[]): Planned => {
@@ -99,6 +100,7 @@ const OWN_SCHEMA = /^pg_catalog\.|^\w+\.(?=(?:uuid_generate_v4|gen_random_uuid|d
 
 /** A call as it is written. */
 export const writtenCall = (scope: Scope, tree: FunctionCall, plan: PlanTerm): Planned => {
+  if (tree.over !== undefined) return windowCall(scope, tree, tree.over, plan)
   const aggregate = aggregateCall(scope, tree, plan)
   if (aggregate !== undefined) return aggregate
   const { funcname, args = [] } = tree

@@ -53,7 +53,8 @@ export const planCall = (
     (call.args ?? []).map((each) =>
       'NamedArgExpr' in each ? unmodelled(`a named argument of ${name}()`) : plan(each),
     )
-  if (call.agg_order ?? call.agg_distinct ?? call.agg_star) return single(plan({ FuncCall: call }))
+  if (call.agg_order ?? call.agg_distinct ?? call.agg_star ?? call.agg_filter ?? call.over)
+    return single(plan({ FuncCall: call }))
   if (definitions !== undefined) {
     const columns = definitions.map(({ ColumnDef: { colname, typeName } }) => ({
       name: colname,

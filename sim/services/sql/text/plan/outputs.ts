@@ -2,7 +2,7 @@
 
 import { raise, unmodelled } from '../errors.ts'
 import type { Output, Term } from '../syntax/tree.ts'
-import { planPassed } from './expressions.ts'
+import { planPassed, planTerm } from './expressions.ts'
 import { columnsOf } from './scope.ts'
 import type { ColumnUse, Planned, Scope } from './scope.ts'
 import { namesIn, signatureOf, termFor } from './terms.ts'

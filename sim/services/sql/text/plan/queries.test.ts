@@ -93,3 +93,30 @@ describe('a lookup by a unique key', () => {
     expect([2, 9].map((id) => a(`SELECT n FROM accounts WHERE id = ${id}`))).toEqual(['2', ''])
   })
 })
+
+it('refuses a lock on a subquery that PostgreSQL would merge with the query around it', () => {
+  const sql = 'SELECT FROM (SELECT * FROM accounts) a JOIN orders ON account = a.id FOR UPDATE'
+  expect(() => smallPostgres(SHOP).a(sql)).toThrow('a subquery in FROM without LIMIT or ORDER BY')
+})
+
+describe('a temporary function', () => {
+  const CREATE = `CREATE FUNCTION pg_temp.f(OUT made accounts, OUT detail text) LANGUAGE plpgsql AS $$ BEGIN
+    INSERT INTO accounts VALUES (4, 0) RETURNING * INTO made;
+    EXCEPTION WHEN unique_violation THEN GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL; END $$`
+
+  it.each([
+    ['COMMIT', 'null,Key (id)=(4) already exists.'],
+    ['ROLLBACK', '4,null'],
+  ])('waits for another insert of its key, and after %s returns %s', (end, result) => {
+    const { a, b } = smallPostgres(SHOP)
+    a('BEGIN; INSERT INTO accounts VALUES (4, 1)')
+    const reply = b.start(`BEGIN; ${CREATE}; SELECT (made).id, detail FROM pg_temp.f()`)
+    expect([reply(), a(end), reply(), b('SELECT 1')]).toEqual(['waits', end, result, '1'])
+  })
+
+  it('is gone after a rollback, and ends the run at a commit', () => {
+    const { a } = smallPostgres(SHOP)
+    expect(a(`BEGIN; ${CREATE}; ROLLBACK; DROP FUNCTION pg_temp.f()`)).toBe('42883')
+    expect(() => a(CREATE)).toThrow('a temporary function that outlives its transaction')
+  })
+})

@@ -10,6 +10,7 @@ import { SYSTEM_COLUMNS } from '../storage/transaction-ids.ts'
 import type { Visibility } from '../storage/visibility.ts'
 import type { DataStatement, Subquery } from '../syntax/tree.ts'
 import type { Datum, Type } from '../values/types.ts'
+import type { Windows } from './windows.ts'
 
 export interface Row {
   readonly columns: Columns
@@ -165,6 +166,8 @@ export class Scope {
   readonly named = new Map<string, QueryPlan>()
   /** The name of the current clause, if that allows none. */
   aggregates: Aggregates | string = 'this place'
+  /** Set while a clause is planned that allows window functions. */
+  windows: Windows | undefined
   /** The columns of its ranges that were used so far. */
   readonly uses: ColumnUse[] = []
   /** The columns that are found only with the name of their range, such as the second of a USING. */

@@ -1,4 +1,4 @@
-/** Plans a SELECT: its rows are joined, grouped, sorted, made distinct, locked and limited, in this order. */
+/** Plans a SELECT: its rows are joined, grouped, given to window functions, sorted, made distinct, locked and limited, in this order. */
 
 import type { Execution } from '../../waits.ts'
 import { raise, unmodelled } from '../errors.ts'
@@ -25,6 +25,8 @@ import { SET_FUNCTIONS } from './set-functions.ts'
 import { functionSource } from './sources.ts'
 import { calledName, columnIn, signatureOf, takesAdvisoryLock, termFor } from './terms.ts'
 import { scalarOf } from './whole-rows.ts'
+import { windowed } from './windows.ts'
+import type { Windows } from './windows.ts'
 
 /** `SELECT unnest(…)` is planned as if the function were the last entry of FROM. */
 const withSetsInFrom = (
@@ -105,12 +107,18 @@ const distinctKeysOf = (
   return keys
 }
 
-const checkLockable = (tree: Select, clause: Locking | undefined, { list }: Aggregates): void => {
+const checkLockable = (
+  tree: Select,
+  clause: Locking | undefined,
+  { list }: Aggregates,
+  windows: Windows,
+): void => {
   const obstacle =
     (tree.distinctClause && 'DISTINCT clause') ??
     (tree.groupClause && 'GROUP BY clause') ??
     (tree.havingClause && 'HAVING clause') ??
-    (list[0] && 'aggregate functions')
+    (list[0] && 'aggregate functions') ??
+    (windows.list[0] && 'window functions')
   if (clause !== undefined && obstacle !== undefined)
     raise('0A000', `${clauseText(clause)} is not allowed with ${obstacle}`)
 }
@@ -204,10 +212,13 @@ export const planSelect = (scope: Scope, tree: Select, types: readonly Type[] = 
   )
   const [list, sets] = withSetsInFrom(scope, tree.targetList ?? [])
   const aggregates: Aggregates = (scope.aggregates = { slot: scope.planner.slots++, list: [] })
+  const windows: Windows = (scope.windows = { slot: scope.planner.slots++, list: [] })
   const targets = new TargetList(scope, planOutputs(scope, list, from.columns))
   const filters = [...from.filters, ...planFilters(scope, tree.whereClause)]
+  scope.windows = undefined
   const having =
     tree.havingClause && argumentOf('HAVING', planTerm(scope, tree.havingClause), 'bool')
+  scope.windows = windows
   const sortKeys = (tree.sortClause ?? []).map(({ SortBy: order }) => ({
     ...targets.keyFor('ORDER BY', order.node),
     order,
@@ -218,9 +229,9 @@ export const planSelect = (scope: Scope, tree: Select, types: readonly Type[] = 
   const limits = planLimits(scope, tree)
   const values = targets.all.map(({ value }, at) => typed(value, types[at]))
   const isGrouped = groupKeys.length + aggregates.list.length > 0 || having !== undefined
-  if (sets.length > 0 && (isGrouped || clauses.length > 0))
-    unmodelled('a function that returns a set in a SELECT that groups or locks rows')
-  checkLockable(tree, clauses[0], aggregates)
+  if (sets.length > 0 && (isGrouped || clauses.length + windows.list.length > 0))
+    unmodelled('a function that returns a set in a SELECT that groups, numbers or locks rows')
+  checkLockable(tree, clauses[0], aggregates, windows)
   if (isGrouped)
     checkGrouped(
       scope,
@@ -231,7 +242,7 @@ export const planSelect = (scope: Scope, tree: Select, types: readonly Type[] = 
   const join = new Join([...from.parts, ...sets], filters)
   const input = isGrouped ? grouped(join, groupKeys, aggregates, having) : join
   const locks = planRowLocks(scope, clauses, from.parts, filters)
-  const eachRow = inOrder(input, values, sortKeys, distinctKeys, locks)
+  const eachRow = inOrder(windowed(input, windows), values, sortKeys, distinctKeys, locks)
   const output = lockedOutput(values.slice(0, targets.listed.length), locks, join)
   function* each(
     evaluation: Evaluation,
@@ -250,13 +261,17 @@ export const planSelect = (scope: Scope, tree: Select, types: readonly Type[] = 
   const callsLock = [...targets.listed, ...filters].some(({ term }) => takesAdvisoryLock(term))
   const isLocking =
     locks.length > 0 || callsLock || join.sources.some(({ query }) => query?.locking)
+  const hasWindows = windows.list.length > 0
+  // Without a sort, PostgreSQL may read only as many rows as are asked for.
+  if (isLocking && hasWindows && windows.list.every(({ keys }) => keys.length === 0))
+    unmodelled('OVER () in a query that takes locks')
   const hasLimit = (tree.limitCount ?? tree.limitOffset) !== undefined
   return {
     locking: isLocking
       ? {
           each,
           limitsLocks: hasLimit && locks.length > 0,
-          isFenced: hasLimit || isGrouped || callsLock,
+          isFenced: hasLimit || isGrouped || hasWindows || callsLock,
         }
       : undefined,
     columns: targets.listed.map(({ name }, at) => ({ name, type: (values[at] as Planned).type })),

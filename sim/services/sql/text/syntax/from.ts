@@ -54,7 +54,7 @@ const single = (reader: SqlReader, rules: InnerRules): From => {
   }
   if (!reader.sees('(') && reader.key(reader.key(1) === '.' ? 3 : 1) === '(') {
     const call = operand(reader, rules)
-    if (!('FuncCall' in call) || call.FuncCall.agg_filter !== undefined)
+    if (!('FuncCall' in call) || (call.FuncCall.agg_filter ?? call.FuncCall.over) !== undefined)
       return reader.refuse('an expression in FROM')
     const functions = [{ List: { items: [call, {}] } }] as const
     const ordinality = field('ordinality', reader.take('with', 'ordinality'))

@@ -3,7 +3,7 @@
 import { KEYWORD_CALLS, syntaxCall, valueFunction } from './keyword-calls.ts'
 import { field, numberConstant, textConstant, wordsOf } from './nodes.ts'
 import type { SqlReader } from './reader.ts'
-import type { Case, FunctionCall, Select, Term, TypeName } from './tree.ts'
+import type { Case, FunctionCall, Select, Term, TypeName, WindowDefinition } from './tree.ts'
 import { namedType, standardLiteral } from './type-names.ts'
 
 /** The rules that an operand contains and that contain operands. They are passed in, because modules must not import each other. */
@@ -48,6 +48,11 @@ const call = (
     ...field('agg_order', orderBy(reader)),
   })
   const filter = (): Term => (reader.take('where') ? expression(reader) : reader.fail())
+  const window = (): WindowDefinition => ({
+    ...field('partitionClause', reader.take('partition', 'by') && reader.list(expression)),
+    ...field('orderClause', orderBy(reader)),
+    frameOptions: reader.sees(')') ? 1058 : reader.refuse('a window with a frame or a name'),
+  })
   const inner =
     reader.choose<Partial<FunctionCall>>({ '( * )': { agg_star: true }, '( )': {} }) ??
     reader.inParentheses(given)
@@ -56,6 +61,10 @@ const call = (
       funcname: wordsOf(...names),
       ...inner,
       ...field('agg_filter', reader.take('filter') && reader.inParentheses(filter)),
+      ...field(
+        'over',
+        reader.sees('over', '(') && reader.take('over') && reader.inParentheses(window),
+      ),
       funcformat: 'COERCE_EXPLICIT_CALL',
     },
   }

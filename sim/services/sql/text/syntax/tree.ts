@@ -61,8 +61,16 @@ export interface FunctionCall {
   readonly agg_distinct?: true
   readonly agg_order?: readonly { readonly SortBy: SortBy }[]
   readonly agg_filter?: Term
+  readonly over?: WindowDefinition
   /** `COERCE_SQL_SYNTAX` for EXTRACT and AT TIME ZONE. */
   readonly funcformat: 'COERCE_EXPLICIT_CALL' | 'COERCE_SQL_SYNTAX'
+}
+
+export interface WindowDefinition {
+  readonly partitionClause?: readonly Term[]
+  readonly orderClause?: readonly { readonly SortBy: SortBy }[]
+  /** The default frame. */
+  readonly frameOptions: 1058
 }
 
 interface NamedArgument {

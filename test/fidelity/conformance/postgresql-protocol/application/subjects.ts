@@ -11,6 +11,7 @@ import { querySubjects } from './queries.ts'
 import { rangeSubjects } from './ranges.ts'
 import { serverSubjects } from './server.ts'
 import { timeSubjects } from './times.ts'
+import { windowSubjects } from './windows.ts'
 export const applicationSubjects = {
   ...serverSubjects,
   ...definitionSubjects,
@@ -21,6 +22,7 @@ export const applicationSubjects = {
   ...rangeSubjects,
   ...citextSubjects,
   ...ormSubjects,
+  ...windowSubjects,
   ...querySubjects,
   ...foreignKeySubjects,
 }
