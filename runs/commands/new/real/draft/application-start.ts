@@ -16,18 +16,12 @@ import type { Parameter } from '../source/signatures.ts'
 import { argumentsFor } from './arguments.ts'
 import type { Target } from './draft.ts'
 import type { ModuleBuilder } from './module-builder.ts'
+import { STARTED_BY } from './own-client.ts'
 import { importOwn } from './services.ts'
 
 const STORE = /redis|valkey|cache|database|db|postgres|pg|pool|client|connect|lock|source/i
 const START =
   /^(?:connect|init|setup|configure|bootstrap|ensure|open|start|create|set(?=[A-Z]\w*(?:edis|lient|ool|[dD]b))|getRedis|migrate)/
-/** The method that starts what a package creates. */
-const STARTED_BY: Readonly<Record<string, string>> = {
-  createClient: 'connect',
-  Client: 'connect',
-  Redis: 'connect',
-  DataSource: 'initialize',
-}
 const STARTS_MAX = 4
 
 /** A call of an export, or of its member. */

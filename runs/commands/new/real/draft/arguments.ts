@@ -3,15 +3,16 @@
 import { DATABASE_URL } from '../../../../user-code/real/backends/postgres/postgres-templates.ts'
 import type { Parameter } from '../source/signatures.ts'
 import { shapeOf } from '../source/type-shape.ts'
-import { objectLiteral } from '../text.ts'
-import { clientArgument, storeOf, takesClient } from './client-argument.ts'
+import { objectLiteral, stringLiteral } from '../text.ts'
+import { storeOf, takesClient } from './client-argument.ts'
 import { dataFieldsOf, elementOf, exampleFor, isData } from './example-values.ts'
 import type { ModuleBuilder } from './module-builder.ts'
 import { fieldsOf, isOptional, kindOf } from './parameter-kind.ts'
 import { isStoreLike, serviceArgument } from './services.ts'
-import { quantityFor, slotArgument } from './slots.ts'
+import { OWNER, quantityFor, slotArgument } from './slots.ts'
 import type { ArgumentPlace } from './slots.ts'
 import { loggerArgument, mayCarryData, placeholderFor } from './stubs.ts'
+import { clientArgument } from './write-client.ts'
 
 /** Arguments that the form of the module prescribes, by the name of their parameter. */
 export type Prescribed = ReadonlyMap<string, string>
@@ -47,13 +48,14 @@ const functionArgument = (
     name: name.replace(/^(?:get|create|make)|Factory$|Provider$/, ''),
     type: shape.kind === 'function' ? shape.of : undefined,
   }
-  if (takesClient(result)) return `() => ${clientArgument(to, result, false)}`
+  if (takesClient(result))
+    return `() => ${clientArgument(to, result, { id: place.id, within: [parameter] }, argumentsFor)}`
   if (/^(?:now|clock)/.test(name))
     return shapeOf(result.type).kind === 'literal' ? '() => new Date()' : 'Date.now'
   if (/^(?:sleep|delay|wait)/.test(name))
     return '(ms«: number») => new Promise«<void>»((wake) => setTimeout(wake, ms))'
   if (shapeOf(result.type).kind === 'string')
-    return `() => ${slotArgument(to, name, 'string', { ...place, job: undefined })}`
+    return `() => ${slotArgument(to, name, 'string', { ...place, job: undefined, callers: undefined })}`
   if (mayCarryData(to, parameter)) {
     to.unbuilt.add(name)
     return placeholderFor(to, parameter)
@@ -62,9 +64,22 @@ const functionArgument = (
   return '«(»async () => {}«) as never»'
 }
 
+/** Whether callers replace its default: by a constant, or by an owner that several jobs share. */
+const isPassed = ({ name }: Parameter, { callers }: ArgumentPlace): boolean =>
+  callers?.constant !== undefined || (OWNER.test(name) && callers?.shared !== undefined)
+
 const plainArgument = (to: ModuleBuilder, parameter: Parameter, place: ArgumentPlace): string => {
   const { name } = parameter
   const shape = shapeOf(parameter.type)
+  const { value, where } = place.callers?.constant ?? {}
+  const type = typeof value
+  if (value !== undefined && (shape.kind === 'literal' || type === 'boolean')) {
+    const text = typeof value === 'string' ? stringLiteral(value) : `${value}`
+    to.guesses.add(`\`${name}\` is ${text}, as in ${where}.`)
+    return type === 'boolean' ? text : `${text}« as never»`
+  }
+  if (shape.kind === 'unknown' && (type === 'string' || type === 'number'))
+    return slotArgument(to, name, type, place)
   if (shape.kind === 'literal') {
     to.guesses.add(`\`${name}\` is ${shape.text.replace(/«.*»/, '')}.`)
     return shape.text
@@ -101,8 +116,9 @@ class ArgumentWriter {
     place: ArgumentPlace,
   ): readonly (string | undefined)[] {
     this.isConnected ||= parameters.some((one) => !isOptional(one) && kindOf(one) === 'client')
-    return parameters.map((parameter) => {
-      const inner = { ...place, id: `${place.id}.${parameter.name}` }
+    return parameters.map((parameter, index) => {
+      const callers = place.callers?.of(index, parameter.name)
+      const inner = { ...place, id: `${place.id}.${parameter.name}`, callers }
       const isOwn = place.within.length === 0
       if (!this.isNeeded(parameter, inner)) {
         if (isOwn) this.to.omitted.add(parameter.name)
@@ -120,9 +136,14 @@ class ArgumentWriter {
     const kind = kindOf(parameter)
     if (kind === 'record')
       return fieldsOf(parameter).some(
-        (field) =>
-          kindOf(field) !== 'record' && this.isNeeded({ ...field, isOptional: true }, place),
+        (field, index) =>
+          kindOf(field) !== 'record' &&
+          this.isNeeded(
+            { ...field, isOptional: true },
+            { ...place, callers: place.callers?.of(index, field.name) },
+          ),
       )
+    if (kind === 'plain' && isPassed(parameter, place)) return true
     if (parameter.hasDefault) return false
     if (this.isOfJob(parameter, place)) return !parameter.isOptional
     // JavaScript also tests a key to refuse the call, or to wrap it in a list.

@@ -38,6 +38,12 @@ export interface ClientRecipe {
   base?(to: ModuleBuilder, wanted: WantedClient): string
   /** Code that runs `body` with a transaction `tx`. */
   transaction?(client: string, body: string): string
+  /** The same with one `connection` and no transaction, if the library has a way. */
+  connection?(client: string, body: string): string
+  /** Whether `write` gives one connection, and not a pool. */
+  readonly isConnection?: boolean
+  /** The argument, if it is only a part of the application's own client. */
+  partOf?(to: ModuleBuilder, client: string, wanted: WantedClient): string
 }
 
 const CONNECTION = `{ connectionString: ${DATABASE_URL} }`
@@ -46,9 +52,9 @@ const majorOf = (to: ModuleBuilder, library: string): number =>
   Number.parseInt(installedVersion(library, dirname(to.target.module)) ?? '')
 
 const byMethod =
-  (method: string) =>
+  (method: string, variable = 'tx') =>
   (client: string, body: string): string =>
-    `return ${client}.${method}(async (tx) => {\n${indent(body)}\n})`
+    `return ${client}.${method}(async (${variable}) => {\n${indent(body)}\n})`
 
 const byStatements =
   (open: string, [begin, commit, rollback]: readonly string[]) =>
@@ -63,6 +69,15 @@ ${indent(body)}
 } finally {
   await tx.release()
 }`
+
+const checkingOut =
+  (open: string, variable = 'connection', ...more: readonly string[]) =>
+  (client: string, body: string): string =>
+    [
+      `const ${variable} = await ${client}.${open}()`,
+      ...more,
+      `try {\n${indent(body)}\n} finally {\n  await ${variable}.release()\n}`,
+    ].join('\n')
 
 const inPgTransaction = byStatements(
   'connect',
@@ -107,6 +122,15 @@ const dataSourceIn = (to: ModuleBuilder, { entity }: WantedClient): string => {
   const entities = names.size === 0 ? '' : `, entities: [${[...names].join(', ')}]`
   const made = `new ${to.import({ from: 'typeorm', name: 'DataSource' })}({ type: 'postgres', url: ${DATABASE_URL}${entities} })`
   return declared(to, 'dataSource', made, 'await $.initialize()')
+}
+
+const partOfSource = (
+  to: ModuleBuilder,
+  source: string,
+  { entity, type }: WantedClient,
+): string => {
+  if (entity !== undefined) return `${source}.getRepository(${to.import(entity)})`
+  return type?.name === 'EntityManager' ? `${source}.manager` : source
 }
 
 /** PostgreSQL grants a lock to its session again, so jobs that shared one would all get it. */
@@ -208,6 +232,7 @@ export const CLIENT_RECIPES: readonly ClientRecipe[] = [
     write: poolIn,
     base: guardedPoolIn,
     transaction: inPgTransaction,
+    connection: checkingOut('connect'),
   },
   {
     title: 'one connection of pg',
@@ -227,6 +252,8 @@ export const CLIENT_RECIPES: readonly ClientRecipe[] = [
       ),
     base: guardedPoolIn,
     transaction: inPgTransaction,
+    connection: checkingOut('connect'),
+    isConnection: true,
   },
   {
     title: 'knex',
@@ -269,6 +296,8 @@ export const CLIENT_RECIPES: readonly ClientRecipe[] = [
     write: (to) =>
       asOnlyJob(to, declared(to, 'runner', `${dataSourceIn(to, {})}.createQueryRunner()`)),
     base: dataSourceIn,
+    connection: checkingOut('createQueryRunner'),
+    isConnection: true,
     transaction: byStatements(
       'createQueryRunner',
       ['start', 'commit', 'rollback'].map((word) => `${word}Transaction()`),
@@ -280,11 +309,9 @@ export const CLIENT_RECIPES: readonly ClientRecipe[] = [
     library: 'typeorm',
     type: /^typeorm#(?:DataSource|Connection|EntityManager|Repository)$/,
     sign: /^createQueryRunner$|dataSource|manager$/i,
-    write(to, wanted) {
-      const source = dataSourceIn(to, wanted)
-      if (wanted.entity !== undefined) return `${source}.getRepository(${to.import(wanted.entity)})`
-      return wanted.type?.name === 'EntityManager' ? `${source}.manager` : source
-    },
+    write: (to, wanted) => partOfSource(to, dataSourceIn(to, wanted), wanted),
+    partOf: partOfSource,
+    connection: checkingOut('createQueryRunner', 'runner', 'const connection = runner.manager'),
     base: dataSourceIn,
     transaction: byMethod('transaction'),
   },
@@ -305,6 +332,7 @@ export const CLIENT_RECIPES: readonly ClientRecipe[] = [
       )
     },
     transaction: byMethod('transaction().execute'),
+    connection: byMethod('connection().execute', 'connection'),
   },
   {
     title: 'Sequelize',
@@ -332,5 +360,10 @@ export const CLIENT_RECIPES: readonly ClientRecipe[] = [
         : postgresIn(to),
     base: postgresIn,
     transaction: byMethod('begin'),
+    connection: checkingOut('reserve'),
   },
 ]
+
+/** The recipes for a type from a package. */
+export const recipesFor = ({ from, name }: ExportRef): readonly ClientRecipe[] =>
+  CLIENT_RECIPES.filter(({ type }) => type.test(`${from}#${name}`))

@@ -54,6 +54,9 @@ export interface Release {
   readonly given: readonly string[]
 }
 
+/** What a parameter for PostgreSQL may get. Locks of a session or a transaction depend on it. */
+export type Handle = 'pool' | 'connection' | 'transaction'
+
 export interface ModuleDraft {
   readonly candidate: Candidate
   readonly form: 'wrapper' | 'pair' | 'leader' | 'job'
@@ -66,6 +69,10 @@ export interface ModuleDraft {
   readonly callsBack?: boolean
   /** Whether the module opens a transaction around the call. */
   readonly opensTransaction?: boolean
+  /** What the parameter at this place gets, if that does not follow from its type. */
+  readonly handle?: { readonly id: string; readonly kind: Handle }
+  /** The guess about that parameter on which the verdict depends. */
+  readonly condition?: string
   /** What the lock passes to its callback. */
   readonly workGets?: 'transaction' | 'flag' | 'release' | undefined
   /** The condition on `value` that means "not acquired". */

@@ -3,7 +3,8 @@
 import { dirname, isAbsolute } from 'node:path'
 import type { ExportRef } from '../source/declarations.ts'
 import { specifierOf, stringLiteral } from '../text.ts'
-import type { ModuleDraft, Slot, Target } from './draft.ts'
+import type { Handle, ModuleDraft, Slot, Target } from './draft.ts'
+import type { PassedClient } from './passed-clients.ts'
 
 /** Names that the module itself uses. */
 const RESERVED =
@@ -13,6 +14,16 @@ const RESERVED_FOR_JOB =
 
 /** Code around a function body, which gets a transaction as `tx`. */
 export type Enclosure = (body: string) => string
+
+/** A parameter of the lock that takes a pool, a connection or a transaction. */
+interface SqlParameter {
+  readonly id: string
+  readonly name: string
+  readonly written: Handle
+  /** The only one that its type allows. */
+  readonly ofType: Handle | undefined
+  readonly passed: readonly PassedClient[]
+}
 
 export class ModuleBuilder {
   readonly target: Target
@@ -24,7 +35,13 @@ export class ModuleBuilder {
   readonly guesses = new Set<string>()
   /** Guesses that are to blame if the lock sends a plain SET. */
   readonly doubts = new Set<string>()
+  /** Guesses on which the verdict depends, for the setting `onlyIf`. */
+  readonly conditions = new Set<string>()
   readonly slots: Slot[] = []
+  /** Where the values of slots come from that are not made up, by the slot's id. */
+  readonly sources = new Map<string, string>()
+  /** The variables of the environment that the module's own statements read. */
+  readonly environment = new Set<string>()
   /** The number of readings of each question that came up. */
   readonly questions = new Map<string, number>()
   /** The arguments of the calls, by the name of their parameter. */
@@ -36,8 +53,9 @@ export class ModuleBuilder {
   readonly unbuilt = new Set<string>()
   /** The parameters of a job that get an example value. */
   readonly examples = new Set<string>()
-  /** How to open a transaction on the client that the called function takes. */
+  /** How to open a transaction, or to keep a connection, on the client that the lock takes. */
   enclosure: Enclosure | undefined
+  client: SqlParameter | undefined
   private readonly imports = new Map<string, Map<string, string>>()
   private readonly taken = new Set(RESERVED.split(' '))
   private readonly made = new Map<unknown, string>()
@@ -51,7 +69,8 @@ export class ModuleBuilder {
   /** One of several readings, the most likely first. The search tries the others if the lock does not run. */
   choose<Reading>(question: string, readings: readonly Reading[]): Reading {
     this.questions.set(question, readings.length)
-    return (readings[this.draft.choices[question] ?? 0] ?? readings[0]) as Reading
+    const chosen = this.draft.choices[question] ?? 0
+    return readings[chosen < readings.length ? chosen : 0] as Reading
   }
 
   /** A name that the module does not use yet. */

@@ -18,19 +18,14 @@ import {
 import type { Parameter } from '../source/signatures.ts'
 import { shapeOf } from '../source/type-shape.ts'
 import { objectLiteral } from '../text.ts'
-import { clientArgument, methodsOf, recipesFor, takesClient } from './client-argument.ts'
+import { methodsOf, takesClient } from './client-argument.ts'
+import { recipesFor } from './client-recipes.ts'
 import { configService, NEST_CONFIG } from './config-service.ts'
 import type { ModuleBuilder } from './module-builder.ts'
 import { reachedBy, startsAmong, writeStarts } from './object-start.ts'
-import type { ArgumentPlace } from './slots.ts'
+import type { ArgumentPlace, WriteArguments } from './slots.ts'
 import { mayCarryData, namesOf, placeholderFor, stubFor } from './stubs.ts'
-
-/** Writes the arguments of a constructor, which may be services again. */
-type WriteArguments = (
-  to: ModuleBuilder,
-  parameters: readonly Parameter[],
-  place: ArgumentPlace,
-) => readonly string[]
+import { clientArgument } from './write-client.ts'
 
 const STORE_LIKE =
   /redis|valkey|cache|database|db|postgres|prisma|drizzle|store|repo|lock|lease|connection|pool|config|env|setting/i
@@ -51,7 +46,7 @@ export const constructionOf = (
 ): string => {
   const fields = (at === undefined ? [] : lineageOf(at)).flatMap(injectedFields)
   if (fields.length === 0) return made
-  const values = write(to, fields, place)
+  const values = write(to, fields, { ...place, callers: undefined })
   return `Object.assign(${made}, ${objectLiteral(fields.map(({ name }, index) => [name, `${values[index]}`]))}« as object»)`
 }
 
@@ -142,7 +137,7 @@ export const serviceArgument = (
   })
   const hasData = mayCarryData(to, parameter)
   const stub = (): string => (hasData ? placeholderFor : stubFor)(to, parameter)
-  const client = (): string => clientArgument(to, parameter, place.isOfCall === true)
+  const client = (): string => clientArgument(to, parameter, place, write)
   const isPlain = (at: Located): boolean => constructorParameters(lineageOf(at)).length === 0
   const matters =
     hasData ||
@@ -158,7 +153,7 @@ export const serviceArgument = (
       ? []
       : [
           () =>
-            `{ ${getter}: () => ${clientArgument(to, { ...parameter, name: 'redis', type: undefined }, false)} }« as never»`,
+            `{ ${getter}: () => ${clientArgument(to, { ...parameter, name: 'redis', type: undefined }, { id: place.id, within: [parameter] }, write)} }« as never»`,
         ]
   const readings = isClient
     ? [client, ...own]

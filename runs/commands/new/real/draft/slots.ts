@@ -1,5 +1,7 @@
 /** The strings and numbers that locksim invents. A name gives only the first value; trial runs show what it is for. */
 
+import type { Callers } from '../source/callers.ts'
+import type { Parameter } from '../source/signatures.ts'
 import { stringLiteral } from '../text.ts'
 import type { Slot } from './draft.ts'
 import type { ModuleBuilder } from './module-builder.ts'
@@ -56,6 +58,33 @@ export interface ArgumentPlace {
   readonly reached?: ReadonlySet<string> | undefined
   /** The classes that are being built around it. */
   readonly within: readonly unknown[]
+  /** What the project passes at this place. */
+  readonly callers?: Callers | undefined
+}
+
+/** Writes the arguments of a call, which may be services again. */
+export type WriteArguments = (
+  to: ModuleBuilder,
+  parameters: readonly Parameter[],
+  place: ArgumentPlace,
+) => readonly string[]
+
+/** A measured slot as its callers fill it; undefined if they do not show a value, or make a new owner for each call. */
+const passedText = (to: ModuleBuilder, slot: Slot, callers: Callers): string | undefined => {
+  const { id, name, role, type } = slot
+  const { value, where } = (role === 'owner' ? callers.shared : callers.constant) ?? {}
+  if (role === undefined || role === 'key' || where === undefined) return undefined
+  const fixed =
+    typeof value === type
+      ? textOf({ id, name, type, value: value as string | number }, false)
+      : undefined
+  if (fixed === undefined && role !== 'owner') return undefined
+  const what = fixed ?? 'the same for all jobs of a process'
+  const sentence = `\`${name}\` is ${what}, as in ${where}`
+  to.sources.set(id, sentence)
+  // Other texts also reach the server, but do not decide who may release.
+  if (role === 'owner' && OWNER.test(name)) to.conditions.add(sentence)
+  return fixed ?? to.declare(name, textOf(slot, false))
 }
 
 /** Writes a string or a number. Each job has an owner of its own, which its release may need. */
@@ -63,10 +92,11 @@ export const slotArgument = (
   to: ModuleBuilder,
   name: string,
   type: Slot['type'],
-  { id, job }: ArgumentPlace,
+  { id, job, callers }: ArgumentPlace,
 ): string => {
   const quantity = type === 'number' ? quantityFor(name) : undefined
-  const first = quantity ?? markFor(type, to.slots.length)
+  const passed = type === 'number' ? callers?.constant?.value : undefined
+  const first = typeof passed === 'number' ? passed : (quantity ?? markFor(type, to.slots.length))
   // Code may refuse a long lease, or parse its key as a number.
   const others =
     first === LEASE_MS
@@ -81,6 +111,8 @@ export const slotArgument = (
     value: to.choose(`value of ${id}`, [first, ...others]),
   }
   to.slots.push(slot)
+  const real = callers && passedText(to, slot, callers)
+  if (real !== undefined) return real
   const text = textOf(slot, job !== undefined)
   if (slot.role !== 'owner' || job === undefined) return text
   const variable = to.unique(name)

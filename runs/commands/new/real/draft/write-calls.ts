@@ -1,5 +1,7 @@
 /** Writes the exported functions of a module, which call the lock. */
 
+import { callersIn } from '../source/callers.ts'
+import type { Callers } from '../source/callers.ts'
 import type { Member } from '../source/member-reader.ts'
 import { isClassNode } from '../source/signatures.ts'
 import { accessOf, indent, objectLiteral, stringLiteral } from '../text.ts'
@@ -27,7 +29,15 @@ const WORK = {
 }
 
 /** The place of the first call that each job makes anew. An object that remembers its key stands for one hold. */
-const firstOfJob = ({ candidate: { owners }, form, slots, release }: ModuleDraft): number => {
+const firstOfJob = ({
+  candidate: { owners },
+  form,
+  slots,
+  release,
+  handle,
+}: ModuleDraft): number => {
+  const withHandle = handle && handle.kind !== 'pool' ? Number.parseInt(handle.id) : Infinity
+  if (withHandle < owners.length) return withHandle
   const keyed = Object.values(slots).flatMap(({ id, role }) =>
     role === 'key' ? Number.parseInt(id) : [],
   )
@@ -44,6 +54,10 @@ const firstOfJob = ({ candidate: { owners }, form, slots, release }: ModuleDraft
     ? lastMade
     : owners.length
 }
+
+/** The arguments of a job are the user's to choose, and a package has no callers to read. */
+const callersOf = ({ target }: ModuleBuilder, { at }: Member): Callers | undefined =>
+  at?.file === undefined || target.isJob ? undefined : callersIn(target, at)
 
 /** Writes the chain of calls from an export to the tested function. */
 export class CallWriter {
@@ -64,7 +78,13 @@ export class CallWriter {
     for (const [index, owner] of owners.entries())
       this.object = this.make(owner, index, index >= first)
     this.start(first < owners.length)
-    const place = { id: `${owners.length}`, job: this.job, isOfCall: true, within: [] }
+    const place = {
+      id: `${owners.length}`,
+      job: this.job,
+      isOfCall: true,
+      within: [],
+      callers: callersOf(to, called),
+    }
     const given = argumentsFor(to, called.parameters, place, this.prescribedFor(called))
     this.call = this.callOf(called, to.draft.callsBack === undefined ? given : given.slice(0, -1))
   }
@@ -127,6 +147,7 @@ export class CallWriter {
       id: `${index}`,
       job: isPerJob ? this.job : undefined,
       within: [],
+      callers: callersOf(to, owner),
       reached: reachedBy(
         owner.at,
         used.map(({ name }) => name),
@@ -186,7 +207,7 @@ export const writeCalls = (to: ModuleBuilder): WrittenCalls => {
   writeApplicationStart(to)
   const writer = new CallWriter(to)
   const { job, call, signals } = writer
-  const { form, refusal, release, opensTransaction } = to.draft
+  const { form, refusal, release, opensTransaction, handle } = to.draft
   const releasing =
     typeof release === 'object'
       ? writer.callOf(release.member, release.given, release.isOfValue ? 'value' : undefined)
@@ -200,20 +221,29 @@ export const writeCalls = (to: ModuleBuilder): WrittenCalls => {
   const taking = `const value = await ${call}`
   const work = ['work«: (...given: unknown[]) => Promise<void>»']
 
-  if (opensTransaction === true && to.enclosure !== undefined) {
+  const isEnclosed = opensTransaction === true || handle?.kind === 'connection'
+  if ((isEnclosed && to.enclosure !== undefined) || (handle !== undefined && release === 'none')) {
+    const given = opensTransaction === true ? 'tx' : 'undefined'
     // Until the result is understood, the trial run gets it as well.
-    const rest =
+    const working =
       release === undefined
-        ? ['await work(tx, value)']
-        : [`if (${refusal}) throw new Error('the lock is taken')`, 'await work(tx)']
-    const isIgnored = release !== undefined && refusal === undefined
+        ? `await work(${given}, value)`
+        : `await work(${opensTransaction === true ? given : ''})`
+    const isUsed = release === undefined || refusal !== undefined || releasing !== undefined
     const lines =
       form === 'wrapper'
         ? [`await ${call}`]
-        : isIgnored
-          ? [`await ${call}`, 'await work(tx)']
-          : [taking, ...rest]
-    return written('withLock', work, [to.enclosure(lines.join('\n'))])
+        : [
+            isUsed ? taking : `await ${call}`,
+            ...(refusal === undefined
+              ? []
+              : [`if (${refusal}) throw new Error('the lock is taken')`]),
+            releasing === undefined
+              ? working
+              : `try {\n  ${working}\n} finally {\n  await ${releasing}\n}`,
+          ]
+    const body = [...job.splice(0), ...lines].join('\n')
+    return written('withLock', work, [(isEnclosed && to.enclosure?.(body)) || body])
   }
   if (form === 'wrapper') return written('withLock', work, [`return ${call}`])
   const ending = ['release', `() => ${releasing ?? 'undefined'}`] as const

@@ -15,6 +15,7 @@ import {
   likelihoodOf,
   releaseCallsBack,
 } from './candidates.ts'
+import { chooseHandle } from './choose-handle.ts'
 import { checkModule, NOBODY } from './final-check.ts'
 import type { CheckedModule } from './final-check.ts'
 import { findRelease } from './find-release.ts'
@@ -189,18 +190,23 @@ export class LockSearch {
   /** Adds the test of the result and the release; undefined if the function turns out to be no lock. */
   private completed(measured: ModuleDraft, isLikely: boolean): TriedCandidate | undefined {
     const { bench, reader } = this
-    const { form, opensTransaction, candidate } = measured
+    const { form, candidate } = measured
     const { refusal, excludes } =
       form === 'pair'
         ? readRefusal(bench, measured, reader)
         : { refusal: undefined, excludes: true }
     if (!excludes && !(isLikely && likelihoodOf(candidate) > 0)) return undefined
-    const tested = measureNumbersAgain(bench, { ...measured, refusal })
-    const release =
-      form === 'wrapper' || opensTransaction === true ? 'none' : findRelease(bench, tested, reader)
+    const tested = chooseHandle(bench, measureNumbersAgain(bench, { ...measured, refusal }))
+    // Without its transaction, such a lock has nothing to release either.
+    const endsItself = measured.opensTransaction === true || tested.opensTransaction === true
+    const release = form === 'wrapper' || endsItself ? 'none' : findRelease(bench, tested, reader)
     const check = (draft: ModuleDraft): TriedCandidate => {
       bench.save(bench.write(draft).text)
-      return { ...checkModule(bench.target.module, form === 'pair'), draft, locks: true }
+      return {
+        ...checkModule(bench.target.module, form === 'pair' && !endsItself),
+        draft,
+        locks: true,
+      }
     }
     const draft = { ...tested, release } as const
     const [lock, ...more] = bench.run(draft).held

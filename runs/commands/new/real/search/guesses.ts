@@ -91,11 +91,13 @@ export const guessesFor = (
         ]
       : []),
     ...(calls.releasing === undefined ? [] : [`It is released by ${calls.releasing}.`]),
-    ...(release === 'none' && form !== 'wrapper' && !usesTransaction(draft)
+    ...(release === 'none' && form !== 'wrapper' && !usesTransaction(draft) && !draft.handle
       ? ['No function released it, so it stays until it expires.']
       : []),
     ...(key === undefined ? [] : [`Of all that it takes, ${key} is the lock.`]),
-    ...built.slots.map(slotText),
+    ...built.slots.map((slot) =>
+      built.sources.has(slot.id) ? `${built.sources.get(slot.id)}.` : slotText(slot),
+    ),
     ...built.guesses,
     ...listing('Left to their defaults', built.omitted),
     ...listing('Stubs that do nothing', built.stubbed),

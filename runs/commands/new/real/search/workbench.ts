@@ -69,10 +69,20 @@ export class Workbench {
   write(draft: ModuleDraft): WrittenDraft {
     const built = new ModuleBuilder(this.target, draft)
     const calls = ownWork(() => writeCalls(built))
-    const around = this.around(built.files)
+    const around = this.around(built.files, [...built.environment])
     ownWork(() => skipOwnSync(built))
-    const stays = draft.form === 'pair' && draft.release === 'none' && !usesTransaction(draft)
+    const stays =
+      draft.form === 'pair' &&
+      draft.release === 'none' &&
+      !usesTransaction(draft) &&
+      draft.handle === undefined
+    const conditions = [draft.condition ?? [], ...built.conditions].flat().map(stringLiteral)
     const settings = [
+      ...(conditions.length === 0
+        ? []
+        : [
+            `// Each answer names these assumptions. Remove one when you have checked or changed it.\nonlyIf: [${conditions.join(', ')}]`,
+          ]),
       ...(draft.key === undefined ? [] : [`key: ${stringLiteral(draft.key)}`]),
       ...(usesTransaction(draft) && draft.release !== undefined
         ? ['worksInTransaction: true']

@@ -1,0 +1,61 @@
+/** Decides whether the lock gets a pool, a connection or a transaction: the callers say which, and trial runs whether it matters. */
+
+import type { Handle, ModuleDraft } from '../draft/draft.ts'
+import type { Workbench } from './workbench.ts'
+
+const WORDS: Readonly<Record<Handle, string>> = {
+  pool: 'a pool',
+  connection: 'one connection',
+  transaction: 'a transaction',
+}
+
+/** The second job starts when the first one has the lock, and the pool its connection. */
+const TWO_JOBS = { startMs: [0, 500], workMs: 1_500, clientsPerProcess: 2 }
+
+/** How many of two jobs in one process get in at once. */
+const holdersWith = (bench: Workbench, draft: ModuleDraft): number => {
+  const { events } = bench.run(draft, {
+    plan: { clients: 2, rounds: 1, workload: TWO_JOBS, horizonMs: 10_000 },
+    startMs: TWO_JOBS.startMs,
+    until: (seen) => seen.some(({ kind }) => kind === 'releasing'),
+  })
+  const end = events.findIndex(({ kind }) => kind === 'releasing')
+  return events.slice(0, Math.max(end, 0)).filter(({ kind }) => kind === 'granted').length
+}
+
+/** The draft with what the callers pass. If the verdict depends on one caller or on a guess, it gets that condition. */
+export const chooseHandle = (bench: Workbench, draft: ModuleDraft): ModuleDraft => {
+  const { client } = bench.write(draft).built
+  if (client === undefined || draft.form === 'leader') return draft
+  const { id, name, written, ofType, passed } = client
+  const as = (kind: Handle): ModuleDraft => ({
+    ...draft,
+    handle: { id, kind },
+    opensTransaction: kind === 'transaction',
+  })
+  const needed =
+    written === 'transaction' || bench.run(draft).held.length === 0 ? 'transaction' : 'connection'
+  const weaker = (
+    needed === 'transaction' ? (['pool', 'connection'] as const) : (['pool'] as const)
+  ).filter((kind) => ofType === undefined || (ofType === 'connection' && kind === ofType))
+  const culprit = passed.find(({ handle }) => weaker.some((kind) => kind === handle))
+  const weak = culprit?.handle ?? weaker[0]
+  if (
+    weak === undefined ||
+    holdersWith(bench, as(weak)) < 2 ||
+    holdersWith(bench, as(needed)) !== 1
+  )
+    return draft
+  const words = (kind: Handle): string =>
+    `\`${name}\` is ${WORDS[kind]}${kind === 'connection' && needed !== kind ? ' without a transaction' : ''}`
+  if (culprit !== undefined)
+    return { ...as(weak), condition: `${words(weak)}, as in ${culprit.where}` }
+  const unread = passed.find(({ handle }) => handle === undefined)
+  if (unread === undefined && passed.length > 0) return written === needed ? draft : as(needed)
+  const why = unread === undefined ? 'no caller was found' : `check ${unread.where}`
+  const other =
+    written === needed
+      ? `${WORDS[weak]} lets two jobs in`
+      : `${WORDS[needed]} keeps a second job out`
+  return { ...draft, condition: `${words(written)} (${why}); ${other}` }
+}
