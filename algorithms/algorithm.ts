@@ -185,6 +185,8 @@ export interface RealCodeNotes {
   readonly lossReport?: { readonly by: string; readonly missing?: string }
   /** What the verdicts assume about the work, such as `work that obeys the AbortSignal`. */
   readonly assumedWork?: readonly string[]
+  /** What its module assumes about the application, such as `db is a pool`. */
+  readonly onlyIf?: readonly string[] | undefined
   /** What to declare, if it behaves like a semaphore. */
   readonly undeclaredPermits?: string | undefined
   /** Its lease, if that was measured by when another client can take the lock over. */

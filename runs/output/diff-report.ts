@@ -3,7 +3,7 @@
 import { operationCheckers } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import { listOf } from '#sim'
-import { byNumbers, isAnswered } from '../explain/answer/answer.ts'
+import { assumedOf, byNumbers, isAnswered } from '../explain/answer/answer.ts'
 import { newlyAccepted } from '../engine/run/accepted-limits.ts'
 import { isDefect, isOfAnyLease } from '../engine/endings/endings.ts'
 import type { EndingName } from '../engine/endings/endings.ts'
@@ -136,8 +136,7 @@ export const changeTexts = ({
   ]
 }
 
-/** Sums up a comparison. */
-export const diffSummary = ({
+const summaryOfRuns = ({
   result,
   names,
   isUnchanged,
@@ -211,6 +210,13 @@ export const similarText = (
   if (key !== undefined)
     return `${aboutDifference(difference)} (${key}) occurred in a fixed run, with ${otherName(difference, names)} in none`
   return `${aboutDifference(difference)} ${byName ? 'occurred' : 'was violated'} in ${similar.violated} of ${similar.runs} similar runs, with ${otherName(difference, names)} in none`
+}
+
+/** Sums up a comparison, with the guesses on which it rests. */
+export const diffSummary: typeof summaryOfRuns = (input) => {
+  const summary = summaryOfRuns(input)
+  const { conditions = [] } = assumedOf(input.result.versions.after)
+  return { ...summary, conclusion: [summary.conclusion, ...conditions].join('; ') }
 }
 
 /** The command that shows a difference: the same plan with the version that fails. Undefined if no command can load it. */

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { GuaranteeName, Verdict } from '#checkers'
-import { isAnswered } from '../../explain/answer/answer.ts'
+import { assumedOf, isAnswered } from '../../explain/answer/answer.ts'
 import type { AnsweredFinding, Finding } from '../../explain/answer/answer.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { FoundDifference } from '../../commands/diff/diff-jobs.ts'
@@ -19,7 +19,12 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { whyWorse } from '../../output/diff-report.ts'
 import { isInWorkflow, withoutCommands } from '../../output/ci/workflow-commands.ts'
-import { answerText, fixLines, INSTALLED_DOCS } from '../../output/text/answer-text.ts'
+import {
+  answerText,
+  conditionLines,
+  fixLines,
+  INSTALLED_DOCS,
+} from '../../output/text/answer-text.ts'
 import { evidenceLines } from '../../output/text/evidence-text.ts'
 import { storyText } from '../../output/text/story-text.ts'
 import { plainStyle, printable } from '../../output/text/style.ts'
@@ -113,6 +118,7 @@ const counterexampleText = (algorithm: AnyAlgorithm, found: Finding & ShownRun) 
   const { counterexample } = found
   const repair = isAnswered(found) ? repairText(algorithm, found) : ''
   return page(
+    conditionLines(assumedOf(algorithm), plainStyle).join('\n'),
     found.ending?.forgetsUnknown === true ? paragraph(`Note: ${FORGETS_UNKNOWN}.`) : '',
     paragraph(printable(counterexample.sentence)),
     shownText(found, neededText(counterexample), repair),

@@ -3,6 +3,7 @@
 import { isLock, isProtocol } from '#algorithms'
 import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
+import { assumedOf } from '../../explain/answer/answer.ts'
 import { fuzzHere } from '../../commands/fuzz/fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from '../../commands/fuzz/fuzz-request.ts'
 import { sourceOf } from '../../commands/fuzz/campaign-options.ts'
@@ -134,9 +135,10 @@ export const lockIn = (matcher: string, received: unknown): AnyAlgorithm => {
   )
 }
 
-/** A matcher that passes prints no message, so a weak invariant and each caveat need a warning. */
-export const warnAbout = ({ name }: AnyAlgorithm, texts: readonly (string | undefined)[]): void => {
-  for (const text of texts) if (text !== undefined) warn(`${name}: ${text}`)
+/** A matcher that passes prints no message, so a guess, a weak invariant and each caveat need a warning. */
+export const warnAbout = (lock: AnyAlgorithm, texts: readonly (string | undefined)[]): void => {
+  for (const text of [...(assumedOf(lock).conditions ?? []), ...texts])
+    if (text !== undefined) warn(`${lock.name}: ${text}`)
 }
 
 /** Whether at least one of the requested kinds of faults took effect. */

@@ -5,6 +5,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { Job } from '../fuzz/workers.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import { assumedOf } from '../../explain/answer/answer.ts'
 import { examine } from '../../explain/examine/examine.ts'
 import { runNaming } from '../fuzz/name-failures.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
@@ -274,6 +275,7 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
       ...(made.examined.caveats ?? []),
       ...jobErrorNotes(made.examined.sweep?.errors),
     ],
+    ...given({ conditions: assumedOf(algorithm).conditions }),
     budget,
     files,
     edits,

@@ -49,6 +49,8 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
   readonly notes: readonly string[]
   /** What real code has read besides its sources, and what its verdicts do not cover. */
   readonly caveats?: readonly string[]
+  /** The guesses on which its verdicts rest. */
+  readonly conditions?: readonly string[] | undefined
   /** What its fixed runs have tried. */
   readonly search?: SearchSummary
   /** Only for an operation: its sweep, and all its failures. */

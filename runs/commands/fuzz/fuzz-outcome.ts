@@ -5,7 +5,7 @@ import {
   byNumbers,
   isAnswered,
   isDefectFound,
-  assumedWorkOf,
+  assumedOf,
   withRemedy,
 } from '../../explain/answer/answer.ts'
 import type { Answer, Explanation } from '../../explain/answer/answer.ts'
@@ -122,7 +122,7 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
     ...outcome,
     // The remedy of a checker may not fit the cause, so it is only the last resort.
     findings: found.map((one, index) => (index === 0 ? withRemedy(one, result.algorithm) : one)),
-    assumed: { service, ...assumedWorkOf(result.algorithm) },
+    assumed: { service, ...assumedOf(result.algorithm) },
     warnings,
     inputs: result.algorithm.realCode?.inputs,
     untested,

@@ -8,6 +8,7 @@ import { spokenDuration } from '../../engine/plan/fault-words.ts'
 import { referenceOf } from '../../engine/plan/loaded.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { jobsIn } from '../../engine/requests/job-requests.ts'
+import { assumedOf } from '../../explain/answer/answer.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
 import { JobPauseSearch } from './job-pause-search.ts'
 import type { FailedScene } from './job-pause-search.ts'
@@ -112,6 +113,7 @@ export const answerJobPause = (operation: Operation, options: JobPauseOptions): 
     },
     runs: counts.runs,
     warnings: [
+      ...(assumedOf(operation).conditions ?? []),
       ...warningsOn(operation, false),
       ...(shortest === undefined && weakness !== undefined ? [weakness] : []),
       ...(isRace ? [] : sweep.leftOut.map((what) => `left out: ${what}`)),

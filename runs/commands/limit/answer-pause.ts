@@ -6,6 +6,7 @@ import { fencingOf } from '../../engine/plan/fencing.ts'
 import { referenceOf } from '../../engine/plan/loaded.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { ttlOf } from '../../engine/plan/ttl-parameter.ts'
+import { assumedOf } from '../../explain/answer/answer.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
 import { calculatedTtl } from './calculated-ttl.ts'
 import { neededTtl } from './needed-ttl.ts'
@@ -77,6 +78,10 @@ export const answerPause = (algorithm: AnyAlgorithm, question: PauseQuestion): P
     finding,
     ttl,
     runs: runs.count + otherRuns,
-    warnings: [...warningsOn(lock, finding.untested !== undefined), ...carefulWarnings(setup)],
+    warnings: [
+      ...(assumedOf(lock).conditions ?? []),
+      ...warningsOn(lock, finding.untested !== undefined),
+      ...carefulWarnings(setup),
+    ],
   }
 }

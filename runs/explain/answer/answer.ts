@@ -41,6 +41,8 @@ export interface Answer<One extends Explanation> extends WeighedVerdicts {
     readonly service: StatedOptions
     readonly processes?: readonly string[]
     readonly work?: string | undefined
+    /** The guesses on which it rests, each a clause that begins with "only if". */
+    readonly conditions?: readonly string[]
   }
   /** What the verdicts do not cover, a sentence each. */
   readonly warnings: readonly string[]
@@ -49,10 +51,15 @@ export interface Answer<One extends Explanation> extends WeighedVerdicts {
   readonly exitCode: ExitCode
 }
 
-/** What the verdicts on a lock assume about its work, in words. */
-export const assumedWorkOf = (lock: AnyAlgorithm | undefined): { readonly work?: string } => {
-  const { assumedWork = [] } = lock?.realCode ?? {}
-  return assumedWork.length === 0 ? {} : { work: `assumes ${assumedWork.join(', and ')}` }
+/** What the verdicts on a lock assume about its work and its application, in words. */
+export const assumedOf = (
+  lock: AnyAlgorithm | undefined,
+): Pick<Answer<Explanation>['assumed'], 'work' | 'conditions'> => {
+  const { assumedWork = [], onlyIf = [] } = lock?.realCode ?? {}
+  return {
+    ...(assumedWork.length > 0 && { work: `assumes ${assumedWork.join(', and ')}` }),
+    ...(onlyIf.length > 0 && { conditions: onlyIf.map((text) => `only if ${text}`) }),
+  }
 }
 
 /** Gives a finding that is not about a hold the repair that its checker names. A lock that claims the guarantee has tried that already. */

@@ -24,7 +24,7 @@ import {
 import type { CauseAndHarm } from '../shrink/cause.ts'
 import { runForJobFacts } from '../shrink/necessary.ts'
 import { advise } from './advise.ts'
-import { assumedWorkOf, withRemedy } from './answer.ts'
+import { assumedOf, withRemedy } from './answer.ts'
 import type { Answer, Explanation } from './answer.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { confirmFailure, runForFailures } from '../diagnosis/hold-failures.ts'
@@ -140,7 +140,7 @@ export const answerRun = (
   const assumed = {
     service: plan.statedOptions ?? {},
     processes: sharingWords(plan, algorithm, setup.lock.kind),
-    ...assumedWorkOf(algorithm),
+    ...assumedOf(algorithm),
   }
   const warnings = [
     ...((algorithm && workloadOf(algorithm).errorNotesOf?.(findJobFacts(run, effort))) ?? []),

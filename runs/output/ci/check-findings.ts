@@ -99,6 +99,7 @@ const findingOf = (
     about: `${guarantee ?? 'its own code'} ${WORDS[difference.kind]}`,
     sentence: shortened(cause === '' ? message : cause, SENTENCE_MAX),
     details: [
+      ...(lock.conditions ?? []),
       ...(cause === '' ? [] : [message, '']),
       ...(events.length === 0 ? [] : [...events, '']),
       `again: ${repeatCommand(result.folder, lock, difference)}`,

@@ -2,6 +2,7 @@
 
 import { isPathReference } from '../../engine/plan/reference.ts'
 import { EXIT } from '../../engine/run/outcome.ts'
+import { assumedOf } from '../../explain/answer/answer.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { aboutDifference, diffSummary, similarText } from '../diff-report.ts'
 import type { DiffReportInput } from '../diff-report.ts'
@@ -16,6 +17,7 @@ export const diffGithub = (input: DiffReportInput): string => {
   if (reference === undefined || !isPathReference(reference)) return ''
   const { worse, exitCode, conclusion, sign } = diffSummary(input)
   const { name } = result.versions.after
+  const { conditions = [] } = assumedOf(result.versions.after)
   const start = moduleStart(reference)
   if (exitCode === EXIT.input || (exitCode === EXIT.broken && worse.length === 0)) {
     return annotationLines([{ place: start, title: name, message: `${name} ${conclusion}` }])
@@ -32,7 +34,13 @@ export const diffGithub = (input: DiffReportInput): string => {
       return {
         place: guiltyLine(story, guarantee, reference) ?? start,
         title: `${aboutDifference(difference)}: ${name} is worse than ${names.before}`,
-        message: [counterexample.sentence, similar, '', ...eventLines(story, guarantee)].join('\n'),
+        message: [
+          counterexample.sentence,
+          ...conditions,
+          similar,
+          '',
+          ...eventLines(story, guarantee),
+        ].join('\n'),
       }
     }),
   )

@@ -88,6 +88,7 @@ const caveatsOf = (input: FuzzReportInput): readonly SignedText[] => {
   const { stopped, edited, answer } = input.result
   const ended = endedText(input.result)
   return [
+    ...(answer.assumed.conditions ?? []).map((text) => withSign('unsure', text)),
     ...(stopped === 'interrupted'
       ? [withSign('unsure', 'the campaign was interrupted; further runs may find more')]
       : []),

@@ -80,6 +80,8 @@ export const checkJsonSchema = v.object({
       edits: v.array(v.string()),
       /** Changes that do not fail the check: new tokens, a new limit, a defect that is gone or was hidden. */
       notes: v.array(v.string()),
+      /** The guesses about the application on which the verdicts rest, each beginning with "only if". */
+      conditions: v.exactOptional(v.array(v.string())),
       /** Only for an operation. */
       operation: v.exactOptional(searchedSchema),
       /** How the lock differs from what is recorded. */
@@ -127,9 +129,10 @@ export const checkJson = (result: CheckResult): CheckJson => ({
       differences,
       operation,
       isCached,
+      conditions,
     }) => ({
       algorithm,
-      ...given({ cached: isCached }),
+      ...given({ cached: isCached, conditions }),
       ...budget,
       verdicts: Object.entries(verdicts).map(([guarantee, verdict]) => ({
         guarantee,

@@ -103,6 +103,8 @@ const coverage = v.object({
   inputs: v.exactOptional(v.array(text)),
   /** What the verdicts assume about the work of real code. */
   assumedWork: v.exactOptional(text),
+  /** The guesses about the application on which the answer rests, each beginning with "only if". */
+  conditions: v.exactOptional(v.array(text)),
   /** Why the campaign ended. */
   stopped: v.picklist(['runs', 'time', 'found', 'interrupted', 'failures']),
   exitCode,
@@ -163,6 +165,7 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
     unfinished: result.unfinished,
     service: result.answer.assumed.service,
     ...(result.answer.assumed.work !== undefined && { assumedWork: result.answer.assumed.work }),
+    ...(result.answer.assumed.conditions && { conditions: result.answer.assumed.conditions }),
     ...(result.answer.inputs && { inputs: result.answer.inputs }),
     ...(warnings.length === 0 ? {} : { warnings }),
     stopped: stopped === 'mishaps' ? 'failures' : stopped,

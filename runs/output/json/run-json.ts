@@ -80,6 +80,8 @@ export const runJsonSchema = v.object({
   inputs: v.exactOptional(v.array(text)),
   /** What the verdicts assume about the work of real code. */
   assumedWork: v.exactOptional(text),
+  /** The guesses about the application on which the answer rests, each beginning with "only if". */
+  conditions: v.exactOptional(v.array(text)),
   /** How long the servers and the clients disagreed about who had the lock. */
   measures: v.object({
     /** Total time in which the servers granted the lock while no client believed that it held it. */
@@ -187,6 +189,7 @@ export const runJson = (run: WithAnswer<RunJsonInput>, notes: readonly string[] 
     })),
     ...(algorithm && main?.ending && answerJson(algorithm, main)),
     ...(answer.assumed.work !== undefined && { assumedWork: answer.assumed.work }),
+    ...(answer.assumed.conditions && { conditions: answer.assumed.conditions }),
     ...(answer.inputs && { inputs: answer.inputs }),
     ...(warnings.length > 0 && { warnings }),
     measures: run.measures,

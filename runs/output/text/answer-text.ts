@@ -6,6 +6,7 @@ import type { AnsweredFinding } from '../../explain/answer/answer.ts'
 import { isDefect, isOnlyNamed } from '../../engine/endings/endings.ts'
 import type { Advice } from '../../engine/endings/endings.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
+import { statement } from '../verdict-signs.ts'
 import { hanging } from './style.ts'
 import type { Style } from './style.ts'
 import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
@@ -33,6 +34,12 @@ export const answerText = (
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
   return namesHarm ? what : `${harmOf(algorithm, guarantee)} when ${what}`
 }
+
+/** The guesses on which an answer rests. They follow its first line. */
+export const conditionLines = (
+  { conditions = [] }: { readonly conditions?: readonly string[] | undefined },
+  style: Style,
+): readonly string[] => conditions.flatMap((text) => statement('unsure', text, style))
 
 /** Where the documentation is in the project of a user. */
 export const INSTALLED_DOCS = 'node_modules/locksim/docs/'

@@ -16,7 +16,7 @@ import type { Story } from '../../explain/story/story.ts'
 import { gapBehind, signed, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
-import { fixLines } from './answer-text.ts'
+import { conditionLines, fixLines } from './answer-text.ts'
 import { evidenceLines } from './evidence-text.ts'
 import { storyText } from './story-text.ts'
 import { hanging, indented, pageOf, printable } from './style.ts'
@@ -52,7 +52,12 @@ export const checkLine = (check: LockCheck, all: readonly string[], style: Style
   const caveats = [...(check.caveats ?? []), ...worth].flatMap((text) =>
     indented(2, text, style, style.paint.dim),
   )
-  const line = pageOf([resultLine(check, all, style).trimEnd(), ...warnings, ...caveats])
+  const line = pageOf([
+    resultLine(check, all, style).trimEnd(),
+    ...conditionLines(check, style),
+    ...warnings,
+    ...caveats,
+  ])
   // With --update, the code is recorded as well.
   if (update !== undefined) return line
   const changed =

@@ -10,7 +10,7 @@ import { EXIT } from '../../engine/run/outcome.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { statement } from '../verdict-signs.ts'
-import { fixLines } from './answer-text.ts'
+import { conditionLines, fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
 import { evictionNotes } from './eviction-note.ts'
 import { evidenceLines } from './evidence-text.ts'
@@ -80,6 +80,7 @@ const defectLines = (
   const [sign, headline] = headlineOf(result, one)
   return [
     ...statement(sign, `${headline}${calm}`, style),
+    ...conditionLines(result.answer.assumed, style),
     '',
     // A cause says what the requests did.
     ...evidenceLines(
@@ -110,6 +111,7 @@ const furtherDefectLines = (
 /** Any other violation with its story and its repair. */
 const storyLines = (input: FuzzReportInput, one: ViolatedGuarantee, style: Style) => [
   ...statement(...headlineOf(input.result, one), style),
+  ...conditionLines(input.result.answer.assumed, style),
   ...(isAnswered(one) ? indented(2, withShortTimes(one.counterexample.sentence), style) : []),
   '',
   storyText(highlightsOf(input.stories.get(one) as Story, one.guarantee, STORY_ROWS), style),
@@ -120,6 +122,7 @@ const storyLines = (input: FuzzReportInput, one: ViolatedGuarantee, style: Style
 /** A lock with limits and no defect. */
 const limitedLines = ({ result, docs }: FuzzReportInput, top: ViolatedGuarantee, style: Style) => [
   ...statement(...headlineOf(result, top), style),
+  ...conditionLines(result.answer.assumed, style),
   '',
   ...profileLines(result.algorithm, result.examination.profile, style),
   '',
@@ -130,6 +133,7 @@ const limitedLines = ({ result, docs }: FuzzReportInput, top: ViolatedGuarantee,
 /** A lock that protected the data: what else it violated needs no story. */
 const reassuringLines = ({ result }: FuzzReportInput, headline: string, style: Style) => [
   ...statement('good', headline, style),
+  ...conditionLines(result.answer.assumed, style),
   '',
   ...profileLines(result.algorithm, result.examination.profile, style),
   '',
@@ -185,7 +189,11 @@ const findingLines = (
   const [top] = result.answer.findings
   const ending = conclusion(concluded(result), style).trimEnd()
   if (top === undefined)
-    return [ending, ...profileLines(result.algorithm, result.examination.profile, style)]
+    return [
+      ending,
+      ...conditionLines(result.answer.assumed, style),
+      ...profileLines(result.algorithm, result.examination.profile, style),
+    ]
   const reassurance = reassuranceOf(result)
   if (reassurance !== undefined) return reassuringLines(input, reassurance, style)
   // The first line has said it, unless that violation does not decide the exit code.

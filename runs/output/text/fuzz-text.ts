@@ -23,7 +23,7 @@ import {
   statement,
 } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { answerText, fixLines } from './answer-text.ts'
+import { answerText, conditionLines, fixLines } from './answer-text.ts'
 import { conclusion, conclusionText } from './conclusion.ts'
 import { evictionNotes } from './eviction-note.ts'
 import type { ConclusionInput } from './conclusion.ts'
@@ -322,6 +322,7 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
   })
   return pageOf([
     paint.strong(`${algorithm.name}, ${countOf(runs, 'run')} from seed ${seed}`),
+    ...conditionLines(answer.assumed, style),
     ...(nondeterminism.length === 0
       ? []
       : statement(
@@ -375,6 +376,7 @@ export const fuzzLine = (result: AnsweredCampaign, style: Style): string => {
       ? []
       : [`its own code failed in ${countOf(mishapCount, 'run')}, first with seed ${failed.seed}`]),
     ...(nondeterminism.length === 0 ? [] : ['the same plan gave different runs']),
+    ...(outcome.assumed.conditions ?? []),
     ...(result.examination.sweep ? outcome.warnings : []),
   ].join('; ')
   const lead = `${signed(sign, style)}${gapBehind(sign)}`

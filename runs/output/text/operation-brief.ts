@@ -8,7 +8,7 @@ import { jobErrorNotes } from '../../engine/requests/job-errors.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { statement } from '../verdict-signs.ts'
-import { fixLines } from './answer-text.ts'
+import { conditionLines, fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
 import { headlineOf } from './fuzz-answer.ts'
 import { againLine, concluded, endedText, indexLines, runsText, showLine } from './fuzz-text.ts'
@@ -30,6 +30,7 @@ const greenLines = (result: AnsweredCampaign, style: Style): readonly string[] =
     ...(headline
       ? statement(...headline, style)
       : [conclusion(concluded(result), style).trimEnd()]),
+    ...conditionLines(result.answer.assumed, style),
     ...result.answer.warnings.flatMap((text) => statement('unsure', text, style)),
     '',
     ...coveredRows(result).flatMap(([label, text]) =>
@@ -68,6 +69,7 @@ export const operationBrief = (input: FuzzReportInput, style: Style): string => 
   const page = (rows: number): string =>
     pageOf([
       ...statement(...headlineOf(result, top), style),
+      ...conditionLines(result.answer.assumed, style),
       '',
       storyText(highlightsOf(input.stories.get(top) as Story, top.guarantee, rows), style),
       ...fixLines(top.repair, docs, style),

@@ -10,7 +10,7 @@ import { storyStyleOf } from '../../explain/story/story-styles.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { signOfOutcome, signOfViolated, statement } from '../verdict-signs.ts'
 import type { Sign } from '../verdict-signs.ts'
-import { fixLines } from './answer-text.ts'
+import { conditionLines, fixLines } from './answer-text.ts'
 import { conclusionText } from './conclusion.ts'
 import { evidenceLines } from './evidence-text.ts'
 import { doubtLines } from './run-report.ts'
@@ -75,6 +75,7 @@ export const briefPage = (
     pageOf([
       ...doubtLines(input, style),
       ...statement(signOfOutcome(answer), withShortTimes(`${name}${cutOff}: ${headline}`), style),
+      ...conditionLines(answer.assumed, style),
       ...(main === undefined && story.nearMiss !== undefined
         ? statement('aside', nearMissText(story.nearMiss), style)
         : []),

@@ -15,7 +15,7 @@ import type { PictureInput } from '../../explain/story/picture/picture.ts'
 import { storyStyleOf } from '../../explain/story/story-styles.ts'
 import type { Story } from '../../explain/story/story.ts'
 import { statement } from '../verdict-signs.ts'
-import { fixLines } from './answer-text.ts'
+import { conditionLines, fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
 import { evidenceLines } from './evidence-text.ts'
 import { storyText } from './story-text.ts'
@@ -95,6 +95,7 @@ const runTitle = (input: RunReportInput, style: Style): string => {
         `${setup.lock.name}${under}, seed ${plan.seed}${cutOff === undefined ? '' : `, ${cutOff}`}`,
       ),
     ),
+    ...conditionLines(input.answer.assumed, style),
     ...notes.flatMap((note) => indented(2, note, style, paint.dim)),
   ])
 }

@@ -85,6 +85,7 @@ const observeModule = (path: string, file: string, exportName?: string) => {
     takesLost,
     ...ofForm,
     assumedWork: [...assumedWork, ...(seen.transaction ? [IN_TRANSACTION] : [])],
+    ...given({ onlyIf: declared.onlyIf }),
     expiresOnServer: seen.ttlMs === seen.leaseMs,
     measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
     flaw: seen.flaw,

@@ -120,6 +120,11 @@ export const settingsSchema = v.strictObject({
    * SIGTERM while it holds the lock. Set it to `true` if it adds the handler only in rare cases.
    */
   reactsToStop: v.optional(v.boolean('true or false')),
+  /**
+   * What the module assumes about your application, such as `['db is a pool']`. Each answer says
+   * so below its first line. `new --real` writes it if the answer depends on a guess or on one caller.
+   */
+  onlyIf: v.optional(v.array(v.string('a text'), 'a list of texts')),
   /** Facts about your servers, as with `--service`: `{ persistence: 'always' }`. */
   service: v.optional(statedSchema),
   /**
