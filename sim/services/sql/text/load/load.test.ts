@@ -161,6 +161,13 @@ describe('the SQL of `tables`', () => {
     expect(found).toEqual(expected)
   })
 
+  it('keeps the identities that a dump writes', () => {
+    const { a } = smallPostgres(
+      'CREATE TABLE t (id int GENERATED ALWAYS AS IDENTITY); INSERT INTO t OVERRIDING SYSTEM VALUE VALUES (7)',
+    )
+    expect([a('SELECT id FROM t'), a('INSERT INTO t VALUES (8)')]).toEqual(['7', '428C9'])
+  })
+
   it('gives each server the same rows and sequences, whatever an earlier one has changed', () => {
     const sql =
       'CREATE TABLE t (id serial PRIMARY KEY, u uuid DEFAULT gen_random_uuid()); INSERT INTO t DEFAULT VALUES'

@@ -70,7 +70,7 @@ export const planUpdate = (scope: Scope, tree: Update): QueryPlan =>
     return function* (evaluation) {
       for (;;) {
         const row = currentOf(evaluation, target)
-        const wasLocked = locksFirst || target.isLocked(evaluation, row)
+        const wasLocked = locksFirst || target.isLocked(evaluation, row, 'own')
         // The values are computed before the wait for the lock, and again only if the row has changed: a time in them may be old.
         const proposed = yield* newValues(evaluation)
         const first = locksFirst ? yield* lock(evaluation, setsKey) : 'same'
@@ -84,7 +84,8 @@ export const planUpdate = (scope: Scope, tree: Update): QueryPlan =>
         )
         if (outcome === 'left out') return false
         if (outcome === 'changed') continue
-        yield* target.write(evaluation, row.key, row, columns, wasLocked)
+        const isShared = target.isLocked(evaluation, row, 'other')
+        yield* target.write(evaluation, row.key, row, columns, wasLocked || isShared)
         return true
       }
     }

@@ -53,7 +53,8 @@ const planRows = (scope: Scope, target: Target, tree: Insert): NewRows => {
     const values = listed.map((column, at) => given[at] && assigned(given[at], column))
     return target.table.columns.map((column) => {
       const value = values[listed.indexOf(column)]
-      if (value && column.isGenerated)
+      const isOverridden = column.isIdentity && tree.override === 'OVERRIDING_SYSTEM_VALUE'
+      if (value && column.isGenerated && !isOverridden)
         raise('428C9', `cannot insert a non-DEFAULT value into column "${column.name}"`)
       return value ?? target.defaultFor(column)
     })

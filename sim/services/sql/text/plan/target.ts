@@ -197,10 +197,13 @@ export class Target {
     }
   }
 
-  /** Whether a transaction has locked this version without changing it. */
-  isLocked({ running }: Evaluation, { key, version }: StoredRow): boolean {
+  /** Whether this transaction, or another one, has locked this version without changing it. */
+  isLocked({ running }: Evaluation, { key, version }: StoredRow, by: 'own' | 'other'): boolean {
     const { locks, lockers } = tableOf(running.state, this.table.id)
-    return locks.has(key) && lockers.has(version.header?.tuple ?? 0)
+    const isHolder = locks
+      .get(key)
+      ?.some(({ session }) => (session === running.session) === (by === 'own'))
+    return isHolder === true && lockers.has(version.header?.tuple ?? 0)
   }
 
   /**

@@ -172,14 +172,15 @@ const insert = (reader: SqlReader): Sql.Insert => {
     reader.sees('(') &&
     !seesSubquery(reader) &&
     reader.listInParentheses(() => ({ ResTarget: { name: reader.name() } }))
-  const hasRows = cols !== false || !reader.take('default', 'values')
+  const overrides = reader.take('overriding', 'system', 'value')
+  const hasRows = cols !== false || overrides || !reader.take('default', 'values')
   return {
     relation: table,
     ...field('cols', cols),
     ...field('selectStmt', hasRows && { SelectStmt: reader.nested(select) }),
     ...field('onConflictClause', reader.take('on', 'conflict') && onConflict(reader)),
     ...returning(reader),
-    override: 'OVERRIDING_NOT_SET',
+    override: overrides ? 'OVERRIDING_SYSTEM_VALUE' : 'OVERRIDING_NOT_SET',
   }
 }
 

@@ -284,7 +284,7 @@ export interface Insert extends Modification {
   /** Missing for DEFAULT VALUES. */
   readonly selectStmt?: { readonly SelectStmt: Select }
   readonly onConflictClause?: OnConflict
-  readonly override: 'OVERRIDING_NOT_SET'
+  readonly override: 'OVERRIDING_NOT_SET' | 'OVERRIDING_SYSTEM_VALUE'
 }
 
 export interface Update extends Modification {
