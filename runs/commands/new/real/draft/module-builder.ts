@@ -1,6 +1,7 @@
 /** Collects the parts of a module while its calls are written: imports, statements, choices and guesses. */
 
 import { dirname, isAbsolute } from 'node:path'
+import type { Wiring } from '../nest/write-wiring.ts'
 import type { ExportRef } from '../source/declarations.ts'
 import { specifierOf, stringLiteral } from '../text.ts'
 import type { Handle, ModuleDraft, Slot, Target } from './draft.ts'
@@ -28,6 +29,8 @@ interface SqlParameter {
 export class ModuleBuilder {
   readonly target: Target
   readonly draft: ModuleDraft
+  /** The part of a NestJS application that builds the class of the draft. */
+  readonly wiring: Wiring | undefined
   /** What each process does once. */
   readonly statements: string[] = []
   readonly variables = new Set<string>()
@@ -60,7 +63,8 @@ export class ModuleBuilder {
   private readonly taken = new Set(RESERVED.split(' '))
   private readonly made = new Map<unknown, string>()
 
-  constructor(target: Target, draft: ModuleDraft) {
+  constructor(target: Target, draft: ModuleDraft, wiring?: Wiring) {
+    this.wiring = wiring
     this.target = target
     this.draft = draft
     if (target.isJob) for (const name of RESERVED_FOR_JOB.split(' ')) this.taken.add(name)
@@ -113,16 +117,19 @@ export class ModuleBuilder {
     const { file, module, from: own } = this.target
     return [...this.imports]
       .toSorted(([one], [other]) => Number(isAbsolute(one)) - Number(isAbsolute(other)))
-      .map(([from, names]) => {
+      .flatMap(([from, names]) => {
         const named = [...names].flatMap(([name, local]) =>
-          name === 'default' ? [] : name === local ? name : `${name} as ${local}`,
+          name === 'default' || name === '*' ? [] : name === local ? name : `${name} as ${local}`,
         )
         const parts = [
           names.get('default') ?? [],
           named.length > 0 ? `{ ${named.join(', ')} }` : [],
         ]
         const specifier = isAbsolute(from) ? specifierOf(from, dirname(module)) : from
-        return `import ${parts.flat().join(', ')} from ${stringLiteral(from === file ? own : specifier)}`
+        const whole = names.has('*') ? `* as ${names.get('*')}` : ''
+        return [parts.flat().join(', '), whole]
+          .filter((taken) => taken !== '')
+          .map((taken) => `import ${taken} from ${stringLiteral(from === file ? own : specifier)}`)
       })
   }
 }

@@ -10,7 +10,8 @@ import type { ModuleBuilder } from './module-builder.ts'
 import { isOptional } from './parameter-kind.ts'
 import type { ArgumentPlace } from './slots.ts'
 
-const HOOKS = ['onModuleInit', 'onApplicationBootstrap']
+/** The methods with which NestJS starts a provider. */
+export const HOOKS = ['onModuleInit', 'onApplicationBootstrap']
 const START = /^(?:connect|init|initiali[sz]e)$/
 
 /** The methods that an application calls once before it uses an object: the hooks of NestJS, or else one such as `connect`. */

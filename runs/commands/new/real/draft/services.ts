@@ -29,7 +29,7 @@ import { clientArgument } from './write-client.ts'
 
 const STORE_LIKE =
   /redis|valkey|cache|database|db|postgres|prisma|drizzle|store|repo|lock|lease|connection|pool|config|env|setting/i
-const TELEMETRY = /metric|telemetry|trac(?:er|ing)|logg|sentry|prometheus|monitor|audit/i
+export const TELEMETRY = /metric|telemetry|trac(?:er|ing)|logg|sentry|prometheus|monitor|audit/i
 const SERVICES_DEEP = 4
 
 /** Whether a service may lead to the servers or to their settings. */
@@ -103,6 +103,10 @@ const importsClient = ({ file }: Located): boolean =>
   file !== undefined &&
   [...bindingsOf(file).imports.values()].some((one) => recipesFor(one).length > 0)
 
+/** Whether a class of the project has a client of its own, or takes nothing. */
+export const isSelfContained = (at: Located): boolean =>
+  importsClient(at) || constructorParameters(lineageOf(at)).length === 0
+
 /** Writes a client or an object with methods. What is not on the way to the servers gets a stub. */
 export const serviceArgument = (
   to: ModuleBuilder,
@@ -138,12 +142,10 @@ export const serviceArgument = (
   const hasData = mayCarryData(to, parameter)
   const stub = (): string => (hasData ? placeholderFor : stubFor)(to, parameter)
   const client = (): string => clientArgument(to, parameter, place, write)
-  const isPlain = (at: Located): boolean => constructorParameters(lineageOf(at)).length === 0
   const matters =
     hasData ||
     isStoreLike(parameter) ||
-    (!TELEMETRY.test(namesOf(parameter)) &&
-      found.some(({ at }) => at && (importsClient(at) || isPlain(at))))
+    (!TELEMETRY.test(namesOf(parameter)) && found.some(({ at }) => at && isSelfContained(at)))
   // The Redis modules of NestJS hand out their client by such a method.
   const getter = methodsOf(parameter).find((name) =>
     /^get(?:Client|OrThrow|OrNil|Redis\w*|Connection)$/.test(name),

@@ -30,8 +30,10 @@ export const namesOf = ({ name, type }: Parameter): string => [name, ...wordsIn(
 const ANSWERS = /^_?(?:res|response|reply|next|on[A-Z]\w+)$/
 
 /** Whether a job may write through it. A stub would then hide these writes from the invariant. */
-export const mayCarryData = ({ target }: ModuleBuilder, parameter: Parameter): boolean =>
-  target.isJob && !HAS_NO_DATA.test(namesOf(parameter)) && !ANSWERS.test(parameter.name)
+export const mayCarryData = (
+  { target }: Pick<ModuleBuilder, 'target'>,
+  parameter: Parameter,
+): boolean => target.isJob && !HAS_NO_DATA.test(namesOf(parameter)) && !ANSWERS.test(parameter.name)
 
 const PLACEHOLDER = `(name«: string») =>
   new Proxy(() => process.nextTick(assert.fail, \`${UNBUILT}'\${name}') in the module\`), {

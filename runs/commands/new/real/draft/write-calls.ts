@@ -1,5 +1,6 @@
 /** Writes the exported functions of a module, which call the lock. */
 
+import { writeWiring } from '../nest/write-wiring.ts'
 import { callersIn } from '../source/callers.ts'
 import type { Callers } from '../source/callers.ts'
 import type { Member } from '../source/member-reader.ts'
@@ -68,6 +69,8 @@ export class CallWriter {
   private readonly to: ModuleBuilder
   /** The object that has the function; undefined if it is an export. */
   private object: string | undefined
+  /** Whether a framework has started that object. */
+  private isStarted = false
 
   constructor(to: ModuleBuilder) {
     const { candidate, form } = to.draft
@@ -138,6 +141,10 @@ export class CallWriter {
     const { to } = this
     const reached = this.reach(owner)
     if (owner.kind === 'value') return reached
+    const service = index === 0 && !isPerJob && to.wiring && writeWiring(to, to.wiring, reached)
+    this.isStarted = typeof service === 'string' && to.draft.candidate.owners.length === 1
+    if (typeof service === 'string')
+      return to.declare(to.target.isJob ? 'service' : 'lock', service)
     const { candidate, release } = to.draft
     const used = [
       candidate.owners[index + 1] ?? candidate.called,
@@ -184,7 +191,7 @@ export class CallWriter {
     if (object === undefined) return
     const others = (starts: readonly Member[]) => starts.filter(({ name }) => name !== called.name)
     const before = to.statements.length
-    writeStarts(to, object, others(startsAmong(siblings)))
+    if (!this.isStarted) writeStarts(to, object, others(startsAmong(siblings)))
     const [creates] = others(startsAmong(siblings, CREATES_TABLE))
     if (creates !== undefined && to.choose('create its table', [false, true]))
       to.statements.push(`await ${object}.${creates.name}()`)

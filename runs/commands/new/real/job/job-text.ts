@@ -4,7 +4,7 @@ import { UNWRITTEN } from '../../../../user-code/real/operation/unfit-operation.
 import { ownWork } from '../../../../engine/run/heartbeat.ts'
 import { writeApplicationStart } from '../draft/application-start.ts'
 import type { ModuleDraft, Target } from '../draft/draft.ts'
-import { ModuleBuilder } from '../draft/module-builder.ts'
+import type { ModuleBuilder } from '../draft/module-builder.ts'
 import {
   importingText,
   paragraphs,
@@ -113,9 +113,9 @@ const writeCall = (built: ModuleBuilder): string => {
 
 export const writeJob = (bench: Workbench, draft: JobDraft) => {
   const { candidate, variables, hosts, seeds, usesSql, redis, suggested, probes = [] } = draft
-  const built = new ModuleBuilder(bench.target, draft)
+  const built = bench.builderFor(draft)
   const body = ownWork(() => writeCall(built))
-  const around = bench.around(built.files, variables)
+  const around = bench.around(built.files, [...variables, ...built.environment])
   const tables = ownWork(() => bench.tables.settingFor([...reachOf(candidate)], true))
   const access = [
     ...(usesSql === true ? queryLines(built) : []),

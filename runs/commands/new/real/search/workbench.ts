@@ -11,6 +11,7 @@ import { ModuleBuilder } from '../draft/module-builder.ts'
 import { importingText, moduleText } from '../draft/module-text.ts'
 import { writeCalls } from '../draft/write-calls.ts'
 import type { WrittenCalls } from '../draft/write-calls.ts'
+import { WiringSearch } from '../nest/find-wiring.ts'
 import { LockTables } from '../source/lock-tables.ts'
 import { MemberReader } from '../source/member-reader.ts'
 import { skipOwnSync } from '../source/own-sync.ts'
@@ -38,6 +39,7 @@ export class Workbench {
   readonly tables: LockTables
   /** The number of runs so far. */
   runs = 0
+  private readonly wirings = new WiringSearch(this)
   private readonly trials = new Map<string, Trial>()
   private readonly surroundings = new Map<string, Surroundings>()
 
@@ -66,8 +68,13 @@ export class Workbench {
     return { exports, reader, candidates: candidatesIn(exports, reader) }
   }
 
+  /** It may load parts of the application, which replaces the text of the module. */
+  builderFor(draft: ModuleDraft): ModuleBuilder {
+    return new ModuleBuilder(this.target, draft, this.wirings.wiringFor(draft))
+  }
+
   write(draft: ModuleDraft): WrittenDraft {
-    const built = new ModuleBuilder(this.target, draft)
+    const built = this.builderFor(draft)
     const calls = ownWork(() => writeCalls(built))
     const around = this.around(built.files, [...built.environment])
     ownWork(() => skipOwnSync(built))

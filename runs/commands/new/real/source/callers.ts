@@ -158,17 +158,22 @@ export class Callers {
   }
 }
 
-const projects = new WeakMap<object, { flow: ValueFlow; known: Map<Located['node'], Callers> }>()
+const flows = new WeakMap<object, ValueFlow>()
+const known = new WeakMap<ValueFlow, Map<Located['node'], Callers>>()
 
-/** The callers of a function or a class. The project is read once for each target. */
+/** The project is read once for each target. */
+export const flowOf = (target: { readonly file: string }): ValueFlow => {
+  const flow = flows.get(target) ?? new ValueFlow(target.file)
+  flows.set(target, flow)
+  return flow
+}
+
+/** The callers of a function or a class. */
 export const callersIn = (target: { readonly file: string }, at: Located): Callers => {
-  const project = projects.get(target) ?? {
-    flow: new ValueFlow(target.file),
-    known: new Map<Located['node'], Callers>(),
-  }
-  const callers = project.known.get(at.node) ?? new Callers(project.flow, at)
-  projects.set(target, project)
-  project.known.set(at.node, callers)
+  const flow = flowOf(target)
+  const all = known.get(flow) ?? new Map<Located['node'], Callers>()
+  const callers = all.get(at.node) ?? new Callers(flow, at)
+  known.set(flow, all.set(at.node, callers))
   return callers
 }
 
