@@ -264,6 +264,25 @@ export const lockCart = async (db: Knex) => { await db.raw('SELECT pg_advisory_x
 })
 
 describe('a lock on Redis', () => {
+  it.each([
+    ['a fixed interval', '30_000', 'withLease(name, 120, work)', true],
+    ['a third of the lease', 'ttl * 333', 'withLease(name, 10, work)', false],
+  ])(
+    'that renews after %s rests on its made-up lease or not',
+    async (_what, every, call, rests) => {
+      const { text } = await moduleFor({
+        'lock.ts': `import { Redis } from 'ioredis'\nconst redis = new Redis()
+export const withLease = async (key: string, ttl: number, fn: () => Promise<void>) => {
+  if (!(await redis.set(key, '1', 'EX', ttl, 'NX'))) return
+  const timer = setInterval(() => redis.expire(key, ttl), ${every})
+  await fn().finally(() => (clearInterval(timer), redis.del(key)))
+}`,
+      })
+      expect(text).toContain(call)
+      expect(text.includes('onlyIf')).toBe(rests)
+    },
+  )
+
   it('gets the client, the lease, the options and the owner of its caller', async () => {
     const { text } = await moduleFor({
       'lock.ts': `export const acquire = (redis, key, owner, ttl, { prefix = 'lock', tries = 1 } = {}) =>

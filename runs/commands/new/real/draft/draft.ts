@@ -71,8 +71,8 @@ export interface ModuleDraft {
   readonly opensTransaction?: boolean
   /** What the parameter at this place gets, if that does not follow from its type. */
   readonly handle?: { readonly id: string; readonly kind: Handle }
-  /** The guess about that parameter on which the verdict depends. */
-  readonly condition?: string
+  /** The guesses on which trial runs have shown the verdict to depend. */
+  readonly conditions?: readonly string[]
   /** What the lock passes to its callback. */
   readonly workGets?: 'transaction' | 'flag' | 'release' | undefined
   /** The condition on `value` that means "not acquired". */

@@ -2,7 +2,7 @@
 
 import { dirname, isAbsolute } from 'node:path'
 import type { Wiring } from '../nest/write-wiring.ts'
-import type { ExportRef } from '../source/declarations.ts'
+import type { ExportRef, Located } from '../source/declarations.ts'
 import { specifierOf, stringLiteral } from '../text.ts'
 import type { Handle, ModuleDraft, Slot, Target } from './draft.ts'
 import type { PassedClient } from './passed-clients.ts'
@@ -45,6 +45,8 @@ export class ModuleBuilder {
   readonly sources = new Map<string, string>()
   /** The variables of the environment that the module's own statements read. */
   readonly environment = new Set<string>()
+  /** The expressions of the application that these statements repeat. */
+  readonly copied: Located[] = []
   /** The number of readings of each question that came up. */
   readonly questions = new Map<string, number>()
   /** The arguments of the calls, by the name of their parameter. */

@@ -115,7 +115,7 @@ export const writeJob = (bench: Workbench, draft: JobDraft) => {
   const { candidate, variables, hosts, seeds, usesSql, redis, suggested, probes = [] } = draft
   const built = bench.builderFor(draft)
   const body = ownWork(() => writeCall(built))
-  const around = bench.around(built.files, [...variables, ...built.environment])
+  const around = bench.around(built, variables)
   const tables = ownWork(() => bench.tables.settingFor([...reachOf(candidate)], true))
   const access = [
     ...(usesSql === true ? queryLines(built) : []),

@@ -81,6 +81,7 @@ export const copyOf = (
       return within(node)
     return localName(to, { node, file }, node.name)
   }
+  to.copied.push({ node: root, file })
   const words = new Set(wordsIn(root))
   for (const { name, hasDefault, isRule } of usesIn(file))
     if (words.has(name) && !hasDefault && !isRule && valueFor(name, file) !== undefined)

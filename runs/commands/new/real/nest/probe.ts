@@ -20,7 +20,7 @@ export const probeEntry = (
 ): Offer | undefined => {
   const built = new ModuleBuilder(bench.target, draft)
   const copy = copyOf(built, at, VALIDATION)
-  const around = bench.around(built.files, [...built.environment])
+  const around = bench.around(built)
   if (around.problem !== undefined) return undefined
   bench.save(
     paragraphs(

@@ -113,7 +113,7 @@ export const writeWiring = (
   const factory = to.import({ from: '@nestjs/core', name: 'NestFactory' })
   const app = to.declare(
     'app',
-    `await ${factory}.createApplicationContext(${module}, { logger: ['error', 'warn'], abortOnError: false })`,
+    `await ${factory}.createApplicationContext(${module}, {\n  logger: ['error', 'warn'],\n  abortOnError: false,\n})`,
   )
   const copied = entries.flatMap(({ at, plain }) => (plain === undefined ? lineOf(at) : []))
   to.guesses.add(

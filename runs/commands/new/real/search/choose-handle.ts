@@ -9,14 +9,18 @@ const WORDS: Readonly<Record<Handle, string>> = {
   transaction: 'a transaction',
 }
 
-/** The second job starts when the first one has the lock, and the pool its connection. */
+/** Two jobs of one process. The second starts when the first one has the lock, and the pool its connection. */
 const TWO_JOBS = { startMs: [0, 500], workMs: 1_500, clientsPerProcess: 2 }
 
-/** How many of two jobs in one process get in at once. */
-const holdersWith = (bench: Workbench, draft: ModuleDraft): number => {
+/** How many of two jobs get in at once. */
+export const holdersWith = (
+  bench: Workbench,
+  draft: ModuleDraft,
+  workload: { startMs: number[]; workMs: number } = TWO_JOBS,
+): number => {
   const { events } = bench.run(draft, {
-    plan: { clients: 2, rounds: 1, workload: TWO_JOBS, horizonMs: 10_000 },
-    startMs: TWO_JOBS.startMs,
+    plan: { clients: 2, rounds: 1, workload, horizonMs: 2 * workload.workMs + 10_000 },
+    startMs: workload.startMs,
     until: (seen) => seen.some(({ kind }) => kind === 'releasing'),
   })
   const end = events.findIndex(({ kind }) => kind === 'releasing')
@@ -49,7 +53,7 @@ export const chooseHandle = (bench: Workbench, draft: ModuleDraft): ModuleDraft 
   const words = (kind: Handle): string =>
     `\`${name}\` is ${WORDS[kind]}${kind === 'connection' && needed !== kind ? ' without a transaction' : ''}`
   if (culprit !== undefined)
-    return { ...as(weak), condition: `${words(weak)}, as in ${culprit.where}` }
+    return { ...as(weak), conditions: [`${words(weak)}, as in ${culprit.where}`] }
   const unread = passed.find(({ handle }) => handle === undefined)
   if (unread === undefined && passed.length > 0) return written === needed ? draft : as(needed)
   const why = unread === undefined ? 'no caller was found' : `check ${unread.where}`
@@ -57,5 +61,5 @@ export const chooseHandle = (bench: Workbench, draft: ModuleDraft): ModuleDraft 
     written === needed
       ? `${WORDS[weak]} lets two jobs in`
       : `${WORDS[needed]} keeps a second job out`
-  return { ...draft, condition: `${words(written)} (${why}); ${other}` }
+  return { ...draft, conditions: [`${words(written)} (${why}); ${other}`] }
 }

@@ -16,6 +16,7 @@ import {
   releaseCallsBack,
 } from './candidates.ts'
 import { chooseHandle } from './choose-handle.ts'
+import { chooseLease } from './choose-lease.ts'
 import { checkModule, NOBODY } from './final-check.ts'
 import type { CheckedModule } from './final-check.ts'
 import { findRelease } from './find-release.ts'
@@ -196,7 +197,10 @@ export class LockSearch {
         ? readRefusal(bench, measured, reader)
         : { refusal: undefined, excludes: true }
     if (!excludes && !(isLikely && likelihoodOf(candidate) > 0)) return undefined
-    const tested = chooseHandle(bench, measureNumbersAgain(bench, { ...measured, refusal }))
+    const tested = chooseLease(
+      bench,
+      chooseHandle(bench, measureNumbersAgain(bench, { ...measured, refusal })),
+    )
     // Without its transaction, such a lock has nothing to release either.
     const endsItself = measured.opensTransaction === true || tested.opensTransaction === true
     const release = form === 'wrapper' || endsItself ? 'none' : findRelease(bench, tested, reader)

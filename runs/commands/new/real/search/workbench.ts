@@ -48,13 +48,16 @@ export class Workbench {
     this.tables = new LockTables(target)
   }
 
-  /** The surroundings for the lock's file and these others. */
-  around(others: readonly string[] = [], variables: readonly string[] = []): Surroundings {
+  /** The surroundings for the lock's file and those that a draft uses. */
+  around(built?: ModuleBuilder, further: readonly string[] = []): Surroundings {
     const { file, module, isJob, chosen } = this.target
-    const files = [...new Set([file, ...others])]
-    const key = [...files, ...variables].join()
+    const files = [...new Set([file, ...(built?.files ?? [])])]
+    const variables = [...further, ...(built?.environment ?? [])]
+    const copied = [...new Set(built?.copied.flatMap((one) => one.file ?? []))]
+    const key = [files, variables, copied].join(';')
     const job = isJob ? chosen : undefined
-    const found = this.surroundings.get(key) ?? findSurroundings({ files, module, job, variables })
+    const found =
+      this.surroundings.get(key) ?? findSurroundings({ files, module, job, variables, copied })
     this.surroundings.set(key, found)
     return found
   }
@@ -76,14 +79,14 @@ export class Workbench {
   write(draft: ModuleDraft): WrittenDraft {
     const built = this.builderFor(draft)
     const calls = ownWork(() => writeCalls(built))
-    const around = this.around(built.files, [...built.environment])
+    const around = this.around(built)
     ownWork(() => skipOwnSync(built))
     const stays =
       draft.form === 'pair' &&
       draft.release === 'none' &&
       !usesTransaction(draft) &&
       draft.handle === undefined
-    const conditions = [draft.condition ?? [], ...built.conditions].flat().map(stringLiteral)
+    const conditions = [...(draft.conditions ?? []), ...built.conditions].map(stringLiteral)
     const settings = [
       ...(conditions.length === 0
         ? []

@@ -35,11 +35,12 @@ const asksFor = (method: string, node: Node): boolean => {
 
 const found = new WeakMap<object, Map<string, readonly (typeof SKIPS)[number][]>>()
 
-const skipsFor = (entries: readonly string[], module: string) => {
+const skipsFor = ({ files: entries, copied, target: { module } }: ModuleBuilder) => {
   const all = entries.filter((file) => !isPackageFile(file)).map((file) => importsOf(file))
   const nodes = [...new Set(all.flatMap(({ files }) => files))]
     .filter((file) => ['synchronize', '.sync('].some((word) => readCode(file).includes(word)))
-    .map(parseFile)
+    .map((file): Node | undefined => parseFile(file))
+    .concat(copied.map(({ node }) => node))
   return SKIPS.filter(
     ({ from, method }) =>
       all.some(({ packages }) => packages.some((name) => name.includes(from))) &&
@@ -53,8 +54,9 @@ const skipsFor = (entries: readonly string[], module: string) => {
 export const skipOwnSync = (to: ModuleBuilder): void => {
   const { target, files } = to
   const known = found.get(target) ?? new Map<string, ReturnType<typeof skipsFor>>()
-  const skips = known.get(files.join()) ?? skipsFor(files, target.module)
-  found.set(target, known.set(files.join(), skips))
+  const key = [...files, to.copied.length].join()
+  const skips = known.get(key) ?? skipsFor(to)
+  found.set(target, known.set(key, skips))
   for (const { method, write, ...exported } of skips) {
     to.statements.unshift(write(to.import(exported)))
     to.guesses.add(`\`${method}\` does nothing in a run; the tables come from \`migrations\`.`)

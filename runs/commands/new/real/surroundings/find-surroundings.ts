@@ -41,6 +41,8 @@ interface Request {
   readonly job?: string | undefined
   /** Further variables that must get a value. */
   readonly variables?: readonly string[]
+  /** Files from which the module has code, without importing them. */
+  readonly copied?: readonly string[]
 }
 
 const TRIALS_MAX = 150
@@ -88,7 +90,7 @@ const passCheck = (env: EnvChoices, trial: () => LoadResult): void => {
   for (const [name, choice] of before) env.chosen.set(name, choice)
 }
 
-const search = ({ files, module, job, variables = [] }: Request): Surroundings => {
+const search = ({ files, module, job, variables = [], copied = [] }: Request): Surroundings => {
   const mocks = new MockChoices(files, module, job)
   const env = new EnvChoices(files)
   const { refusals } = theRealm()
@@ -108,7 +110,7 @@ const search = ({ files, module, job, variables = [] }: Request): Surroundings =
     return result
   }
   for (const refused of refusals.imports.values()) mocks.stub([refused], 'refused')
-  env.read(mocks.sources)
+  env.read([...mocks.sources, ...copied])
   for (const name of variables) if (!env.chosen.has(name)) env.advance(name)
   let result = trial()
   for (let count = 0; count < TRIALS_MAX; count++) {
