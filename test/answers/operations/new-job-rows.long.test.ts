@@ -23,7 +23,7 @@ describe('the rows of new --job', () => {
   it('satisfy checks, sizes and the foreign keys of their parents', async () => {
     const { problem, guesses } = await newJob(
       `CREATE TABLE lands (code varchar(2) PRIMARY KEY CHECK (length(code) = 2));
-       CREATE TABLE guests (id serial PRIMARY KEY, land varchar(2) NOT NULL REFERENCES lands,
+       CREATE TABLE guests (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, land varchar(2) NOT NULL REFERENCES lands,
          email text NOT NULL UNIQUE CHECK (email LIKE '%@%'));
        CREATE TABLE stays (id serial PRIMARY KEY, guest int NOT NULL REFERENCES guests, host int REFERENCES guests,
          kind text NOT NULL CHECK (kind IN ('day', 'night')), stars int NOT NULL CHECK (stars BETWEEN 3 AND 5),

@@ -14,6 +14,7 @@ import { refuseMissing } from '../../../user-code/load/load-locks.ts'
 import { isDump } from '../../../user-code/real/migrations/dump-file.ts'
 import type { DumpSource } from '../../../user-code/real/migrations/dump-file.ts'
 import { missingPglite } from './pglite.ts'
+import { checkPrismaEngine } from './prisma-sql.ts'
 
 export interface DumpTask {
   /** The absolute path of the module. */
@@ -35,7 +36,7 @@ export interface MadeDump {
 export type DumpAnswer = MadeDump | { readonly failure: string }
 
 /** Optimising the code of PGlite takes longer than to run it once. */
-const V8_FLAGS = ['--liftoff', '--no-wasm-tier-up', '--no-wasm-dynamic-tiering']
+export const V8_FLAGS = ['--liftoff', '--no-wasm-tier-up', '--no-wasm-dynamic-tiering']
 const MINUTES_MAX = 10
 const OUTPUT_MAX = 2_000
 
@@ -77,9 +78,14 @@ const askChild = (task: DumpTask, signal: AbortSignal | undefined): Promise<Dump
  * @throws InputError if PGlite is missing, or the source fails in it
  */
 export const makeDump = async (task: DumpTask, signal?: AbortSignal): Promise<MadeDump> => {
-  const install = missingPglite(task.module)
+  const { module, source } = task
+  if (source?.from === 'prisma')
+    for (const path of source.paths) checkPrismaEngine(resolve(dirname(module), path))
+  const install = missingPglite(module)
   if (install !== undefined)
-    throw new InputError(`PGlite, which writes the dump, is not installed: ${install}`)
+    throw new InputError(
+      `a dump needs PGlite, which is not installed. Run \`${install}\`, ${source === undefined ? '' : 'delete the module, '}and try again`,
+    )
   const answer = await askChild(task, signal)
   if ('failure' in answer) throw new InputError(answer.failure)
   return answer

@@ -3,7 +3,6 @@
 import { relativeReference } from '../../../files/module-path.ts'
 import { InputError } from '../../../engine/plan/errors.ts'
 import { dumpWords, makeDump, saveDump } from '../dump/make-dump.ts'
-import { missingPglite } from '../dump/pglite.ts'
 import type { Target } from './draft/draft.ts'
 import type { WrittenModule } from './search/write-module.ts'
 import type { WantedDump } from './source/wanted-dump.ts'
@@ -15,7 +14,7 @@ export interface ModuleWithDump extends WrittenModule {
 
 /** The dump from the first source that has the table, or why each of them has failed. */
 const firstDump = async (module: string, { table, sources }: WantedDump, signal?: AbortSignal) => {
-  const failures: string[] = []
+  const failures = new Set<string>()
   for (const source of sources) {
     try {
       const made = await makeDump({ module, source }, signal)
@@ -25,10 +24,10 @@ const firstDump = async (module: string, { table, sources }: WantedDump, signal?
       return made
     } catch (error) {
       if (!(error instanceof InputError)) throw error
-      failures.push(error.message)
+      failures.add(error.message)
     }
   }
-  return `PostgreSQL could not build the table ${table}: ${failures.join('; ')}`
+  return `No dump with the table ${table} was written: ${[...failures].join('; ')}`
 }
 
 /** The first module is what an ORM is found in. It stays if there is no dump. */
@@ -39,11 +38,7 @@ export const writeWithDump = async (
 ): Promise<ModuleWithDump> => {
   const { wantedDump, ...first } = await write(target, signal)
   if (wantedDump === undefined) return first
-  const install = missingPglite(target.module)
-  const made =
-    install === undefined
-      ? await firstDump(target.module, wantedDump, signal)
-      : `PostgreSQL can build the table ${wantedDump.table} for locksim. Install PGlite, delete the module, and try again: ${install}`
+  const made = await firstDump(target.module, wantedDump, signal)
   if (typeof made === 'string')
     return first.problem === undefined
       ? { ...first, steps: [...first.steps, made] }

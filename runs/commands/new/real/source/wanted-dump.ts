@@ -1,9 +1,8 @@
 /** Decides whether PostgreSQL should build the tables of a module, and from what. */
 
-import { dirname } from 'node:path'
 import type { MigrationSession } from '#migrations'
+import { importsOf } from '../../../../user-code/load/imports.ts'
 import type { DumpSource } from '../../../../user-code/real/migrations/dump-file.ts'
-import { installedVersion } from '../installed.ts'
 import type { LockTables } from './lock-tables.ts'
 
 export interface WantedDump {
@@ -14,6 +13,10 @@ export interface WantedDump {
 }
 
 const ORMS = ['typeorm', 'sequelize', 'drizzle-orm']
+
+/** Also through a package such as `@nestjs/typeorm`. */
+const usesOrm = (file: string): boolean =>
+  importsOf(file).packages.some((name) => ORMS.some((orm) => name.includes(orm)))
 
 /** These tables and all to which they refer, because a row needs its parents. */
 const withParents = (session: MigrationSession, tables: readonly string[]): readonly string[] => {
@@ -46,11 +49,11 @@ const forMissing = (tables: LockTables, needsWhole: boolean) =>
     const migrated = sourcesAt('migrations', migrations.naming(table))
     if (tables.definitionOf(table) !== undefined)
       return needsWhole && migrated.length > 0 ? { table, sources: migrated } : []
-    const modelled = sourcesAt('prisma', migrations.prismaSchemas(table))
+    const modelled = sourcesAt('prisma', [migrations.prismaSchema(table) ?? []].flat())
     const others =
       modelled.length > 0
         ? modelled
-        : ORMS.some((name) => installedVersion(name, dirname(tables.target.file)))
+        : usesOrm(tables.target.file)
           ? [{ from: 'entities' as const, paths: [] }]
           : []
     const sources = [...migrated, ...others]

@@ -94,11 +94,21 @@ export class WholeMigrations {
     return this.sessions.get(path)
   }
 
-  /** The schemas of Prisma that name a table. */
-  prismaSchemas(table: string): readonly string[] {
-    return [...new Set(this.folders().flatMap((folder) => filesIn(folder)))].filter(
-      (file) => file.endsWith('.prisma') && readCode(file).toLowerCase().includes(table),
-    )
+  /** The schema of Prisma that names a table: a file, or a folder with several. A generated client has a copy further down. */
+  prismaSchema(table: string): string | undefined {
+    const all = this.folders()
+      .flatMap((folder) => filesIn(folder))
+      .filter((file) => file.endsWith('.prisma'))
+    const mains = all.filter((file) => readCode(file).includes('datasource '))
+    return mains
+      .toSorted((one, other) => one.length - other.length)
+      .map((main) => {
+        const parts = all.filter(
+          (one) => !mains.includes(one) && one.startsWith(dirname(main) + sep),
+        )
+        return { path: parts.length > 0 ? dirname(main) : main, files: [main, ...parts] }
+      })
+      .find(({ files }) => files.some((file) => readCode(file).toLowerCase().includes(table)))?.path
   }
 
   /** A path as the module has it. */

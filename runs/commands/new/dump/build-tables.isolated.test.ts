@@ -1,0 +1,147 @@
+/** The tools of an application create its tables in PGlite. It starts once, because that takes seconds. */
+
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { writeIn } from '../../../../test/packages/clients/prisma-engine/generate.ts'
+import { projectWith } from '../../../../test/support/helpers/project-with.ts'
+import type { DumpSource } from '../../../user-code/real/migrations/dump-file.ts'
+import { buildTables } from './build-tables.ts'
+import { V8_FLAGS } from './make-dump.ts'
+import { dumpOf, startPglite } from './pglite.ts'
+import type { Database } from './pglite.ts'
+
+const PACKAGES = 'pg postgres typeorm sequelize knex kysely drizzle-orm drizzle-kit'.split(' ')
+const MIGRATIONS: DumpSource = { from: 'migrations', paths: ['./m'] }
+const ENTITIES: DumpSource = { from: 'entities', paths: [] }
+
+let database: Database
+
+beforeAll(async () => {
+  for (const flag of V8_FLAGS) setFlagsFromString(flag)
+  database = await startPglite(import.meta.filename)
+}, 240_000)
+
+const built = async (source: DumpSource, files: Record<string, string>, prisma = 'prisma6') => {
+  await database.exec('ROLLBACK; RESET ALL; DROP SCHEMA public CASCADE; CREATE SCHEMA public')
+  const folder = projectWith(tmpdir(), [...PACKAGES, `prisma=${prisma}`])
+  writeIn(folder, { 'package.json': '{}', 'app.sim.ts': `import './app'`, 'app.ts': '', ...files })
+  const { paths } = await buildTables(database, join(folder, 'app.sim.ts'), source, folder)
+  return { paths, ...(await dumpOf(database, import.meta.filename)) }
+}
+
+describe('migrations in SQL', () => {
+  it('get extensions and roles, and a commit where PostgreSQL needs one', async () => {
+    const { sql, settings } = await built(MIGRATIONS, {
+      'm/1.sql': `CREATE EXTENSION citext; CREATE TYPE kind AS ENUM ('a'); CREATE TABLE jobs (id citext, kind kind);
+        GRANT SELECT ON jobs TO reader; ALTER DATABASE postgres SET lock_timeout = '3s'`,
+      'm/2.sql': `ALTER TYPE kind ADD VALUE 'b'; INSERT INTO jobs VALUES ('x', 'b'); CREATE UNIQUE INDEX CONCURRENTLY one ON jobs (id)`,
+    })
+    expect(sql).toContain(`INSERT INTO public.jobs VALUES ('x', 'b');`)
+    expect(sql).toContain('CREATE UNIQUE INDEX one ON public.jobs')
+    expect(settings).toEqual(['lock_timeout=3s'])
+  })
+
+  it.each([
+    ['ALTER TABLE jobs ADD a int', 'relation "jobs" does not exist'],
+    ['CREATE EXTENSION vector', 'install it with `npm install -D @electric-sql/pglite-pgvector`'],
+    ['COPY jobs FROM stdin;\n1\n\\.', 'pg_dump --inserts'],
+  ])('are named if they fail: %s', async (sql, error) => {
+    const building = built(MIGRATIONS, { 'm/1.sql': 'SELECT 1', 'm/2.sql': sql })
+    await expect(building).rejects.toThrow('m/2.sql fails in PGlite: ')
+    await expect(building).rejects.toThrow(error)
+  })
+})
+
+describe('migrations that are programs', () => {
+  it.each([
+    ['knex', `export const up = (knex) => knex.schema.createTable('jobs', (t) => t.integer('id'))`],
+    [
+      'Kysely',
+      `import type { Kysely } from 'kysely'
+       export const up = (db: Kysely<any>) => db.schema.createTable('jobs').addColumn('id', 'integer').execute()`,
+    ],
+    [
+      'Sequelize',
+      `module.exports = { up: (queryInterface, { INTEGER }) => queryInterface.createTable('jobs', { id: INTEGER }) }`,
+    ],
+    [
+      'TypeORM',
+      `export class Jobs1700000000000 { up(runner) { return runner.query('CREATE TABLE jobs (id int)') } }`,
+    ],
+  ])('run with %s', async (_, text) => {
+    expect((await built(MIGRATIONS, { 'm/1.ts': text })).tables).toContain('jobs')
+  })
+
+  it('are named if they throw', async () => {
+    const text = `export const up = (knex) => knex('jobs').insert({ id: 1 })`
+    await expect(built(MIGRATIONS, { 'm/1.ts': text })).rejects.toThrow(
+      /m\/1\.ts fails in PGlite: .*relation "jobs" does not exist/,
+    )
+  })
+})
+
+describe('the tables of an ORM', () => {
+  it('come from a data source that nothing exports, which never reaches the server that it names', async () => {
+    let connections = 0
+    const server = createServer((socket) => void (connections++, socket.destroy()))
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const { port } = server.address() as AddressInfo
+    const { sql, paths } = await built(ENTITIES, {
+      'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true } }',
+      'room.ts': `import { Entity, PrimaryGeneratedColumn } from 'typeorm'
+        @Entity('rooms') export class Room { @PrimaryGeneratedColumn('uuid') id: string }`,
+      'app.ts': `import { DataSource } from 'typeorm'
+        import { Room } from './room'
+        new DataSource({ type: 'postgres', host: '127.0.0.1', port: ${port}, entities: [Room], entityPrefix: 'own_' }).initialize()
+        fetch('http://127.0.0.1:${port}')`,
+    }).finally(() => server.close())
+    expect(sql).toContain('CREATE TABLE public.own_rooms')
+    expect(paths).toEqual(['./room.ts'])
+    expect(connections).toBe(0)
+  })
+
+  it('come from the models of Sequelize, although the module has turned `sync` off', async () => {
+    const { tables, paths } = await built(ENTITIES, {
+      'app.sim.ts': `import { Model } from 'sequelize'\nimport './app'\nObject.assign(Model, { sync: async () => {} })`,
+      'user.js': `module.exports = (sequelize) => sequelize.define('User', {})`,
+      'app.ts': `import { Sequelize } from 'sequelize'
+        export const sequelize = new Sequelize('postgres://app@postgres/app')
+        require('./user.js')(sequelize)`,
+    })
+    expect({ tables, paths }).toEqual({ tables: ['Users'], paths: ['./user.js'] })
+  })
+
+  it('come from drizzle-kit, with the casing of the client', async () => {
+    const { sql, paths } = await built(ENTITIES, {
+      'schema.ts': `import { pgEnum, pgTable } from 'drizzle-orm/pg-core'
+        export const kind = pgEnum('kind', ['a'])
+        export const users = pgTable('users', { userKind: kind() })`,
+      'app.ts': `import { drizzle } from 'drizzle-orm/postgres-js'
+        import './schema'
+        export const db = drizzle('postgres://app@postgres/app', { casing: 'snake_case' })`,
+    })
+    expect(sql).toContain('user_kind public.kind')
+    expect(paths).toEqual(['./schema.ts'])
+  })
+
+  const PRISMA: DumpSource = { from: 'prisma', paths: ['./schema.prisma'] }
+  const SCHEMA = {
+    'schema.prisma': `datasource db {\n provider = "postgresql"\n url = env("DATABASE_URL")\n}\nmodel Note {\n id Int @id\n}`,
+    'prisma.config.ts': `throw new Error('the configuration of the project was loaded')`,
+  }
+
+  it('come from the command line of Prisma 6', async () => {
+    expect((await built(PRISMA, SCHEMA)).tables).toEqual(['Note'])
+  })
+
+  it('are left to the user if Prisma has only its native engine', async () => {
+    await expect(built(PRISMA, SCHEMA, 'prisma')).rejects.toThrow(
+      /npx prisma migrate diff --from-empty --to-schema \S+schema\.prisma --script --output /,
+    )
+  })
+})
