@@ -13,6 +13,7 @@ import { moduleOf } from './client-modules.ts'
 describe('a lock on unmodified packages', () => {
   it.each([
     ['kysely', undefined],
+    ['upstash', undefined],
     ['sequelize', ['sequelize']],
     ['typeorm', ['typeorm']],
     ['drizzle-pg', ['drizzle-orm']],

@@ -44,11 +44,11 @@ export class ModuleFiles {
   at(path: string): ModuleFile {
     const known = this.files.get(path)
     if (known !== undefined) return known
-    const [nameOrScope = ''] = packageWith(path)?.split('/') ?? []
+    const name = packageWith(path) ?? ''
     const file: ModuleFile = {
       path,
       packageFolder: packageFolderOf(path),
-      isShared: this.libraries.some(({ stateless }) => stateless.test(nameOrScope)),
+      isShared: this.libraries.some(({ stateless }) => stateless.test(name)),
       required: new Map(),
       imported: new Map(),
       text: undefined,

@@ -61,7 +61,7 @@ export const redisBackend: Backend = {
     ],
     patches: { ...REDIS_ATTRIBUTION, ...CLIENT_CLASSES, ...UPSTASH_ATTRIBUTION },
     stateless:
-      /^(?:@?(?:io)?redis|redis-(?:parser|errors|semaphore)|denque|cluster-key-slot|debug)$/,
+      /^(?:(?:io)?redis|@(?:io)?redis\/.*|@upstash\/redis|redis-(?:parser|errors|semaphore)|denque|cluster-key-slot|debug)$/,
   },
   advice: {
     replyHints: [
