@@ -88,6 +88,7 @@ export const command = defineCommand<FuzzOptions>({
       .option('--json', 'print the result as JSON')
   },
   async run(names, options, io) {
+    const beganMs = performance.now()
     const progress = startProgress(io)
     progress.follow(() => ({ phase: ['loading', ...names].join(' ') }))
     const asked = await askFuzz(names, options).finally(progress.clear)
@@ -112,6 +113,7 @@ export const command = defineCommand<FuzzOptions>({
     if (isShort(asked)) optimizeFor('short')
     const ended = await fuzzEach(locks, request, {
       isBrief,
+      beganMs,
       begun: (lock, status) => follow(() => fuzzActivity(lock, status(), request, isBrief)),
       finished,
       notice: (text) => io.err(`locksim: ${printable(text)}\n`),

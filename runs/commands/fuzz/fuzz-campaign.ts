@@ -112,18 +112,20 @@ interface Attempt {
   readonly code: WatchedCode
   readonly journal: Journal | undefined
   readonly keeping: Keeping
+  /** From when the time limit counts: all attempts share it. */
+  readonly beganMs: number
 }
 
 /** Runs a campaign and the audit. Its findings name the first event that differs, so they replace those of the campaign. */
 const auditedCampaign = async (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
-  { workers, loaded, code, journal, keeping }: Attempt,
+  { workers, loaded, code, journal, keeping, beganMs }: Attempt,
   { begun, isBrief = false }: Watcher,
 ): Promise<FuzzResult> => {
-  const state = new FuzzState(algorithm, request)
+  const state = new FuzzState(algorithm, request, beganMs)
   const board = new StatusBoard(state)
-  const limits = startTimeLimits(request, { isBrief })
+  const limits = startTimeLimits(request, { isBrief, beganMs })
   try {
     const isSuspect = isReachable(algorithm) && !isTrusted(algorithm)
     const guarded = (loaded === undefined ? workers : workerOf(loaded)).within({ keeping })
@@ -157,6 +159,8 @@ const auditedCampaign = async (
 export interface Watcher {
   /** Whether the results are only for a brief report, which needs few counterexamples. */
   readonly isBrief?: boolean
+  /** When it began to load the locks, by `performance.now()`. That counts for the time limit of the first. */
+  readonly beganMs?: number
   /** Called when a lock begins, with a function that can be called at any time. */
   readonly begun?: (algorithm: AnyAlgorithm, status: () => FuzzStatus) => void
   /** Called when a lock is finished. */
@@ -189,6 +193,7 @@ export const fuzzEach = async (
     for (const [algorithm, code] of codes) {
       if (request.signal?.aborted === true) break
       const loaded = isLoaded(algorithm) ? takeLoadedThread(referenceOf(algorithm)) : undefined
+      const beganMs = (results.length === 0 ? watcher.beganMs : undefined) ?? performance.now()
       const audited = await searchKeptOrFresh(request, (keeping) => {
         // The runs so far may have hidden something.
         if (keeping === 'fresh' && request.isolate !== true) folder?.forget(algorithm)
@@ -196,7 +201,7 @@ export const fuzzEach = async (
         return auditedCampaign(
           algorithm,
           request,
-          { workers, loaded, code, journal, keeping },
+          { workers, loaded, code, journal, keeping, beganMs },
           watcher,
         )
       })

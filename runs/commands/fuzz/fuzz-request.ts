@@ -32,7 +32,7 @@ export interface FuzzRequest extends CampaignOptions, IsolateOption {
   /** Maximum number of random runs. */
   readonly runs: number
   /**
-   * Time limit for the runs, in ms of real time; the first 10 are always made. Shrinking gets half as much CPU
+   * Time limit for the runs, in ms of real time; the first 10 are always made. Shrinking gets a tenth as much CPU
    * time in addition, and at least 10 s.
    */
   readonly timeMs?: number

@@ -56,7 +56,7 @@ export class FuzzState {
   readonly algorithm: AnyAlgorithm
   readonly request: FuzzRequest
   private readonly sum: CampaignSum = emptySum()
-  private readonly beganMs = performance.now()
+  private readonly beganMs: number
   private ended: Stopped | undefined
   private hasBegun = false
   /** Whether a part has ended early. The runs of a result have no gaps, so that `--runs` repeats them. */
@@ -70,8 +70,9 @@ export class FuzzState {
   private examined: Examined = NOT_EXAMINED
   private readonly accepts: readonly EndingName[]
 
-  constructor(algorithm: AnyAlgorithm, request: FuzzRequest) {
+  constructor(algorithm: AnyAlgorithm, request: FuzzRequest, beganMs = performance.now()) {
     this.algorithm = algorithm
+    this.beganMs = beganMs
     this.accepts = acceptedBy(algorithm, request.accept)
     // The first violation may be a limit that is accepted.
     const goesOn = request.until === 'found' && this.accepts.length > 0

@@ -89,7 +89,7 @@ describe('the deadlines of a campaign', () => {
 
   it.each([
     [5, 10],
-    [60, 30],
+    [300, 30],
   ])('after %i s of runs leave %i s for shrinking', (seconds, after) => {
     const limits = started({ timeMs: seconds * 1_000 })
     expect(secondsUntil(limits.runs)).toEqual([seconds])
@@ -97,7 +97,19 @@ describe('the deadlines of a campaign', () => {
   })
 
   it('give the time that the runs did not need to the work after them', () => {
-    expect(secondsUntil(started({ timeMs: 60_000 }).afterRuns())).toEqual([90])
+    expect(secondsUntil(started({ timeMs: 60_000 }).afterRuns())).toEqual([70])
+  })
+
+  it('count the time before the campaign, but leave the fixed runs 10 s of processor time', () => {
+    started({})
+    const after = (seconds: number) =>
+      startTimeLimits(
+        { ...source, runs: 1, timeMs: 60_000 },
+        { beganMs: performance.now() - seconds * 1_000 },
+      )
+    expect(secondsUntil(after(20).runs)).toEqual([40])
+    const { runs, examination } = after(70)
+    expect(secondsUntil(runs, examination)).toEqual([0, 10])
   })
 
   it('count processor time after the runs, so that a busy machine does not cut the answer short', () => {
