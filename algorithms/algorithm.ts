@@ -193,6 +193,10 @@ export interface RealCodeNotes {
   readonly measuredLeaseMs?: number | undefined
   /** Whether its lease is the TTL of a key. */
   readonly expiresOnServer?: boolean
+  /** The lease that was probably meant, if the TTL of its key looks like milliseconds that were taken for seconds. */
+  readonly likelyLeaseMs?: number
+  /** Why its runs are cut off long before its lease ends, if they are. A search is then short, and never conclusive. */
+  readonly whyOutlastsRuns?: string | undefined
   /** The name of its servers, such as `Redis`. */
   readonly backend?: string
   /** Who runs its servers, if their address shows that they have other settings. */

@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os'
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
+import { RUNS_MIN } from '../../runs/commands/fuzz/campaign.ts'
 import { readHead } from '../../runs/commands/fuzz/fuzz-folder.ts'
 import { UNTIL } from '../../runs/commands/fuzz/fuzz-request.ts'
 import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
@@ -45,6 +46,7 @@ const runsFor = (locks: readonly AnyAlgorithm[]): number => {
   const own = locks.map((one) => workloadOf(one).randomRuns)
   if (own.every((runs) => runs !== undefined)) return Math.max(1, ...own)
   if (locks.length !== 1 || lock === undefined) return RUNS_OF_EACH
+  if (lock.realCode?.whyOutlastsRuns !== undefined) return RUNS_MIN
   return lock.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS_OF_ONE
 }
 

@@ -74,13 +74,14 @@ export class Examiner implements SearchRunner {
     this.algorithm = algorithm
     this.options = options
     this.workload = workloadOf(algorithm, options)
+    this.whyIncomplete = algorithm.realCode?.whyOutlastsRuns
   }
 
   get goesDeeper(): boolean {
     const { effort, wantsAnyViolation = false } = this.options
     const isAnswered =
       wantsAnyViolation && this.failures.some(({ ending }) => ending !== 'long-work')
-    return effort !== 0 && !isAnswered
+    return effort !== 0 && !isAnswered && this.algorithm.realCode?.whyOutlastsRuns === undefined
   }
 
   /** Whether it has found what the command waits for. */

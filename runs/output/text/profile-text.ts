@@ -1,6 +1,7 @@
 /** The profile of a lock in words. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { countOf } from '#checkers'
 import type { LockProfile } from '../../plans/fixed/profile.ts'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
 import { hanging, indented } from './style.ts'
@@ -29,6 +30,16 @@ const entryTexts = (ms: number | null | undefined, after: string): readonly stri
   return [`${ms === null ? 'never' : ms === 0 ? 'at once' : roundedDuration(ms)} after ${after}`]
 }
 
+/** What is wrong with a lease of hours. */
+const longLeaseRows = (lock: AnyAlgorithm | undefined): readonly (readonly [string, string])[] => {
+  const { likelyLeaseMs: ms, whyOutlastsRuns } = lock?.realCode ?? {}
+  if (ms === undefined)
+    return whyOutlastsRuns === undefined ? [] : [['not tested', 'waiting until the lease ends']]
+  const hours = countOf(Number((ms / 3_600).toFixed(1)), 'hour')
+  const fix = `if you meant ${roundedDuration(ms)}, write EX ${ms / 1_000} or PX ${ms}`
+  return [['wrong unit?', `a crash blocks all clients for ${hours}. EX counts seconds: ${fix}`]]
+}
+
 /** A label and a text for each thing that was measured. */
 export const profileRows = (
   profile: LockProfile,
@@ -47,6 +58,7 @@ export const profileRows = (
   return [
     ['lease', [leaseText(profile), ...longWorkTexts(profile)].join('; ')],
     ['next client gets in', entries.join(', ') || 'not measured'],
+    ...longLeaseRows(lock),
     ...(takesLost === false && lostAfterMs === null && !isSafeUntold ? [untested] : []),
     ...(profile.survivesMinority === false
       ? [['a minority is down', 'nobody gets the lock'] as const]

@@ -144,15 +144,19 @@ export const measureProfile = (
   const renewals = intent.renewal === 'none' ? [] : renewalsIn(long)
   const first =
     renewals.find((one) => effectOf(one) !== 'none') ?? (nature.renews ? renewals[0] : undefined)
+  const { realCode } = alone.result.algorithm
   const profile = given({
-    firstLeaseMs: alone.result.algorithm.realCode?.measuredLeaseMs ?? killed.leaseMs,
+    firstLeaseMs:
+      realCode?.whyOutlastsRuns === undefined
+        ? (realCode?.measuredLeaseMs ?? killed.leaseMs)
+        : nature.leaseMs,
     renewedLeaseMs: first && killedAt(trace, times, first.atMs + RACE_MS / 2).leaseMs,
     renewsAfterMs: first && rounded(first.atMs - enteredMs),
     lostAfterMs: lossIn(long),
     afterReleaseMs: entryAfter(released, releasedMs),
     afterCrashMs: killed.entryMs,
     survivesMinority: survivesMinority(trace, times, voters),
-    takesLost: alone.result.algorithm.realCode?.takesLost,
+    takesLost: realCode?.takesLost,
   })
   const patientMs = times.lasts
     ? affordableMs(trace, longWorkMs, (workMs) => ({ scripts: [[{ atMs: readyMs, workMs }]] }))

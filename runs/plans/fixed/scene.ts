@@ -89,10 +89,17 @@ export const declaredTimes = (
   }
 }
 
-const POLLS = 8
+/** How often a refused client asks within a lease, unless its scene says otherwise. */
+export const POLLS = 8
 
 /** Clients that poll without a pause reach this first. */
 export const FIXED_EVENTS_MAX = 40_000
+/** Enough for a few brief jobs. */
+const BRIEF_EVENTS_MAX = 1_500
+
+/** The events of a fixed run. Few if a wait for the lease would be cut off in any case. */
+export const fixedEventsOf = ({ realCode }: AnyAlgorithm): number =>
+  realCode?.whyOutlastsRuns === undefined ? FIXED_EVENTS_MAX : BRIEF_EVENTS_MAX
 
 /** When the last fault of a scene is over. */
 export const faultsEndMs = ({ faults = [] }: Scene): number =>
@@ -137,7 +144,7 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
     horizonMs: Math.ceil(
       lengthOf(scene, lock.observedWork?.ms) + 2 * setup.leaseMs + progressWithinMs,
     ),
-    eventsMax: FIXED_EVENTS_MAX,
+    eventsMax: fixedEventsOf(lock),
   })
   const plan = (scene.isComplete ?? scene.isCrowded) ? written : withClientCopies(written, lock)
   return onStatedServers(

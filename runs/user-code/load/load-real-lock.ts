@@ -5,6 +5,7 @@ import { algorithms } from '#algorithms'
 import type { AnyLock, RealCodeNotes } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
+import { withLongLease } from '../../plans/fixed/long-lease.ts'
 import { backends, theRealm } from '../real/backends/index.ts'
 import { reactsToStop } from '../../engine/run/reacts-to-stop.ts'
 import { checkAlgorithm } from './check-shape.ts'
@@ -104,12 +105,13 @@ const observeModule = (path: string, file: string, exportName?: string) => {
       ...patches.missingIn(files).map(unpatchedText),
     ],
   }
+  const checked = checkAlgorithm(
+    { ...lock, realCode: maskedData(realCode, mask) },
+    path,
+    hasNoLock,
+  ) as AnyLock
   return {
-    lock: checkAlgorithm(
-      { ...lock, realCode: maskedData(realCode, mask) },
-      path,
-      hasNoLock,
-    ) as AnyLock,
+    lock: withLongLease(checked),
     files,
   }
 }

@@ -5,7 +5,7 @@ import type { EndingName } from '../../../engine/endings/endings.ts'
 import { drawPlan } from '../../random/draw.ts'
 import { overridesIn, planScenario, scenarioNamed } from '../../scenarios/index.ts'
 import type { ClassOverrides } from '../../scenarios/index.ts'
-import { FIXED_EVENTS_MAX } from '../scene.ts'
+import { fixedEventsOf } from '../scene.ts'
 import type { FixedRun } from '../search/runner.ts'
 
 const TIMELINES: readonly (readonly [scenario: string, seeks: EndingName])[] = [
@@ -26,7 +26,7 @@ export const timelineRuns = (lock: AnyAlgorithm, options: ClassOverrides): reado
   const bounds = {
     progressWithinMs,
     horizonMs: HORIZON_WAITS * progressWithinMs,
-    eventsMax: FIXED_EVENTS_MAX,
+    eventsMax: fixedEventsOf(lock),
   }
   return TIMELINES.flatMap(([name, seeks]) => {
     const plan = planScenario(scenarioNamed(name), lock, 0, overrides)
