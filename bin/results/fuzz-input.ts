@@ -19,7 +19,7 @@ export const prepareReport = (
   request: FuzzRequest,
   story?: Story,
 ): FuzzReportInput => {
-  const { algorithm, mishaps, neverReleased } = result
+  const { algorithm, mishaps, neverReleased, processEnded } = result
   const told = result.answer.findings.slice(0, 1)
   const planOf = (failed: { readonly run: number } | undefined) =>
     failed === undefined ? undefined : planOfRun(algorithm, sourceOf(request), failed.run - 1)
@@ -33,6 +33,7 @@ export const prepareReport = (
     docs: DOCS,
     failedPlan: planOf(mishaps[0]),
     stuckPlan: planOf(neverReleased.first),
+    endedPlan: planOf(processEnded.first),
   }
 }
 

@@ -26,7 +26,7 @@ import {
 import {
   againLine,
   concluded,
-  endedText,
+  endedLines,
   GUARANTEE_COLUMNS,
   indexLines,
   searchToShow,
@@ -43,11 +43,12 @@ import { operationBrief } from './operation-brief.ts'
 import { briefSearchText, searchTexts } from './search-text.ts'
 
 type Without = readonly (
-  'details' | 'hints' | 'gaps' | 'counts' | 'effects' | 'context' | 'earlier' | 'code'
+  'command' | 'details' | 'hints' | 'gaps' | 'counts' | 'effects' | 'context' | 'earlier' | 'code'
 )[]
 
 /** What a report leaves out, in this order, until it fits the screen. Never the cause of a finding. */
 const SHORTER: readonly Without[] = [
+  ['command'],
   ['context'],
   ['details'],
   ['details', 'hints'],
@@ -62,7 +63,7 @@ const SHORTER: readonly Without[] = [
 const codeShown = (without: Without): CodeShown => {
   if (without.includes('code')) return 'none'
   if (without.includes('earlier')) return 'last'
-  return without.length > 0 ? 'statements' : 'context'
+  return without.some((one) => one !== 'command') ? 'statements' : 'context'
 }
 
 /** With fewer rows, a story would lose its cause. */
@@ -239,7 +240,7 @@ const footerLines = (input: FuzzReportInput, without: Without, style: Style): re
     reassuranceOf(result) === undefined &&
     (!isAnswer || top.file !== undefined) &&
     (hasHints || index === undefined)
-  const ended = endedText(result, { isBrief: without.includes('details') })
+  const ended = without.includes('details') ? 'reason' : without.length > 0 ? 'run' : 'command'
   const accepting = hasOnlyLimits(result) ? acceptingTexts(result) : []
   return [
     ...(result.stopped === 'found' ? [] : longWorkNotes(result)).flatMap((text) =>
@@ -248,7 +249,7 @@ const footerLines = (input: FuzzReportInput, without: Without, style: Style): re
     ...[...coverageLines(result, without), ...evictionNotes(result)].flatMap((text) =>
       indented(0, text, style, dim),
     ),
-    ...(ended === undefined ? [] : statement('failed', ended, style)),
+    ...endedLines(input, style, ended),
     ...accepting.flatMap((text, line) => indented(2 * line, text, style)),
     ...(isShown ? [`${dim('show:')}  ${showLine(top, reference)}`] : []),
     ...indexLines(index, style),

@@ -52,6 +52,8 @@ export interface FuzzReportInput {
   /** The plans of the first run in which the code of the lock failed, and of the first whose release never returned. */
   readonly failedPlan: Plan | undefined
   readonly stuckPlan: Plan | undefined
+  /** That of the first in which it ended a process. */
+  readonly endedPlan: Plan | undefined
   /** The page of the campaign, if one was written. */
   readonly index?: string | undefined
 }
@@ -190,10 +192,29 @@ export const endedText = (
   const reason = first?.reason ?? message
   const where =
     first === undefined ? 'a fixed run' : `${numeral(runs)} of ${countOf(result.runs, 'run')}`
-  const [, hint] = result.algorithm.realCode?.errorHints.find(([error]) => error.test(reason)) ?? []
+  // Several clients report a broken connection with the same error.
+  const hints = result.algorithm.realCode?.errorHints.filter(([error]) => error.test(reason)) ?? []
   // The class of an error says enough, unless it is a plain `Error`.
   const why = isBrief ? reason.replace(/^(\w+Error): .*/s, '$1') : message
-  return `its own code ended a process in ${where}: ${why}${hint === undefined ? '' : ` (${hint})`}`
+  return `its own code ended a process in ${where}: ${why}${hints.map(([, hint]) => ` (${hint})`).join('')}`
+}
+
+/** The command that repeats the first such run, if there is one. */
+export const endedCommands = (
+  { reference, endedPlan }: FuzzReportInput,
+  lead = '    ',
+): readonly string[] =>
+  endedPlan === undefined ? [] : [`${lead}${planLine(reference, sparsePlan(endedPlan))}`]
+
+/** That note on one screen: its reason, also with its run, or also with its command. */
+export const endedLines = (
+  input: FuzzReportInput,
+  style: Style,
+  shown: 'reason' | 'run' | 'command',
+): readonly string[] => {
+  const text = endedText(input.result, { isBrief: shown === 'reason' })
+  if (text === undefined) return []
+  return [...statement('failed', text, style), ...(shown === 'command' ? endedCommands(input) : [])]
 }
 
 /** What is missing from the answer: what its work does, limits of the lock, or smallest counterexamples. Nothing if it is complete. */
@@ -346,9 +367,9 @@ export const fuzzReport = (input: FuzzReportInput, style: Style): string => {
           ),
         ]),
     paint.strong('coverage'),
-    ...[...coverageTexts(result), ...covered].flatMap((text) =>
-      indented(2, text, style, paint.dim),
-    ),
+    ...coverageTexts(result).flatMap((text) => indented(2, text, style, paint.dim)),
+    ...endedCommands(input),
+    ...covered.flatMap((text) => indented(2, text, style, paint.dim)),
     '',
     conclusion(concluded(result), style).trimEnd(),
     ...indexLines(input.index, style),

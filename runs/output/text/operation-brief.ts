@@ -11,7 +11,15 @@ import { statement } from '../verdict-signs.ts'
 import { conditionLines, fixLines } from './answer-text.ts'
 import { conclusion } from './conclusion.ts'
 import { headlineOf } from './fuzz-answer.ts'
-import { againLine, concluded, endedText, indexLines, runsText, showLine } from './fuzz-text.ts'
+import {
+  againLine,
+  concluded,
+  endedCommands,
+  endedLines,
+  indexLines,
+  runsText,
+  showLine,
+} from './fuzz-text.ts'
 import type { FuzzReportInput } from './fuzz-text.ts'
 import { coveredRows, greenHeadlineOf } from './operation-text.ts'
 import { storyText } from './story-text.ts'
@@ -23,21 +31,21 @@ const LABEL_COLUMNS = 15
 /** The rows of the story to try, until the report fits the screen. */
 const STORY_ROWS = [14, 12, 11, 10, 9, 8, 7, 6]
 
-const greenLines = (result: AnsweredCampaign, style: Style): readonly string[] => {
+const greenLines = (input: FuzzReportInput, style: Style): readonly string[] => {
+  const { result } = input
   const headline = greenHeadlineOf(result)
-  const ended = endedText(result, { isBrief: true })
   return [
     ...(headline
       ? statement(...headline, style)
       : [conclusion(concluded(result), style).trimEnd()]),
     ...conditionLines(result.answer.assumed, style),
     ...result.answer.warnings.flatMap((text) => statement('unsure', text, style)),
+    ...endedLines(input, style, 'run'),
     '',
     ...coveredRows(result).flatMap(([label, text]) =>
       hanging(`  ${label.padEnd(LABEL_COLUMNS)}`, text, style),
     ),
     '',
-    ...(ended === undefined ? [] : statement('failed', ended, style)),
   ]
 }
 
@@ -62,10 +70,11 @@ export const operationBrief = (input: FuzzReportInput, style: Style): string => 
   const footer = [
     ...indented(0, [runsText(result), ...(result.answer.inputs ?? [])].join('; '), style, dim),
     ...(top?.file === undefined ? [] : [`${dim('show:')}  ${showLine(top, reference)}`]),
+    ...(top === undefined ? endedCommands(input, `${dim('show:')}  `) : []),
     ...indexLines(index, style),
     `${dim('again:')} ${againLine(input)}`,
   ]
-  if (top === undefined) return pageOf([...greenLines(result, style), ...footer])
+  if (top === undefined) return pageOf([...greenLines(input, style), ...footer])
   const page = (rows: number): string =>
     pageOf([
       ...statement(...headlineOf(result, top), style),

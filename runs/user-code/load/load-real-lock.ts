@@ -15,6 +15,7 @@ import { observeLock } from '../real/observe.ts'
 import { undeclaredPermits } from '../real/permits/admitted-clients.ts'
 import { realLock, usedServices } from '../real/real-lock.ts'
 import { UNSEEN_HOLDER } from '../real/observe-holder.ts'
+import { packageWith } from '../node/loader/package-file.ts'
 import { secretsOf } from '../node/secrets.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { maskedData } from '../../engine/run/masked-events.ts'
@@ -94,7 +95,10 @@ const observeModule = (path: string, file: string, exportName?: string) => {
     awaitedReplicas: seen.replicas?.awaited ?? (backend.replicaAt && lock.readReplicas && 0),
     undeclaredPermits:
       declared.permits === undefined && !hasNoLock ? undeclaredPermits(seen) : undefined,
-    errorHints: usedServices(seen).flatMap((service) => backends[service].errorHints ?? []),
+    errorHints: usedServices(seen)
+      .flatMap((service) => backends[service].errorHints ?? [])
+      .filter(([, , name]) => name === undefined || files.some((one) => packageWith(one) === name))
+      .map(([error, hint]) => [error, hint] as const),
     envFiles,
     ...(read.length > 0 && { inputs: read }),
     warnings: [

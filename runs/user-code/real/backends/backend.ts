@@ -83,7 +83,8 @@ export interface Backend {
     readonly replyHints: readonly (readonly [reply: RegExp, hint: Hint])[]
   }
   providerAt?(endpoints: readonly string[]): RealCodeNotes['provider']
-  readonly errorHints?: RealCodeNotes['errorHints']
+  /** Hints for errors that end a process. One with a package is only for code that uses it. */
+  readonly errorHints?: readonly (readonly [error: RegExp, hint: string, onlyWith?: string])[]
   readonly templates: readonly PackageTemplate[]
   /** Number of independent servers behind these endpoints. A single one may have replicas. */
   serversFor(endpoints: readonly string[]): number

@@ -65,8 +65,8 @@ const sharedLockIn = (events: readonly TraceEvent[]): string | undefined => {
 const STATEFUL_FILE =
   /[\\/](?:pg-types[\\/]index|pg-connection-string[\\/]index|pg-protocol[\\/]dist[\\/]serializer|kysely[\\/].*log-once)\.js$/
 
-/** The errors with which `pg` reports that the server has closed a connection. */
-const LOST_BY_PG = /Connection terminated|terminating connection/
+/** The errors with which `pg` reports that a connection was closed or has broken. */
+const LOST_BY_PG = /Connection terminated|terminating connection|(?:read|write) E[A-Z]+/
 
 const WRITE_AFTER_CLOSE = /Cannot read properties of null \(reading 'write'\)/
 
@@ -97,7 +97,7 @@ export const postgresBackend: Backend = {
     waitsForEver: true,
   },
   errorHints: [
-    [LOST_BY_PG, 'in pg, listen to `error` on the pool and on each client'],
+    [LOST_BY_PG, 'in pg, listen to `error` on the pool and on each client', 'pg'],
     [
       WRITE_AFTER_CLOSE,
       'postgres.js 3 throws this if a transaction or reserved connection is used after its connection has closed',

@@ -69,6 +69,13 @@ export const redisBackend: Backend = {
       [/Function not found/, HINTS.reloadLibrary],
     ],
   },
+  errorHints: [
+    [
+      /Socket closed unexpectedly|(?:read|write) E[A-Z]+/,
+      'in redis, listen to `error` on the client',
+      'redis',
+    ],
+  ],
   providerAt,
   warningsOn: ({ endpoints, ofForm }) =>
     providerAt(endpoints.redis) && ofForm?.fields?.observed?.dataServers.length

@@ -1,0 +1,38 @@
+/** The note that the code of an operation has ended its own process. */
+
+import { describe, expect, it } from 'vitest'
+import { commandIn } from '../support/helpers/command-in.ts'
+
+const project = (listeners = '') =>
+  commandIn({
+    'count.sim.mjs': `import pg from 'pg'
+export const locksim = { tables: 'CREATE TABLE visits (n int)' }
+const pool = new pg.Pool()${listeners}
+export const job = async () => {
+  const client = await pool.connect()
+  await client.query('INSERT INTO visits VALUES (1)').finally(() => client.release())
+}
+export const invariant = async () => void (await pool.query('SELECT n FROM visits'))`,
+  })
+
+const FUZZ = 'fuzz ./count.sim.mjs --runs 10 --faults message --effort 0'
+
+describe('an operation on pg without listeners for errors', () => {
+  it('gets a seed, the advice, and a command that repeats the end of its process', async () => {
+    const { locksim } = project()
+    const { out, text } = await locksim(FUZZ)
+    expect(out.split('\n')[1]).toMatch(/^! its own code ended a process in \d+ of 10 runs/)
+    const [, death = ''] = /seed \d+: (the process of .*? read ECONNRESET) /.exec(text) ?? []
+    expect(text).toContain(`${death} (in pg, listen to \`error\` on the pool and on each client)`)
+    expect(death).not.toBe('')
+    const [, plan = ''] = /run \S+ --plan '(.*)'$/m.exec(out) ?? []
+    expect((await locksim(['run', './count.sim.mjs', '--plan', plan])).text).toContain(death)
+  })
+
+  it('has no such note once it follows the advice', async () => {
+    const listeners = ".on('error', () => {}).on('connect', (one) => one.on('error', () => {}))"
+    const { code, text } = await project(listeners).locksim(FUZZ)
+    expect(code).toBe(0)
+    expect(text).not.toContain('ended a process')
+  })
+})
