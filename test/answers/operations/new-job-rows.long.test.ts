@@ -60,6 +60,16 @@ describe('the rows of new --job', () => {
     expect(problem).toBeUndefined()
   })
 
+  it('are two if the job refuses to find the same one twice', async () => {
+    const { problem } = await newJob(
+      'CREATE TABLE stays (id int PRIMARY KEY, code text NOT NULL UNIQUE)',
+      'id: number, code: string',
+      `const [other] = await rows('SELECT * FROM stays WHERE code = $1', code); ${FINDS}
+       if (one.id === other.id) throw new Error('the same')`,
+    )
+    expect(problem).toBeUndefined()
+  })
+
   it('are left to the user, with the check that refuses them', async () => {
     const { problem, toChange, text } = await newJob(
       `CREATE TABLE stays (id int PRIMARY KEY, code text NOT NULL CONSTRAINT secret CHECK (md5(code) = 'x'))`,

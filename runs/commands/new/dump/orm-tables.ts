@@ -60,7 +60,7 @@ const ofTypeOrm = async (application: Application, started: readonly DataSource[
     return source.entityMetadatas.length
   }
   const all = [...new Set([...started, ...exported])]
-    .filter((value) => value instanceof typeOrm.DataSource)
+    .filter((value): value is DataSource => value instanceof typeOrm.DataSource)
     .map(({ options }) => options)
     .filter(({ type }) => type === 'postgres')
   let count = 0

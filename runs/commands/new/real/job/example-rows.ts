@@ -11,12 +11,10 @@ import {
   SUPPLY,
 } from './column-values.ts'
 import type { Column } from './column-values.ts'
-import type { Wanted, Wish } from './row-wishes.ts'
+import { givenRows } from './row-wishes.ts'
+import type { Row, Wish } from './row-wishes.ts'
 import { Scratch, sqlName, tablesOf } from './schema.ts'
 import type { Table } from './schema.ts'
-
-/** Values as SQL, by column. */
-type Row = ReadonlyMap<string, string>
 
 export interface ExampleRow {
   readonly table: string
@@ -29,6 +27,8 @@ export interface RowRequest {
   readonly wishes: readonly Wish[]
   /** Whether all quantities are large, whatever their names. */
   readonly isRich?: boolean
+  /** Whether different keys of a table lead to different rows, as for the two sides of a transfer. */
+  readonly areApart?: boolean
 }
 
 /** For one row. */
@@ -84,31 +84,19 @@ class RowMaker {
     if (table === undefined || this.visited.has(id)) return
     this.visited.add(id)
     for (const { parent } of table.foreignKeys) this.fill(parent)
-    const wanted = this.wantedIn(table)
+    const wanted = this.request.wishes.find((wish) => wish.table === id)?.wanted
     if (wanted === undefined) return
-    const unique = table.uniques.flatMap(({ columns }) => columns)
-    const count = Math.max(1, ...unique.map((name) => wanted.get(name)?.length ?? 0))
-    for (let at = 0; at < count; at++) {
-      // A key cannot repeat the first value, unless it has other columns.
-      const isSingle = (name: string) =>
-        table.uniques.some(({ columns }) => String(columns) === name)
-      const given = [...wanted].flatMap(([name, values]) => {
-        const value = values[at] ?? (isSingle(name) ? undefined : values[0])
-        return value === undefined ? [] : [[name, value] as const]
-      })
-      this.add(table, new Map(given), new Set(wanted.keys()), [])
-    }
-  }
-
-  private wantedIn({ id }: Table): Wanted | undefined {
-    return this.request.wishes.find(({ table }) => table === id)?.wanted
+    for (const given of givenRows(table, wanted, this.request.areApart === true))
+      this.add(table, given, new Set(given.keys()), [])
   }
 
   private firstRow(table: Table, given: Row): Row {
     const unique = table.uniques.flatMap(({ columns }) => columns)
     const keys = [...unique, ...table.foreignKeys.flatMap(({ columns }) => columns)]
     const last = this.last.get(table.id)
-    const count = this.rows.filter((one) => one.table === table.id).length
+    const made = this.rows.filter((one) => one.table === table.id).length
+    // The job's own keys are small numbers.
+    const count = made + (this.request.areApart === true ? SUPPLY : 0)
     const valueOf = (column: Column): string | undefined => {
       const { name, sequence, isGenerated, isRequired, byDefault } = column
       if (sequence !== undefined) return given.get(name) ?? `${this.nextOf(sequence)}`

@@ -3,12 +3,15 @@
 import { UNBUILT } from '../../../../user-code/real/operation/unfit-operation.ts'
 import { shapeOfText } from '../../../../engine/requests/job-requests.ts'
 import { isSqlQuery } from '../../../../engine/requests/sql-text.ts'
+import { ownWork } from '../../../../engine/run/heartbeat.ts'
+import { missingPglite } from '../../dump/pglite.ts'
 import type { Target } from '../draft/draft.ts'
 import { KEY_QUESTION } from '../draft/example-values.ts'
 import { otherReadings } from '../search/get-running.ts'
 import { serverErrorsIn } from '../search/trial-run.ts'
 import type { Workbench } from '../search/workbench.ts'
 import { declaringFiles } from '../source/nearby-exports.ts'
+import { wantedDump } from '../source/wanted-dump.ts'
 import { usesIn } from '../surroundings/variable-uses.ts'
 import { keyFilling } from './data-access.ts'
 import { exampleRows } from './example-rows.ts'
@@ -114,12 +117,13 @@ function* variantsOf(
     wanted: request,
     rows: exampleRows(trial.schema, request),
   })
-  for (const wish of wishesOf(trial))
+  for (const wish of wishesOf(trial, wanted.wishes))
     yield [withRows({ ...wanted, wishes: withWish(wanted.wishes, wish) }), 0]
   for (const seeds of keySeedsFor(bench.target, trial)) yield [seeded(seeds), 1]
   yield [{ ...draft, variables: serviceVariablesOf(bench.target) }, 1]
   if (trial.problem === undefined && trial.serverErrors.length === 0) return
   yield [withRows({ ...wanted, isRich: true }), 1]
+  yield [withRows({ ...wanted, areApart: true }), 1]
   const values = questions.filter(([question]) => question.startsWith('value '))
   // One statement may take several ids.
   for (const reading of [1, 2]) {
@@ -136,6 +140,12 @@ function* variantsOf(
     for (const reading of otherReadings(draft, question)) yield [reading, 1]
 }
 
+/** The search begins again with the dump. */
+const waitsForDump = ({ target, tables }: Workbench): boolean =>
+  target.dump === undefined &&
+  ownWork(() => wantedDump(tables, undefined)) !== undefined &&
+  missingPglite(target.module) === undefined
+
 /** Returns the draft that came furthest. */
 export const improveJob = (
   bench: Workbench,
@@ -144,7 +154,7 @@ export const improveJob = (
 ): TriedJob => {
   seen.add(writeJob(bench, best.draft).text)
   for (const [draft, gain] of variantsOf(bench, best)) {
-    if (bench.runs >= RUNS_MAX || best.trial.code === 'other-backend') break
+    if (bench.runs >= RUNS_MAX || best.trial.code === 'other-backend' || waitsForDump(bench)) break
     const { text } = writeJob(bench, draft)
     if (seen.has(text)) continue
     seen.add(text)

@@ -5,10 +5,14 @@ import type { SqlQuery } from '../../../../engine/requests/sql-text.ts'
 import { choicesFor, quoted } from './column-values.ts'
 import type { JobTrial } from './job-trial.ts'
 import { tablesOf } from './schema.ts'
+import type { Table } from './schema.ts'
 import { usedTables } from './used-data.ts'
 
 /** The values that the rows of a table should have, as SQL, by column. */
-export type Wanted = ReadonlyMap<string, readonly string[]>
+type Wanted = ReadonlyMap<string, readonly string[]>
+
+/** Values as SQL, by column. */
+export type Row = ReadonlyMap<string, string>
 
 export interface Wish {
   /** The id of the table. */
@@ -57,8 +61,14 @@ const missedParents = ({ requests, schema }: JobTrial): readonly Wish[] =>
  * The most likely first: a job that gives up has missed the row that it looked for last. Tables into which it inserts stay empty,
  * so that their rows can be counted.
  */
-export const wishesOf = (trial: JobTrial): readonly Wish[] => {
+export const wishesOf = (trial: JobTrial, granted: readonly Wish[]): readonly Wish[] => {
   const bodies: unknown[] = trial.requests.map(({ sent }) => sent?.body)
+  // The values in a statement that has found a made-up row may come from that row.
+  const hasMissed = (query: SqlQuery): boolean =>
+    (sqlReplyOf(trial.requests[bodies.indexOf(query)]?.answered).answers ?? []).every(
+      (answer) => answer.type !== 'complete' || answer.tag.endsWith(' 0'),
+    )
+  const isNew = (id: string): boolean => granted.every(({ table }) => table !== id)
   const read = usedTables(trial)
     .filter(({ isInserted }) => !isInserted)
     .toSorted(
@@ -66,7 +76,10 @@ export const wishesOf = (trial: JobTrial): readonly Wish[] => {
     )
   return [
     ...missedParents(trial),
-    ...read.map(({ table, queries }) => ({ table: table.id, wanted: comparedIn(queries) })),
+    ...read.map(({ table, queries }) => ({
+      table: table.id,
+      wanted: comparedIn(isNew(table.id) ? queries : queries.filter(hasMissed)),
+    })),
   ]
 }
 
@@ -91,4 +104,31 @@ export const withWish = (wishes: readonly Wish[], { table, wanted }: Wish): read
   )
   const merged = { table, wanted: wantedOf(pairs) }
   return before === undefined ? [...wishes, merged] : wishes.with(wishes.indexOf(before), merged)
+}
+
+/** One row for each value of a key, with the wanted values of the other columns. */
+export const givenRows = (table: Table, wanted: Wanted, areApart: boolean): readonly Row[] => {
+  const unique = table.uniques.flatMap(({ columns }) => columns)
+  const keys = [...unique, ...table.foreignKeys.flatMap(({ columns }) => columns)]
+  // A key cannot repeat the first value, unless it has other columns.
+  const isSingle = (name: string) => table.uniques.some(({ columns }) => String(columns) === name)
+  const rowAt = (at: number, leftOut: readonly string[]): Row =>
+    new Map(
+      [...wanted].flatMap(([name, values]) => {
+        const value = values[at] ?? (isSingle(name) ? undefined : values[0])
+        return value === undefined || leftOut.includes(name) ? [] : [[name, value] as const]
+      }),
+    )
+  const named = [...wanted].filter(([name]) => keys.includes(name))
+  if (areApart && named.length > 1)
+    return named.flatMap(([name, values]) =>
+      values.map((_, at) =>
+        rowAt(
+          at,
+          keys.filter((other) => other !== name),
+        ),
+      ),
+    )
+  const length = Math.max(1, ...unique.map((name) => wanted.get(name)?.length ?? 0))
+  return Array.from({ length }, (_, at) => rowAt(at, []))
 }
