@@ -27,6 +27,12 @@ describe('a query of real code', () => {
     )
   })
 
+  it('is the INSERT within the temporary function of Sequelize', () => {
+    const statement = `CREATE OR REPLACE FUNCTION pg_temp.testfunc(OUT response "t", OUT caught text) RETURNS RECORD AS $func_1$
+      BEGIN INSERT INTO "t" VALUES ('a') RETURNING * INTO response; END $func_1$ LANGUAGE plpgsql; SELECT * FROM pg_temp.testfunc()`
+    expect(requestText(query(statement))).toBe(`INSERT INTO "t" VALUES ('a')`)
+  })
+
   it('is named by its first word in a sentence', () => {
     expect(operationText(query('\n  delete from locks'))).toBe('"DELETE"')
   })

@@ -26,6 +26,9 @@ const UUID = /^([\da-f]{8})-[\da-f-]{27}$/
 /** Texts, quoted names and single spaces stay as they are. */
 const PARTS = /'[^']*'|"[^"]*"|(?! [^\s/-])(?:\s|--[^\n]*|\/\*[^]*?\*\/)+|\$(\d+)/g
 
+/** Sequelize's `findOrCreate` wraps its INSERT in a function, which it creates, calls and drops in one request. */
+const WRAPPED = /^CREATE OR REPLACE FUNCTION pg_temp\..*? BEGIN (INSERT .*) RETURNING \* INTO .*/s
+
 const literalOf = (value: unknown): string => {
   if (typeof value !== 'string') return 'NULL'
   if (/^-?\d+(?:\.\d+)?$/.test(value)) return value
@@ -47,6 +50,7 @@ export const sqlText = (query: SqlQuery): string => {
     })
     .trim()
     .replace(/ ?;$/, '')
+    .replace(WRAPPED, '$1')
 }
 
 /** The same for a story. A long statement loses its lists of columns, and then its middle: its condition is at the end. */

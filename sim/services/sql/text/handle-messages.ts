@@ -192,10 +192,12 @@ export function* handleMessages(
     session.closed = true
   }
   const hidden = HIDDEN[settingOf(running, 'client_min_messages').toLowerCase()]
+  const { innerTag } = notes
+  const isWrapped = innerTag !== undefined && summaryOf(answers) === 'DROP FUNCTION'
   return answered(
     hidden
       ? answers.filter((each) => each.type !== 'report' || !hidden.includes(each.severity))
       : answers,
-    replyFieldsOf(notes),
+    isWrapped ? { ...replyFieldsOf(notes), summary: innerTag } : replyFieldsOf(notes),
   )
 }

@@ -13,6 +13,8 @@ export interface RequestNotes {
   readonly stallPoints: Record<StallPoint, number>
   differences?: Set<IntendedDifference>
   deadlock?: readonly LockWait[]
+  /** The tag of the last change within a function. It counts no rows if that change failed. */
+  innerTag?: string
 }
 
 export const emptyNotes = (): RequestNotes => ({ stallPoints: { snapshot: 0, lock: 0 } })
@@ -29,6 +31,10 @@ export function* passPoint(
 
 export const noteDifference = ({ notes }: Running, difference: IntendedDifference): void => {
   if (notes !== undefined) (notes.differences ??= new Set()).add(difference)
+}
+
+export const noteInnerTag = ({ notes }: Running, tag: string): void => {
+  if (notes !== undefined) notes.innerTag = tag
 }
 
 /** A synchronous replica of the model applies each commit before it acknowledges it. */

@@ -49,6 +49,11 @@ it('keeps the time zone of each client that shares a backend of a pooler', () =>
   expect([b(text), a(text)]).toEqual(['UTC', 'Asia/Tokyo'])
 })
 
+it('keeps the extension of a column', () => {
+  const { a } = smallPostgres('CREATE EXTENSION citext; CREATE TABLE t (names citext[])')
+  expect(a('DROP EXTENSION citext')).toBe('2BP01')
+})
+
 it('ends the run where PostgreSQL would silently compare citext as text', () => {
   const { a } = smallPostgres('CREATE SCHEMA more; CREATE EXTENSION citext WITH SCHEMA more')
   const text = "SELECT 'a'::more.citext = 'A'"

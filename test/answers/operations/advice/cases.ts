@@ -271,6 +271,11 @@ export const LOOKALIKES: Readonly<Record<string, AdvisedRun>> = {
     scene: stallAt(1, 'snapshot', [50, 100]),
     says: 'pg_advisory_xact_lock',
   },
+  'a unique index for periods that overlap': {
+    before: 'advice/locks#booksPeriod',
+    scene: TOGETHER,
+    says: 'pg_advisory_xact_lock',
+  },
   'a version to a write that checks one': {
     before: 'advice/locks#unraisedVersion',
     scene: lateAt(3),

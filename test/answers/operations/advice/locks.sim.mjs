@@ -107,6 +107,17 @@ export const [lockInDatabase, lockInDatabaseFixed] = both((isFixed) => ({
   invariant: async () => (await orders()) <= 2,
 }))
 
+export const booksPeriod = {
+  job: (n) =>
+    inTransaction(async (client) => {
+      const { rowCount } = await client.query(
+        `SELECT id FROM orders WHERE state IS NULL AND (current_date, current_date + id) OVERLAPS ('2023-01-01', '2030-01-01')`,
+      )
+      if (rowCount === 0) await order(n, client)
+    }),
+  invariant: async () => (await orders()) <= 1,
+}
+
 const sellSlowly = async () => {
   const sold = await read()
   await sleep(2000)

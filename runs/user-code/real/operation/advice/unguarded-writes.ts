@@ -33,7 +33,9 @@ const soughtColumns = ({ read, write, other, missed }: StaleRead, { calm }: Fail
     [write, missed].every(({ verb, target }) => verb === 'INSERT' && target === read.target) &&
     read.result === 'nothing' &&
     other.data.some(({ text }) => text === read.text) &&
-    !/[<>!&]|\w\(|\b(?:or|between|i?like|select)\b/i.test(condition.replaceAll(/'[^']*'/g, ''))
+    !/[<>!&]|\w\(|\b(?:or|between|overlaps|i?like|select)\b/i.test(
+      condition.replaceAll(/'[^']*'/g, ''),
+    )
   const inserting = calm.filter(
     ({ data, writes }) => data.some(({ text }) => text === read.text) && writes.some(isLike(write)),
   )

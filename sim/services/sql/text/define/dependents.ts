@@ -32,6 +32,7 @@ const KINDS: Partial<Record<Named['kind'], string>> = {
 /** An object as messages name it. */
 export const described = (running: Running, { kind, schema, name }: Named): string => {
   if (kind === 'schema') return `schema ${schema}`
+  if (kind === 'extension') return `extension ${name}`
   return `${KINDS[kind] ?? 'type'} ${shownName(running, { schema, name })}`
 }
 

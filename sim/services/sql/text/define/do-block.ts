@@ -7,6 +7,7 @@ import { atomically, beginReading } from '../blocks.ts'
 import { CANCELED, raise, SqlError, unmodelled } from '../errors.ts'
 import { runPlan } from '../plan/foreign-keys.ts'
 import { isAboutRows, planStatement } from '../plan/statement.ts'
+import { noteInnerTag } from '../request-notes.ts'
 import type { Definitions } from '../syntax/definition-tree.ts'
 import { parseBlock } from '../syntax/do-blocks.ts'
 import type { Block, Step } from '../syntax/do-blocks.ts'
@@ -56,8 +57,11 @@ function* runInto(running: Running, tree: Tree, name: string, frame: Frame): Exe
   const plan = yield* planStatement(running, tree as DataStatement, undefined)
   const types = (plan.query.columns ?? []).map(({ type }) => type)
   const variable = variableFor(frame, name, types)
-  const [row = [], another] = (yield* runPlan(running, plan, [])).rows
-  if (another !== undefined) raise('P0003', 'query returned more than one row')
+  noteInnerTag(running, `${plan.command} 0`)
+  const { rows } = yield* runPlan(running, plan, [])
+  if (rows.length > 1) raise('P0003', 'query returned more than one row')
+  noteInnerTag(running, `${plan.command} ${rows.length}`)
+  const [row = []] = rows
   variable.value = fieldsOf(variable.type)
     ? packed(types.map((_, at) => row[at] ?? null))
     : (row[0] ?? null)

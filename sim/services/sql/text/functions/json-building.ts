@@ -68,11 +68,16 @@ const builders = (gives: 'json' | 'jsonb'): Functions => {
   }
 }
 
-const ofRow: Generic = (type = 'unknown') =>
-  fieldsOf(type) && stable([type], 'json', (context, row: Datum) => jsonOf(type, row, context))
+const inJson = (type: Type): Overload =>
+  stable([type], 'json', (context, value: Datum) => jsonOf(type, value, context))
+
+const ofRow: Generic = (type = 'unknown') => fieldsOf(type) && inJson(type)
+
+const ofArray: Generic = (type = 'unknown') => elementOf(type) && inJson(type)
 
 export const JSON_BUILDERS: Functions = {
   ...builders('json'),
   ...builders('jsonb'),
   row_to_json: [ofRow],
+  array_to_json: [ofArray],
 }

@@ -114,6 +114,14 @@ describe('a temporary function', () => {
     expect([reply(), a(end), reply(), b('SELECT 1')]).toEqual(['waits', end, result, '1'])
   })
 
+  it('is summarized by the rows that it has inserted', () => {
+    const { a, answered } = smallPostgres(SHOP)
+    const text = `${CREATE}; SELECT detail FROM pg_temp.f(); DROP FUNCTION pg_temp.f()`
+    a(text)
+    a(text)
+    expect(answered().map(({ summary }) => summary)).toEqual(['INSERT 0 1', 'INSERT 0 0'])
+  })
+
   it('is gone after a rollback, and ends the run at a commit', () => {
     const { a } = smallPostgres(SHOP)
     expect(a(`BEGIN; ${CREATE}; ROLLBACK; DROP FUNCTION pg_temp.f()`)).toBe('42883')

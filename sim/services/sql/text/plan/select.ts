@@ -35,7 +35,9 @@ const withSetsInFrom = (
 ): readonly [readonly Output[], readonly RowSource[]] => {
   const sources: RowSource[] = []
   const changed = outputs.map((output) => {
-    const { name, val } = output.ResTarget
+    const { name, val: written } = output.ResTarget
+    const cast = 'TypeCast' in written ? written.TypeCast : undefined
+    const val = cast?.arg ?? written
     if (!('FuncCall' in val) || !SET_FUNCTIONS.has(calledName(val.FuncCall))) return output
     if (sources.length > 0) unmodelled('several functions that return sets in one list')
     const source = functionSource(scope, {
@@ -47,7 +49,8 @@ const withSetsInFrom = (
       unmodelled(`${calledName(val.FuncCall)}() with several columns in a list`)
     sources.push(source)
     scope.qualifiedOnly.push(column)
-    return { ResTarget: { name: name ?? calledName(val.FuncCall), val: termFor(column) } }
+    const term = cast ? { TypeCast: { ...cast, arg: termFor(column) } } : termFor(column)
+    return { ResTarget: { name: name ?? calledName(val.FuncCall), val: term } }
   })
   return [changed, sources]
 }

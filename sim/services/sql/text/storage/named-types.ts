@@ -78,6 +78,8 @@ export const typeNamed = (
   }
 }
 
-/** Whether a column has this enum, or an array of it. */
-export const hasType = ({ type }: SizedType, { id }: Named): boolean =>
-  type.startsWith('enum ') && enumOf(elementOf(type) ?? type).id === id
+/** Whether a column has this enum or the type of this extension, or an array of it. */
+export const hasType = ({ type }: SizedType, { kind, id, name }: Named): boolean =>
+  kind === 'extension'
+    ? EXTENSION_TYPE_NAMES.some((each) => each === name && each === (elementOf(type) ?? type))
+    : type.startsWith('enum ') && enumOf(elementOf(type) ?? type).id === id

@@ -15,7 +15,7 @@ const objects = q`{[${oneOf(object, '{}')}, ${among('{"id": null, "doc": "x"} | 
 const rowsAsValues = sessions(
   SETUP,
   q`SELECT ${among('to_json | to_jsonb | row_to_json | json_build_array')}(${row}) ${JOINED}`,
-  q`SELECT u.id, ${json}_agg(${row} ORDER BY p.id)${maybe(' FILTER (WHERE p.id IS NOT NULL)')}, count(${row}) ${JOINED} GROUP BY u.id`,
+  q`SELECT u.id, ${json}_agg(${row} ORDER BY p.id)${maybe(' FILTER (WHERE p.id IS NOT NULL)')}, count(${row}), array_to_json(array_agg(p.id ORDER BY p.id)) ${JOINED} GROUP BY u.id`,
   q`SELECT ${among('u.id | u.n')}, ${among('to_json(u) | (SELECT to_json(u)) | (u).at')} FROM u GROUP BY 1`,
   q`SELECT id, (SELECT coalesce(json_agg(agg), '[]') FROM (SELECT id, tags FROM p WHERE p.owner = u.id ORDER BY id) AS agg) AS posts,
     (SELECT to_json(obj) FROM (SELECT ${among('* | id AS "a""b"')} FROM p WHERE p.owner = u.id ORDER BY id LIMIT 1) AS obj) FROM u`,

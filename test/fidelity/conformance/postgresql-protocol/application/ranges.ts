@@ -72,7 +72,7 @@ export const rangeSubjects = {
     q`SELECT ${among('date | timestamp | timestamptz').chain((type) => q`({${moment}}::${oneOf(type)}, {${moment}}::${oneOf(type)})`)} OVERLAPS ({${moment}}, {${moment}}), ${hours} OVERLAPS ${hours}`,
     q`SELECT d, d::date FROM generate_series(${start}, ${oneOf(typed, q`{${moment}}`)}, ${length}${maybe('::interval')}) d`,
     oneOf(
-      q`SELECT generate_series({${moment}}, {${moment}}, ${length}::interval)`,
+      q`SELECT generate_series({${moment}}, {${moment}}, ${length}::interval)${maybe('::date')}`,
       q`SET TIME ZONE ${among("'UTC' | 'Europe/Berlin'")}`,
     ),
   ),
