@@ -14,6 +14,7 @@ describe('a trigger that sets the time of a change', () => {
   it.each([
     ['1 2', touch(BUMP) + TRIGGER],
     ['1 2', touch(`BEGIN new."At" := timezone('utc'::text, now()); RETURN new; END;`) + TRIGGER],
+    ['1 2', (touch(BUMP) + TRIGGER).replaceAll('touch()', 'auth.touch()')],
     ['1 2', touch('BEGIN RETURN NEW; END') + TRIGGER + touch(BUMP)],
     ['1 2', `${touch(BUMP) + TRIGGER} ALTER FUNCTION touch() SET search_path = ''`],
     [

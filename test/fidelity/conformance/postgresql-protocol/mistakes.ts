@@ -25,8 +25,8 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     fault: 'a partial index has all rows',
-    file: `${TEXT}/plan/target.ts`,
-    find: 'condition(running, columns) === 1',
+    file: `${TEXT}/plan/row-functions.ts`,
+    find: 'condition(running, row) === 1',
     replace: 'true',
   },
   {

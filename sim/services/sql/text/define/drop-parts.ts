@@ -75,6 +75,7 @@ const usersOf = (
         drop: () => dropColumn(running, tableAt(running, id), { name, behavior: 'DROP_CASCADE' }),
       })),
     ...triggers
+      .filter(({ isUncertain }) => !isUncertain)
       .filter((each) => each.columns?.includes(column) === true || isIn(each.when))
       .map(({ name }) => ({
         text: `trigger ${name} on ${owner}`,

@@ -15,9 +15,9 @@ const TYPES =
 const FAMILIES =
   /^(?:array|jsonb?|regexp|pg|to|ts|uuid|gen|generate|string|make|date|num|inet|range|txid|current|row|bit|bool|pgp|enum|quote)_|_(?:length|part|tsquery)$/
 const FUNCTIONS =
-  setOf(`age ascii btrim cardinality chr concat concat_ws crypt daterange decode digest encode exp format hmac initcap
-int4range int8range isempty isfinite left ln log lpad ltrim numrange overlay point position power repeat replace reverse right rpad rtrim
-setweight sha256 sha512 sign similarity sqrt starts_with strpos substr substring translate trunc tsrange tstzrange unnest uuidv4 uuidv7`)
+  setOf(`age ascii btrim cardinality chr concat concat_ws crypt decode digest encode exp format hmac initcap
+isfinite left ln log lpad ltrim overlay point position power repeat replace reverse right rpad rtrim
+setweight sha256 sha512 sign similarity sqrt starts_with strpos substr substring translate trunc unnest uuidv4 uuidv7`)
 
 /** These have no types, and no functions beyond those above. */
 const PLAIN_EXTENSIONS = setOf('uuid-ossp pgcrypto pg_trgm btree_gin btree_gist citext')

@@ -13,7 +13,7 @@ import type { Alteration, CreateTrigger, Definitions } from '../syntax/definitio
 import { BEFORE, TRIGGER_EVENTS } from '../syntax/triggers.ts'
 import { inOrder } from './constraints.ts'
 import { beginDefining, change, create, lockedTable, withChanged, without } from './entries.ts'
-import { columnOf, nameFrom, namesOf, newName, partsOf, reportMissing } from './names.ts'
+import { columnOf, inSchema, nameFrom, namesOf, newName, partsOf, reportMissing } from './names.ts'
 import { givenIn } from './sequences.ts'
 
 export const changeTriggers = (
@@ -32,7 +32,12 @@ export function* createFunction(
   const [source = raise('42P13', 'no function body specified')] = namesOf(
     givenIn(options).get('as')?.List?.items,
   )
-  const named = newName(running, 'function', { schemaname, relname: functionEntryName(name) })
+  const relname = functionEntryName(name)
+  // Hosted databases have schemas that no migration creates.
+  const named =
+    schemaname !== undefined && running.backend.loading
+      ? inSchema('function', schemaname, relname)
+      : newName(running, 'function', { schemaname, relname })
   const entry: TriggerFunction = { ...named, name, source }
   const before = entryOf(running, entry.id)
   if (before === undefined) yield* create(running, entry)

@@ -92,15 +92,17 @@ export const planIndex = (
       typed(planIn(scope, 'index expressions', term)),
     ),
   }))
-  const tests = index.operators?.map((operator, at) => {
-    const { compute } = parts?.[at] as NonNullable<typeof parts>[number]
-    const holds = planOperator(planner, operator, compute.type)
-    return (running: Running, rows: readonly Columns[]): boolean =>
-      holds(
-        running,
-        rows.map((row) => compute(running, row)),
-      )
-  })
+  const { operators } = index
+  const tests =
+    operators &&
+    parts?.map(({ compute }, at) => {
+      const holds = planOperator(planner, operators[at] as string, compute.type)
+      return (running: Running, rows: readonly Columns[]): boolean =>
+        holds(
+          running,
+          rows.map((row) => compute(running, row)),
+        )
+    })
   return (running) => ({
     ...index,
     excludes: tests && ((...rows) => tests.every((test) => test(running, rows))),
