@@ -3,6 +3,7 @@
 import type { Node, Program } from '@babel/types'
 import { readCode } from '../../files/read-text.ts'
 import { isOfType, nameIn, nodesIn, parseSource, withoutTypes } from '../../files/syntax-tree.ts'
+import { withOriginalRuntime } from '../node/loader/prisma-runtime.ts'
 
 /** An import of a module that is named by a string, in any module system. */
 export interface SourceImport {
@@ -76,7 +77,9 @@ export const importsIn = (file: string): readonly SourceImport[] => {
   const source = readCode(file)
   const known = read.get(file)
   if (known?.source === source) return known.imports
-  const imports = nodesIn(treeWithImports(source, file)).flatMap(importAt)
+  const imports = nodesIn(treeWithImports(source, file))
+    .flatMap(importAt)
+    .map(({ id, kind }) => ({ id: withOriginalRuntime(id, file), kind }))
   read.set(file, { source, imports })
   return imports
 }

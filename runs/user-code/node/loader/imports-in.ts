@@ -2,6 +2,7 @@
 
 import type { Node, Program } from '@babel/types'
 import { childrenOf, isOfType, nameIn, nodesIn, parseFile } from '../../../files/syntax-tree.ts'
+import { withOriginalRuntime } from './prisma-runtime.ts'
 
 /** One import, re-export or call of `require`. */
 export interface Import {
@@ -85,7 +86,12 @@ const known = new WeakMap<Program, readonly Import[]>()
 export const importsIn = (file: string): readonly Import[] => {
   const tree = treeOf(file)
   if (tree === undefined) return []
-  const imports = known.get(tree) ?? findImports(tree, /tsx?$/i.test(file))
+  const imports =
+    known.get(tree) ??
+    findImports(tree, /tsx?$/i.test(file)).map((one) => ({
+      ...one,
+      id: withOriginalRuntime(one.id, file),
+    }))
   known.set(tree, imports)
   return imports
 }

@@ -25,7 +25,7 @@ import type { KeptImport, KeptModules } from './kept-modules.ts'
 import { ModuleFiles } from './module-files.ts'
 import type { ModuleFile } from './module-files.ts'
 import type { PackageSurvey } from './package-survey.ts'
-import { originalRuntime } from './prisma-runtime.ts'
+import { withOriginalRuntime } from './prisma-runtime.ts'
 import { isPath, packageOf } from './resolve-import.ts'
 import { awaitErrors } from './top-level-await.ts'
 import { secretsOf } from '../secrets.ts'
@@ -440,11 +440,12 @@ export class Modules {
             )
       return isImport ? this.namespaceOf(target, found, loaded) : found.exports
     }
-    const require = (id: string): unknown => {
+    const require = (written: string): unknown => {
+      const id = withOriginalRuntime(written, from)
       try {
         const { evaluations } = loaded
         if (evaluations !== undefined) evaluations.importing = { id, from }
-        const exports = exportsOf(originalRuntime(id, from) ?? id)
+        const exports = exportsOf(id)
         const waits = evaluations?.endOf(exports, module) !== undefined
         if (waits && !isImport && file.compiled?.isAsync !== true) throw new Error(NEEDS_IMPORT)
         return exports

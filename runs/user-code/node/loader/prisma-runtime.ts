@@ -24,12 +24,12 @@ export const withPrismaEngine = (file: string, text: string): string =>
 const COPIED_RUNTIME = /^\.\/(runtime\/(?:library|client))(?:\.js)?$/
 
 /**
- * The specifier of the original, for an import of the runtime that `prisma generate` has copied to an `output`. The copy has no engine beside it, and would count as the
- * user's own code.
+ * The specifier that an import stands for. `prisma generate` copies its runtime to an `output`; that copy has no engine beside it, and
+ * would be read as the user's own code, so the original takes its place.
  */
-export const originalRuntime = (id: string, from: string): string | undefined => {
+export const withOriginalRuntime = (id: string, from: string): string => {
   const [, runtime] = COPIED_RUNTIME.exec(id) ?? []
-  if (runtime === undefined || !existsSync(join(dirname(from), 'schema.prisma'))) return undefined
+  if (runtime === undefined || !existsSync(join(dirname(from), 'schema.prisma'))) return id
   const original = `@prisma/client/${runtime}.js`
-  return findImport(original, from, false) === undefined ? undefined : original
+  return findImport(original, from, false) === undefined ? id : original
 }

@@ -1,27 +1,52 @@
 /** The code with which `setup` and `invariant` reach the data of a job. It connects only when it is called, so jobs do not notice it. */
 
 import { dirname } from 'node:path'
+import { importsOf } from '../../../../user-code/load/imports.ts'
 import { DATABASE_URL } from '../../../../user-code/real/backends/postgres/postgres-templates.ts'
 import { installedLibraries } from '../draft/client-libraries.ts'
 import type { Target } from '../draft/draft.ts'
 import type { ModuleBuilder } from '../draft/module-builder.ts'
 import { installedVersion } from '../installed.ts'
+import { bindingsOf, ownFileOf } from '../source/declarations.ts'
+import type { ExportRef } from '../source/declarations.ts'
 import { objectLiteral, stringLiteral } from '../text.ts'
 import { SUPPLY } from './column-values.ts'
 import type { UsedKey } from './used-data.ts'
 
+/** The generated client that the job's code imports. With its native engine, a project has no other driver. */
+const prismaClientOf = ({ file }: Target): ExportRef | undefined => {
+  for (const one of importsOf(file).files) {
+    const found = bindingsOf(one).imports.get('PrismaClient')
+    if (found !== undefined) return { ...found, from: ownFileOf(found.from, one) ?? found.from }
+  }
+  return undefined
+}
+
+/** The expressions that open a connection as `own`, and that get the rows for `text` from it. */
+const queryParts = (to: ModuleBuilder): readonly [opened: string, rows: string] | undefined => {
+  const from = ['pg', 'postgres'].find((name) => installedVersion(name, dirname(to.target.module)))
+  if (from === undefined) {
+    const prisma = prismaClientOf(to.target)
+    return (
+      prisma && [
+        `new ${to.import(prisma)}({ datasourceUrl: ${DATABASE_URL} })`,
+        'own.$queryRawUnsafe«<any[]>»(text).finally(() => own.$disconnect())',
+      ]
+    )
+  }
+  const library = to.import({ from, name: 'default' }, from)
+  return from === 'pg'
+    ? [
+        `new ${library}.Pool({ connectionString: ${DATABASE_URL} })`,
+        '(await own.query(text).finally(() => own.end())).rows',
+      ]
+    : [`${library}(${DATABASE_URL})`, 'own.unsafe(text).finally(() => own.end())']
+}
+
 /** The function `query`, with the driver that the project has. */
 export const queryLines = (to: ModuleBuilder): readonly string[] => {
-  const from = ['pg', 'postgres'].find((name) => installedVersion(name, dirname(to.target.module)))
-  if (from === undefined) return ['// TODO: define query(text) with your client of PostgreSQL.']
-  const library = to.import({ from, name: 'default' }, from)
-  const [opened, rows] =
-    from === 'pg'
-      ? [
-          `new ${library}.Pool({ connectionString: ${DATABASE_URL} })`,
-          '(await own.query(text).finally(() => own.end())).rows',
-        ]
-      : [`${library}(${DATABASE_URL})`, 'own.unsafe(text).finally(() => own.end())']
+  const [opened, rows] = queryParts(to) ?? []
+  if (opened === undefined) return ['// TODO: define query(text) with your client of PostgreSQL.']
   return [
     'export const query = async (text«: string») => {',
     `  const own = ${opened}`,
