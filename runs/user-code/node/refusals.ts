@@ -30,6 +30,8 @@ const importBehind = (program: ModuleFile, path: string): FailedImport | undefin
 export class Refusals {
   /** The imports of the packages that were refused so far, by specifier. */
   imports = new Map<string, FailedImport>()
+  /** The message for the package that was refused last. */
+  last: string | undefined
   private readonly realm: RefusingRealm
 
   constructor(realm: RefusingRealm) {
@@ -58,8 +60,9 @@ export class Refusals {
   /** Refuses the package with this file. `problem` completes "the package x …". */
   package(file: string, problem: string, effect = 'package'): never {
     const advice = mockAdvice(this.noteImportOf(file), this.realm.modules.program)
+    this.last = `the package ${packageWith(file)} ${problem}${advice}`
     try {
-      return endRun(effect, `the package ${packageWith(file)} ${problem}${advice}`)
+      return endRun(effect, this.last)
     } catch (error) {
       packageRefusals.add(error as object)
       throw error

@@ -15,7 +15,10 @@ export const searchModule = (target: Target): WrittenModule => {
     for (;;) {
       const known = refusals.imports.size
       const written = target.isJob ? writeJobModule(target) : writeModule(target)
-      if (refusals.imports.size === known) return written
+      if (refusals.imports.size > known) continue
+      // No line of the module is to blame for a package.
+      const isOfPackage = refusals.last !== undefined && written.problem?.includes(refusals.last)
+      return isOfPackage && !target.isJob ? { ...written, toChange: [] } : written
     }
   } finally {
     refusals.imports.clear()

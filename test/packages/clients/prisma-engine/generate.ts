@@ -27,6 +27,7 @@ export const generatedProject = (top: string, prisma: string, schema: string): s
   const env = {
     ...process.env,
     CHECKPOINT_DISABLE: '1',
+    PRISMA_QUERY_ENGINE_BINARY: process.execPath,
     PRISMA_QUERY_ENGINE_LIBRARY: process.execPath,
     PRISMA_SCHEMA_ENGINE_BINARY: process.execPath,
   }

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { importsOf } from '../../../../runs/user-code/load/imports.ts'
 import { runJobs } from '../../../support/helpers/jobs-in-a-process.ts'
 import { newModule } from '../../../support/helpers/new-module.ts'
 import { simulate } from '../../../support/helpers/program.ts'
@@ -19,6 +20,11 @@ generator usual {
 generator copied {
   provider = "prisma-client-js"
   output   = "./copied"
+}
+generator binary {
+  provider   = "prisma-client-js"
+  output     = "./binary"
+  engineType = "binary"
 }
 datasource db {
   provider = "postgresql"
@@ -194,18 +200,31 @@ export const acquire = async () => {
     expect(simulate(file, 20_000, [crash], TABLES).lines).toEqual(['ok', 'P1017', 'P1001', 'ok'])
   })
 
-  it.each(['@prisma/client', './copied/index.js', ...(hasEsm ? ['./esm/client.js'] : [])])(
-    'sends each request of the client %s for its own job',
-    (client) => {
-      expect(
-        runJobs(fileWith(`jobs-${client.length}${client[2]}.sim.mjs`, lockOn(client))),
-      ).toMatchObject({
-        writers: ['client-1', 'client-2', 'client-3'],
-        verdicts: { 'exclusion/effect': 'held' },
-        areOwn: Array.from({ length: 6 }, () => true),
-      })
-    },
-  )
+  it.each([
+    '@prisma/client',
+    './copied/index.js',
+    hasEsm ? './esm/client.js' : './binary/index.js',
+  ])('sends each request of the client %s for its own job', (client) => {
+    expect(
+      runJobs(fileWith(`jobs-${client.length}${client[2]}.sim.mjs`, lockOn(client))),
+    ).toMatchObject({
+      writers: ['client-1', 'client-2', 'client-3'],
+      verdicts: { 'exclusion/effect': 'held' },
+      areOwn: Array.from({ length: 6 }, () => true),
+    })
+  })
+
+  it('is the driver for the data of a job, also as the base of a class', async () => {
+    const job = `import { PrismaClient } from './copied/index.js'
+export class Service extends PrismaClient {}
+const prisma = new Service()
+export const count = async () => prisma.$executeRaw\`UPDATE counter SET n = \${1}\``
+    fileWith('migrations/1_a/migration.sql', 'CREATE TABLE counter (n int NOT NULL)')
+    const made = await newModule({ what: `${fileWith('job.ts', job)}#count`, isJob: true })
+    expect(made.problem).toBeUndefined()
+    expect(made.text).toContain('own.$queryRawUnsafe')
+    expect(importsOf(join(folder, 'job.ts')).files.join()).not.toContain('runtime')
+  })
 
   it('is passed to a lock without an adapter', async () => {
     const lock = `import type { PrismaClient } from '@prisma/client'
@@ -238,7 +257,9 @@ export const withLock = (work: () => Promise<void>) =>
   const onRedis = await newModule({ what: join(folder, 'cache.ts') })
   expect(onRedis.problem).toBeUndefined()
   expect(onRedis.text).toContain("'@prisma/client': 'stub'")
-  expect((await newModule({ what: join(folder, 'rows.ts') })).problem).toContain(
+  const onRows = await newModule({ what: join(folder, 'rows.ts') })
+  expect(onRows.toChange).toEqual([])
+  expect(onRows.problem).toContain(
     'the package @prisma/client needs its native engine, which cannot run in a simulated process. locksim replaces it only for PostgreSQL, and the schema has "mysql"',
   )
 })

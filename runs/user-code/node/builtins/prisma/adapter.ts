@@ -21,7 +21,7 @@ const EXTERNAL_ERROR = 'P2036'
  */
 export const ownTask = (): Promise<void> => new Promise((resolve) => outside.setImmediate(resolve))
 
-const isBefore = (version: string, other: string): boolean =>
+export const isBefore = (version: string, other: string): boolean =>
   version.localeCompare(other, 'en', { numeric: true }) < 0
 
 export class Adapter {

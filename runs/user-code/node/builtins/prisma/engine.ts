@@ -1,7 +1,7 @@
 /** Takes the place of the native engine of Prisma 5 and 6: the same engine as WebAssembly, on a driver like the native one. */
 
 import { currentProcess, host } from '../environment.ts'
-import { Adapter, ownTask } from './adapter.ts'
+import { Adapter, isBefore, ownTask } from './adapter.ts'
 import { datasourceAt } from './datasource.ts'
 import { EngineError } from './errors.ts'
 import { engineIn } from './wasm-engine.ts'
@@ -49,11 +49,13 @@ const engineFor = ({ activeProvider, clientVersion }: ClientConfig, runtime: str
     )
   if (activeProvider !== 'postgresql')
     refuse(`locksim replaces it only for PostgreSQL, and the schema has "${activeProvider}"`)
+  if (isBefore(clientVersion, '5.11'))
+    refuse(
+      `locksim replaces it from Prisma 5.11 on, and this is ${clientVersion}; run \`npm install prisma@5.22 @prisma/client@5.22 && npx prisma generate\``,
+    )
   return (
     engineIn(host.builtin('path').dirname(runtime)) ??
-    refuse(
-      `Prisma ${clientVersion} has no engine in WebAssembly; run \`npm install prisma@5.22 @prisma/client@5.22 && npx prisma generate\``,
-    )
+    refuse('Its engine in WebAssembly is missing from the folder `runtime`; install it again')
   )
 }
 
