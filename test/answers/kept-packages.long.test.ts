@@ -149,6 +149,27 @@ globalThis.polyfill = () => key + process.env.JOB + require('process').env.JOB`,
   })
 })
 
+describe('an application of NestJS', () => {
+  it('keeps its packages, although their loggers have static fields', () => {
+    const { folder } = commandIn({
+      'app.sim.cjs': `const { Logger, Module } = require('@nestjs/common')
+const { NestFactory } = require('@nestjs/core')
+const redis = new (require('ioredis'))()
+class App {}
+Module({})(App)
+exports.job = async () => {
+  const app = await NestFactory.createApplicationContext(App)
+  new Logger('job', { timestamp: true }).log(await redis.incr('count'))
+  app.useLogger(false)
+}
+exports.invariant = async () => void (await redis.get('count'))`,
+    })
+    const { lock } = loadRealLock('app', join(folder, 'app.sim.cjs'))
+    expect(lock.largePackages?.names).toContain('@nestjs/core')
+    expect(twoRuns(lock)).not.toThrow()
+  })
+})
+
 describe('each process evaluates a package', () => {
   const TAKES = `() => kit.take(redis).then(${INCR})`
   it.each<[string, ...Parameters<typeof project>]>([

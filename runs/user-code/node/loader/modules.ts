@@ -22,6 +22,7 @@ import { Mocks } from './mocks.ts'
 import { ProjectView, shownPathOf, shownUrl } from './project-view.ts'
 import { mayPoolRandomness } from './kept-modules.ts'
 import type { KeptImport, KeptModules } from './kept-modules.ts'
+import { separateStatics } from './kept-statics.ts'
 import { ModuleFiles } from './module-files.ts'
 import type { ModuleFile } from './module-files.ts'
 import type { PackageSurvey } from './package-survey.ts'
@@ -322,6 +323,8 @@ export class Modules {
     }
     if (loaded.kind !== 'own' && this.isStateful(file, module, loaded))
       this.separate(file, module, loaded)
+    if (loaded.kind === 'kept')
+      separateStatics(file, module.exports, () => this.environment.memory())
     module.loaded = true
     this.environment.evaluated(file.path, module)
     return module
