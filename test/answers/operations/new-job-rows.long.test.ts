@@ -64,8 +64,9 @@ describe('the rows of new --job', () => {
     const { problem } = await newJob(
       'CREATE TABLE stays (id int PRIMARY KEY, code text NOT NULL UNIQUE)',
       'id: number, code: string',
-      `const [other] = await rows('SELECT * FROM stays WHERE code = $1', code); ${FINDS}
-       if (one.id === other.id) throw new Error('the same')`,
+      `${FINDS} const [other] = await rows('SELECT * FROM stays WHERE code = $1', code)
+       if (one.id === other.id) throw new Error('the same')
+       await rows('UPDATE stays SET code = code')`,
     )
     expect(problem).toBeUndefined()
   })

@@ -117,13 +117,16 @@ function* variantsOf(
     wanted: request,
     rows: exampleRows(trial.schema, request),
   })
-  for (const wish of wishesOf(trial, wanted.wishes))
+  const wishes = wishesOf(trial, draft.rows)
+  for (const wish of wishes)
     yield [withRows({ ...wanted, wishes: withWish(wanted.wishes, wish) }), 0]
   for (const seeds of keySeedsFor(bench.target, trial)) yield [seeded(seeds), 1]
   yield [{ ...draft, variables: serviceVariablesOf(bench.target) }, 1]
   if (trial.problem === undefined && trial.serverErrors.length === 0) return
   yield [withRows({ ...wanted, isRich: true }), 1]
-  yield [withRows({ ...wanted, areApart: true }), 1]
+  // A lookup may have found a row only because its made-up value is the job's.
+  const ofRows = wishes.filter(({ table }) => draft.rows.some((row) => row.table === table))
+  yield [withRows({ ...wanted, wishes: ofRows.reduce(withWish, wanted.wishes), areApart: true }), 1]
   const values = questions.filter(([question]) => question.startsWith('value '))
   // One statement may take several ids.
   for (const reading of [1, 2]) {

@@ -30,14 +30,17 @@ const wantedOf = (pairs: readonly (readonly [column: string, value: string])[]):
   return wanted
 }
 
-const comparedIn = (queries: readonly SqlQuery[]): Wanted =>
+const comparedIn = (
+  queries: readonly SqlQuery[],
+  isLeftOut: (query: SqlQuery, value: string) => boolean,
+): Wanted =>
   wantedOf(
     queries.flatMap((query) => {
       const [condition = ''] = /\bwhere\b.*/is.exec(query.statement) ?? []
       return [...condition.matchAll(COMPARISON)].flatMap(([, name = '', place, literal]) => {
         const bound = boundValues(query)[Number(place) - 1]
         const value = typeof bound === 'string' ? quoted(bound) : literal
-        return value === undefined ? [] : [[name, value] as const]
+        return value === undefined || isLeftOut(query, value) ? [] : [[name, value] as const]
       })
     }),
   )
@@ -61,14 +64,25 @@ const missedParents = ({ requests, schema }: JobTrial): readonly Wish[] =>
  * The most likely first: a job that gives up has missed the row that it looked for last. Tables into which it inserts stay empty,
  * so that their rows can be counted.
  */
-export const wishesOf = (trial: JobTrial, granted: readonly Wish[]): readonly Wish[] => {
+export const wishesOf = (
+  trial: JobTrial,
+  rows: readonly { readonly sql: string }[],
+): readonly Wish[] => {
   const bodies: unknown[] = trial.requests.map(({ sent }) => sent?.body)
-  // The values in a statement that has found a made-up row may come from that row.
-  const hasMissed = (query: SqlQuery): boolean =>
-    (sqlReplyOf(trial.requests[bodies.indexOf(query)]?.answered).answers ?? []).every(
-      (answer) => answer.type !== 'complete' || answer.tag.endsWith(' 0'),
+  const answers = trial.requests.map(({ answered }) => sqlReplyOf(answered).answers ?? [])
+  // A default, such as a random id, that the job has read and with which it finds a row again.
+  const isDefault = (query: SqlQuery, value: string): boolean => {
+    const at = bodies.indexOf(query)
+    const cells = answers
+      .slice(0, at)
+      .flat()
+      .flatMap((one) => (one.type === 'row' ? one.cells : []))
+    return (
+      cells.some((cell) => cell !== null && quoted(cell) === value) &&
+      rows.every(({ sql }) => !sql.includes(value)) &&
+      answers[at]?.some((one) => one.type === 'complete' && !one.tag.endsWith(' 0')) === true
     )
-  const isNew = (id: string): boolean => granted.every(({ table }) => table !== id)
+  }
   const read = usedTables(trial)
     .filter(({ isInserted }) => !isInserted)
     .toSorted(
@@ -78,7 +92,7 @@ export const wishesOf = (trial: JobTrial, granted: readonly Wish[]): readonly Wi
     ...missedParents(trial),
     ...read.map(({ table, queries }) => ({
       table: table.id,
-      wanted: comparedIn(isNew(table.id) ? queries : queries.filter(hasMissed)),
+      wanted: comparedIn(queries, isDefault),
     })),
   ]
 }

@@ -63,7 +63,7 @@ const suggestionsFor = (bench: Workbench, { draft, trial: plain }: TriedJob) => 
   const { target } = bench
   const probes = dataKeysIn(plain).map((key) => keyCall(target, key, 'type'))
   const trial = probes.length === 0 ? plain : runJob(bench, { ...draft, probes }).trial
-  const wishes = wishesOf(trial, draft.wanted.wishes).reduce(withWish, draft.wanted.wishes)
+  const wishes = wishesOf(trial, draft.rows).reduce(withWish, draft.wanted.wishes)
   const rows = exampleRows(trial.schema, { ...draft.wanted, wishes }).filter(
     ({ table, refusal }) => refusal === undefined && draft.rows.every((one) => one.table !== table),
   )
