@@ -47,7 +47,10 @@ export class Application {
     const { loader, module, process } = this
     theRealm().modules.awaiting.add(module)
     const failure = await process
-      .call(() => void (loader.load(module), loaded()))
+      .call(() => {
+        loader.load(module)
+        loaded()
+      })
       .catch((error: unknown) => error)
     await process.settle()
     return failure

@@ -23,7 +23,7 @@ export interface DumpTask {
   readonly source?: DumpSource
 }
 
-export interface MadeDump {
+interface MadeDump {
   /** Its absolute path. */
   readonly file: string
   readonly text: string

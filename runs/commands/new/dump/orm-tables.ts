@@ -121,7 +121,7 @@ const kindInDrizzle = (value: object): unknown =>
 const ofDrizzle = async (application: Application) => {
   const { process, database, module } = application
   const exported = await process.call(() => application.exported())
-  const [definitions = [], dialects = []] = await process.call(() => [
+  const [definitions, dialects] = await process.call(() => [
     exported.filter((value) =>
       ['PgTable', 'PgEnum', 'PgSchema', 'PgSequence'].includes(kindInDrizzle(value) as string),
     ),
@@ -138,7 +138,7 @@ const ofDrizzle = async (application: Application) => {
     ?.casing?.convert
   const [before = {}, after = {}] = await process.call(() => {
     const casing = { a_b: 'snake_case', aB: 'camelCase' }[convert?.('a b') ?? '']
-    return [{}, { ...definitions }].map((exports) =>
+    return [{}, Object.fromEntries(definitions.entries())].map((exports) =>
       kit.generateDrizzleJson(exports, undefined, undefined, casing),
     )
   })

@@ -5,6 +5,7 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { statementsIn } from '#migrations'
 import { InputError } from '../../../engine/plan/errors.ts'
+import { upwards } from '../../../user-code/node/loader/project-view.ts'
 import { findImport } from '../../../user-code/node/loader/resolve-import.ts'
 import { PACKAGE_MANAGERS } from '../workflow-template.ts'
 
@@ -32,18 +33,16 @@ const CONTRIB = (
 /** Extensions that have a package of their own. */
 const PACKAGED: Readonly<Record<string, string>> = { vector: `${PGLITE}-pgvector` }
 
-/** The command of the package manager whose lock file is nearest. */
-const addCommandIn = (folder: string): string => {
-  const [, manager] =
-    Object.entries(PACKAGE_MANAGERS).find(([lockFile]) => existsSync(join(folder, lockFile))) ?? []
-  if (manager !== undefined) return manager.add
-  return dirname(folder) === folder
-    ? PACKAGE_MANAGERS['package-lock.json'].add
-    : addCommandIn(dirname(folder))
+/** With the package manager whose lock file is nearest. */
+export const installCommand = (module: string, packages: readonly string[]): string => {
+  const [manager = PACKAGE_MANAGERS['package-lock.json']] = upwards(dirname(module)).flatMap(
+    (folder) =>
+      Object.entries(PACKAGE_MANAGERS).flatMap(([lockFile, one]) =>
+        existsSync(join(folder, lockFile)) ? one : [],
+      ),
+  )
+  return [manager.add, ...packages].join(' ')
 }
-
-export const installCommand = (module: string, packages: readonly string[]): string =>
-  [addCommandIn(dirname(module)), ...packages].join(' ')
 
 /** The command that installs PGlite; undefined if the module can import it. */
 export const missingPglite = (module: string): string | undefined =>

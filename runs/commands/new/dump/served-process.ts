@@ -3,6 +3,7 @@
  * address its configuration has, the realm has no real socket, and starts no program.
  */
 
+import { MIGRATED_AT_MS } from '#migrations'
 import { randomChoice } from '#sim'
 import { EPOCH_MS } from '../../../user-code/node/node-process.ts'
 import type { Task } from '../../../user-code/node/node-process.ts'
@@ -15,8 +16,7 @@ import { withoutTraps, withTraps } from '../../../user-code/traps/traps.ts'
 import type { Database } from './pglite.ts'
 import { pgliteSocket } from './pglite-socket.ts'
 
-/** Migrations ran a day before the run. */
-export const MIGRATED_MS = EPOCH_MS - 86_400_000
+export const MIGRATED_MS = EPOCH_MS + MIGRATED_AT_MS
 
 /** Virtual time, in which queries take none. */
 const PATIENCE_MS = 60_000

@@ -8,7 +8,7 @@ import type { JobTrial } from './job-trial.ts'
 import { tablesOf } from './schema.ts'
 import type { Table } from './schema.ts'
 
-export interface UsedTable {
+interface UsedTable {
   readonly table: Table
   readonly isChanged: boolean
   readonly isInserted: boolean

@@ -20,7 +20,7 @@ import { TableLoader } from './table-loader.ts'
 
 export { SqlError } from '../errors.ts'
 export { itemsIn, nameOf, outlineOf } from './outline.ts'
-export { scriptOf, statementsIn } from './script.ts'
+export { MIGRATED_AT_MS, scriptOf, statementsIn } from './script.ts'
 export type { ScriptPart } from './script.ts'
 
 const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`
