@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { importsOf } from '../../../../runs/user-code/load/imports.ts'
+import { loadRealLock } from '../../../../runs/user-code/load/load-real-lock.ts'
 import { runJobs } from '../../../support/helpers/jobs-in-a-process.ts'
 import { newModule } from '../../../support/helpers/new-module.ts'
 import { simulate } from '../../../support/helpers/program.ts'
@@ -40,6 +41,7 @@ model Lock {
   tags  String[]
   doc   Json?
   at    DateTime @default(now())
+  day   DateTime? @db.Date
   big   BigInt?
   price Decimal?
   bytes Bytes?
@@ -52,7 +54,7 @@ const ESM_GENERATOR =
 
 const TABLES = `CREATE TYPE "State" AS ENUM ('new', 'busy');
 CREATE TABLE "Lock" (name text PRIMARY KEY, state "State" NOT NULL, tags text[], doc jsonb, at timestamp(3) NOT NULL,
-  big bigint, price numeric(65, 30), bytes bytea, id uuid NOT NULL);
+  day date, big bigint, price numeric(65, 30), bytes bytea, id uuid NOT NULL);
 CREATE SCHEMA other; CREATE TABLE other."Lock" (name text PRIMARY KEY); INSERT INTO other."Lock" VALUES ('other')`
 
 const START = `import { PrismaClient } from '@prisma/client'
@@ -65,12 +67,12 @@ const codeOf = (promise) => promise.then(() => 'ok', (error) => error.code ?? er
 /** What each expression gives with the native engine, according to Prisma's documentation and source. */
 const BEHAVIOUR: readonly (readonly [name: string, code: string, result: string])[] = [
   [
-    'returns the values that it has written',
-    `const data = { name: 'a', state: 'busy', tags: ['a b', '"'], doc: { a: [1, null] }, at: new Date(1500), big: 2n ** 62n, price: '1.5', bytes: Buffer.from([0, 255]) }
+    'reads what it wrote',
+    `const data = { name: 'a', state: 'busy', tags: ['a b', '"'], doc: { a: [1, null] }, at: new Date(1500), day: new Date('2030-01-02'), big: 2n ** 62n, price: '1.5', bytes: Buffer.from([0, 255]) }
     await prisma.lock.create({ data })
     const { id, ...row } = await prisma.lock.findFirst({ where: { tags: { has: '"' }, at: { lte: data.at }, state: { in: ['busy'] } } })
-    return JSON.stringify({ ...row, big: String(row.big), bytes: [...row.bytes] })`,
-    String.raw`{"name":"a","state":"busy","tags":["a b","\""],"doc":{"a":[1,null]},"at":"1970-01-01T00:00:01.500Z","big":"4611686018427387904","price":"1.5","bytes":[0,255]}`,
+    return JSON.stringify(Object.values({ ...row, big: String(row.big), bytes: [...row.bytes] }))`,
+    String.raw`["a","busy",["a b","\""],{"a":[1,null]},"1970-01-01T00:00:01.500Z","2030-01-02T00:00:00.000Z","4611686018427387904","1.5",[0,255]]`,
   ],
   [
     'names a duplicate key',
@@ -224,6 +226,21 @@ export const count = async () => prisma.$executeRaw\`UPDATE counter SET n = \${1
     expect(made.problem).toBeUndefined()
     expect(made.text).toContain('own.$queryRawUnsafe')
     expect(importsOf(join(folder, 'job.ts')).files.join()).not.toContain('runtime')
+  })
+
+  it('gets no warning about time zones for a lease in a DateTime, which it sends in UTC', () => {
+    const file = fileWith(
+      'lease.sim.mjs',
+      `${START}
+export const acquire = async (name) => {
+  await prisma.lock.deleteMany({ where: { name, at: { lt: new Date() } } })
+  return prisma.lock.create({ data: { name, at: new Date(Date.now() + 30_000) } }).catch(() => undefined)
+}
+export const release = ({ name, id }) => prisma.lock.deleteMany({ where: { name, id } })`,
+    )
+    const observed = JSON.stringify(loadRealLock(file, file))
+    expect(observed).toContain('in the future')
+    expect(observed).not.toContain('time zone')
   })
 
   it('is passed to a lock without an adapter', async () => {

@@ -7,7 +7,7 @@ import type { Reply, Statement } from './connection.ts'
 const { Buffer } = host.global
 
 /** A name such as `Int64` up to Prisma 6.14, and an object since then. */
-type ArgumentType = string | { readonly scalarType: string; readonly arity: string } | null
+type ArgumentType = string | { readonly scalarType: string; readonly dbType?: string } | null
 
 export interface Query {
   readonly sql: string
@@ -16,6 +16,7 @@ export interface Query {
 }
 
 const BYTEA = 17
+const TIMESTAMPTZ = 1184
 
 /** The oids that the native driver declares for the parameters of raw queries. */
 const PARAMETERS: Readonly<Record<string, number>> = {
@@ -27,8 +28,8 @@ const PARAMETERS: Readonly<Record<string, number>> = {
   bigint: 20,
   Text: 25,
   string: 25,
-  DateTime: 1184,
-  datetime: 1184,
+  DateTime: TIMESTAMPTZ,
+  datetime: TIMESTAMPTZ,
   Numeric: 1700,
   decimal: 1700,
   Json: 3802,
@@ -116,6 +117,15 @@ const textOf = (value: unknown, isBytes: boolean): string | null => {
   return `{${elements.join(',')}}`
 }
 
+/** Prisma sends times in UTC, whatever the zone of its process. With an offset, they would look like the local times of `pg`. */
+const inUtc = (value: unknown, type: ArgumentType | undefined): unknown => {
+  if (Array.isArray(value)) return value.map((element) => inUtc(element, type))
+  if (typeof value !== 'string') return value
+  const time = value.replace(/\+00:00$/, 'Z')
+  const column = typeof type === 'object' ? type?.dbType : undefined
+  return column === 'TIME' || column === 'TIMETZ' ? time.replace(/.*T/, '') : time
+}
+
 /** @param isRaw whether the user wrote the SQL. Only then does the native driver declare the types of parameters */
 export const statementOf = ({ sql, args, argTypes = [] }: Query, isRaw: boolean): Statement => {
   const oids = argTypes.map(
@@ -124,7 +134,9 @@ export const statementOf = ({ sql, args, argTypes = [] }: Query, isRaw: boolean)
   const isScalar = (value: unknown): boolean => value !== null && !Array.isArray(value)
   return {
     sql,
-    values: args.map((value, at) => textOf(value, oids[at] === BYTEA)),
+    values: args.map((value, at) =>
+      textOf(oids[at] === TIMESTAMPTZ ? inUtc(value, argTypes[at]) : value, oids[at] === BYTEA),
+    ),
     types: isRaw ? oids.map((oid, at) => (isScalar(args[at]) ? oid : 0)) : [],
   }
 }
