@@ -77,6 +77,7 @@ describe('what a caller passes', () => {
       'transaction',
       `const step = (db, tx?) => take(tx ?? db)\nexport const run = (db) => db.transaction((tx) => step(db, tx))`,
     ],
+    [undefined, `export const run = () => { let db; db = db.next(); take(db) }`],
     [undefined, `export const run = (context) => take(context.db)`],
   ])('is %s in: %s', (handle, code) => {
     expect(handlesWith({ 'job.ts': TAKE + code })).toEqual([handle])
@@ -216,6 +217,15 @@ const db = createDb(process.env.DATABASE_URL)\nexport const sweep = () => acquir
     expect(await defectsOf(made)).not.toEqual([])
   })
 
+  it('is released on the pool if a caller does that', async () => {
+    const made = await moduleFor({
+      'lock.ts': SESSION_LOCK,
+      'report.ts': `${REPORT}\nimport { releaseLock } from './lock'\n${POOL}releaseLock(pool, 'report')`,
+    })
+    expect(made.text).toContain('await releaseLock(db, name)')
+    expect(made.text).toMatch(/releaseLock gets a pool, as in \S*report\.ts, line 6/)
+  })
+
   it('gets the only exported client, and a condition, if it has no callers', async () => {
     const { text } = await moduleFor({ 'lock.ts': SESSION_LOCK, 'db.ts': CREATE_DB })
     expect(text).toContain('createDb(')
@@ -285,12 +295,13 @@ export const withLease = async (key: string, ttl: number, fn: () => Promise<void
 
   it('gets the client, the lease, the options and the owner of its caller', async () => {
     const { text } = await moduleFor({
-      'lock.ts': `export const acquire = (redis, key, owner, ttl, { prefix = 'lock', tries = 1 } = {}) =>
-  redis.set(prefix + key, owner, 'EX', ttl + tries - 1, 'NX')
+      'lock.ts': `export const acquire = (redis, key, owner, ttl, { force = false, tries = 1 } = {}) =>
+  force || redis.set('lock' + key, owner, 'EX', ttl + tries - 1, 'NX')
 export const release = async (redis, key, owner) => (await redis.get('lock' + key)) === owner && redis.del('lock' + key)`,
       'redis.ts': `import { Redis } from 'ioredis'\nexport const cache = new Redis({ maxRetriesPerRequest: 1 })`,
       'job.ts': `import { acquire } from './lock'\nimport { cache } from './redis'\nconst ID = crypto.randomUUID()
-export const run = () => acquire(cache, 'job', ID, 45, { tries: 3 })`,
+export const run = () => acquire(cache, 'job', ID, 45, { tries: 3, force: true })
+export const other = () => acquire(cache, 'job', ID, 45)`,
     })
     expect(text).toContain('\nconst owner = crypto.randomUUID()')
     expect(text).toContain('(cache, name, owner, 45, { tries: 3 })')

@@ -3,13 +3,14 @@
 import { DATABASE_URL } from '../../../../user-code/real/backends/postgres/postgres-templates.ts'
 import type { Parameter } from '../source/signatures.ts'
 import { shapeOf } from '../source/type-shape.ts'
-import { objectLiteral, stringLiteral } from '../text.ts'
+import { objectLiteral } from '../text.ts'
 import { storeOf, takesClient } from './client-argument.ts'
 import { dataFieldsOf, elementOf, exampleFor, isData } from './example-values.ts'
 import type { ModuleBuilder } from './module-builder.ts'
 import { fieldsOf, isOptional, kindOf } from './parameter-kind.ts'
+import { isPassed, passedOption } from './passed-values.ts'
 import { isStoreLike, serviceArgument } from './services.ts'
-import { OWNER, quantityFor, slotArgument } from './slots.ts'
+import { quantityFor, slotArgument } from './slots.ts'
 import type { ArgumentPlace } from './slots.ts'
 import { loggerArgument, mayCarryData, placeholderFor } from './stubs.ts'
 import { clientArgument } from './write-client.ts'
@@ -64,20 +65,12 @@ const functionArgument = (
   return '«(»async () => {}«) as never»'
 }
 
-/** Whether callers replace its default: by a constant, or by an owner that several jobs share. */
-const isPassed = ({ name }: Parameter, { callers }: ArgumentPlace): boolean =>
-  callers?.constant !== undefined || (OWNER.test(name) && callers?.shared !== undefined)
-
 const plainArgument = (to: ModuleBuilder, parameter: Parameter, place: ArgumentPlace): string => {
   const { name } = parameter
   const shape = shapeOf(parameter.type)
-  const { value, where } = place.callers?.constant ?? {}
-  const type = typeof value
-  if (value !== undefined && (shape.kind === 'literal' || type === 'boolean')) {
-    const text = typeof value === 'string' ? stringLiteral(value) : `${value}`
-    to.guesses.add(`\`${name}\` is ${text}, as in ${where}.`)
-    return type === 'boolean' ? text : `${text}« as never»`
-  }
+  const option = passedOption(to, parameter, place)
+  if (option !== undefined) return option
+  const type = typeof place.callers?.constant?.value
   if (shape.kind === 'unknown' && (type === 'string' || type === 'number'))
     return slotArgument(to, name, type, place)
   if (shape.kind === 'literal') {

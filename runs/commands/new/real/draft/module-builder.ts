@@ -24,6 +24,8 @@ interface SqlParameter {
   /** The only one that its type allows. */
   readonly ofType: Handle | undefined
   readonly passed: readonly PassedClient[]
+  /** The pool from which the module takes a connection or a transaction. */
+  readonly pool: string | undefined
 }
 
 export class ModuleBuilder {

@@ -95,14 +95,17 @@ export const slotArgument = (
   { id, job, callers }: ArgumentPlace,
 ): string => {
   const quantity = type === 'number' ? quantityFor(name) : undefined
-  const passed = type === 'number' ? callers?.constant?.value : undefined
-  const first = typeof passed === 'number' ? passed : (quantity ?? markFor(type, to.slots.length))
-  // Code may refuse a long lease, or parse its key as a number.
+  const passed = callers?.constant?.value
+  const first =
+    type === 'number' && typeof passed === 'number'
+      ? passed
+      : (quantity ?? markFor(type, to.slots.length))
+  // Code may refuse a long lease, know only certain texts, or parse its key as a number.
   const others =
     first === LEASE_MS
       ? [LEASE_MS / 1_000]
       : type === 'string'
-        ? [`${markFor('number', to.slots.length)}`]
+        ? [...(typeof passed === 'string' ? [passed] : []), `${markFor('number', to.slots.length)}`]
         : []
   const slot = to.draft.slots[id] ?? {
     id,

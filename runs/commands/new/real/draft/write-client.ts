@@ -132,7 +132,7 @@ export const clientArgument = (
     const written = kind ?? (opens ? 'transaction' : isConnection ? 'connection' : 'pool')
     const ofType = TRANSACTION.has(name) ? 'transaction' : handleOfType(parameter.type)
     if (place.within.length === 0 && entity === undefined)
-      to.client = { id, name, written, ofType, passed }
+      to.client = { id, name, written, ofType, passed, pool: opens ? pool() : undefined }
     const around = kind === 'connection' ? connection : transaction
     if (opens || (kind === undefined && mayOpen)) to.enclosure = (body) => around(pool(), body)
     if (opens) {

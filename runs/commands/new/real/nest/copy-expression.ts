@@ -69,7 +69,7 @@ export const copyOf = (
       return 'returnType' in parent && parent.returnType === node ? '' : '«: any»'
     if (node.type === 'TSTypeParameterInstantiation' || node.type === 'TSTypeParameterDeclaration')
       return ''
-    if (withoutTypes(node) !== node) return `«(»${textOf(withoutTypes(node), node)}« as any)»`
+    if (withoutTypes(node) !== node) return `(${textOf(withoutTypes(node), node)}« as any»)`
     if (node.type === 'ObjectProperty') {
       const key = nameIn(node.key) ?? ''
       if (omitted.includes(key)) return `${key}: undefined`

@@ -1,6 +1,8 @@
 /** Decides whether the lock gets a pool, a connection or a transaction: the callers say which, and trial runs whether it matters. */
 
 import type { Handle, ModuleDraft } from '../draft/draft.ts'
+import { passedClients } from '../draft/passed-clients.ts'
+import { callersIn } from '../source/callers.ts'
 import type { Workbench } from './workbench.ts'
 
 const WORDS: Readonly<Record<Handle, string>> = {
@@ -62,4 +64,24 @@ export const chooseHandle = (bench: Workbench, draft: ModuleDraft): ModuleDraft 
       ? `${WORDS[weak]} lets two jobs in`
       : `${WORDS[needed]} keeps a second job out`
   return { ...draft, conditions: [`${words(written)} (${why}); ${other}`] }
+}
+
+/** The draft whose release gets the pool, if a caller passes it there and keeps a connection only for the lock. */
+export const withPassedRelease = (bench: Workbench, draft: ModuleDraft): ModuleDraft => {
+  const { client, passed } = bench.write(draft).built
+  const { release } = draft
+  const at = typeof release === 'object' ? release.member.at : undefined
+  if (client?.written !== 'connection' || typeof release !== 'object' || at?.file === undefined)
+    return draft
+  const place = release.given.indexOf(passed.get(client.name) ?? '')
+  const culprit = (
+    place < 0 ? [] : passedClients(callersIn(bench.target, at).of(place, client.name))
+  ).find(({ handle }) => handle === 'pool')
+  if (culprit === undefined) return draft
+  const kept = { ...draft, handle: { id: client.id, kind: 'connection' } } as const
+  const given = release.given.with(place, `${bench.write(kept).built.client?.pool}`)
+  const changed = { ...kept, release: { ...release, given } }
+  if (bench.run(changed).held.some(({ isLeft }) => !isLeft)) return draft
+  const condition = `${release.member.name} gets a pool, as in ${culprit.where}`
+  return { ...changed, conditions: [...(draft.conditions ?? []), condition] }
 }

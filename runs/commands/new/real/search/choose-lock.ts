@@ -15,7 +15,7 @@ import {
   likelihoodOf,
   releaseCallsBack,
 } from './candidates.ts'
-import { chooseHandle } from './choose-handle.ts'
+import { chooseHandle, withPassedRelease } from './choose-handle.ts'
 import { chooseLease } from './choose-lease.ts'
 import { checkModule, NOBODY } from './final-check.ts'
 import type { CheckedModule } from './final-check.ts'
@@ -207,12 +207,15 @@ export class LockSearch {
     const check = (draft: ModuleDraft): TriedCandidate => {
       bench.save(bench.write(draft).text)
       return {
-        ...checkModule(bench.target.module, form === 'pair' && !endsItself),
+        ...checkModule(
+          bench.target.module,
+          form === 'pair' && !endsItself && draft.release === release,
+        ),
         draft,
         locks: true,
       }
     }
-    const draft = { ...tested, release } as const
+    const draft = withPassedRelease(bench, { ...tested, release })
     const [lock, ...more] = bench.run(draft).held
     const checked = check(draft)
     if (!excludes) return { ...checked, problem: checked.problem ?? TWO_AT_ONCE }

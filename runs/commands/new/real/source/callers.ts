@@ -124,6 +124,13 @@ export class Callers {
     return first && value !== undefined ? { value, where: first.where } : undefined
   }
 
+  /** Whether all callers pass that constant. */
+  get isUnanimous(): boolean {
+    return this.passed.every(
+      ({ origins }) => constantIn(this.flow, origins) === this.constant?.value,
+    )
+  }
+
   /** The caller whose value is shared most widely, unless each one makes a new value for each call. */
   get shared() {
     const [widest] = this.passed

@@ -47,6 +47,7 @@ export interface Origin {
 }
 
 const TRAIL_MAX = 40
+const NESTING_MAX = 8
 const STEPS_MAX = 20_000
 const SEARCHES_MAX = 60
 
@@ -66,6 +67,8 @@ const mayBeMissing = ({ at, isMissing, givenTo }: Origin): boolean =>
 export class ValueFlow {
   readonly files: ProjectFiles
   private readonly calls = new Map<Node, readonly Call[]>()
+  /** The expressions that are being followed. In `query = query.where(…)`, one leads to itself. */
+  private readonly open = new Set<Node>()
   private steps = 0
 
   constructor(entry: string) {
@@ -86,7 +89,12 @@ export class ValueFlow {
 
   /** Where the value of an expression, or of its property, may come from. */
   originsOf({ node, file }: Located, path: readonly string[] = []): readonly Origin[] {
-    return this.follow(stepTo({ at: { node, file, path }, trail: [], calls: [] }, node))
+    const start = stepTo({ at: { node, file, path }, trail: [], calls: [] }, node)
+    if (this.open.has(node) || this.open.size >= NESTING_MAX) return [start]
+    this.open.add(node)
+    const found = this.follow(start)
+    this.open.delete(node)
+    return found
   }
 
   private follow(here: Origin): readonly Origin[] {
