@@ -25,7 +25,7 @@ export const STARTED_BY: Readonly<Record<string, string>> = {
   DataSource: 'initialize',
 }
 
-export interface OwnClient extends OwnExport {
+interface OwnClient extends OwnExport {
   /** The properties that lead from the export, or from its result, to the client. */
   readonly path: readonly string[]
   /** The method that the module calls first. */
@@ -76,7 +76,7 @@ const searchProject = (
     .flatMap(({ at }) => {
       const value = { ...at, node: valueIn(at.node), path: [] }
       return (isFunctionNode(value.node) ? resultsOf(value) : [value.node])
-        .flatMap((node) => flow.originsOf({ ...at, node }))
+        .flatMap((node) => flow.begin().originsOf({ ...at, node }))
         .flatMap((origin) => {
           const { made, handle } = readClient(flow, origin)
           const fits = made && handle === 'pool' && recipesFor(made.maker).includes(recipe)

@@ -152,7 +152,7 @@ export const passedClients = (callers: Callers): readonly PassedClient[] => {
     callers.passed.flatMap(({ where, origins }) =>
       origins
         .filter(({ isMissing }) => isMissing !== true)
-        .map((origin) => ({ where, ...readClient(callers.flow, origin) })),
+        .map((origin) => ({ where, ...readClient(callers.flow.begin(), origin) })),
     )
   known.set(callers, found)
   return found

@@ -21,7 +21,7 @@ import { shapeOf } from '../source/type-shape.ts'
 import { decoratorsOf } from './module-entries.ts'
 
 /** A parameter of the constructor, or an injected field. */
-export interface Dependency {
+interface Dependency {
   readonly parameter: Parameter
   readonly at: Located
   /** The expression for its token, if the source has one. */

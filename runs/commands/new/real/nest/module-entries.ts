@@ -69,7 +69,7 @@ export const modulesIn = (flow: ValueFlow): readonly NestModule[] =>
         const isGlobal = decorators.some(({ name }) => name === 'Global')
         const module = { at: { node, file }, isGlobal, entries }
         for (const list of ['providers', 'imports'] as const)
-          for (const at of elementsOf(flow, { node: settings, file }, [list]))
+          for (const at of elementsOf(flow.begin(), { node: settings, file }, [list]))
             entries.push({ at, list, module, plain: classNamedBy(at) })
         return module
       }),

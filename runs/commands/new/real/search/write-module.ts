@@ -70,9 +70,12 @@ const finishAttempt = (
   const { text, calls, around } = written
   const problem =
     around.problem ?? (locks ? attempt.problem : withCause(bench, text, `${attempt.problem}`))
+  // If locksim has refused the run, its message says what to change, and the call is right.
+  const isRefused =
+    !locks && around.problem === undefined && bench.run(attempt.draft).events.length === 0
   const calling = locks
     ? [calls.call, calls.releasing ?? calls.call]
-    : ['tables: ', 'const lock = ', calls.call]
+    : ['tables: ', ...(isRefused ? [] : ['const lock = ', calls.call])]
   const marks = text.includes(TODO)
     ? [TODO]
     : around.problem === undefined

@@ -97,6 +97,8 @@ export class Callers {
   private readonly path: readonly string[]
   private readonly parts = new Map<string, Callers>()
   private found: readonly Passed[] | undefined
+  private constants: readonly (Constant | undefined)[] | undefined
+  private ranks: readonly number[] | undefined
 
   constructor(flow: ValueFlow, called: Located, path: readonly string[] = []) {
     this.flow = flow
@@ -120,48 +122,59 @@ export class Callers {
   /** What the first caller passes, if that is a constant. All values come from one caller, so that they fit together. */
   get constant(): { readonly value: Constant; readonly where: string } | undefined {
     const [first] = this.passed
-    const value = first && constantIn(this.flow, first.origins)
+    const [value] = this.values
     return first && value !== undefined ? { value, where: first.where } : undefined
   }
 
   /** Whether all callers pass that constant. */
   get isUnanimous(): boolean {
-    return this.passed.every(
-      ({ origins }) => constantIn(this.flow, origins) === this.constant?.value,
-    )
+    return new Set(this.values).size === 1
   }
 
   /** The caller whose value is shared most widely, unless each one makes a new value for each call. */
   get shared() {
+    const ranks = (this.ranks ??= this.passed.map(({ origins }) =>
+      origins.length === 0 || origins.some(({ isMissing }) => isMissing)
+        ? LIFETIMES.indexOf('call')
+        : rankOf(this.flow.begin(), origins),
+    ))
     const [widest] = this.passed
-      .filter(({ origins }) => origins.length > 0 && origins.every(({ isMissing }) => !isMissing))
-      .map((one) => ({ ...one, rank: rankOf(this.flow, one.origins) }))
-      .toSorted((one, other) => one.rank - other.rank)
+      .map((one, index) => ({ ...one, rank: ranks[index], value: this.values[index] }))
+      .toSorted((one, other) => Number(one.rank) - Number(other.rank))
     const lifetime = LIFETIMES[widest?.rank ?? 2]
     if (widest === undefined || lifetime === 'call') return undefined
-    const value = lifetime === 'constant' ? constantIn(this.flow, widest.origins) : undefined
+    const value = lifetime === 'constant' ? widest.value : undefined
     return { where: widest.where, value }
+  }
+
+  private get values(): readonly (Constant | undefined)[] {
+    return (this.constants ??= this.passed.map(({ origins }) =>
+      constantIn(this.flow.begin(), origins),
+    ))
   }
 
   private read(): readonly Passed[] {
     const [place, ...path] = this.path
-    return this.flow.callsOf(this.called).flatMap((call) => {
-      if (call.given === undefined) return []
-      const node =
-        call.given[Number(place)] ?? call.given.find(({ type }) => type === 'SpreadElement')
-      const chains = new Map<string, Origin[]>()
-      const origins = node === undefined ? [] : this.flow.originsOf({ ...call, node }, path)
-      for (const origin of origins) {
-        const key = origin.calls.map(lineOf).join()
-        chains.set(key, [...(chains.get(key) ?? []), origin])
-      }
-      return (origins.length === 0 ? [[]] : [...chains.values()]).map((some) => {
-        // A call in the lock's own file only passes on what it gets.
-        const calls = [call, ...(some[0]?.calls ?? [])]
-        const outside = calls.find(({ file }) => file !== this.called.file)
-        return { where: lineOf(outside ?? call), origins: some }
+    return this.flow
+      .begin()
+      .callsOf(this.called, Infinity)
+      .flatMap((call) => {
+        if (call.given === undefined) return []
+        const node =
+          call.given[Number(place)] ?? call.given.find(({ type }) => type === 'SpreadElement')
+        const chains = new Map<string, Origin[]>()
+        const origins = node === undefined ? [] : this.flow.originsOf({ ...call, node }, path)
+        for (const origin of origins) {
+          const key = origin.calls.map(lineOf).join()
+          chains.set(key, [...(chains.get(key) ?? []), origin])
+        }
+        return (origins.length === 0 ? [[]] : [...chains.values()]).map((some) => {
+          // A call in the lock's own file only passes on what it gets.
+          const calls = [call, ...(some[0]?.calls ?? [])]
+          const outside = calls.find(({ file }) => file !== this.called.file)
+          return { where: lineOf(outside ?? call), origins: some }
+        })
       })
-    })
   }
 }
 

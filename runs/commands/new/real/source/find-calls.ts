@@ -20,6 +20,14 @@ const HANDOVERS_MAX = 4
 
 type Resolve = (at: Located) => readonly Origin[]
 
+const known = new WeakMap<Node, readonly Node[]>()
+
+const nodesOf = (file: string): readonly Node[] => {
+  const tree = parseFile(file)
+  if (tree !== undefined && !known.has(tree)) known.set(tree, nodesIn(tree))
+  return (tree && known.get(tree)) ?? []
+}
+
 /** The name of a function, or that of the variable or property which has it. */
 const ownNameOf = (at: Located): string | undefined => {
   const [parent] = ancestorsOf(at)
@@ -89,12 +97,21 @@ export const findCalls = (at: Located, files: ProjectFiles, resolve: Resolve): r
       ? [`/${stem === 'index' ? basename(dirname(home)) : stem}`]
       : []
   const names = new Set(own === undefined ? [] : [own])
-  const mentioning = (): readonly string[] =>
-    files.where((text) => [...names, ...paths].some((word) => text.includes(word)), FILES_MAX)
+  const owner = ancestorsOf(at).find(isClassNode)?.id?.name ?? `/${stem}`
+  const mentions = (text: string): boolean =>
+    [...names, ...paths].some((word) => text.includes(word))
+  // Many files have a name such as `run`, so those that also name its class or its file are first.
+  const mentioning = (): readonly string[] => [
+    ...new Set([
+      home,
+      ...files.where((text) => mentions(text) && text.includes(owner), FILES_MAX),
+      ...files.where(mentions, FILES_MAX / 2),
+    ]),
+  ]
   const read = new Set(mentioning())
   for (const file of read) {
     const before = names.size
-    for (const node of nodesIn(parseFile(file))) names.add(aliasIn(node, names) ?? own ?? 'default')
+    for (const node of nodesOf(file)) names.add(aliasIn(node, names) ?? own ?? 'default')
     for (const local of paths.length > 0 ? bindingsOf(file).imports.keys() : [])
       if (isDefault(file, local)) names.add(local)
     // An index file may export it under another name.
@@ -102,7 +119,7 @@ export const findCalls = (at: Located, files: ProjectFiles, resolve: Resolve): r
     for (const further of isRenamed ? mentioning() : []) read.add(further)
   }
   return [...read].flatMap((file) =>
-    nodesIn(parseFile(file)).flatMap((node) => {
+    nodesOf(file).flatMap((node) => {
       if (!names.has(lastNameOf(node) ?? '')) return []
       const around = ancestorsOf({ node, file })
       if (around[0] === undefined || !('callee' in around[0]) || around.includes(at.node)) return []

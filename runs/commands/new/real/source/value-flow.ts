@@ -48,8 +48,8 @@ export interface Origin {
 
 const TRAIL_MAX = 40
 const NESTING_MAX = 8
-const STEPS_MAX = 20_000
-const SEARCHES_MAX = 60
+const STEPS_MAX = 5_000
+const SEARCHES_MAX = 50
 
 const stepTo = (from: Origin, node: Node, path = from.at.path, file = from.at.file): Origin => {
   const at = { node: withoutTypes(node), file, path }
@@ -75,9 +75,15 @@ export class ValueFlow {
     this.files = new ProjectFiles(entry)
   }
 
-  /** The calls of a function, or the constructions of a class. */
-  callsOf(at: Located): readonly Call[] {
-    if (at.file !== undefined && !this.calls.has(at.node) && this.calls.size < SEARCHES_MAX) {
+  /** Begins a question with all its steps. Where they end, values stay unknown. */
+  begin(): this {
+    this.steps = 0
+    return this
+  }
+
+  /** The calls of a function, or the constructions of a class. The project is searched only so often. */
+  callsOf(at: Located, searchesMax = SEARCHES_MAX): readonly Call[] {
+    if (at.file !== undefined && !this.calls.has(at.node) && this.calls.size < searchesMax) {
       this.calls.set(at.node, [])
       this.calls.set(
         at.node,
