@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { toHold } from '../../runs/api/vitest/to-hold.ts'
+import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 
 const GUESS =
@@ -29,16 +31,17 @@ describe('a guess on which the answer rests', () => {
     },
   )
 
-  it('is a field of the JSON', async () => {
-    const { locksim } = project()
-    expect(JSON.parse((await locksim('run ./a.sim.mjs --json')).out).conditions).toEqual([SAID])
-    const { coverage } = JSON.parse((await locksim('fuzz ./a.sim.mjs --until defect --json')).out)
-    expect(coverage[0].conditions).toEqual([SAID])
+  it('is in the message of a matcher', async () => {
+    const [lock] = await loadAlgorithms([join(project().folder, 'a.sim.mjs')])
+    const { message } = toHold(lock, 'ownership', { runs: 1, under: [] })
+    expect(message().split('\n\n')[1]?.replaceAll(/\s+/g, ' ')).toContain(SAID)
   })
 
-  it('is in each output of a check', async () => {
+  it('is a field of the JSON, and in each output of a check', async () => {
     const { folder, locksim } = project()
-    await locksim('fuzz ./a.sim.mjs --until defect --out found')
+    expect(JSON.parse((await locksim('run ./a.sim.mjs --json')).out).conditions).toEqual([SAID])
+    const { out } = await locksim('fuzz ./a.sim.mjs --until defect --out found --json')
+    expect(JSON.parse(out).coverage[0].conditions).toEqual([SAID])
     const { text } = await locksim(
       'check found --trust --runs 1 --github --junit j.xml --sarif s.json'.split(' '),
     )

@@ -33,9 +33,14 @@ const localName = (to: ModuleBuilder, at: Located, name: string): string => {
     return to.import({ ...imported, from: ownFileOf(imported.from, file) ?? imported.from }, name)
   if (binding === undefined) return name
   const { node, path } = binding
-  return to.once(`${file}#${name}`, () =>
-    to.declare(name, path.reduce(accessOf, copyOf(to, { node: valueIn(node), file }))),
-  )
+  const local = to.once(`name of ${file}#${name}`, () => to.unique(name))
+  // A function may contain its own name, which must not start another copy.
+  if (path.length === 0 && to.copied.some((one) => one.node === valueIn(node))) return local
+  return to.once(`${file}#${name}`, () => {
+    const copy = copyOf(to, { node: valueIn(node), file })
+    to.statements.push(`const ${local} = ${path.reduce(accessOf, copy)}`)
+    return local
+  })
 }
 
 const isLabel = (node: Node, parent: Node): boolean =>

@@ -1,7 +1,7 @@
 /** Chooses the imports and providers of a NestJS application that one service needs. Metadata says what each gives and needs. */
 
 import { dirname } from 'node:path'
-import { nameIn } from '../../../../files/syntax-tree.ts'
+import { nameIn, nodesIn } from '../../../../files/syntax-tree.ts'
 import { ownWork } from '../../../../engine/run/heartbeat.ts'
 import type { ModuleDraft } from '../draft/draft.ts'
 import { installedVersion } from '../installed.ts'
@@ -33,6 +33,15 @@ const classOf = ({ plain, at }: Entry): Located | undefined => {
   const [, node] = propertiesIn(at.node).find(([name]) => name === 'useClass') ?? []
   return plain ?? (node && classNamedBy({ ...at, node }))
 }
+
+/** Whether a provider has a factory that creates this class. */
+const constructs = ({ at, list }: Entry, made: Located): boolean =>
+  list === 'providers' &&
+  nodesIn(at.node).some(
+    (node) =>
+      node.type === 'NewExpression' &&
+      classNamedBy({ ...at, node: node.callee })?.node === made.node,
+  )
 
 /** The names and packages in some code. They only order the entries that are loaded. */
 const hintsIn = (at: Located): ReadonlySet<string> =>
@@ -92,7 +101,7 @@ export class WiringSearch {
     })
     const entry =
       dynamic.find(has) ??
-      all.find((one) => classOf(one)?.node === service.node) ??
+      all.find((one) => classOf(one)?.node === service.node || constructs(one, service)) ??
       all
         .filter((one) => one.list === 'providers' && !one.plain && isMentioned(one))
         .slice(0, PROBES_PER_TOKEN)

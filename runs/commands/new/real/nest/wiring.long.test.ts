@@ -93,6 +93,17 @@ export class CoreModule {}`,
     expect(did).toContain('expires after 3,000 ms')
   })
 
+  it('comes from a factory for another token, after the hook of its module', async () => {
+    const { did } = await moduleFor({
+      'lock.ts': lockWith('private redis: Redis, private ttl: number', 'this.ttl'),
+      'lock.module.ts': `import { Locks } from './lock'
+function connect(): Redis { return new Redis({ keyPrefix: 'own:', lazyConnect: true, enableOfflineQueue: false }) }
+@Module({ providers: [{ provide: 'R', useFactory: connect }, { provide: 'LOCKS', inject: ['R'], useFactory: (r) => new Locks(r, 4) }] })
+export class LockModule { constructor(@Inject('R') private r: Redis) {} onModuleInit() { return this.r.connect() } }`,
+    })
+    expect(did).toContain('own:')
+  })
+
   it('may be the job of an operation', async () => {
     const { did, text } = await moduleFor(APPLICATION, { job: '#Locks.acquire' })
     expect(text).toContain('app.get(Locks)')

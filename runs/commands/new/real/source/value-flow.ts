@@ -105,7 +105,8 @@ export class ValueFlow {
 
   private follow(here: Origin): readonly Origin[] {
     const { at, trail } = here
-    const isAgain = (one: Step): boolean => one.node === at.node && `${one.path}` === `${at.path}`
+    const isAgain = (one: Step): boolean =>
+      one.node === at.node && one.path.join() === at.path.join()
     if (trail.slice(0, -1).some(isAgain)) return []
     const found = trail.length > TRAIL_MAX || ++this.steps > STEPS_MAX ? undefined : this.next(here)
     return found === undefined || found.length === 0 ? [here] : found
