@@ -7,7 +7,7 @@ import { exportsIn } from '../source/nearby-exports.ts'
 import type { OwnExport } from '../source/nearby-exports.ts'
 import { resultsOf } from '../source/scopes.ts'
 import { isFunctionNode, parametersOf, valueIn } from '../source/signatures.ts'
-import type { Step, ValueFlow } from '../source/value-flow.ts'
+import type { FlowStep, ValueFlow } from '../source/value-flow.ts'
 import { accessOf } from '../text.ts'
 import { recipesFor } from './client-recipes.ts'
 import type { ClientRecipe } from './client-recipes.ts'
@@ -42,7 +42,7 @@ const usesLock = (file: string, target: Target): boolean =>
 /** The exports among the steps to a client: each as it is, and started by the module. */
 const readingsOf = (
   target: Target,
-  steps: readonly Step[],
+  steps: readonly FlowStep[],
   { maker }: MadeClient,
 ): readonly OwnClient[] => {
   const exports = steps.flatMap(({ node, file, path }) =>

@@ -7,7 +7,7 @@ import { declarationOf, dottedName } from '../source/declarations.ts'
 import type { ExportRef, Located } from '../source/declarations.ts'
 import { ancestorsOf, lastNameOf } from '../source/scopes.ts'
 import { annotationOf, isClassNode, isFunctionNode, wordsIn } from '../source/signatures.ts'
-import type { Origin, Step, ValueFlow } from '../source/value-flow.ts'
+import type { Origin, FlowStep, ValueFlow } from '../source/value-flow.ts'
 import { recipesFor } from './client-recipes.ts'
 import type { Handle } from './draft.ts'
 
@@ -107,7 +107,7 @@ const isInjected = ({ at }: Origin): boolean => {
 }
 
 /** The manager of TypeORM is what its owner is. */
-const isWhole = ({ path }: Step): boolean => path.every((name) => name === 'manager')
+const isWhole = ({ path }: FlowStep): boolean => path.every((name) => name === 'manager')
 
 export const readClient = (flow: ValueFlow, origin: Origin, depth = 0): ReadClient => {
   const { at, givenTo, trail } = origin

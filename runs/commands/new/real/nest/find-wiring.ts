@@ -13,9 +13,9 @@ import type { Located } from '../source/declarations.ts'
 import { constructorParameters, isClassNode, lineageOf, wordsIn } from '../source/signatures.ts'
 import { originsOf } from '../source/type-shape.ts'
 import { dependencyAt } from './dependencies.ts'
-import type { Need, Offer } from './metadata.ts'
+import type { Need, TokenOffer } from './metadata.ts'
 import { classNamedBy, entriesFrom, modulesIn } from './module-entries.ts'
-import type { Entry, NestModule } from './module-entries.ts'
+import type { ModuleEntry, NestModule } from './module-entries.ts'
 import { probeEntry } from './probe.ts'
 import type { Stub, Wiring } from './write-wiring.ts'
 
@@ -25,17 +25,17 @@ const DECLARATIONS_MAX = 6
 
 const nameOf = ({ node }: Located): string | undefined =>
   'id' in node ? nameIn(node.id) : undefined
-const calleeOf = ({ at: { node } }: Entry): string =>
+const calleeOf = ({ at: { node } }: ModuleEntry): string =>
   ('callee' in node && dottedName(node.callee)) || ''
 
 /** The class of the project that an entry instantiates. */
-const classOf = ({ plain, at }: Entry): Located | undefined => {
+const classOf = ({ plain, at }: ModuleEntry): Located | undefined => {
   const [, node] = propertiesIn(at.node).find(([name]) => name === 'useClass') ?? []
   return plain ?? (node && classNamedBy({ ...at, node }))
 }
 
 /** Whether a provider has a factory that creates this class. */
-const constructs = ({ at, list }: Entry, made: Located): boolean =>
+const constructs = ({ at, list }: ModuleEntry, made: Located): boolean =>
   list === 'providers' &&
   nodesIn(at.node).some(
     (node) =>
@@ -49,7 +49,7 @@ const hintsIn = (at: Located): ReadonlySet<string> =>
 
 export class WiringSearch {
   private readonly bench: Workbench
-  private readonly offers = new Map<Entry, Offer | undefined>()
+  private readonly offers = new Map<ModuleEntry, TokenOffer | undefined>()
   private readonly known = new Map<string, Wiring | undefined>()
   private modules: readonly NestModule[] | undefined
 
@@ -75,7 +75,7 @@ export class WiringSearch {
     return this.known.get(key)
   }
 
-  private offerOf(draft: ModuleDraft, entry: Entry): Offer | undefined {
+  private offerOf(draft: ModuleDraft, entry: ModuleEntry): TokenOffer | undefined {
     if (!this.offers.has(entry) && this.offers.size < PROBES_MAX)
       this.offers.set(entry, probeEntry(this.bench, draft, entry))
     return this.offers.get(entry)
@@ -85,13 +85,13 @@ export class WiringSearch {
   private entryFor(
     draft: ModuleDraft,
     service: Located,
-  ): readonly [Entry, token: Located | undefined] | undefined {
+  ): readonly [ModuleEntry, token: Located | undefined] | undefined {
     const name = nameOf(service) ?? ''
     const all = entriesFrom(this.modules ?? [], undefined)
-    const isMentioned = ({ at }: Entry): boolean =>
+    const isMentioned = ({ at }: ModuleEntry): boolean =>
       originsOf(at, DECLARATIONS_MAX).files.includes(service.file) ||
       wordsIn(at.node).includes(name)
-    const has = (one: Entry): boolean => this.offerOf(draft, one)?.has.includes(name) === true
+    const has = (one: ModuleEntry): boolean => this.offerOf(draft, one)?.has.includes(name) === true
     const dynamic = all.filter((one) => {
       const made =
         'callee' in one.at.node &&
@@ -116,16 +116,17 @@ export class WiringSearch {
   private provider(
     draft: ModuleDraft,
     { token }: Need,
-    user: Entry,
+    user: ModuleEntry,
     at: Located,
-  ): Entry | undefined {
+  ): ModuleEntry | undefined {
     const all = entriesFrom(this.modules ?? [], user.module)
     const hints = hintsIn(at)
-    const likeness = (one: Entry): number =>
+    const likeness = (one: ModuleEntry): number =>
       [...hintsIn(one.at)].filter(
         (hint) => hint !== '@nestjs/common' && (hints.has(hint) || hint === token),
       ).length
-    const gives = (one: Entry): boolean => this.offerOf(draft, one)?.gives.includes(token) === true
+    const gives = (one: ModuleEntry): boolean =>
+      this.offerOf(draft, one)?.gives.includes(token) === true
     const others = all.filter((one) => one.plain === undefined && one !== user)
     // Of those that look alike, the order of the modules decides.
     const likely = others.filter((one) => likeness(one) > 0)
@@ -141,7 +142,7 @@ export class WiringSearch {
   }
 
   /** What a package expects once in the application: the options of a module, or all entities that it is to find. */
-  private companionsOf(entry: Entry, { bare }: Offer): readonly Entry[] {
+  private companionsOf(entry: ModuleEntry, { bare }: TokenOffer): readonly ModuleEntry[] {
     const all = entriesFrom(this.modules ?? [], entry.module)
     const [module] = calleeOf(entry).split('.')
     return [
@@ -161,9 +162,9 @@ export class WiringSearch {
   ): Wiring | undefined {
     const [first, token] = (this.modules?.length && this.entryFor(draft, service)) || []
     if (first === undefined) return undefined
-    const used = new Map<Entry, ReadonlySet<string>>()
+    const used = new Map<ModuleEntry, ReadonlySet<string>>()
     const stubs = new Map<string, Stub>()
-    const open: (readonly [Entry, readonly string[]])[] = [[first, members]]
+    const open: (readonly [ModuleEntry, readonly string[]])[] = [[first, members]]
     let isShared = false
     for (const [entry, added] of open) {
       const before = used.get(entry)

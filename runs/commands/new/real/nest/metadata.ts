@@ -9,7 +9,7 @@ export interface Need {
   readonly isOptional: boolean
 }
 
-export interface Offer {
+export interface TokenOffer {
   /** What others can inject. */
   readonly gives: readonly string[]
   /** Also what a module keeps to itself. */
@@ -76,13 +76,13 @@ const needsOf = (read: GetMetadata, provider: unknown): readonly Need[] => {
 
 const isOpen = ({ token }: Need): boolean => !BUILT_IN.has(token)
 
-export const offerOfProviders = (read: GetMetadata, providers: readonly unknown[]): Offer => {
+export const offerOfProviders = (read: GetMetadata, providers: readonly unknown[]): TokenOffer => {
   const gives = providers.map(tokenOf)
   const needs = providers.flatMap((one) => needsOf(read, one)).filter(isOpen)
   return { gives, has: gives, needs, bare: [] }
 }
 
-export const offerOfModules = (read: GetMetadata, modules: readonly unknown[]): Offer => {
+export const offerOfModules = (read: GetMetadata, modules: readonly unknown[]): TokenOffer => {
   const classOf = (one: unknown): unknown => fieldsOf(one)['module'] ?? one
   const listIn = (one: unknown, key: string): readonly unknown[] =>
     [

@@ -7,7 +7,7 @@ import { isClassNode } from '../source/signatures.ts'
 import type { ValueFlow } from '../source/value-flow.ts'
 
 /** An element of `imports` or `providers`. It may be a spread. */
-export interface Entry {
+export interface ModuleEntry {
   readonly at: Located
   readonly list: 'imports' | 'providers'
   readonly module: NestModule
@@ -18,7 +18,7 @@ export interface Entry {
 export interface NestModule {
   readonly at: Located
   readonly isGlobal: boolean
-  readonly entries: readonly Entry[]
+  readonly entries: readonly ModuleEntry[]
 }
 
 const FILES_MAX = 200
@@ -65,7 +65,7 @@ export const modulesIn = (flow: ValueFlow): readonly NestModule[] =>
         const decorators = isClassNode(node) ? decoratorsOf(node) : []
         const [settings] = decorators.find(({ name }) => name === 'Module')?.given ?? []
         if (settings === undefined) return []
-        const entries: Entry[] = []
+        const entries: ModuleEntry[] = []
         const isGlobal = decorators.some(({ name }) => name === 'Global')
         const module = { at: { node, file }, isGlobal, entries }
         for (const list of ['providers', 'imports'] as const)
@@ -79,7 +79,7 @@ export const modulesIn = (flow: ValueFlow): readonly NestModule[] =>
 export const entriesFrom = (
   all: readonly NestModule[],
   start: NestModule | undefined,
-): readonly Entry[] => {
+): readonly ModuleEntry[] => {
   const importsOf = ({ entries }: NestModule): readonly NestModule[] =>
     all.filter(({ at }) => entries.some(({ plain }) => plain?.node === at.node))
   const own = start === undefined ? [] : [start]

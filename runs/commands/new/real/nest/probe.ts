@@ -8,16 +8,16 @@ import { paragraphs, settingsLines } from '../draft/module-text.ts'
 import type { Workbench } from '../search/workbench.ts'
 import { copyOf } from './copy-expression.ts'
 import { offerOfModules, offerOfProviders } from './metadata.ts'
-import type { GetMetadata, Offer } from './metadata.ts'
-import type { Entry } from './module-entries.ts'
+import type { GetMetadata, TokenOffer } from './metadata.ts'
+import type { ModuleEntry } from './module-entries.ts'
 import { VALIDATION } from './write-wiring.ts'
 
 /** Undefined if the entry does not load. It replaces the text of the module. */
 export const probeEntry = (
   bench: Workbench,
   draft: ModuleDraft,
-  { at, list }: Entry,
-): Offer | undefined => {
+  { at, list }: ModuleEntry,
+): TokenOffer | undefined => {
   const built = new ModuleBuilder(bench.target, draft)
   const copy = copyOf(built, at, VALIDATION)
   const around = bench.around(built)

@@ -14,7 +14,7 @@ import { originsOf } from '../source/type-shape.ts'
 import { usesIn } from '../surroundings/variable-uses.ts'
 import { indent, objectLiteral, stringLiteral } from '../text.ts'
 import { copyOf } from './copy-expression.ts'
-import type { Entry } from './module-entries.ts'
+import type { ModuleEntry } from './module-entries.ts'
 
 export interface Stub {
   readonly parameter: Parameter
@@ -25,7 +25,7 @@ export interface Stub {
 
 export interface Wiring {
   /** Each before those that need it. */
-  readonly entries: readonly Entry[]
+  readonly entries: readonly ModuleEntry[]
   readonly stubs: readonly Stub[]
   /** The token of the service, if that is not its class. */
   readonly token: Located | undefined
@@ -36,11 +36,11 @@ export interface Wiring {
 /** The options of `ConfigModule` that check the variables of the whole application. */
 export const VALIDATION = ['validate', 'validationSchema']
 
-const validates = ({ at }: Entry): boolean =>
+const validates = ({ at }: ModuleEntry): boolean =>
   wordsIn(at.node).some((word) => VALIDATION.includes(word))
 
 /** The variables that the rules of a validator ask for. */
-const requiredBy = ({ at }: Entry): readonly string[] =>
+const requiredBy = ({ at }: ModuleEntry): readonly string[] =>
   [...new Set(originsOf(at).files)]
     .flatMap((file) => (file === undefined ? [] : usesIn(file)))
     .flatMap(({ name, isRule, hasDefault }) => (isRule === true && !hasDefault ? name : []))
@@ -55,7 +55,7 @@ const stubText = (to: ModuleBuilder, { parameter, token, isNeeded }: Stub): stri
 }
 
 /** The class of a module may connect the client that its factory creates. As a provider, it gets the same hooks. */
-const startersOf = (to: ModuleBuilder, entries: readonly Entry[]): readonly string[] =>
+const startersOf = (to: ModuleBuilder, entries: readonly ModuleEntry[]): readonly string[] =>
   [
     ...new Set(
       entries.flatMap(({ list, plain, module }) =>
@@ -89,7 +89,7 @@ export const writeWiring = (
   if (way === 'none') return undefined
   if (way === 'whole') for (const name of checked.flatMap(requiredBy)) to.environment.add(name)
   else to.guesses.add('The variables are not validated, so they lack the defaults of your schema.')
-  const copies = (list: Entry['list']): readonly string[] =>
+  const copies = (list: ModuleEntry['list']): readonly string[] =>
     entries.flatMap((one) =>
       one.list === list ? copyOf(to, one.at, way === 'whole' ? [] : VALIDATION) : [],
     )

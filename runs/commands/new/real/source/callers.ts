@@ -6,7 +6,7 @@ import type { Located } from './declarations.ts'
 import { ancestorsOf } from './scopes.ts'
 import { isClassNode, isFunctionNode } from './signatures.ts'
 import { ValueFlow } from './value-flow.ts'
-import type { Origin, Step } from './value-flow.ts'
+import type { Origin, FlowStep } from './value-flow.ts'
 
 /** What one chain of calls passes. */
 export interface Passed {
@@ -57,7 +57,7 @@ const constantIn = (
 const LIFETIMES = ['constant', 'process', 'call'] as const
 
 /** A variable of a file, or a field of a class that is static or that a framework creates once. */
-const isOfProcess = (step: Step): boolean => {
+const isOfProcess = (step: FlowStep): boolean => {
   const { node } = step
   const around = ancestorsOf(step)
   if (node.type === 'VariableDeclarator') return !around.some(isFunctionNode)

@@ -27,15 +27,15 @@ import {
 import { shapeOf } from './type-shape.ts'
 
 /** A node, and the properties that lead from its value to the wanted one. */
-export interface Step extends Located {
+export interface FlowStep extends Located {
   readonly path: readonly string[]
 }
 
 /** The last step that could be followed. */
 export interface Origin {
-  readonly at: Step
+  readonly at: FlowStep
   /** All steps, from the use of the value to `at`. */
-  readonly trail: readonly Step[]
+  readonly trail: readonly FlowStep[]
   /** The calls that pass it on, the innermost first. */
   readonly calls: readonly Located[]
   /** Whether nothing is passed. */
@@ -105,7 +105,7 @@ export class ValueFlow {
 
   private follow(here: Origin): readonly Origin[] {
     const { at, trail } = here
-    const isAgain = (one: Step): boolean =>
+    const isAgain = (one: FlowStep): boolean =>
       one.node === at.node && one.path.join() === at.path.join()
     if (trail.slice(0, -1).some(isAgain)) return []
     const found = trail.length > TRAIL_MAX || ++this.steps > STEPS_MAX ? undefined : this.next(here)
