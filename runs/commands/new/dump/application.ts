@@ -6,7 +6,7 @@ import { isScript } from '../../../engine/plan/reference.ts'
 import { isPackageFile } from '../../../user-code/node/loader/package-file.ts'
 import { findImport } from '../../../user-code/node/loader/resolve-import.ts'
 import { theRealm } from '../../../user-code/real/backends/index.ts'
-import type { Database } from './pglite.ts'
+import type { Pglite } from './pglite.ts'
 import { ServedProcess } from './served-process.ts'
 
 /** An export may be a getter that throws. */
@@ -26,12 +26,12 @@ const definedBy = (node: Node): string | undefined => {
 }
 
 export class Application {
-  readonly database: Database
+  readonly database: Pglite
   readonly module: string
   readonly process: ServedProcess
   readonly loader = theRealm().modules.loader()
 
-  constructor(database: Database, module: string) {
+  constructor(database: Pglite, module: string) {
     this.database = database
     this.module = module
     this.process = new ServedProcess(database)

@@ -13,13 +13,13 @@ import type { DumpSource } from '../../../user-code/real/migrations/dump-file.ts
 import { buildTables } from './build-tables.ts'
 import { V8_FLAGS } from './make-dump.ts'
 import { dumpOf, startPglite } from './pglite.ts'
-import type { Database } from './pglite.ts'
+import type { Pglite } from './pglite.ts'
 
 const PACKAGES = 'pg postgres typeorm sequelize knex kysely drizzle-orm drizzle-kit'.split(' ')
 const MIGRATIONS: DumpSource = { from: 'migrations', paths: ['./m'] }
 const ENTITIES: DumpSource = { from: 'entities', paths: [] }
 
-let database: Database
+let database: Pglite
 
 beforeAll(async () => {
   for (const flag of V8_FLAGS) setFlagsFromString(flag)

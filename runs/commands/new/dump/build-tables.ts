@@ -9,13 +9,13 @@ import { migrationSql } from '../../../user-code/real/migrations/read-migrations
 import { Application } from './application.ts'
 import { createOrmTables } from './orm-tables.ts'
 import { runSql } from './pglite.ts'
-import type { Database } from './pglite.ts'
+import type { Pglite } from './pglite.ts'
 import { prismaSql } from './prisma-sql.ts'
 import { runPrograms } from './program-migrations.ts'
 
 /** Returns the source with the paths that it has turned out to have. They start at `folder`. */
 export const buildTables = async (
-  database: Database,
+  database: Pglite,
   module: string,
   source: DumpSource,
   folder: string,

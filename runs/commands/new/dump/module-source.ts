@@ -10,10 +10,10 @@ import { listMigrations } from '../../../user-code/real/migrations/migration-fil
 import { namedExports, settingsSchema } from '../../../user-code/real/module-exports.ts'
 import { messageOf } from '../../../user-code/real/running-module.ts'
 import { Application } from './application.ts'
-import type { Database } from './pglite.ts'
+import type { Pglite } from './pglite.ts'
 
 /** A module that waits for its servers has its settings before its end. */
-const pathsIn = async (database: Database, module: string): Promise<readonly string[]> => {
+const pathsIn = async (database: Pglite, module: string): Promise<readonly string[]> => {
   const application = new Application(database, module)
   const { loader, process } = application
   const failure = await application.loadAlone()
@@ -31,7 +31,7 @@ const pathsIn = async (database: Database, module: string): Promise<readonly str
 
 /** The source of the dump that it names, with that file; or else its migrations, or else its entities. */
 export const sourceOf = async (
-  database: Database,
+  database: Pglite,
   module: string,
 ): Promise<{ readonly source: DumpSource; readonly file?: string }> => {
   const paths = await pathsIn(database, module)

@@ -14,14 +14,14 @@ const TOOLS = '@electric-sql/pglite-tools'
 const PG_DUMP = `${TOOLS}/pg_dump`
 
 /** What is needed of the class `PGlite`. */
-export interface Database {
+export interface Pglite {
   exec(sql: string): Promise<unknown>
   query<Row>(sql: string): Promise<{ readonly rows: readonly Row[] }>
   execProtocolRaw(messages: Uint8Array): Promise<Uint8Array>
 }
 
 interface PgDump {
-  pgDump(this: void, options: { pg: Database; args: readonly string[] }): Promise<Blob>
+  pgDump(this: void, options: { pg: Pglite; args: readonly string[] }): Promise<Blob>
 }
 
 /** The contrib extensions that define types, functions or operators, as PGlite exports them. */
@@ -51,7 +51,7 @@ export const missingPglite = (module: string): string | undefined =>
     : installCommand(module, [PGLITE, TOOLS])
 
 /** An extension cannot be added after the start, and an ORM creates some by itself, so it gets all that are installed. */
-export const startPglite = async (module: string): Promise<Database> => {
+export const startPglite = async (module: string): Promise<Pglite> => {
   const require = createRequire(module)
   const extensions = [
     ...CONTRIB.map((name) => [name, `${PGLITE}/contrib/${name}`] as const),
@@ -59,7 +59,7 @@ export const startPglite = async (module: string): Promise<Database> => {
   ]
     .filter(([, id]) => findImport(id, module, false) !== undefined)
     .map(([name, id]) => [name, (require(id) as Record<string, unknown>)[name]] as const)
-  const { PGlite } = require(PGLITE) as { PGlite: { create(options: object): Promise<Database> } }
+  const { PGlite } = require(PGLITE) as { PGlite: { create(options: object): Promise<Pglite> } }
   return PGlite.create({ extensions: Object.fromEntries(extensions) })
 }
 
@@ -73,7 +73,7 @@ interface ServerError {
 const NEEDS_COMMIT = ['25001', '55P04']
 
 /** The roles of the application's servers are created when a statement misses them. */
-const execute = async (database: Database, sql: string, roles = new Set<string>()) => {
+const execute = async (database: Pglite, sql: string, roles = new Set<string>()) => {
   try {
     await database.exec(sql)
   } catch (error) {
@@ -86,7 +86,7 @@ const execute = async (database: Database, sql: string, roles = new Set<string>(
   }
 }
 
-const executeFile = async (database: Database, sql: string): Promise<void> => {
+const executeFile = async (database: Pglite, sql: string): Promise<void> => {
   const statements = statementsIn(sql)
   if (statements.some((one) => one.startsWith('COPY ') && one.endsWith(' FROM stdin')))
     throw new Error('the rows of COPY are not read; write the file with `pg_dump --inserts`')
@@ -114,13 +114,13 @@ export const failureOf = (error: unknown, module: string): string => {
  *
  * @throws InputError with the name of the file
  */
-export const runSql = (database: Database, module: string, name: string, sql: string) =>
+export const runSql = (database: Pglite, module: string, name: string, sql: string) =>
   executeFile(database, sql).catch((error: unknown) => {
     throw new InputError(`the migration ${name} fails in PGlite: ${failureOf(error, module)}`)
   })
 
 /** The tables and their rows, and the settings that a dump leaves out. */
-export const dumpOf = async (database: Database, module: string) => {
+export const dumpOf = async (database: Pglite, module: string) => {
   for (const sql of ['ROLLBACK', 'DISCARD ALL']) await database.exec(sql)
   const column = async (sql: string) =>
     (await database.query<{ text: string }>(sql)).rows.map(({ text }) => text)

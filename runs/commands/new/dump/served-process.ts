@@ -13,7 +13,7 @@ import type { RealmProcess } from '../../../user-code/node/realm.ts'
 import { theRealm } from '../../../user-code/real/backends/index.ts'
 import type { CallResult } from '../../../user-code/real/running-module.ts'
 import { withoutTraps, withTraps } from '../../../user-code/traps/traps.ts'
-import type { Database } from './pglite.ts'
+import type { Pglite } from './pglite.ts'
 import { pgliteSocket } from './pglite-socket.ts'
 
 export const MIGRATED_MS = EPOCH_MS + MIGRATED_AT_MS
@@ -25,7 +25,7 @@ const RANDOM_STEPS = 2 ** 31
 
 export class ServedProcess implements RealmProcess {
   private readonly realm = theRealm()
-  private readonly database: Database
+  private readonly database: Pglite
   private readonly stream = randomChoice(0).stream('migrations')
   private readonly own = new Map<symbol, unknown>()
   private readonly ticks: Task[] = []
@@ -34,7 +34,7 @@ export class ServedProcess implements RealmProcess {
   private nowMs = 0
   private isServed = true
 
-  constructor(database: Database) {
+  constructor(database: Pglite) {
     this.database = database
   }
 

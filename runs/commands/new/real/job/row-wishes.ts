@@ -12,7 +12,7 @@ import { usedTables } from './used-data.ts'
 type Wanted = ReadonlyMap<string, readonly string[]>
 
 /** Values as SQL, by column. */
-export type Row = ReadonlyMap<string, string>
+export type RowValues = ReadonlyMap<string, string>
 
 export interface Wish {
   /** The id of the table. */
@@ -121,12 +121,16 @@ export const withWish = (wishes: readonly Wish[], { table, wanted }: Wish): read
 }
 
 /** One row for each value of a key, with the wanted values of the other columns. */
-export const givenRows = (table: Table, wanted: Wanted, areApart: boolean): readonly Row[] => {
+export const givenRows = (
+  table: Table,
+  wanted: Wanted,
+  areApart: boolean,
+): readonly RowValues[] => {
   const unique = table.uniques.flatMap(({ columns }) => columns)
   const keys = [...unique, ...table.foreignKeys.flatMap(({ columns }) => columns)]
   // A key cannot repeat the first value, unless it has other columns.
   const isSingle = (name: string) => table.uniques.some(({ columns }) => String(columns) === name)
-  const rowAt = (at: number, leftOut: readonly string[]): Row =>
+  const rowAt = (at: number, leftOut: readonly string[]): RowValues =>
     new Map(
       [...wanted].flatMap(([name, values]) => {
         const value = values[at] ?? (isSingle(name) ? undefined : values[0])
