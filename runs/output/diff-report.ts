@@ -47,7 +47,7 @@ const simplestFirst = byNumbers(({ counterexample, ending }: FoundDifference) =>
 })
 
 /** The result of a comparison as reports show it. */
-export interface DiffSummary {
+interface DiffSummary {
   readonly exitCode: ExitCode
   readonly sign: Sign
   /** A sentence without its subject, the new version. */

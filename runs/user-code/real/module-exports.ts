@@ -124,7 +124,7 @@ export const settingsSchema = v.strictObject({
    * What the module assumes about your application, such as `['db is a pool']`. Each answer says
    * so below its first line. `new --real` writes it if the answer depends on a guess or on one caller.
    */
-  onlyIf: v.optional(v.array(v.string('a text'), 'a list of texts')),
+  onlyIf: v.optional(v.array(v.string('a string'), 'a list of strings')),
   /** Facts about your servers, as with `--service`: `{ persistence: 'always' }`. */
   service: v.optional(statedSchema),
   /**

@@ -1,7 +1,4 @@
-/**
- * A simulated process whose only server is PGlite. The application's code runs here, because `synchronize` can drop data: whatever
- * address its configuration has, the realm has no real socket, and starts no program.
- */
+/** A simulated process whose only server is PGlite. */
 
 import { MIGRATED_AT_MS } from '#migrations'
 import { randomChoice } from '#sim'
@@ -23,6 +20,10 @@ const PATIENCE_MS = 60_000
 const START_MS = 2_000
 const RANDOM_STEPS = 2 ** 31
 
+/**
+ * The application's code runs here, because `synchronize` can drop data: whatever address its configuration has, the realm has no real
+ * socket, and starts no program.
+ */
 export class ServedProcess implements RealmProcess {
   private readonly realm = theRealm()
   private readonly database: Pglite

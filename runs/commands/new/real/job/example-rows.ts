@@ -12,7 +12,7 @@ import {
 } from './column-values.ts'
 import type { Column } from './column-values.ts'
 import { givenRows } from './row-wishes.ts'
-import type { RowValues, Wish } from './row-wishes.ts'
+import type { WishedValues, Wish } from './row-wishes.ts'
 import { Scratch, sqlName, tablesOf } from './schema.ts'
 import type { Table } from './schema.ts'
 
@@ -38,7 +38,7 @@ const [MISSING_PARENT, DUPLICATE] = ['23503', '23505']
 const isOfValue = (error: SqlError | undefined): boolean =>
   ['22', '42'].includes(error?.code.slice(0, 2) ?? '')
 
-const insertOf = ({ id, columns }: Table, row: RowValues): string => {
+const insertOf = ({ id, columns }: Table, row: WishedValues): string => {
   if (row.size === 0) return `INSERT INTO ${sqlName(id)} DEFAULT VALUES`
   const overrides = columns.some(({ name, isGenerated }) => isGenerated === true && row.has(name))
   const names = [...row.keys()].map(sqlName).join(', ')
@@ -46,7 +46,11 @@ const insertOf = ({ id, columns }: Table, row: RowValues): string => {
 }
 
 /** The rows that differ in one of these columns, and then in two. */
-function* changed(table: Table, row: RowValues, columns: readonly Column[]): Generator<RowValues> {
+function* changed(
+  table: Table,
+  row: WishedValues,
+  columns: readonly Column[],
+): Generator<WishedValues> {
   const changes = columns.map((column) => {
     const value = row.get(column.name) ?? ''
     // A unique text may have to keep its format.
@@ -69,7 +73,7 @@ class RowMaker {
   /** The next value of each sequence when `setup` runs. Refused attempts would use up values, so they state theirs. */
   private readonly next = new Map<string, number>()
   /** The newest row of each table, with values that it accepts. */
-  private readonly last = new Map<string, RowValues>()
+  private readonly last = new Map<string, WishedValues>()
   private readonly visited = new Set<string>()
 
   constructor(schema: string, request: RowRequest) {
@@ -90,7 +94,7 @@ class RowMaker {
       this.add(table, given, new Set(given.keys()), [])
   }
 
-  private firstRow(table: Table, given: RowValues): RowValues {
+  private firstRow(table: Table, given: WishedValues): WishedValues {
     const unique = table.uniques.flatMap(({ columns }) => columns)
     const keys = [...unique, ...table.foreignKeys.flatMap(({ columns }) => columns)]
     const last = this.last.get(table.id)
@@ -122,7 +126,7 @@ class RowMaker {
   }
 
   /** Replaces the values that do not fit their types. */
-  private fitted(table: Table, row: RowValues): RowValues {
+  private fitted(table: Table, row: WishedValues): WishedValues {
     const probe = new Scratch(this.schema)
     const fitting = (column: Column, first: string): string =>
       [first, ...otherValuesFor(column, table.checks)].find(
@@ -144,12 +148,12 @@ class RowMaker {
    */
   private add(
     table: Table,
-    given: RowValues,
+    given: WishedValues,
     fixed: ReadonlySet<string>,
     children: readonly string[],
-  ): RowValues | undefined {
+  ): WishedValues | undefined {
     let [row, attempts] = [this.firstRow(table, given), 0]
-    const attempt = (one: RowValues) => (attempts++, this.database.attempt(insertOf(table, one)))
+    const attempt = (one: WishedValues) => (attempts++, this.database.attempt(insertOf(table, one)))
     let error = attempt(row)
     if (isOfValue(error)) error = attempt((row = this.fitted(table, row)))
     const met = new Set<string | undefined>()
@@ -189,10 +193,10 @@ class RowMaker {
   /** Returns the child with the key that its parent has got. */
   private addParent(
     key: Table['foreignKeys'][number],
-    child: RowValues,
+    child: WishedValues,
     fixed: ReadonlySet<string>,
     children: readonly string[],
-  ): RowValues | undefined {
+  ): WishedValues | undefined {
     const table = tablesOf(this.schema)(key.parent)
     const pairs = key.columns.map((own, at) => [own, key.parentColumns[at] ?? ''] as const)
     const given = pairs.flatMap(([own, name]) => (child.has(own) ? [[name, child.get(own)]] : []))
@@ -203,7 +207,7 @@ class RowMaker {
   }
 
   /** A value that its sequence gives anyway is left to it, so that later rows get other ones. */
-  private note(table: Table, row: RowValues, error: SqlError | undefined): void {
+  private note(table: Table, row: WishedValues, error: SqlError | undefined): void {
     const shown = new Map(row)
     for (const { name, sequence } of error === undefined ? table.columns : []) {
       if (sequence === undefined) continue

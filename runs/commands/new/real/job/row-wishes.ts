@@ -12,7 +12,7 @@ import { usedTables } from './used-data.ts'
 type Wanted = ReadonlyMap<string, readonly string[]>
 
 /** Values as SQL, by column. */
-export type RowValues = ReadonlyMap<string, string>
+export type WishedValues = ReadonlyMap<string, string>
 
 export interface Wish {
   /** The id of the table. */
@@ -125,12 +125,12 @@ export const givenRows = (
   table: Table,
   wanted: Wanted,
   areApart: boolean,
-): readonly RowValues[] => {
+): readonly WishedValues[] => {
   const unique = table.uniques.flatMap(({ columns }) => columns)
   const keys = [...unique, ...table.foreignKeys.flatMap(({ columns }) => columns)]
   // A key cannot repeat the first value, unless it has other columns.
   const isSingle = (name: string) => table.uniques.some(({ columns }) => String(columns) === name)
-  const rowAt = (at: number, leftOut: readonly string[]): RowValues =>
+  const rowAt = (at: number, leftOut: readonly string[]): WishedValues =>
     new Map(
       [...wanted].flatMap(([name, values]) => {
         const value = values[at] ?? (isSingle(name) ? undefined : values[0])
