@@ -33,7 +33,8 @@ const TOOLS: Readonly<Record<string, { readonly words: string[]; readonly connec
         Kysely: Class<object>
         PostgresDialect: Class<object>
       }
-      const pool = new (load('pg')['Pool'] as Class<object>)({ connectionString: URL })
+      const Pool = load('pg')['Pool'] as Class<object>
+      const pool = new Pool({ connectionString: URL })
       const db = new Kysely({ dialect: new PostgresDialect({ pool }) })
       return (up) => up(db)
     },
