@@ -99,7 +99,8 @@ const searchPath = (reader: SqlReader): Option => {
 const functionOption = (reader: SqlReader): Option | undefined => {
   if (reader.take('as')) return option('as', { List: { items: wordsOf(reader.text('string')) } })
   if (reader.take('language')) return option('language', word(nameOrText(reader)))
-  if (reader.take('cost')) return option('cost', { Integer: field('ival', whole(reader) || undefined) })
+  if (reader.take('cost'))
+    return option('cost', { Integer: field('ival', whole(reader) || undefined) })
   if (reader.take('parallel')) return option('parallel', word(reader.name()))
   if (reader.sees('set') && reader.peek(1).text === 'search_path') return searchPath(reader)
   return reader.choose({
