@@ -58,8 +58,8 @@ export interface ProcessEnvironment {
   readonly name: string
   readonly machine: Machine
   random(): number
-  /** The folder of the module; file names are relative to it. */
-  readonly folder: string
+  /** The file of the module; other file names are relative to its folder. */
+  readonly module: string
   /** Whether a fact precedes each request, so that faults can begin there. */
   readonly statesRequests?: boolean | undefined
   /** Whether replies that arrive together are one event of their socket. */
@@ -371,7 +371,7 @@ export class NodeProcess implements RealmProcess, Runtime {
 
   private runTask(task: Task): void {
     const { environment, realm } = this
-    if (environment.machine.isTraced) this.lineNow ??= followCode(environment.folder, this.runTask)
+    if (environment.machine.isTraced) this.lineNow ??= followCode(environment.module, this.runTask)
     realm.lineNow = this.lineNow
     this.jobs.task = task.frame?.origin
     realm.enter(this, task.frame, task.run)

@@ -15,6 +15,14 @@ export const acquire = async (name) => (await set(redis, [name, 'mine', 'PX', 10
 export const release = (name) => redis.del(name)
 `
 
+const requestLines = async (module: string) => {
+  const locks = await loadAlgorithms([module])
+  const plan = parsePlan({ format: PLAN_FORMAT, algorithm: 'mine', clients: 1, rounds: 2 })
+  return locks
+    .flatMap((lock) => recordRun(plan, lock).events)
+    .flatMap((event) => (event.kind === 'request-sent' ? (event.source ?? []) : []))
+}
+
 it.each([
   ['at once', '(redis, words) => redis.set(words)'],
   [
@@ -31,11 +39,20 @@ it.each([
     `const ready = Promise.resolve()\nexports.set = ${code}`,
   )
   writeFileSync(join(folder, 'mine.sim.mjs'), MODULE)
-  const locks = await loadAlgorithms([join(folder, 'mine.sim.mjs')])
-  const plan = parsePlan({ format: PLAN_FORMAT, algorithm: 'mine', clients: 1, rounds: 2 })
-  const lines = locks
-    .flatMap((lock) => recordRun(plan, lock).events)
-    .flatMap((event) => (event.kind === 'request-sent' ? (event.source ?? []) : []))
+  const lines = await requestLines(join(folder, 'mine.sim.mjs'))
   // The requests before these open the connection.
   expect(lines.slice(-4)).toEqual([4, 5, 4, 5].map((line) => `mine.sim.mjs:${line}`))
+})
+
+it('names a one-line function of the application, and not the module that calls it', async () => {
+  const module = realModule({
+    'mine.sim.mjs': `import { take, drop } from './lock.mjs'
+export const acquire = async (name) => (await take(name)) && name
+export const release = async (name) => void (await drop(name))`,
+    'lock.mjs': `import { Redis } from 'ioredis'
+const redis = new Redis('redis://redis')
+export const take = (name) => redis.set(name, 'mine', 'PX', 10_000, 'NX')
+export const drop = (name) => redis.del(name)`,
+  })
+  expect((await requestLines(module)).slice(-2)).toEqual(['lock.mjs:3', 'lock.mjs:4'])
 })

@@ -1,6 +1,6 @@
 /** Finds the line of the user's code that sends a request, for the story of a run. */
 
-import { basename, isAbsolute, relative, sep } from 'node:path'
+import { basename, dirname, isAbsolute, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isOwnCode } from '../../files/version.ts'
 import { lockLineOf } from './lock-lines.ts'
@@ -68,21 +68,23 @@ const FRAME_LIMITS = [16, Infinity]
 
 /**
  * Returns a function that finds the innermost line of the user's code. It returns undefined if a client library acts on its own.
- * For a function that only passes a request on, it finds the caller.
+ * For a function that only passes a request on, it finds the caller. But a line of the application that names
+ * the command says more than the module that calls it.
  *
  * @param outermost the function of locksim that calls the code. Its callers may be the user's program, too, such as a test
  */
 export const followCode = (
-  root: string,
+  module: string,
   outermost: { readonly name: string },
 ): (() => SourceLine | undefined) => {
-  const shown = cached((file) => shownPath(root, file))
+  const shown = cached((file) => shownPath(dirname(module), file))
   const wrapperLines = cached(wrapperLinesOf)
   return () => {
     let found: SourceLine | undefined
     for (const limit of FRAME_LIMITS) {
       let calls = false
       let isOutside = false
+      let namesCommand = false
       for (const frame of framesNow(limit)) {
         const file = fileOf(frame)
         // The functions that await a wrapper follow all those that are running.
@@ -91,10 +93,13 @@ export const followCode = (
           isOutside ||= frame.getFunctionName() === outermost.name
           if (isOutside && found === undefined) return undefined
         } else if (isPackageFile(file)) calls = true
+        else if (namesCommand && file === module) return found
         else {
           const line = frame.getLineNumber() ?? 0
           found = { text: `${shown(file)}:${line}`, calls }
-          if (!wrapperLines(file).includes(line)) return found
+          const passed = wrapperLines(file).get(line)
+          if (passed === undefined) return found
+          namesCommand = passed === 'arguments' && file !== module
         }
       }
     }

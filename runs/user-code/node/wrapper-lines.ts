@@ -23,33 +23,39 @@ const passedName = (given: Node): string | undefined => {
   return isAppended ? namesIn(node).at(-1) : undefined
 }
 
-const passesOn = (
+/** What a line passes on: a whole request, or only the arguments of a command that the line itself names. */
+type PassedOn = 'request' | 'arguments'
+
+const passedOnBy = (
   { callee, arguments: given }: CallExpression,
   parameters: readonly string[],
   isOneLine: boolean,
-): boolean => {
+): PassedOn | undefined => {
   const passed = given.map((one) => parameters.includes(passedName(one) ?? ''))
   const name = nameIn(callee.type === 'MemberExpression' ? callee.property : callee) ?? ''
-  return passed[0] === true && (SENDS.test(name) || (isOneLine && !passed.includes(false)))
+  if (passed[0] !== true) return undefined
+  if (SENDS.test(name)) return 'request'
+  return isOneLine && !passed.includes(false) ? 'arguments' : undefined
 }
 
-const linesIn = (tree: Program): readonly number[] =>
+const linesIn = (tree: Program): readonly (readonly [line: number, PassedOn])[] =>
   nodesIn(tree).flatMap((node) => {
     if (!('params' in node && 'body' in node)) return []
     const parameters = node.params.flatMap(namesIn)
     const calls = nodesIn(node.body).filter((one) => one.type === 'CallExpression')
     const isOneLine = calls.length === 1 && node.loc?.start.line === node.loc?.end.line
-    return calls.flatMap((call) =>
-      passesOn(call, parameters, isOneLine) ? (call.callee.loc?.end.line ?? []) : [],
-    )
+    return calls.flatMap((call) => {
+      const passed = passedOnBy(call, parameters, isOneLine)
+      return passed === undefined ? [] : [[call.callee.loc?.end.line ?? 0, passed] as const]
+    })
   })
 
-const known = new WeakMap<Program, readonly number[]>()
+const known = new WeakMap<Program, ReadonlyMap<number, PassedOn>>()
 
-export const wrapperLinesOf = (file: string): readonly number[] => {
+export const wrapperLinesOf = (file: string): ReadonlyMap<number, PassedOn> => {
   const tree = existsSync(file) ? parseFile(file) : undefined
-  if (tree === undefined) return []
-  const lines = known.get(tree) ?? linesIn(tree)
+  if (tree === undefined) return new Map()
+  const lines = known.get(tree) ?? new Map(linesIn(tree))
   known.set(tree, lines)
   return lines
 }

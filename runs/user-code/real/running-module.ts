@@ -1,6 +1,5 @@
 /** The module of real code in a simulated process: starts it, and calls its functions. */
 
-import { dirname } from 'node:path'
 import type { AnyLock, Client, Grant } from '#algorithms'
 import { receive, spawn } from '#sim'
 import type { Machine, Mailbox, Process } from '#sim'
@@ -128,7 +127,7 @@ export function* startProgram(
       machine,
       random: () => me.jitterMs(2 ** 32 - 2) / (2 ** 32 - 1),
       find: (host, port) => find(machine, host, port),
-      folder: dirname(file),
+      module: file,
       joinsReplies: me.job?.joinsReplies,
       statesRequests: source.statesRequests,
       serviceOf: (host) => program.exports.services?.[host],
