@@ -1,5 +1,7 @@
 /** The note that the code of an operation has ended its own process. */
 
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { commandIn } from '../support/helpers/command-in.ts'
 
@@ -34,5 +36,29 @@ describe('an operation on pg without listeners for errors', () => {
     const { code, text } = await project(listeners).locksim(FUZZ)
     expect(code).toBe(0)
     expect(text).not.toContain('ended a process')
+  })
+})
+
+describe('the module that `new` writes for an application that connects at its start', () => {
+  it('gets no note for its own exit after a failed start', async () => {
+    const { locksim, folder } = commandIn({
+      'visits.mjs': `import pg from 'pg'
+export const pool = new pg.Pool().on('error', () => {}).on('connect', (one) => one.on('error', () => {}))
+export class Visits {
+  async init() { await pool.query('CREATE TABLE IF NOT EXISTS visits (n int)') }
+  count() { return pool.query('INSERT INTO visits VALUES (1)') }
+}`,
+    })
+    await locksim('new --job ./visits.mjs#Visits.count')
+    const module = join(folder, 'visits.sim.mjs')
+    const written = readFileSync(module, 'utf8').replace(/const booked = .*/, 'return')
+    const faults = [{ kind: 'crash', node: 'database', at: 0, forMs: 100 }]
+    const plan = JSON.stringify({ format: 'locksim-plan/1', algorithm: './visits.sim.mjs', faults })
+    const storyOf = async (text: string) => {
+      writeFileSync(module, text)
+      return (await locksim(['run', './visits.sim.mjs', '--plan', plan])).text
+    }
+    expect(await storyOf(written)).not.toContain('ended itself')
+    expect(await storyOf(written.replace('exit(75)', 'exit(1)'))).toContain('ended itself')
   })
 })

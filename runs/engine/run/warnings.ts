@@ -84,10 +84,17 @@ const eventBudget = (
   return [{ kind: 'event-budget', node: undefined, atMs: endedAtMs, message }]
 }
 
+/** `EX_TEMPFAIL` of sysexits.h: a process that exits with it expects to be started again. */
+export const RESTART_CODE = 75
+
 /** Processes that ended because of their own code, such as an unhandled rejection: the first one says enough. */
 const processEnded = (plan: Plan, facts: readonly FactEvent[]): readonly Remark[] => {
   const first = facts.find(
-    (fact) => fact.kind === 'crashed' && fact.why !== undefined && fact.stopped === undefined,
+    (fact) =>
+      fact.kind === 'crashed' &&
+      fact.why !== undefined &&
+      fact.why !== `process.exit(${RESTART_CODE})` &&
+      fact.stopped === undefined,
   )
   if (first?.kind !== 'crashed') return []
   const { node, atMs, why } = first

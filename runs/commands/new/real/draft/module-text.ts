@@ -1,6 +1,7 @@
 /** Puts the text of a module together. Users read and change it. Types are enclosed in «…». */
 
 import { wrap } from '../../../../engine/plan/wrap.ts'
+import { RESTART_CODE } from '../../../../engine/run/warnings.ts'
 import { parseSource, nodesIn } from '../../../../files/syntax-tree.ts'
 import type { Surroundings } from '../surroundings/find-surroundings.ts'
 import { indent, inLanguage, stringLiteral } from '../text.ts'
@@ -46,10 +47,10 @@ const startLines = (statements: readonly string[], result: string): readonly str
   'const start = async () => {',
   ...[...statements, ...(result === '' ? [] : [`return ${result}`])].map(indent),
   '}',
-  '// A program whose start fails ends, and is started again.',
+  '// A program whose start fails ends, and is started again. This exit code says that it is meant.',
   'const ready = start().catch((error«: unknown») => {',
   '  console.error(error)',
-  '  process.exit(1)',
+  `  process.exit(${RESTART_CODE})`,
   '})',
 ]
 
