@@ -36,6 +36,7 @@ export const HINTS = {
   renewAgain: 'each renewal must be followed by another before the lease ends',
   renewEveryHold: 'renew the lease in every hold, before it ends',
   renewAfterError: 'go on after a renewal that failed or got no answer',
+  renewSooner: 'leave time for a second try: renew after a third of the lease or sooner',
   moveExpiry:
     'a renewal must move the expiry of the lock: compare its key, its value and its condition with what acquire stores',
   longerRenewal: 'a renewal must set a lease that lasts until the next one',

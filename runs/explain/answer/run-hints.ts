@@ -97,10 +97,24 @@ const isRenewal = ({ stage, isWrite }: LoggedRequest): boolean => stage === 'wor
 const isRefusedOwnLock = (one: LoggedRequest | undefined): boolean =>
   one?.result === 'nothing' && one.before?.hold === one.hold && effectOf(one) === 'none'
 
+/** The share of a lease from which the renewal after a failed one is too late. Messages take a part of the rest. */
+const NO_SECOND_TRY = 0.49
+
+const afterErrorHint = (own: readonly LoggedRequest[]) => {
+  // It has gone on, and the server has refused that.
+  if (isRefusedOwnLock(own.findLast(isRenewal))) return undefined
+  const set = own.findLast((one) => ['takes', 'prolongs'].includes(effectOf(one)))
+  const failed = set && own.slice(own.indexOf(set) + 1).find(isRenewal)
+  if (set === undefined || failed === undefined) return HINTS.renewAfterError
+  const leaseMs = (set.after?.untilMs ?? Infinity) - set.atMs
+  return failed.atMs - set.atMs >= NO_SECOND_TRY * leaseMs
+    ? HINTS.renewSooner
+    : HINTS.renewAfterError
+}
+
 /** The hint of a rule, unless the requests show that the lock does that already. */
 export const ruleHint = ({ own, past, takeOf }: SuspectHold, { hint }: Breach) => {
-  // It has gone on, and the server has refused that.
-  if (hint === HINTS.renewAfterError && isRefusedOwnLock(own.findLast(isRenewal))) return undefined
+  if (hint === HINTS.renewAfterError) return afterErrorHint(own)
   const take = takeOf()
   if (hint !== HINTS.expire || take === undefined) return hint
   if (past.some(({ client, verb }) => client === take.client && verb === 'SESSION-CREATE'))

@@ -206,6 +206,9 @@ export const HINT_CASES: CasesOf<keyof typeof HINTS> = {
     ),
   ],
   renewAfterError: [undoing(KEY, ['.catch(() => {})', '.catch(() => clearInterval(timer))'])],
+  renewSooner: [
+    undoing(edited(KEY, ['socketTimeout', 'maxRetriesPerRequest: 0, $&']), ['2_000', '5_000']),
+  ],
   moveExpiry: [undoing(KEY, ['10000)', "10000, 'LT')"])],
   longerRenewal: [undoing(KEY, ['10000)', '1000)'])],
   stopRenewal: [undoing(KEY, ['clearInterval(timer)', ''], [RELEASE, '$&; clearInterval(timer)'])],
