@@ -2,7 +2,7 @@
 
 import { endRun, refuse } from '../traps/traps.ts'
 import type { FailedImport } from './loader/failed-imports.ts'
-import { mockAdvice, packageRefusals } from './loader/load-advice.ts'
+import { mockAdvice, ownImportIn, packageRefusals } from './loader/load-advice.ts'
 import type { ModuleFile } from './loader/module-files.ts'
 import type { Modules } from './loader/modules.ts'
 import { isPackageFile, packageWith } from './loader/package-file.ts'
@@ -67,6 +67,12 @@ export class Refusals {
       packageRefusals.add(error as object)
       throw error
     }
+  }
+
+  /** An import that has failed after the module was loaded, and has thrown this error, counts as refused. */
+  noteFailedImport(error: unknown): void {
+    const imported = ownImportIn(this.realm.modules.failed.behind(error))
+    if (imported !== undefined) this.imports.set(imported.id, imported)
   }
 
   private noteImportOf(file = ''): FailedImport | undefined {

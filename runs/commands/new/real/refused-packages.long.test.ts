@@ -56,6 +56,17 @@ it.each([
   expect(made.guesses.join()).toContain('is replaced by a stub: reporter.')
 })
 
+it('`new --real` stubs a package that fails when the application imports it after its start', async () => {
+  const folder = projectOf({
+    'node_modules/native/index.js': `throw new Error('no build for this platform')`,
+    'pictures.ts': `import native from 'native'\nexport const small = () => native()`,
+    'lock.ts': lockWith(`import('./pictures').catch(() => process.exit(1))`, ''),
+  })
+  const made = await newModule({ what: join(folder, 'lock.ts') })
+  expect(made.problem).toBeUndefined()
+  expect(made.text).toContain("'native': 'stub'")
+})
+
 it('`new --real` gives no verdict if the owner of the lock comes from such a package', async () => {
   const lock = lockWith('', 'owner = new Reporter().send()')
   const made = await newModule({ what: join(projectOf({ 'lock.ts': lock }), 'lock.ts') })

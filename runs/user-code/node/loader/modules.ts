@@ -164,7 +164,7 @@ export class Modules {
   private readonly keptCopies = new WeakMap<KeptModules, Loaded>()
   /** The programs that are known to have top-level `await`. */
   readonly awaiting = new Set<string>()
-  private readonly failed = new FailedImports()
+  readonly failed = new FailedImports()
   private readonly views = new Map<string, ProjectView>()
   /** The paths of the program that was loaded last: all processes of a run have the same program. */
   view = this.viewOf(join(process.cwd(), 'index.js'))

@@ -43,9 +43,18 @@ const constructs = ({ at, list }: ModuleEntry, made: Located): boolean =>
       classNamedBy({ ...at, node: node.callee })?.node === made.node,
   )
 
+const origins = new WeakMap<Located['node'], ReturnType<typeof originsOf>>()
+
+/** A large application has thousands of entries, and each is compared with every need. */
+const knownOriginsOf = (at: Located): ReturnType<typeof originsOf> => {
+  const found = origins.get(at.node) ?? ownWork(() => originsOf(at, DECLARATIONS_MAX))
+  origins.set(at.node, found)
+  return found
+}
+
 /** The names and packages in some code. They only order the entries that are loaded. */
 const hintsIn = (at: Located): ReadonlySet<string> =>
-  new Set([...wordsIn(at.node), ...originsOf(at, DECLARATIONS_MAX).exports.map(({ from }) => from)])
+  new Set([...wordsIn(at.node), ...knownOriginsOf(at).exports.map(({ from }) => from)])
 
 export class WiringSearch {
   private readonly bench: Workbench
@@ -89,19 +98,20 @@ export class WiringSearch {
     const name = nameOf(service) ?? ''
     const all = entriesFrom(this.modules ?? [], undefined)
     const isMentioned = ({ at }: ModuleEntry): boolean =>
-      originsOf(at, DECLARATIONS_MAX).files.includes(service.file) ||
-      wordsIn(at.node).includes(name)
+      knownOriginsOf(at).files.includes(service.file) || wordsIn(at.node).includes(name)
     const has = (one: ModuleEntry): boolean => this.offerOf(draft, one)?.has.includes(name) === true
-    const dynamic = all.filter((one) => {
+    const isDynamic = (one: ModuleEntry): boolean => {
       const made =
         'callee' in one.at.node &&
         one.list === 'imports' &&
         classNamedBy({ ...one.at, node: one.at.node.callee })
       return Boolean(made && wordsIn(made.node).includes(name))
-    })
+    }
     const entry =
-      dynamic.find(has) ??
-      all.find((one) => classOf(one)?.node === service.node || constructs(one, service)) ??
+      ownWork(() => all.filter(isDynamic)).find(has) ??
+      ownWork(() =>
+        all.find((one) => classOf(one)?.node === service.node || constructs(one, service)),
+      ) ??
       all
         .filter((one) => one.list === 'providers' && !one.plain && isMentioned(one))
         .slice(0, PROBES_PER_TOKEN)

@@ -76,13 +76,14 @@ const errorsIn = (bench: Workbench, text: string): readonly Error[] => {
   return [...errors]
 }
 
-/** Adds to a problem the line of the user's code, and the error if the code has swallowed it. */
+/** Adds to a problem the line of the user's code, and the error if the code has swallowed it. If that is the error of an import, the search begins again with its stub. */
 export const withCause = (bench: Workbench, text: string, problem: string): string => {
   const errors = errorsIn(bench, text)
   const told = errors.find((one) => problem.includes(messageOf(one)))
   // Clients expect these two errors.
   const error = told ?? errors.findLast((one) => !/unknown subcommand|NOSCRIPT/.test(one.message))
   if (error === undefined) return problem
+  theRealm().refusals.noteFailedImport(error)
   const [, file, line] =
     [...String(error.stack).matchAll(FRAME)].find(
       ([, path = '']) =>
