@@ -114,3 +114,63 @@ describe('the key of a request', () => {
     expect(guesses.join()).toContain('Each job has its own `requestId`')
   })
 })
+
+describe('new --job with a schema that does not work', () => {
+  it('names a gap that the job reaches only with its rows', async () => {
+    const { problem } = await newJob(
+      `CREATE TABLE stays (id int PRIMARY KEY); CREATE TABLE bills (stay int);
+       CREATE FUNCTION sum_up() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN UPDATE stays SET id = id; RETURN NEW; END $$;
+       CREATE TRIGGER sum_up AFTER INSERT ON bills FOR EACH ROW EXECUTE FUNCTION sum_up()`,
+      'id: number',
+      `${FINDS} await rows('INSERT INTO bills VALUES ($1)', id)`,
+    )
+    expect(problem).toContain('DROP TRIGGER IF EXISTS sum_up ON bills')
+  })
+
+  it('writes the module, with a place for a table to which another one refers', async () => {
+    const { problem, text } = await newJob(
+      '',
+      'id: number',
+      `if (id < 0) await rows('CREATE TABLE stays (id int PRIMARY KEY, guest int REFERENCES guests)'); ${FINDS}`,
+    )
+    expect(problem).toContain('relation "guests" does not exist')
+    expect(text).toContain('-- TODO: CREATE TABLE guests (…);')
+  })
+
+  it('names a missing table whose error the job catches', async () => {
+    const { problem } = await newJob('', '', `await rows('SELECT * FROM stays').catch(() => {})`)
+    expect(problem).toContain('the table stays does not exist')
+  })
+
+  it('shows an object that the job throws', async () => {
+    const { problem } = await newJob('', '', 'throw { status: 404 }')
+    expect(problem).toContain('the job threw: { status: 404 }')
+  })
+})
+
+describe('a handler of HTTP requests', () => {
+  const VISITS = 'CREATE TABLE visits (who text)'
+  const INSERT = `pool.query("INSERT INTO visits VALUES ('a')"`
+
+  it.each([
+    [
+      'in a callback',
+      `${INSERT}, () => res.status(201).json({ n: 1 }))`,
+      '{"status":201,"body":{"n":1}}',
+    ],
+    ['by `next`', `${INSERT}).then(() => next())`, '{"status":200'],
+    ['by its result', `await ${INSERT}); res.header('a', 'b'); return 7`, '7'],
+  ])('ends when it has responded %s', async (_, body, result) => {
+    const { problem, steps } = await newJob(VISITS, 'req, res, next', body)
+    expect(problem).toBeUndefined()
+    expect(steps[0]).toContain(`it returned ${result}`)
+  })
+
+  it.each([
+    ['an error status', `res.status(409).send('taken')`, 'status 409: "taken"'],
+    ['an error for `next`', `next(new Error('taken'))`, 'taken'],
+  ])('throws for %s', async (_, responds, message) => {
+    const { problem } = await newJob(VISITS, 'req, res, next', `${INSERT}, () => ${responds})`)
+    expect(problem).toContain(`the job threw: ${message}`)
+  })
+})

@@ -273,6 +273,21 @@ export const lockCart = async (db: Knex) => { await db.raw('SELECT pg_advisory_x
   })
 })
 
+describe('a lock that passes its connection to the work', () => {
+  it.each([
+    ['(one) => one`SELECT 1`', true],
+    ['() => sql`SELECT 1`', false],
+  ])('with the work %s has worksInTransaction: %s', async (work, isSet) => {
+    const { text } = await moduleFor({
+      'lock.ts': `import type { Sql } from 'postgres'
+export const withLock = (sql: Sql, work: (one: Sql) => Promise<void>) =>
+  sql.begin(async (one) => { await one\`SELECT pg_advisory_xact_lock(7)\`; await work(one) })`,
+      'job.ts': `import postgres from 'postgres'\nimport { withLock } from './lock'\nconst sql = postgres()\nwithLock(sql, ${work})`,
+    })
+    expect(text.includes('worksInTransaction: true')).toBe(isSet)
+  })
+})
+
 describe('a lock on Redis', () => {
   it.each([
     ['a fixed interval', '30_000', 'withLease(name, 120, work)', true],
@@ -309,5 +324,49 @@ export const other = () => acquire(cache, 'job', ID, 45)`,
     expect(text).toMatch(
       /onlyIf: \['`owner` is the same for all jobs of a process, as in \S*job\.ts, line 4/,
     )
+  })
+})
+
+describe('an object that the application wires by hand', () => {
+  const files = {
+    'lock.ts': `export class Booking {
+  constructor(private seats: Seats) {}
+  async book(seat: number) { await this.seats.put(seat) }
+}`,
+    'far/away/seats.ts': `export const seatsOn = (pool) => ({ put: (seat) => pool.query('SELECT $1::int', [seat]) })`,
+  }
+  const IMPORTS = `import pg from 'pg'
+import { Booking } from './lock'
+import { seatsOn } from './far/away/seats'\n`
+  const jobWith = (wiring: string) =>
+    newModule({
+      what: `${written({ ...files, 'main.ts': IMPORTS + wiring })}#Booking.book`,
+      isJob: true,
+    })
+
+  it.each([
+    ['a factory', 'export const make = () => new Booking(seatsOn(new pg.Pool()))'],
+    [
+      'the variables of its start',
+      `async function main() {
+  const { pool } = await Promise.resolve({ pool: new pg.Pool() })
+  const seats = seatsOn(pool)
+  new Booking(seats)
+}`,
+    ],
+    [
+      'the caller of its factory',
+      'const make = (seats) => new Booking(seats)\nmake(seatsOn(new pg.Pool()))',
+    ],
+  ])('gets its services from %s', async (_, wiring) => {
+    const { problem, text, guesses } = await jobWith(wiring)
+    expect(problem).toBeUndefined()
+    expect(text).toContain('= seatsOn(')
+    expect(guesses.join()).toMatch(/`seats` is copied from \S*main\.ts, line \d/)
+  })
+
+  it('leaves a service to the user if it depends on a parameter that nobody fills', async () => {
+    const { problem } = await jobWith('export const make = (pool) => new Booking(seatsOn(pool))')
+    expect(problem).toContain("replace missing('seats')")
   })
 })

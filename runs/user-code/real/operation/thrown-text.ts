@@ -44,10 +44,16 @@ const assertionText = (error: AssertionError, place: CodePlace | undefined): str
   return `expected ${wanted}${valueText(expected)}, got ${valueText(actual)}`
 }
 
+/** An object such as `{ status: 404 }` would be "[object Object]". */
+const otherText = (error: unknown): unknown =>
+  Object.prototype.toString.call(error) === '[object Object]' ? valueText(error) : error
+
 /** `place` is where the error was made. */
 export const thrownText = (error: unknown, place: CodePlace | undefined): string => {
   const { code, message } = (error ?? {}) as Partial<AssertionError>
   const text =
-    code === 'ERR_ASSERTION' ? assertionText(error as AssertionError, place) : message || error
+    code === 'ERR_ASSERTION'
+      ? assertionText(error as AssertionError, place)
+      : message || otherText(error)
   return cut(stripVTControlCharacters(String(text)).replaceAll(/\s+/g, ' ').trim(), MESSAGE_MAX)
 }

@@ -67,6 +67,8 @@ export interface ModuleDraft {
   readonly skipsFirstLock?: boolean
   /** If its functions take a Node-style callback: whether they get one. */
   readonly callsBack?: boolean
+  /** For a handler of HTTP requests: whether it returns its response, as Fastify and NestJS allow, and sends none. */
+  readonly returnsResponse?: boolean
   /** Whether the module opens a transaction around the call. */
   readonly opensTransaction?: boolean
   /** What the parameter at this place gets, if that does not follow from its type. */

@@ -11,7 +11,7 @@ import type { PassedClient } from './passed-clients.ts'
 const RESERVED =
   'acquire release withLock campaign resign isLeader locksim name work value held ready start tx elected deposed default'
 const RESERVED_FOR_JOB =
-  'setup job invariant services n assert query openRedis logging requestOf keyOf'
+  'setup job invariant services n assert query openRedis logging requestOf keyOf res next'
 
 /** Code around a function body, which gets a transaction as `tx`. */
 export type Enclosure = (body: string) => string

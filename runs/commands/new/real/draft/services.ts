@@ -23,6 +23,7 @@ import { recipesFor } from './client-recipes.ts'
 import { configService, NEST_CONFIG } from './config-service.ts'
 import type { ModuleBuilder } from './module-builder.ts'
 import { reachedBy, startsAmong, writeStarts } from './object-start.ts'
+import { passedService } from './passed-services.ts'
 import type { ArgumentPlace, WriteArguments } from './slots.ts'
 import { mayCarryData, namesOf, placeholderFor, stubFor } from './stubs.ts'
 import { clientArgument } from './write-client.ts'
@@ -160,7 +161,7 @@ export const serviceArgument = (
   const readings = isClient
     ? [client, ...own]
     : matters
-      ? [...own, ...holder, stub]
+      ? [passedService(to, parameter.name, place) ?? [], ...own, ...holder, stub].flat()
       : [stub, ...own]
   const isUnused =
     place.reached?.has(parameter.name) === false && !(isClient && /redis/i.test(namesOf(parameter)))

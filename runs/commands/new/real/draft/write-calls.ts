@@ -10,6 +10,7 @@ import { writeApplicationStart } from './application-start.ts'
 import { argumentsFor } from './arguments.ts'
 import type { Prescribed } from './arguments.ts'
 import type { ModuleDraft } from './draft.ts'
+import { responseArguments, untilResponse } from './http-handler.ts'
 import { leaderSignalsOf, listenerFor } from './leader-signals.ts'
 import type { LeaderSignals } from './leader-signals.ts'
 import type { ModuleBuilder } from './module-builder.ts'
@@ -56,9 +57,9 @@ const firstOfJob = ({
     : owners.length
 }
 
-/** The arguments of a job are the user's to choose, and a package has no callers to read. */
+/** A package has no callers to read. */
 const callersOf = ({ target }: ModuleBuilder, { at }: Member): Callers | undefined =>
-  at?.file === undefined || target.isJob ? undefined : callersIn(target, at)
+  at?.file === undefined ? undefined : callersIn(target, at)
 
 /** Writes the chain of calls from an export to the tested function. */
 export class CallWriter {
@@ -86,10 +87,12 @@ export class CallWriter {
       job: this.job,
       isOfCall: true,
       within: [],
-      callers: callersOf(to, called),
+      // The arguments of a job are the user's to choose.
+      callers: to.target.isJob ? undefined : callersOf(to, called),
     }
     const given = argumentsFor(to, called.parameters, place, this.prescribedFor(called))
-    this.call = this.callOf(called, to.draft.callsBack === undefined ? given : given.slice(0, -1))
+    const call = this.callOf(called, to.draft.callsBack === undefined ? given : given.slice(0, -1))
+    this.call = untilResponse(to, call)
   }
 
   reach({ name, kind }: Member, object = this.object): string {
@@ -124,6 +127,7 @@ export class CallWriter {
 
   private prescribedFor(member: Member): Prescribed {
     const { form, callsBack, workGets, opensTransaction } = this.to.draft
+    if (form === 'job') return responseArguments(this.to)
     if (this.signals?.by === 'callbacks')
       return new Map(this.signals.names.map((name) => [name, `${listenerFor(name)}`]))
     // It returns a promise if it gets no callback.

@@ -93,6 +93,11 @@ const serviceVariablesOf = ({ file }: Target): readonly string[] =>
 
 const lacksService = ({ problem }: JobTrial): boolean => problem?.includes(UNBUILT) === true
 
+/** Whether a job has come as far as something that only the user can supply. Without its data, it would hide that. */
+const findsObstacle = (before: JobTrial, trial: JobTrial): boolean =>
+  lacksService(trial) ||
+  (trial.isRefused === true && trial.requests.length > before.requests.length)
+
 /** The drafts to try next, each with the progress that it must add. An UPDATE also succeeds without its row, so a row need add none. */
 function* variantsOf(
   bench: Workbench,
@@ -107,6 +112,12 @@ function* variantsOf(
       for (const reading of otherReadings(draft, question)) yield [reading, 1]
     return
   }
+  const hangs =
+    trial.isRefused !== true &&
+    !trial.events.some(
+      (one) => one.kind === 'job-ended' || (one.kind === 'crashed' && one.why !== undefined),
+    )
+  if (hangs) yield [{ ...draft, returnsResponse: true }, 1]
   const seeded = (seeds: JobDraft['seeds']) => ({
     ...draft,
     seeds: new Map([...draft.seeds, ...seeds]),
@@ -163,8 +174,10 @@ export const improveJob = (
     seen.add(text)
     const tried = runJob(bench, draft)
     const hasOtherData = draft.seeds !== best.draft.seeds || draft.rows !== best.draft.rows
-    const leadsToService = hasOtherData && lacksService(tried.trial)
-    if (leadsToService || progressOf(tried) >= progressOf(best) + gain)
+    if (
+      (hasOtherData && findsObstacle(best.trial, tried.trial)) ||
+      progressOf(tried) >= progressOf(best) + gain
+    )
       return improveJob(bench, tried, seen)
   }
   return best

@@ -15,6 +15,7 @@ import { whyFailing } from '../../../../user-code/real/operation/unfit-operation
 import { jobRequestsIn } from '../../../../engine/requests/job-requests.ts'
 import type { JobRequest } from '../../../../engine/requests/job-requests.ts'
 import { serverErrorsIn } from '../search/trial-run.ts'
+import { tablesOf } from './schema.ts'
 
 export interface JobTrial extends Pick<InputError, 'code'> {
   readonly events: readonly TraceEvent[]
@@ -27,6 +28,8 @@ export interface JobTrial extends Pick<InputError, 'code'> {
   readonly schema: string
   /** Why `setup` or the job does not work. */
   readonly problem: string | undefined
+  /** Whether locksim has ended the run, for example at a statement that it does not model. */
+  readonly isRefused?: true
 }
 
 /** @param jobs how many run, one after the other */
@@ -50,6 +53,8 @@ export const tryJob = (module: string, jobs = 1): JobTrial => {
       const { declared, form, functions, settings } = inspectModule(path, module)
       const exported = { name: 'job', exportName: undefined, form, functions, settings }
       const lock = unobservedOperation(unobservedLock(module, declared, exported))
+      // This throws if that SQL fails, and nothing later may read it then.
+      tablesOf(lock.tables)
       schema = lock.tables
       const workload = { scripts: [Array.from({ length: jobs }, () => ({}))] }
       const calm = runCalm(lock, watch, { plan: { ...ONE_JOB, workload } })
@@ -57,6 +62,12 @@ export const tryJob = (module: string, jobs = 1): JobTrial => {
     })
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    return { ...seen(), redisEndpoints: [], problem: error.message, code: error.code }
+    return {
+      ...seen(),
+      redisEndpoints: [],
+      problem: error.message,
+      code: error.code,
+      isRefused: true,
+    }
   }
 }

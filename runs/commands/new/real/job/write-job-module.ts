@@ -8,6 +8,7 @@ import { listing } from '../search/guesses.ts'
 import { Workbench } from '../search/workbench.ts'
 import { finish } from '../search/write-module.ts'
 import type { WrittenModule } from '../search/write-module.ts'
+import { missedIn } from '../source/lock-tables.ts'
 import { chooseJob, unnamedJobError } from './choose-job.ts'
 import { hostReading, keyCall, keyReading, queryCall } from './data-access.ts'
 import { exampleRows } from './example-rows.ts'
@@ -151,7 +152,11 @@ export const writeJobModule = (target: Target): WrittenModule => {
     ...listing('Stubs that log each request and answer with 200', draft.hosts),
     ...around.guesses,
   ]
-  const problem = around.problem ?? trial.problem
+  const [lacking] = missedIn(trial.serverErrors)
+  const problem =
+    around.problem ??
+    trial.problem ??
+    (lacking && `the table ${lacking} does not exist, and the job hides that error`)
   return finishJob(bench, text, guesses, {
     steps: stepsOf(trial),
     problem,

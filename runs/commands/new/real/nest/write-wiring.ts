@@ -13,7 +13,7 @@ import type { Parameter } from '../source/signatures.ts'
 import { originsOf } from '../source/type-shape.ts'
 import { usesIn } from '../surroundings/variable-uses.ts'
 import { indent, objectLiteral, stringLiteral } from '../text.ts'
-import { copyOf } from './copy-expression.ts'
+import { copyOf } from '../draft/copy-expression.ts'
 import type { ModuleEntry } from './module-entries.ts'
 
 export interface Stub {

@@ -1,10 +1,14 @@
 /** Chooses the lock by behaviour: the outermost public function that takes one in a trial run. */
 
 import { isPathReference } from '../../../../engine/plan/reference.ts'
+import { ownWork } from '../../../../engine/run/heartbeat.ts'
 import { sqlRunnerOf } from '../../../../user-code/real/backends/postgres/transaction-handles.ts'
 import { labelOf } from '../draft/draft.ts'
-import type { Candidate, ModuleDraft } from '../draft/draft.ts'
+import type { Candidate, ModuleDraft, Target } from '../draft/draft.ts'
+import { workOf } from '../draft/parameter-kind.ts'
+import { callersIn } from '../source/callers.ts'
 import type { MemberReader } from '../source/member-reader.ts'
+import { isFunctionNode } from '../source/signatures.ts'
 import {
   candidatesAmong,
   encloses,
@@ -45,6 +49,16 @@ const TWO_AT_ONCE =
 /** Whether a candidate has this name, or belongs to an export of this name. */
 export const isNamed = (candidate: Candidate, name: string): boolean =>
   `.${labelOf(candidate)}.`.includes(`.${name}.`)
+
+/** Whether a caller passes work without parameters. It then writes beside the transaction that the lock passes to it. */
+const isIgnoredByCaller = (target: Target, { candidate: { called } }: ModuleDraft): boolean => {
+  const { at, parameters } = called
+  const place = parameters.findIndex(({ name }) => name === workOf(called))
+  if (at?.file === undefined || place < 0) return false
+  return ownWork(() => callersIn(target, at).of(place, '').passed)
+    .flatMap(({ origins }) => origins)
+    .some(({ at: { node } }) => isFunctionNode(node) && node.params.length === 0)
+}
 
 export class LockSearch {
   readonly attempts: TriedCandidate[] = []
@@ -180,7 +194,9 @@ export class LockSearch {
     )
       return { ...draft, form: 'pair', callsBack: true }
     if (given.some((one) => sqlRunnerOf(one) !== undefined))
-      return { ...draft, workGets: 'transaction' }
+      return isIgnoredByCaller(this.bench.target, draft)
+        ? draft
+        : { ...draft, workGets: 'transaction' }
     return {
       ...draft,
       workGets:

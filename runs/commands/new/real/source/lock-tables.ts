@@ -101,6 +101,10 @@ const statementsAbout = (table: string, files: readonly string[]): readonly stri
       : statementsOf(sqlIn(file).sql)
   })
 
+/** The tables that the database has missed, according to its errors. */
+export const missedIn = (errors: readonly string[]): readonly string[] =>
+  errors.flatMap((error) => MISSING.exec(error)?.[1] ?? [])
+
 /** The tables of a lock: those that its statements name, and those that the database has missed in a trial run. */
 export class LockTables {
   readonly migrations: WholeMigrations
@@ -119,7 +123,7 @@ export class LockTables {
   /** Takes the errors of a run, and returns whether they name a new table. */
   addMissing(errors: readonly string[]): boolean {
     const { size } = this.missed
-    for (const table of errors.flatMap((error) => MISSING.exec(error)?.[1] ?? []))
+    for (const table of missedIn(errors))
       this.missed.set(table.toLowerCase(), /[A-Z]/.test(table) ? `"${table}"` : table)
     return this.missed.size > size
   }
@@ -143,8 +147,8 @@ export class LockTables {
             (statement) =>
               `${statement.replace(/\s*\n\s*/g, '\n    ').replace(/\n +\)$/, '\n  )')};`,
           ) ??
-          (marksUnknown && this.missed.has(table)
-            ? `-- TODO: CREATE TABLE ${this.missed.get(table)} (…);`
+          (marksUnknown && (this.missed.has(table) || !named.includes(table))
+            ? `-- TODO: CREATE TABLE ${this.missed.get(table) ?? table} (…);`
             : []),
       )
     const sql = lines.map((line) => `  ${line.replace(/[\\`]|\$\{/g, String.raw`\$&`)}\n`).join('')

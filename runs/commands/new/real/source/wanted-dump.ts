@@ -1,5 +1,6 @@
 /** Decides whether PostgreSQL should build the tables of a module, and from what. */
 
+import { TABLES_SQL } from '#migrations'
 import type { MigrationSession } from '#migrations'
 import { importsOf } from '../../../../user-code/load/imports.ts'
 import type { DumpSource } from '../../../../user-code/real/migrations/dump-file.ts'
@@ -40,20 +41,23 @@ const forGap = (tables: LockTables, problem: string, used: readonly string[]) =>
   })
 
 /** No migrations that load create a table. Statements that were picked from them will do for a lock that works. */
-const forMissing = (tables: LockTables, needsWhole: boolean) =>
+const forMissing = (tables: LockTables, problem: string | undefined, isJob: boolean) =>
   [...tables.missed.keys()].flatMap((table): WantedDump | [] => {
     const { migrations } = tables
     if (migrations.creating(table) !== undefined) return []
     const sourcesAt = (from: DumpSource['from'], paths: readonly string[]) =>
       paths.map((path) => ({ from, paths: [migrations.fromModule(path)] }))
     const migrated = sourcesAt('migrations', migrations.naming(table))
-    if (tables.definitionOf(table) !== undefined)
-      return needsWhole && migrated.length > 0 ? { table, sources: migrated } : []
-    const modelled = sourcesAt('prisma', [migrations.prismaSchema(table) ?? []].flat())
+    // They fail if they are from another database that the application once had.
+    if (tables.definitionOf(table) !== undefined && problem?.includes(TABLES_SQL) !== true)
+      return (problem !== undefined || isJob) && migrated.length > 0
+        ? { table, sources: migrated }
+        : []
+    const modelled = sourcesAt('prisma', migrations.prismaSchemas(table))
     const others =
       modelled.length > 0
         ? modelled
-        : usesOrm(tables.target.file)
+        : [tables.target.file, tables.target.module].some(usesOrm)
           ? [{ from: 'entities' as const, paths: [] }]
           : []
     const sources = [...migrated, ...others]
@@ -69,5 +73,4 @@ export const wantedDump = (
   problem: string | undefined,
   used?: readonly string[],
 ): WantedDump | undefined =>
-  forGap(tables, problem ?? '', used ?? [])[0] ??
-  forMissing(tables, problem !== undefined || used !== undefined)[0]
+  forGap(tables, problem ?? '', used ?? [])[0] ?? forMissing(tables, problem, used !== undefined)[0]

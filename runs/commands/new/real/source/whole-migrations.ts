@@ -94,21 +94,25 @@ export class WholeMigrations {
     return this.sessions.get(path)
   }
 
-  /** The schema of Prisma that names a table: a file, or a folder with several. A generated client has a copy further down. */
-  prismaSchema(table: string): string | undefined {
+  /**
+   * The schema of Prisma that names a table: the folder if it has several files, then the main file, beside which the others may be
+   * leftovers. A generated client has a copy further down.
+   */
+  prismaSchemas(table: string): readonly string[] {
     const all = this.folders()
       .flatMap((folder) => filesIn(folder))
       .filter((file) => file.endsWith('.prisma'))
     const mains = all.filter((file) => readCode(file).includes('datasource '))
-    return mains
+    const found = mains
       .toSorted((one, other) => one.length - other.length)
       .map((main) => {
         const parts = all.filter(
           (one) => !mains.includes(one) && one.startsWith(dirname(main) + sep),
         )
-        return { path: parts.length > 0 ? dirname(main) : main, files: [main, ...parts] }
+        return { paths: parts.length > 0 ? [dirname(main), main] : [main], files: [main, ...parts] }
       })
-      .find(({ files }) => files.some((file) => readCode(file).toLowerCase().includes(table)))?.path
+      .find(({ files }) => files.some((file) => readCode(file).toLowerCase().includes(table)))
+    return found?.paths ?? []
   }
 
   /** A path as the module has it. */

@@ -22,6 +22,7 @@ export { SqlError } from '../errors.ts'
 export { itemsIn, nameOf, outlineOf } from './outline.ts'
 export { MIGRATED_AT_MS, scriptOf, statementsIn } from './script.ts'
 export type { ScriptPart } from './script.ts'
+export { TABLES_SQL } from './table-loader.ts'
 
 const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`
 

@@ -16,6 +16,9 @@ import { loadStatement } from './load-statement.ts'
 import { statementsIn } from './script.ts'
 import type { ScriptPart } from './script.ts'
 
+/** What errors call the SQL that is not in a migration. */
+export const TABLES_SQL = 'the SQL in `tables`'
+
 const ORIGIN = { client: 'tables', hold: 'tables', activity: 'acquiring' } as const
 const CONNECTION = { client: ORIGIN.client, number: 0 }
 const REQUEST: Request = {
@@ -125,7 +128,7 @@ export class TableLoader {
   private fail(text: string, cause?: SqlError): never {
     const file = this.running.backend.loading?.file
     throw new SimulationError(
-      `${file === undefined ? 'the SQL in `tables`' : `the migration ${file}`} ${text}`,
+      `${file === undefined ? TABLES_SQL : `the migration ${file}`} ${text}`,
       {},
       cause,
     )
