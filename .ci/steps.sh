@@ -2,7 +2,7 @@
 # Runs the steps of a script, and ends its output with their times and with all that they could not test.
 
 scratch=$(mktemp -d)
-touch "$scratch/times" "$scratch/output"
+touch "$scratch/times" "$scratch/output" "$scratch/background"
 
 # step NAME COMMAND…
 step() {
@@ -19,6 +19,8 @@ step() {
 summary() {
   local code=$?
   wait
+  # The output of steps in the background, also if another step has failed.
+  cat "$scratch/background"
   printf '\n== summary\n'
   cat "$scratch/times"
   printf '%5d s  in all\n' "$SECONDS"
