@@ -142,3 +142,15 @@ export const [overlapping, overlappingFixed] = versions(
     invariant: async () => (await rows('SELECT FROM stays')).length % 2 === 0,
   }),
 )
+
+// Two single inserts each add their entry, and then wait for the other.
+export const [sameStay, sameStayFixed] = versions(
+  'CREATE TABLE stays (nights int4range, EXCLUDE USING gist (nights WITH &&))',
+  (isFixed) => ({
+    job: () =>
+      rows(`INSERT INTO stays VALUES ('[1,3)')${isFixed ? ' ON CONFLICT DO NOTHING' : ''}`).catch(
+        unlessTaken,
+      ),
+    invariant: async () => (await rows('SELECT FROM stays')).length <= 1,
+  }),
+)

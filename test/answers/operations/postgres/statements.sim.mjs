@@ -159,9 +159,7 @@ export const [doubleBooking, doubleBookingFixed] = versions(
     async job(n) {
       const during = `[2030-01-01 1${n % 2}:00Z, 2030-01-01 1${(n % 2) + 2}:00Z)`
       if ((await rows('SELECT FROM stays WHERE during && $1', [during])).length > 0) return
-      await rows('INSERT INTO stays VALUES ($1, $2)', [n, during]).catch((error) => {
-        if (error.code !== '23P01') throw error
-      })
+      await rows('INSERT INTO stays VALUES ($1, $2) ON CONFLICT DO NOTHING', [n, during])
     },
     invariant: async () =>
       (await rows('SELECT FROM stays a, stays b WHERE a.id < b.id AND a.during && b.during'))

@@ -39,6 +39,7 @@ export const POSTGRES_TRUTH: Readonly<Record<string, Truth>> = Object.fromEntrie
     'upgrade',
     'unordered',
     'overlapping',
+    'sameStay',
   ]),
   ...withRepairs('replica', ['stale']),
   ['statements#laterPair', 'red'],

@@ -8,6 +8,7 @@ import type { Running } from '../backend.ts'
 import { findColumn } from '../define/names.ts'
 import { indexedColumns } from '../define/stored-terms.ts'
 import { raise } from '../errors.ts'
+import { passPoint } from '../request-notes.ts'
 import type { Column, TableDefinition, TriggerEvent } from '../storage/catalog.ts'
 import { refuseTable } from '../storage/gaps.ts'
 import { deleteRow, markLocked, writeRow } from '../storage/heap.ts'
@@ -238,7 +239,10 @@ export class Target {
     // While it waits at one index, other sessions already find it in those before.
     for (const index of changed) {
       // An exclusion constraint gets the entry before the check, so two writers can each wait for the other.
-      if (index.excludes) addEntries(stored, table, [index], key, columns)
+      if (index.excludes) {
+        addEntries(stored, table, [index], key, columns)
+        yield* passPoint(running, 'lock')
+      }
       const conflict = yield* findConflict(running, table, [index], key, columns)
       // Another transaction may have committed during the wait. A failure to serialize goes before a duplicate.
       noteWrite(running, change)
