@@ -154,3 +154,6 @@ export const [sameStay, sameStayFixed] = versions(
     invariant: async () => (await rows('SELECT FROM stays')).length <= 1,
   }),
 )
+
+// An insert with ON CONFLICT gives way, also to a plain one.
+export const mixedStay = { ...sameStay, job: (n) => (n === 2 ? sameStay : sameStayFixed).job() }

@@ -50,6 +50,7 @@ export const POSTGRES_TRUTH: Readonly<Record<string, Truth>> = Object.fromEntrie
   ['replica#unnamed', 'warned of'],
   ['deadlocks#retried', 'green'],
   ['deadlocks#impatient', 'green'],
+  ['deadlocks#mixedStay', 'green'],
   ...afterPublicCode(
     'red',
     'booking-kit money-credits money-refill outbox-orders queue-push queue-steps',

@@ -85,7 +85,7 @@ export const planUpdate = (scope: Scope, tree: Update): QueryPlan =>
         if (outcome === 'left out') return false
         if (outcome === 'changed') continue
         const isShared = target.isLocked(evaluation, row, 'other')
-        yield* target.write(evaluation, row.key, row, columns, wasLocked || isShared)
+        yield* target.write(evaluation, row.key, row, columns, { wasLocked: wasLocked || isShared })
         return true
       }
     }

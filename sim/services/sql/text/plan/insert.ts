@@ -198,7 +198,8 @@ const planResolve = (
     rows[excluded.slot] = { columns: proposed }
     if ((yield* where.get(evaluation)) !== 1) return false
     const columns = yield* newRow(evaluation, version.columns, yield* newValues(evaluation))
-    if (columns !== undefined) yield* target.write(evaluation, key, other, columns, true)
+    if (columns !== undefined)
+      yield* target.write(evaluation, key, other, columns, { wasLocked: true })
     return columns !== undefined
   }
 }
@@ -242,7 +243,7 @@ export const planInsert = (scope: Scope, tree: Insert): QueryPlan => {
       const outcome = yield* resolve(evaluation, other, columns)
       if (outcome !== 'again') return outcome
     }
-    yield* target.write(evaluation, key, undefined, columns)
+    yield* target.write(evaluation, key, undefined, columns, { arbiters })
     return true
   }
 

@@ -52,6 +52,13 @@ export const defaultOf = (planner: Planner, column: Column): Planned => {
   )
 }
 
+interface WriteOptions {
+  /** The new version inherits a lock, which is why `xmax = 0` tells an insert from the update of an upsert. */
+  readonly wasLocked?: boolean
+  /** The indexes whose conflicts ON CONFLICT handles. */
+  readonly arbiters?: readonly string[]
+}
+
 export class Target {
   readonly range: Range & { readonly table: TableDefinition }
   readonly table: TableDefinition
@@ -208,15 +215,14 @@ export class Target {
   }
 
   /**
-   * Writes a new row, or a new version of a locked one, unless a unique index has its values. It becomes the current row. `wasLocked`: the
-   * new version inherits a lock, which is why `xmax = 0` tells an insert from the update of an upsert.
+   * Writes a new row, or a new version of a locked one, unless a unique index has its values. It becomes the current row.
    */
   *write(
     evaluation: Evaluation,
     key: string,
     before: StoredRow | undefined,
     columns: Columns,
-    wasLocked = false,
+    { wasLocked = false, arbiters = [] }: WriteOptions = {},
   ): Execution<void> {
     const { running, rows, changes } = evaluation
     const { table } = this
@@ -241,7 +247,8 @@ export class Target {
       // An exclusion constraint gets the entry before the check, so two writers can each wait for the other.
       if (index.excludes) {
         addEntries(stored, table, [index], key, columns)
-        yield* passPoint(running, 'lock')
+        // ON CONFLICT takes its entry back instead of waiting (execIndexing.c).
+        if (!arbiters.includes(index.name)) yield* passPoint(running, 'lock')
       }
       const conflict = yield* findConflict(running, table, [index], key, columns)
       // Another transaction may have committed during the wait. A failure to serialize goes before a duplicate.
