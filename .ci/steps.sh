@@ -2,15 +2,20 @@
 # Runs the steps of a script, and ends its output with their times and with all that they could not test.
 
 scratch=$(mktemp -d)
-touch "$scratch/times" "$scratch/output" "$scratch/background"
+touch "$scratch/times" "$scratch/output" "$scratch/background" "$scratch/failures"
 
 # step NAME COMMAND…
 step() {
-  local name=$1 began=$SECONDS code=0 result=passed
+  local name=$1 began=$SECONDS code=0 result=passed own
   shift
+  own=$(mktemp "$scratch/step.XXXXXX")
   echo "== $name"
-  "$@" 2>&1 | tee -a "$scratch/output" || code=$?
-  [ "$code" = 0 ] || result=FAILED
+  "$@" 2>&1 | tee -a "$scratch/output" "$own" || code=$?
+  if [ "$code" != 0 ]; then
+    result=FAILED
+    # vitest names the failed tests long before its last lines.
+    { echo "== the end of $name" && tail -n 100 "$own" && sed -n '/ FAIL /p' "$own"; } >>"$scratch/failures"
+  fi
   printf '%5d s  %s  %s\n' $((SECONDS - began)) "$result" "$name" >>"$scratch/times"
   return "$code"
 }
@@ -19,8 +24,8 @@ step() {
 summary() {
   local code=$?
   wait
-  # The output of steps in the background, also if another step has failed.
-  cat "$scratch/background"
+  # Failures come last, because a log may keep only its end.
+  cat "$scratch/background" "$scratch/failures"
   printf '\n== summary\n'
   cat "$scratch/times"
   printf '%5d s  in all\n' "$SECONDS"

@@ -47,9 +47,10 @@ describe.skip('pages', () => { it('one', () => {}); it('two', () => {}) })`)
 })
 
 describe.skipIf(process.platform === 'win32')('the last lines of .ci/run', () => {
+  const runSteps = (steps: string) =>
+    execute(ROOT, 'bash', ['-c', `set -euo pipefail; source .ci/steps.sh; ${steps}`], false)
   const summaryOf = (steps: string) => {
-    const script = `set -euo pipefail; source .ci/steps.sh; ${steps}`
-    const { status, out } = execute(ROOT, 'bash', ['-c', script], false)
+    const { status, out } = runSteps(steps)
     return [status, out.split('== summary\n')[1]?.replaceAll(/^ +\d+ s +/gm, '')]
   }
   const LACKING = "step one echo 'not tested: Consul'"
@@ -66,6 +67,13 @@ describe.skipIf(process.platform === 'win32')('the last lines of .ci/run', () =>
       1,
       'FAILED  one\nin all\nSteps that are not listed did not run.\n',
     ])
+  })
+
+  it('repeat a failure after the output of the steps in the background', () => {
+    const { out } = runSteps(
+      `step one echo fine >"$scratch/background"; step two bash -c 'echo " FAIL  a test"; seq 200; false'`,
+    )
+    expect(out).toMatch(/fine\n== the end of two\n101\n[\d\n]+200\n FAIL {2}a test\n\n== summary/)
   })
 
   it('name what was not tested, which is a failure only with --strict', () => {
