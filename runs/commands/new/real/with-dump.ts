@@ -12,6 +12,8 @@ export interface ModuleWithDump extends WrittenModule {
   readonly dump?: string
 }
 
+const WITHOUT_DUMP = 'It runs without a dump, but its tables may differ from yours.'
+
 /** The dump from the first source that has the table, or why each of them has failed. */
 const firstDump = async (module: string, { table, sources }: WantedDump, signal?: AbortSignal) => {
   const failures = new Set<string>()
@@ -41,7 +43,7 @@ export const writeWithDump = async (
   const made = await firstDump(target.module, wantedDump, signal)
   if (typeof made === 'string')
     return first.problem === undefined
-      ? { ...first, steps: [...first.steps, made] }
+      ? { ...first, steps: [...first.steps, WITHOUT_DUMP, made] }
       : { ...first, problem: `${first.problem}\n${made}` }
   const written = await write({ ...target, dump: made.file }, signal)
   const dump = relativeReference(made.file)
