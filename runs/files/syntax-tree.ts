@@ -45,8 +45,15 @@ export const parseFile = (file: string): Program | undefined => {
 
 const isNode = (value: unknown): value is Node => typeof (value as Node | null)?.type === 'string'
 
-/** The nodes directly below a node. */
-export const childrenOf = (node: Node): readonly Node[] => Object.values(node).flat().filter(isNode)
+/** The nodes directly below a node. With `flat` and `filter`, this takes longer than parsing. */
+export const childrenOf = (node: Node): readonly Node[] => {
+  const children: Node[] = []
+  for (const value of Object.values(node)) {
+    if (isNode(value)) children.push(value)
+    else if (Array.isArray(value)) for (const one of value) if (isNode(one)) children.push(one)
+  }
+  return children
+}
 
 /** A node and all below it, each before its children. */
 export const nodesIn = (root: Node | null | undefined): readonly Node[] => {

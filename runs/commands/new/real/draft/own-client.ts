@@ -3,11 +3,13 @@
 import { nameIn } from '../../../../files/syntax-tree.ts'
 import { callersIn } from '../source/callers.ts'
 import { bindingsOf, ownFileOf } from '../source/declarations.ts'
+import type { Located } from '../source/declarations.ts'
 import { exportsIn } from '../source/nearby-exports.ts'
 import type { OwnExport } from '../source/nearby-exports.ts'
 import { resultsOf } from '../source/scopes.ts'
 import { isFunctionNode, parametersOf, valueIn } from '../source/signatures.ts'
-import type { FlowStep, ValueFlow } from '../source/value-flow.ts'
+import { ValueFlow } from '../source/value-flow.ts'
+import type { FlowStep } from '../source/value-flow.ts'
 import { accessOf } from '../text.ts'
 import { recipesFor } from './client-recipes.ts'
 import type { ClientRecipe } from './client-recipes.ts'
@@ -57,6 +59,17 @@ const readingsOf = (
     .flatMap((own) => (start === undefined ? [own] : [own, { ...own, start }]))
 }
 
+/** The pools that an export is, or returns. */
+const poolsOf = (flow: ValueFlow, at: Located): readonly MadeClient[] => {
+  const value = { ...at, node: valueIn(at.node) }
+  return (isFunctionNode(value.node) ? resultsOf(value) : [value.node])
+    .flatMap((node) => flow.begin().originsOf({ ...at, node }))
+    .flatMap((origin) => {
+      const { made, handle } = readClient(flow, origin)
+      return made && handle === 'pool' ? made : []
+    })
+}
+
 const searched = new WeakMap<ValueFlow, Map<ClientRecipe, readonly OwnClient[]>>()
 
 /** The exported clients of a recipe's library, if only one place in the project creates them. */
@@ -66,32 +79,23 @@ const searchProject = (
   recipe: ClientRecipe,
 ): readonly OwnClient[] => {
   const quoted = [`'${recipe.library}`, `"${recipe.library}`, `'drizzle-orm/`, `"drizzle-orm/`]
-  const found = flow.files
-    .where(
-      (text) =>
-        quoted.some((one) => text.includes(one)) && CREATES.some((one) => text.includes(one)),
-      FILES_MAX,
-    )
-    .flatMap(exportsIn)
-    .flatMap(({ at }) => {
-      const value = { ...at, node: valueIn(at.node), path: [] }
-      return (isFunctionNode(value.node) ? resultsOf(value) : [value.node])
-        .flatMap((node) => flow.begin().originsOf({ ...at, node }))
-        .flatMap((origin) => {
-          const { made, handle } = readClient(flow, origin)
-          const fits = made && handle === 'pool' && recipesFor(made.maker).includes(recipe)
-          return fits ? { made, step: { ...at, path: [] } } : []
-        })
-    })
-  const [first] = found
-  return first !== undefined &&
-    found.every(({ made }) => made.origin.at.node === first.made.origin.at.node)
-    ? readingsOf(
-        target,
-        found.map(({ step }) => step),
-        first.made,
-      )
-    : []
+  const files = flow.files.where(
+    (text) => quoted.some((one) => text.includes(one)) && CREATES.some((one) => text.includes(one)),
+    FILES_MAX,
+  )
+  // Who calls an export does not matter here, and to find that out may parse hundreds of files.
+  const local = new ValueFlow(flow.files, 0)
+  const steps: FlowStep[] = []
+  let only: MadeClient | undefined
+  for (const file of files)
+    for (const { at } of exportsIn(file))
+      for (const made of poolsOf(local, at)) {
+        if (!recipesFor(made.maker).includes(recipe)) continue
+        only ??= made
+        if (made.origin.at.node !== only.origin.at.node) return []
+        steps.push({ ...at, path: [] })
+      }
+  return only === undefined ? [] : readingsOf(target, steps, only)
 }
 
 /** Skips the many files that only use a library. */

@@ -3,6 +3,7 @@
 import { relativeReference } from '../../../../files/module-path.ts'
 import { nameIn, childrenOf } from '../../../../files/syntax-tree.ts'
 import type { Located } from './declarations.ts'
+import { ProjectFiles } from './project-files.ts'
 import { ancestorsOf } from './scopes.ts'
 import { isClassNode, isFunctionNode } from './signatures.ts'
 import { ValueFlow } from './value-flow.ts'
@@ -183,7 +184,7 @@ const known = new WeakMap<ValueFlow, Map<Located['node'], Callers>>()
 
 /** The project is read once for each target. */
 export const flowOf = (target: { readonly file: string }): ValueFlow => {
-  const flow = flows.get(target) ?? new ValueFlow(target.file)
+  const flow = flows.get(target) ?? new ValueFlow(new ProjectFiles(target.file))
   flows.set(target, flow)
   return flow
 }

@@ -7,12 +7,16 @@ import type { Located } from './declarations.ts'
 import { isFunctionNode } from './signatures.ts'
 
 const parents = new WeakMap<Node, Node>()
+/** The trees whose nodes are in `parents`. */
+const linked = new WeakSet<Node>()
 
 /** The nodes around a node, the innermost first. */
 export const ancestorsOf = ({ node, file }: Located): readonly Node[] => {
-  if (!parents.has(node) && file !== undefined)
-    for (const one of nodesIn(parseFile(file)))
-      for (const child of childrenOf(one)) parents.set(child, one)
+  const tree = parents.has(node) || file === undefined ? undefined : parseFile(file)
+  if (tree !== undefined && !linked.has(tree)) {
+    linked.add(tree)
+    for (const one of nodesIn(tree)) for (const child of childrenOf(one)) parents.set(child, one)
+  }
   const found: Node[] = []
   for (let one = parents.get(node); one !== undefined; one = parents.get(one)) found.push(one)
   return found

@@ -13,7 +13,7 @@ import {
 import type { ExportRef, Located } from './declarations.ts'
 import { findCalls } from './find-calls.ts'
 import type { Call } from './find-calls.ts'
-import { ProjectFiles } from './project-files.ts'
+import type { ProjectFiles } from './project-files.ts'
 import { ancestorsOf, bindingAt, bindingIn, lastNameOf, resultsOf } from './scopes.ts'
 import type { Binding } from './scopes.ts'
 import {
@@ -66,13 +66,16 @@ const mayBeMissing = ({ at, isMissing, givenTo }: Origin): boolean =>
 
 export class ValueFlow {
   readonly files: ProjectFiles
+  private readonly searchesMax: number
   private readonly calls = new Map<Node, readonly Call[]>()
   /** The expressions that are being followed. In `query = query.where(…)`, one leads to itself. */
   private readonly open = new Set<Node>()
   private steps = 0
 
-  constructor(entry: string) {
-    this.files = new ProjectFiles(entry)
+  /** @param searchesMax for how many functions the project is searched for calls */
+  constructor(files: ProjectFiles, searchesMax = SEARCHES_MAX) {
+    this.files = files
+    this.searchesMax = searchesMax
   }
 
   /** Begins a question with all its steps. Where they end, values stay unknown. */
@@ -81,8 +84,8 @@ export class ValueFlow {
     return this
   }
 
-  /** The calls of a function, or the constructions of a class. The project is searched only so often. */
-  callsOf(at: Located, searchesMax = SEARCHES_MAX): readonly Call[] {
+  /** The calls of a function, or the constructions of a class. */
+  callsOf(at: Located, searchesMax = this.searchesMax): readonly Call[] {
     if (at.file !== undefined && !this.calls.has(at.node) && this.calls.size < searchesMax) {
       this.calls.set(at.node, [])
       this.calls.set(
