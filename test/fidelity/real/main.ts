@@ -80,14 +80,15 @@ const PAUSE_AFTER_LEASE_MS = 4_000
 
 const plansFor = (module: string, leaseMs: number): Readonly<Record<string, PlanInput>> => {
   const format = 'locksim-plan/1'
-  const at = { node: 'client-1', event: 'granted' } as const
+  // A quorum grants the lock while the other servers may still ask for its script.
+  const at = { node: 'client-1', event: 'granted', afterMs: 500 } as const
   return {
     calm: { format, algorithm: module, clients: 1 },
     paused: {
       format,
       algorithm: module,
       // The second client begins when the lease of the first has certainly expired.
-      workload: { startMs: [0, leaseMs + 1_500], workMs: 1_000 },
+      workload: { startMs: [0, leaseMs + 1_500], workMs: 1_500 },
       faults: [{ kind: 'pause', node: 'client-1', at, forMs: leaseMs + PAUSE_AFTER_LEASE_MS }],
     },
   }
