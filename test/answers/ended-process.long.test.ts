@@ -58,7 +58,7 @@ export class Visits {
       writeFileSync(module, text)
       return (await locksim(['run', './visits.sim.mjs', '--plan', plan])).text
     }
-    expect(await storyOf(written)).not.toContain('ended itself')
+    expect(await storyOf(written)).toMatch(/^(?!.*ended itself).*visits/)
     expect(await storyOf(written.replace('exit(75)', 'exit(1)'))).toContain('ended itself')
   })
 })

@@ -182,6 +182,20 @@ describe('the command new --job', () => {
   })
 })
 
+describe('a script without a package.json', () => {
+  it('gets the schema of its own folder, and not that of a neighbour', async () => {
+    const file = realModule({
+      'shop/visits.mjs': `import pg from 'pg'
+export const count = () => new pg.Pool().query('INSERT INTO visits VALUES (1)')`,
+      'shop/node_modules/.keep': '',
+      'shop/schema.sql': 'CREATE TABLE visits (n int)',
+      'blog/schema.sql': 'CREATE TABLE visits (n int, who text NOT NULL)',
+    })
+    const { text } = await newModule({ what: `${file}#count`, isJob: true })
+    expect(text).toContain("migrations: './schema.sql'")
+  })
+})
+
 describe('the errors of other commands', () => {
   it('lead from a file of an application to new --job', async () => {
     const file = realModule({ 'app.ts': `export function ${PAY}` })

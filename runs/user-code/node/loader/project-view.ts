@@ -24,7 +24,7 @@ export const upwards = (folder: string): readonly string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...upwards(dirname(folder))]
 
 /** The folder of the package to which a folder belongs. Scripts may have none, but use installed packages. */
-const packageFolder = (folder: string): string => {
+export const packageFolder = (folder: string): string => {
   const nearest = (name: string): string | undefined =>
     upwards(folder).find((each) => existsSync(join(each, name)))
   return nearest('package.json') ?? nearest('node_modules') ?? folder

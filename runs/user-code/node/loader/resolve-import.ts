@@ -152,7 +152,7 @@ export interface Package {
 
 const packages = new Map<string, Package>()
 
-/** Finds the nearest `package.json`; without one, the package is the folder itself. */
+/** Finds the nearest `package.json`; without one, the package is the outermost folder below the root. */
 export const packageOf = (folder: string): Package => {
   const known = packages.get(folder)
   if (known !== undefined) return known

@@ -7,8 +7,7 @@ import { readCode } from '../../../../files/read-text.ts'
 import { nameIn, nodesIn, parseFile } from '../../../../files/syntax-tree.ts'
 import { importsOf } from '../../../../user-code/load/imports.ts'
 import { isPackageFile } from '../../../../user-code/node/loader/package-file.ts'
-import { projectFolder } from '../../../../user-code/node/loader/project-view.ts'
-import { packageOf } from '../../../../user-code/node/loader/resolve-import.ts'
+import { packageFolder, projectFolder } from '../../../../user-code/node/loader/project-view.ts'
 import { isScript } from '../../../../engine/plan/reference.ts'
 import { sqlIn } from '../../../../user-code/real/migrations/migration-files.ts'
 import type { Target } from '../draft/draft.ts'
@@ -176,7 +175,7 @@ export class LockTables {
     const { definitions } = this
     const { file } = this.target
     if (!definitions.has(table)) {
-      const own = packageOf(dirname(file)).folder
+      const own = packageFolder(dirname(file))
       const migrated = (folder: string) =>
         definitionIn(statementsAbout(table, migrationsIn(folder)), table, [
           CREATES,

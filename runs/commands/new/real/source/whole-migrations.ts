@@ -8,8 +8,7 @@ import { readCode } from '../../../../files/read-text.ts'
 import { InputError } from '../../../../engine/plan/errors.ts'
 import { isScript } from '../../../../engine/plan/reference.ts'
 import { isPackageFile } from '../../../../user-code/node/loader/package-file.ts'
-import { projectFolder } from '../../../../user-code/node/loader/project-view.ts'
-import { packageOf } from '../../../../user-code/node/loader/resolve-import.ts'
+import { packageFolder, projectFolder } from '../../../../user-code/node/loader/project-view.ts'
 import { isDump } from '../../../../user-code/real/migrations/dump-file.ts'
 import {
   entriesIn,
@@ -124,7 +123,7 @@ export class WholeMigrations {
 
   private folders(): readonly string[] {
     const { file } = this.target
-    const own = packageOf(dirname(file)).folder
+    const own = packageFolder(dirname(file))
     return isPackageFile(file) ? [] : [...new Set([own, projectFolder(own)])]
   }
 }
