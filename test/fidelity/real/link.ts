@@ -97,18 +97,21 @@ export class Link {
   private reopen: () => void = () => undefined
 
   /**
-   * @param target returns the port of the server at the moment of connecting
+   * @param target returns the port of the server at the moment of connecting, when it has started
    * @param framing creates the reader of the server's protocol for a connection
    * @param answered receives the server's reply to each command, however late it arrives
    */
   constructor(
-    target: () => number,
+    target: () => Promise<number>,
     framing: () => Framing,
     answered: (words: readonly string[], reply: unknown) => void,
   ) {
     this.answered = answered
     this.listener = createServer({ noDelay: true }, (client) => {
-      this.connections.push(new Connection(this, client, target(), framing()))
+      client.on('error', () => client.destroy())
+      void target().then((port) => {
+        if (!client.destroyed) this.connections.push(new Connection(this, client, port, framing()))
+      })
     })
   }
 

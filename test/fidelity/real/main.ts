@@ -72,23 +72,26 @@ interface Trial {
   readonly title: string
   readonly plan: Plan
   readonly setup: RunSetup
+  readonly grantDelayMs?: number
   /** The problems, as lines; none if all is as expected. */
   readonly problemsOf: (played: Played) => readonly string[]
 }
 
 const PAUSE_AFTER_LEASE_MS = 4_000
 
+/** A quorum grants a lock while the other servers may still ask for its script. */
+const SETTLE_MS = 500
+
 const plansFor = (module: string, leaseMs: number): Readonly<Record<string, PlanInput>> => {
   const format = 'locksim-plan/1'
-  // A quorum grants the lock while the other servers may still ask for its script.
-  const at = { node: 'client-1', event: 'granted', afterMs: 500 } as const
+  const at = { node: 'client-1', event: 'granted' } as const
   return {
     calm: { format, algorithm: module, clients: 1 },
     paused: {
       format,
       algorithm: module,
       // The second client begins when the lease of the first has certainly expired.
-      workload: { startMs: [0, leaseMs + 1_500], workMs: 1_500 },
+      workload: { startMs: [0, leaseMs + 1_500], workMs: 1_000 },
       faults: [{ kind: 'pause', node: 'client-1', at, forMs: leaseMs + PAUSE_AFTER_LEASE_MS }],
     },
   }
@@ -111,6 +114,7 @@ const agreementTrials = async (name: string): Promise<readonly Trial[]> => {
       title: `${name}, ${kind}`,
       plan,
       setup: result.setup,
+      grantDelayMs: SETTLE_MS,
       problemsOf: (played) => differenceOf(played.conversations, conversations),
     }
   })
@@ -193,10 +197,13 @@ const playAll = async (
 ): Promise<readonly boolean[]> => {
   const runs = await prepareAll(trials, backend)
   watch('a trial with real processes that is not listed above')
-  const play = async ({ title, problemsOf }: Trial, index: number): Promise<boolean> => {
+  const play = async (
+    { title, grantDelayMs, problemsOf }: Trial,
+    index: number,
+  ): Promise<boolean> => {
     const real = runs[index] as RealRun
     await sleep(index * STAGGER_MS)
-    const problems = problemsOf(await real.play())
+    const problems = problemsOf(await real.play(grantDelayMs))
     await real.end()
     console.log([`${problems.length === 0 ? '✓' : '✗'} ${title}`, ...problems].join('\n    '))
     return problems.length > 0

@@ -34,12 +34,12 @@ export class OperationRun {
     this.server = server
     this.admin = admin
     this.redis = new Link(
-      () => server.port,
+      () => Promise.resolve(server.port),
       REDIS.framing,
       ([name = '']) => this.executed.emit(name.toLowerCase()),
     )
     this.postgres = new Link(
-      () => admin.port,
+      () => Promise.resolve(admin.port),
       POSTGRES.framing,
       () => undefined,
     )

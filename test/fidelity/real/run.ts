@@ -41,7 +41,7 @@ export class RealRun implements Scene {
   private readonly plan: Plan
   private readonly backend: RealBackend
   private readonly facts: FactEvent[] = []
-  private readonly processes = new Map<string, StartedServer>()
+  private readonly processes = new Map<string, Promise<StartedServer>>()
   readonly clients = new Map<string, ChildProcess>()
   /** By server and the first client of a process. */
   private readonly links = new Map<string, Link>()
@@ -56,6 +56,7 @@ export class RealRun implements Scene {
   private counter = 0
   private startedMs = 0
   private faultsOverMs = 0
+  private grantDelayMs = 0
   private finish: () => void = () => undefined
 
   private constructor(plan: Plan, backend: RealBackend) {
@@ -68,7 +69,7 @@ export class RealRun implements Scene {
   static async prepare(plan: Plan, { nodes }: RunSetup, backend: RealBackend): Promise<RealRun> {
     const run = new RealRun(plan, backend)
     const names = nodes.servers.flatMap((group) => group.nodes)
-    for (const name of names) run.processes.set(name, await run.startedServer(name))
+    for (const name of names) await run.startedServer(name)
     const { startMs, clientsPerProcess } = plan.workload
     const clients = nodes.clients.map((name, index) => ({
       name,
@@ -81,8 +82,13 @@ export class RealRun implements Scene {
     return run
   }
 
-  /** Lets the clients begin, and waits until all have finished their rounds or crashed. */
-  async play(): Promise<Played> {
+  /**
+   * Lets the clients begin, and waits until all have finished their rounds or crashed.
+   *
+   * @param grantDelayMs how long a client waits after its acquire, before its grant is stated and faults begin there
+   */
+  async play(grantDelayMs = 0): Promise<Played> {
+    this.grantDelayMs = grantDelayMs
     this.startedMs = Date.now()
     const finished = new Promise<void>((resolve) => (this.finish = resolve))
     this.plan.faults.forEach((fault, index) => this.arm(fault, index))
@@ -105,7 +111,7 @@ export class RealRun implements Scene {
     for (const timer of this.timers) clearTimeout(timer)
     for (const link of this.links.values()) link.end()
     await Promise.all([...new Set(this.clients.values())].map((client) => endProgram(client)))
-    await Promise.all([...this.processes.values()].map((server) => server.end()))
+    await Promise.all([...this.processes.values()].map(async (server) => (await server).end()))
   }
 
   get servers(): readonly string[] {
@@ -120,25 +126,25 @@ export class RealRun implements Scene {
 
   stopServer(name: string): void {
     for (const link of this.linksTo(name)) link.refuse()
-    void this.server(name).end()
+    void this.server(name).then((server) => server.end())
   }
 
   private linksTo(server: string): readonly Link[] {
     return [...this.links].flatMap(([name, link]) => (name.endsWith(` ${server}`) ? link : []))
   }
 
-  private startedServer(name: string) {
+  private startedServer(name: string): Promise<StartedServer> {
     const isDurable = this.plan.services['redis']?.['persistence'] === 'always'
     if (isDurable && !this.disks.has(name)) this.disks.set(name, temporaryFolder())
-    return this.backend.start(resolve(this.plan.algorithm), this.disks.get(name))
+    const server = this.backend.start(resolve(this.plan.algorithm), this.disks.get(name))
+    this.processes.set(name, server)
+    return server
   }
 
+  /** The links listen at once, so that connections are refused as long as the plan says, however slowly the server starts. */
   startServer(name: string): void {
-    void this.startedServer(name).then((server) => {
-      this.processes.set(name, server)
-      for (const link of this.linksTo(name)) void link.listen()
-      this.state(name, { kind: 'restarted' })
-    })
+    void this.startedServer(name).then(() => this.state(name, { kind: 'restarted' }))
+    for (const link of this.linksTo(name)) void link.listen()
   }
 
   readonly state = (node: string, fact: Fact): void => {
@@ -159,7 +165,7 @@ export class RealRun implements Scene {
     this.timers.add(timer)
   }
 
-  private server(name: string): StartedServer {
+  private server(name: string): Promise<StartedServer> {
     const server = this.processes.get(name)
     if (server === undefined) throw new Error(`there is no server ${name}`)
     return server
@@ -169,7 +175,7 @@ export class RealRun implements Scene {
     const name = clients[0]?.name ?? ''
     const hosts: Record<string, number> = {}
     for (const host of this.servers) {
-      const target = (): number => this.server(host).port
+      const target = async (): Promise<number> => (await this.server(host)).port
       const link = new Link(target, this.backend.framing, (words, reply) =>
         this.answered(name, words, reply),
       )
@@ -198,6 +204,8 @@ export class RealRun implements Scene {
           const reply: Answer = { number: saying.number, value: this.hear(saying.client, saying) }
           if (child.connected) child.send(reply)
         }
+        const isGrant = 'fact' in saying && saying.fact.kind === 'granted'
+        if (isGrant && this.grantDelayMs > 0) return this.after(this.grantDelayMs, answer)
         if (!('ready' in saying)) return answer()
         this.starts.push(answer)
         return ++ready === clients.length ? begun() : undefined
