@@ -6,6 +6,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { isDefect } from '../../runs/engine/endings/endings.ts'
+import { answerRun } from '../../runs/explain/answer/run-answer.ts'
 import type { RunPage } from '../../runs/commands/play/run-page.ts'
 import { EVENTS_MAX } from '../../runs/commands/play/limits.ts'
 import { playRun } from '../../runs/commands/play/play-run.ts'
@@ -37,8 +38,12 @@ interface Project {
   readonly locksim: typeof locksim | ReturnType<typeof commandIn>['locksim']
 }
 
-/** Checks all outputs of one run, and returns its repair. */
-const repairOf = async ({ folder, locksim: command }: Project, words: readonly string[]) => {
+/** Checks all outputs of one run, and returns its repair. Without one, the JSON has the rule that is broken. */
+const repairOf = async (
+  { folder, locksim: command }: Project,
+  words: readonly string[],
+  brokenRule?: () => string | undefined,
+) => {
   const [html, trace] = [join(folder, 'run.html'), join(folder, 'run.jsonl')]
   const brief = await command([...words, '--html', html, '--trace', trace])
   const repair = repairIn(brief.out)
@@ -49,7 +54,8 @@ const repairOf = async ({ folder, locksim: command }: Project, words: readonly s
   }
   // The JSON has only the repairs of defects and limits, and `show` has no lock to run.
   const json = JSON.parse((await command([...words, '--json'])).out)
-  expect([json.exitCode, repairLine(json.fix)]).toEqual([brief.code, json.ending && repair])
+  const fix = json.ending && (repair ?? brokenRule?.())
+  expect([json.exitCode, repairLine(json.fix)]).toEqual([brief.code, fix])
   const shown = await command(['show', trace, '--html', html])
   expect([shown.code, repairIn(shown.out), pictureIn(html).advice]).toEqual([
     0,
@@ -70,8 +76,9 @@ describe('one run', () => {
 
   const expectOneRepair = async (...[lock, scenario, plan]: (typeof cases)[number]) => {
     const project = { ...commandIn({}), locksim }
-    const repair = await repairOf(project, ['run', lock, '--scenario', scenario])
     const result = run(plan)
+    const brokenRule = () => answerRun(result).findings[0]?.ending?.breach?.demand
+    const repair = await repairOf(project, ['run', lock, '--scenario', scenario], brokenRule)
     expect(repairIn(formatRun(result))).toBe(repair)
     // The playground refuses larger runs.
     if (result.events > EVENTS_MAX) return
@@ -96,6 +103,12 @@ describe('one run', () => {
     ['./leaky.sim.mjs', 'crash-restart', 'appendfsync always'],
   ] as const)('of %s under %s has the repair that was tried: %s', async (lock, scenario, words) => {
     expect(await repairOf(commandIn(FILES), ['run', lock, '--scenario', scenario])).toContain(words)
+  })
+
+  it('without a known repair has none in its reports, and the broken rule in its JSON', async () => {
+    const words = ['run', 'no-lock', '--scenario', 'calm']
+    const rule = 'acquire may succeed only if it has taken a free lock'
+    expect(await repairOf(commandIn({}), words, () => rule)).toBeUndefined()
   })
 
   it('keeps its exit code in its trace, if only a defect makes it 1', async () => {

@@ -34,7 +34,7 @@ export const ANSWER_FIELDS = {
   /** The repair, given once for each defect and limit; otherwise null. */
   fix: v.nullable(
     v.object({
-      /** What to change. */
+      /** What to change; if no repair is known, the rule that is broken. */
       text: v.string(),
       /** The options of `run` that apply it, or null. */
       options: v.nullable(v.string()),
