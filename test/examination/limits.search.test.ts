@@ -21,7 +21,7 @@ it.each(KNOWN_LOCKS.filter(([, truth]) => truth.limits !== undefined && !isBroke
     expect(fixed).not.toContain(KNOWN_MISSES[lock])
     const needsSeveralFaults = (failure: FailingRun): boolean => {
       const found = runs.explain(failure)
-      return 'counterexample' in found && found.counterexample.plan.faults.length > 1
+      return 'counterexample' in found && (found.counterexample.plan.faults?.length ?? 0) > 1
     }
     const lacking = failingRunsIn(runs.sum, runs.planOf)
       .filter(({ ending }) => !fixed.includes(ending) && ending !== KNOWN_MISSES[lock])

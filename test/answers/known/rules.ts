@@ -21,7 +21,7 @@ const BROKEN: readonly (readonly [string, string, RegExp])[] = [
   ['shared-slot#published', 'release-frees', /staysAfterRelease: true/],
   ['never-steps-down#published', 'is-told', /→ 0 before and after: held by client-2/],
   ['noscript#published', 'recovers', /load the script again/],
-  ['leader-exists#published', 'hands-off', /PEXPIRE lock 10000 → 1 before: held by client-2/],
+  ['leader-exists#published', 'hands-off', /PEXPIRE lock 10000 → 1 .*renewed the lock of client-2/],
   ['failed-work#publishedFailing', 'release-frees', /→ 25P02 .* roll back/],
   ['../../answers/locks/pooler#published', 'one-holder', /use a direct connection/],
   ['../../answers/locks/gives-up#published', 'leaves-nothing', /stop its retries/],
