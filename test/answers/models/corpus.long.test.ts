@@ -10,6 +10,8 @@ import { recheck } from '../../../runs/commands/check/recheck.ts'
 import { cellsOf } from '../../../runs/commands/matrix/cells.ts'
 import { readRecord } from '../../../runs/files/record-file.ts'
 import { recordedRow } from '../../../runs/commands/matrix/recorded-table.ts'
+import { EXAMINATION_EDITION } from '../../../runs/explain/examine/examined.ts'
+import { VERSION } from '../../../runs/files/version.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 
 const names = algorithms.map(({ name }) => name)
@@ -43,7 +45,11 @@ describe('test/corpus', () => {
     'has verdicts of %s, and a counterexample for each violated cell of its table',
     (lock) => {
       const { verdicts, counterexamples, table = {} } = readRecord(recordPath(lock))
-      expect(verdicts).toBeDefined()
+      // With the record of an older version, `check` would only note a changed verdict.
+      expect(verdicts, 'run `npx locksim check test/corpus --update`').toMatchObject({
+        locksim: VERSION,
+        examination: EXAMINATION_EDITION,
+      })
       const row = recordedRow(algorithmNamed(lock))
       const violated =
         row === undefined ? [] : cellsOf(row).filter((one) => one.verdict === 'violated')

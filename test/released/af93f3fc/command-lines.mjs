@@ -17,7 +17,7 @@ export const COMMAND_LINES = {
     }),
   'fuzz ./src/seats.sim.ts --runs 3 --faults pause --workers 1 --out found': (
     { found: [first], coverage: [one] },
-    textOf,
+    { textOf },
   ) => ({
     found: `${first.guarantee} ${first.ending.name} ${first.ending.isDefect}`,
     kept: JSON.parse(textOf('found/seats.sim.invariant.no-fault.json')).guarantee,
@@ -25,11 +25,11 @@ export const COMMAND_LINES = {
     sweep: typesOf(one.sweep, 'jobs', 'returned', 'leftOut'),
     jobs: typesOf(one.jobs, 'begun', 'returned'),
   }),
-  'limit redis-set-px --html limit.html': (_, textOf) => ({
+  'limit redis-set-px --html limit.html': (_, { textOf }) => ({
     isPage: /<html/i.test(textOf('limit.html')),
   }),
   'check counterexamples --shard 1/1 --workers 1': ({ shard }) => ({ shard }),
-  'new --ci --shards 2': ({ files }, textOf) => ({
+  'new --ci --shards 2': ({ files }, { textOf }) => ({
     files,
     hasShards: /--shard .*\/2/.test(textOf('.github/workflows/locks.yml')),
   }),
