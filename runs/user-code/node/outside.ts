@@ -124,6 +124,9 @@ interface View {
   shownError(error: unknown): unknown
 }
 
+/** What a program wants of a path. `variables` is a `.env` file that it gets as empty; `tree` lists all folders below, too. */
+export type FileUse = 'existence' | 'content' | 'entries' | 'tree' | 'variables'
+
 /** Functions of the host for all processes. */
 export interface HostFunctions {
   /** An unmodified module of Node. */
@@ -138,6 +141,8 @@ export interface HostFunctions {
   waitForPool(size: number, isWaiting: () => boolean): void
   /** Whether a file belongs to the project or to a loaded package. If so, it is recorded as read. */
   isOfProject(file: string): boolean
+  /** Notes that the running program uses a path of the project, whether it exists or not. */
+  usePath(path: string, use: FileUse): void
   /** Notes that the running program has read this file of variables, whose values must be masked. */
   readEnvFile(file: string): void
   /** Whether a file is a module of a program. */

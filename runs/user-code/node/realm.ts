@@ -237,6 +237,7 @@ export class Realm {
       waitForPool: (size, isWaiting) =>
         this.beginWait(() => (isWaiting() ? fullPool(size) : undefined)),
       isOfProject: (path) => this.modules.isOfProject(path),
+      usePath: (path, use) => this.modules.onUse?.(path, use),
       readEnvFile: (file) => this.modules.secrets.addEnvFile(file),
       context: () => this.frame ?? {},
       enter: (context) => {

@@ -1,16 +1,17 @@
 /** The user's module, loaded with its `env` and `mocks` in a process that PGlite serves. */
 
-import type { Node } from '@babel/types'
-import { nameIn, nodesIn, parseFile } from '../../../files/syntax-tree.ts'
+import { InputError } from '../../../engine/plan/errors.ts'
 import { isScript } from '../../../engine/plan/reference.ts'
 import { isPackageFile } from '../../../user-code/node/loader/package-file.ts'
 import { findImport } from '../../../user-code/node/loader/resolve-import.ts'
 import { theRealm } from '../../../user-code/real/backends/index.ts'
+import { EMPTY_ENV } from './make-dump.ts'
 import type { Pglite } from './pglite.ts'
 import { ServedProcess } from './served-process.ts'
+import { UsedPaths } from './used-paths.ts'
 
 /** An export may be a getter that throws. */
-const valuesOf = (value: unknown): readonly unknown[] => {
+export const valuesOf = (value: unknown): readonly unknown[] => {
   try {
     return typeof value === 'object' && value !== null ? Object.values(value) : []
   } catch {
@@ -18,18 +19,12 @@ const valuesOf = (value: unknown): readonly unknown[] => {
   }
 }
 
-/** The name of the class that a node declares, or of the model that it defines. */
-const definedBy = (node: Node): string | undefined => {
-  if (node.type === 'ClassDeclaration') return nameIn(node.id)
-  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return undefined
-  return nameIn(node.callee.property) === 'define' ? nameIn(node.arguments[0]) : undefined
-}
-
 export class Application {
   readonly database: Pglite
   readonly module: string
   readonly process: ServedProcess
   readonly loader = theRealm().modules.loader()
+  readonly used = new UsedPaths()
 
   constructor(database: Pglite, module: string) {
     this.database = database
@@ -48,6 +43,8 @@ export class Application {
     theRealm().modules.awaiting.add(module)
     const failure = await process
       .call(() => {
+        // A dump is committed, so no secret of `.env` may reach it, not even as a hash.
+        theRealm().inside.setEnv({})
         loader.load(module)
         loaded()
       })
@@ -59,6 +56,16 @@ export class Application {
   /** Loads the module for its settings, `env` and `mocks`. It must not change the database before the migrations. */
   loadAlone(): Promise<unknown> {
     return this.process.withoutServer(() => this.start())
+  }
+
+  /** Runs a step of the dump. If it fails, the error says that `.env` was empty. */
+  async explaining<Result>(step: () => Promise<Result>): Promise<Result> {
+    try {
+      return await step()
+    } catch (error) {
+      if (error instanceof InputError && this.used.wantsEnvFile) error.message += `\n${EMPTY_ENV}`
+      throw error
+    }
   }
 
   /** The loaded files of the project. */
@@ -82,16 +89,5 @@ export class Application {
     return [...new Set([...all, ...named, ...named.flatMap(valuesOf)])].filter(
       (value) => Object(value) === value,
     ) as object[]
-  }
-
-  /** The files that export one of these values, or define a class or a model with one of these names. */
-  filesWith(values: readonly unknown[], names: readonly string[]): readonly string[] {
-    return this.files.filter((file) => {
-      const exports = this.loader.load(file)
-      return (
-        [exports, ...valuesOf(exports)].some((value) => values.includes(value)) ||
-        nodesIn(parseFile(file)).some((node) => names.includes(definedBy(node) ?? ''))
-      )
-    })
   }
 }

@@ -1,6 +1,7 @@
 /** The tools of an application create its tables in PGlite. It starts once, because that takes seconds. */
 
 import { once } from 'node:events'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -9,13 +10,15 @@ import { setFlagsFromString } from 'node:v8'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { writeIn } from '../../../../test/packages/clients/prisma-engine/generate.ts'
 import { projectWith } from '../../../../test/support/helpers/project-with.ts'
-import type { DumpSource } from '../../../user-code/real/migrations/dump-file.ts'
+import { checkFresh, dumpText, headerOf } from '../../../user-code/real/migrations/dump-file.ts'
+import type { DumpHeader, DumpSource } from '../../../user-code/real/migrations/dump-file.ts'
+import { APPLICATIONS } from '../../../../test/packages/dump-applications.ts'
 import { buildTables } from './build-tables.ts'
 import { V8_FLAGS } from './make-dump.ts'
 import { dumpOf, startPglite } from './pglite.ts'
 import type { Pglite } from './pglite.ts'
 
-const PACKAGES = 'pg postgres typeorm sequelize knex kysely drizzle-orm drizzle-kit'.split(' ')
+const PACKAGES = 'pg postgres typeorm sequelize knex kysely drizzle-orm drizzle-kit dotenv'.split(' ')
 const MIGRATIONS: DumpSource = { from: 'migrations', paths: ['./m'] }
 const ENTITIES: DumpSource = { from: 'entities', paths: [] }
 
@@ -30,8 +33,25 @@ const built = async (source: DumpSource, files: Record<string, string>, prisma =
   await database.exec('ROLLBACK; RESET ALL; DROP SCHEMA public CASCADE; CREATE SCHEMA public')
   const folder = projectWith(tmpdir(), [...PACKAGES, `prisma=${prisma}`])
   writeIn(folder, { 'package.json': '{}', 'app.sim.ts': `import './app'`, 'app.ts': '', ...files })
-  const { paths } = await buildTables(database, join(folder, 'app.sim.ts'), source, folder)
-  return { paths, ...(await dumpOf(database, import.meta.filename)) }
+  const [module, dump] = [join(folder, 'app.sim.ts'), join(folder, 'app.schema.sql')]
+  const made = await buildTables(database, module, source, folder)
+  const dumped = await dumpOf(database, import.meta.filename)
+  writeFileSync(dump, dumpText(dump, made.source, dumped.sql, made.inputs))
+  /** The error after a line is added to a file, which may be new; undefined if the dump stays fresh. */
+  const staleAfter = (name: string): string | undefined => {
+    const path = join(folder, name)
+    const before = existsSync(path) ? readFileSync(path, 'utf8') : undefined
+    writeIn(folder, { [name]: `${before ?? ''}\nexport const up = () => {}` })
+    try {
+      return void checkFresh(dump, headerOf(dump) as DumpHeader, module)
+    } catch (error) {
+      return (error as Error).message
+    } finally {
+      if (before === undefined) rmSync(path)
+      else writeFileSync(path, before)
+    }
+  }
+  return { ...made, ...dumped, paths: made.source.paths, staleAfter }
 }
 
 describe('migrations in SQL', () => {
@@ -143,5 +163,52 @@ describe('the tables of an ORM', () => {
     await expect(built(PRISMA, SCHEMA, 'prisma')).rejects.toThrow(
       /npx prisma migrate diff --from-empty --to-schema \S+schema\.prisma --script --output /,
     )
+  })
+})
+
+describe('a dump', () => {
+  it.each(Object.entries(APPLICATIONS))(
+    'is stale after an edit of all that has built its tables, and of nothing else: %s',
+    async (_, { from, files, stale, fresh }) => {
+      const { staleAfter } = await built(from === 'entities' ? ENTITIES : MIGRATIONS, files)
+      for (const [name, named = name] of stale.map((one) => one.split(' in ')))
+        expect.soft(staleAfter(name as string) ?? `${name} is ignored`).toContain(`/${named} `)
+      for (const name of [...fresh, 'app.sim.ts', 'README.md'])
+        expect.soft(staleAfter(name), name).toBeUndefined()
+    },
+  )
+
+  const SEED = `export const up = (knex) =>
+    knex.raw(\`CREATE TABLE users AS SELECT '\${process.env.ADMIN_PASSWORD ?? 'none'}'::text AS password\`)`
+  const SECRET = 'ADMIN_PASSWORD=madeUp4Admin'
+
+  it.each([
+    ['a migration', { 'm/1.ts': `import 'dotenv/config'\n${SEED}` }],
+    ['the application', { 'm/1.ts': SEED, 'app.ts': `import 'dotenv/config'` }],
+    ['Node', { 'm/1.ts': `process.loadEnvFile()\n${SEED}` }],
+    ['another name', { 'm/1.ts': `require('dotenv').config({ path: 'vars' })\n${SEED}` }],
+  ])('has nothing of a `.env` file that is read by %s', async (_, files) => {
+    const made = await built(MIGRATIONS, { ...files, '.env': SECRET, vars: SECRET })
+    expect(made.sql).toContain(`VALUES ('none')`)
+    expect(made.wantsEnvFile).toBe(true)
+    expect([made.staleAfter('.env'), made.staleAfter('vars')]).toEqual([undefined, undefined])
+  })
+
+  it('gets the variables of `locksim.env`', async () => {
+    const module = `export const locksim = { env: { ADMIN_PASSWORD: 'stated' } }`
+    const { sql } = await built(MIGRATIONS, { 'app.sim.ts': module, 'm/1.ts': SEED })
+    expect(sql).toContain(`VALUES ('stated')`)
+  })
+
+  it('says that `.env` was empty if the application needs it', async () => {
+    const app = `import 'dotenv/config'\nif (!process.env.ADMIN_PASSWORD) throw new Error('no password')`
+    await expect(built(ENTITIES, { 'app.ts': app, '.env': SECRET })).rejects.toThrow(
+      /no password\n`.env` files are empty .*`locksim.env`/,
+    )
+  })
+
+  it('is refused if a migration imports a file of secrets', async () => {
+    const files = { 'm/1.ts': `require('../.env.json')\n${SEED}`, '.env.json': '{}' }
+    await expect(built(MIGRATIONS, files)).rejects.toThrow(/\.env\.json, whose secrets/)
   })
 })

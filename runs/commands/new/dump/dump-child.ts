@@ -19,11 +19,16 @@ const answer = async (task: DumpTask): Promise<DumpAnswer> => {
     const database = await startPglite(module)
     const wanted = task.source ? { source: task.source } : await sourceOf(database, module)
     const file = wanted.file ?? dumpBeside(module)
-    const source = await buildTables(database, module, wanted.source, dirname(file))
+    const { source, inputs, wantsEnvFile } = await buildTables(
+      database,
+      module,
+      wanted.source,
+      dirname(file),
+    )
     const { tables, settings, sql } = await dumpOf(database, module)
     const header = { ...source, ...(settings.length > 0 && { settings }) }
-    const text = dumpText(dirname(file), header, sql)
-    return { file, text, source, tables, isNamed: wanted.file !== undefined }
+    const text = dumpText(file, header, sql, inputs)
+    return { file, text, source, tables, wantsEnvFile, isNamed: wanted.file !== undefined }
   } catch (error) {
     if (error instanceof InputError) return { failure: error.message }
     throw error

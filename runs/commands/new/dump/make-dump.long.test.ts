@@ -41,7 +41,7 @@ const withDump = (settings?: string[]) => {
   const { folder, locksim } = commandIn({ ...FILES, 'lock.sim.mjs': lockOn('./lock.schema.sql') })
   const sql = `CREATE TABLE jobs (id text PRIMARY KEY); INSERT INTO jobs VALUES ('lock')`
   const source = { from: 'migrations' as const, paths: ['./migrations'], settings }
-  writeIn(folder, { 'lock.schema.sql': dumpText(folder, source, sql) })
+  writeIn(folder, { 'lock.schema.sql': dumpText(join(folder, 'lock.schema.sql'), source, sql) })
   return { folder, locksim }
 }
 
@@ -80,13 +80,27 @@ describe('a dump', () => {
       const { code, err } = await locksim(`${command} ./lock.sim.mjs`)
       expect(code).toBe(2)
       expect(err.replaceAll(/\s+/g, ' ')).toMatch(
-        /the dump \.\/lock\.schema\.sql is stale, because \.\/migrations has changed.* new --dump \.\/lock\.sim\.mjs/,
+        /the dump \.\/lock\.schema\.sql is stale, because \.\/migrations\/2\.sql is new.* new --dump \.\/lock\.sim\.mjs/,
       )
     }
     expect((await locksim('new --dump ./lock.sim.mjs')).code).toBe(0)
     expect(readFileSync(join(folder, 'lock.schema.sql'), 'utf8')).toContain('owner text')
     expect(readFileSync(join(folder, 'lock.sim.mjs'), 'utf8')).toBe(lockOn('./lock.schema.sql'))
     expect((await locksim('run ./lock.sim.mjs')).code).toBe(0)
+  })
+
+  it('of 0.4.0 stays fresh, and asks to be refreshed if its sources can import other files', async () => {
+    const { folder, locksim } = commandIn({
+      'lock.sim.mjs': lockOn('./lock.schema.sql'),
+      'migrations/1.js': 'export const up = () => {}\n',
+      'lock.schema.sql': `-- locksim dump: {"from":"migrations","paths":["./migrations"],"digest":"950cbe91ac7581c25b838c4ed7ae8439"}
+        CREATE TABLE jobs (id text PRIMARY KEY); INSERT INTO jobs VALUES ('lock')`,
+    })
+    const { code, text, err } = await locksim('run ./lock.sim.mjs')
+    expect(code).toBe(0)
+    expect(text + err).toMatch(/is from locksim 0\.4\.0.* new --dump /)
+    writeIn(folder, { 'migrations/1.js': 'export const up = () => 1\n' })
+    expect((await locksim('run ./lock.sim.mjs')).err).toMatch(/because\s+\.\/migrations has changed/)
   })
 
   it.each([

@@ -29,6 +29,8 @@ interface MadeDump {
   readonly text: string
   readonly source: DumpSource
   readonly tables: readonly string[]
+  /** Whether the code has asked for a `.env` file, and got an empty one. */
+  readonly wantsEnvFile: boolean
   /** Whether the module names it already. */
   readonly isNamed: boolean
 }
@@ -37,6 +39,8 @@ export type DumpAnswer = MadeDump | { readonly failure: string }
 
 /** Optimising the code of PGlite takes longer than to run it once. */
 export const V8_FLAGS = ['--liftoff', '--no-wasm-tier-up', '--no-wasm-dynamic-tiering']
+export const EMPTY_ENV =
+  '`.env` files are empty while a dump is built, so that no secret gets into it. If the code needs a variable, give it a made-up value in `locksim.env`.'
 const MINUTES_MAX = 10
 const OUTPUT_MAX = 2_000
 
@@ -134,7 +138,11 @@ export const createDump = async (path: string, signal?: AbortSignal) => {
       : `replace the setting \`migrations\` with \`${setting}\``
   return {
     file: relativeReference(made.file),
-    steps: [`It has ${dumpWords(made)}.`, ...(made.isNamed ? [] : [`In ${path}, ${change}.`])],
+    steps: [
+      `It has ${dumpWords(made)}.`,
+      ...(made.wantsEnvFile ? [EMPTY_ENV] : []),
+      ...(made.isNamed ? [] : [`In ${path}, ${change}.`]),
+    ],
     next: [commandLine(['fuzz', path])],
   }
 }

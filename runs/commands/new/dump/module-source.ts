@@ -16,9 +16,11 @@ import type { Pglite } from './pglite.ts'
 const pathsIn = async (database: Pglite, module: string): Promise<readonly string[]> => {
   const application = new Application(database, module)
   const { loader, process } = application
-  const failure = await application.loadAlone()
-  if (failure !== undefined && loader.settings() === undefined)
-    throw new InputError(`${relativeReference(module)} does not load: ${messageOf(failure)}`)
+  await application.explaining(async () => {
+    const failure = await application.loadAlone()
+    if (failure !== undefined && loader.settings() === undefined)
+      throw new InputError(`${relativeReference(module)} does not load: ${messageOf(failure)}`)
+  })
   const settings = await process.call(
     () => loader.settings() ?? namedExports(loader.load(module))['locksim'] ?? {},
   )

@@ -1,12 +1,19 @@
-/** Lets the ORM of an application create its tables. Each function returns the files that define them; none if that ORM is not loaded. */
+/** Lets the ORM of an application create its tables. Each function returns their entities, unless that ORM is not loaded. */
 
 import { createRequire } from 'node:module'
+import type { Node } from '@babel/types'
+import { nameIn } from '../../../files/syntax-tree.ts'
 import { InputError } from '../../../engine/plan/errors.ts'
 import { findImport } from '../../../user-code/node/loader/resolve-import.ts'
 import { theRealm } from '../../../user-code/real/backends/index.ts'
 import { messageOf } from '../../../user-code/real/running-module.ts'
 import type { Application } from './application.ts'
 import { failureOf, installCommand, runSql } from './pglite.ts'
+import { codeOfEntities } from './table-code.ts'
+import type { Entities } from './table-code.ts'
+
+const isOption = (node: Node, ...names: readonly string[]): boolean =>
+  node.type === 'ObjectProperty' && names.includes(nameIn(node.key) ?? '')
 
 interface Target {
   readonly target: { readonly name: string } | string
@@ -43,7 +50,7 @@ const watchDataSources = (application: Application, seen: Set<DataSource>): void
 const ofTypeOrm = async (application: Application, started: readonly DataSource[]) => {
   const { process, database } = application
   const typeOrm = await process.call(() => application.loadedPackage('typeorm') as TypeOrm)
-  if (typeOrm?.DataSource === undefined) return []
+  if (typeOrm?.DataSource === undefined) return undefined
   const exported = await process.call(() => application.exported())
   const schemas = exported.filter((value) => value instanceof typeOrm.EntitySchema)
   const storage = await process.call(() => typeOrm.getMetadataArgsStorage())
@@ -69,7 +76,8 @@ const ofTypeOrm = async (application: Application, started: readonly DataSource[
   if (count === 0) await synchronize({ ...all[0], type: 'postgres', entities })
   const classes = classesOf([...storage.tables, ...storage.columns, ...storage.relations])
   const names = classes.map(({ name }) => name)
-  return process.call(() => application.filesWith([...classes, ...schemas], names))
+  const shapesTables = (node: Node): boolean => isOption(node, 'namingStrategy', 'entityPrefix')
+  return { values: [...classes, ...schemas], names, shapesTables }
 }
 
 interface Sequelize {
@@ -81,6 +89,18 @@ interface Sequelize {
 const isSequelize = (value: unknown): value is Sequelize =>
   Object.hasOwn(Object(value) as object, 'modelManager') &&
   (value as Sequelize).getDialect() === 'postgres'
+
+const CHANGES_MODEL = ['belongsTo', 'belongsToMany', 'hasMany', 'hasOne', 'removeAttribute']
+
+/** Other libraries have `init` and `define`, too, but with one argument, or with a callback. */
+const shapesModels = (node: Node): boolean => {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression')
+    return isOption(node, 'define')
+  const [method = '', second] = [nameIn(node.callee.property), node.arguments[1]]
+  const isDefinition =
+    ['init', 'define'].includes(method) && second !== undefined && !second.type.includes('Function')
+  return isDefinition || CHANGES_MODEL.includes(method)
+}
 
 const ofSequelize = async (application: Application) => {
   const { process, module } = application
@@ -94,14 +114,14 @@ const ofSequelize = async (application: Application) => {
   ])
   const models = Object.assign({}, ...all.map((one) => one.models)) as Sequelize['models']
   const main = findImport('sequelize', module, false)
-  if (all.length === 0 || main === undefined) return []
+  if (all.length === 0 || main === undefined) return undefined
   await process.call(() => {
     // The module may have replaced this method, so it comes from a second copy of the package.
     const { Model } = theRealm().modules.loader().load(main) as { Model: { sync: unknown } }
     for (const model of Object.values(models)) Object.assign(model, { sync: Model.sync })
   })
   for (const sequelize of all) await process.call(() => sequelize.sync())
-  return process.call(() => application.filesWith(Object.values(models), Object.keys(models)))
+  return { values: Object.values(models), names: Object.keys(models), shapesTables: shapesModels }
 }
 
 interface DrizzleKit {
@@ -127,7 +147,7 @@ const ofDrizzle = async (application: Application) => {
     ),
     exported.filter((value) => kindInDrizzle(value) === 'PgDialect'),
   ])
-  if (definitions.length === 0) return []
+  if (definitions.length === 0) return undefined
   const api = findImport('drizzle-kit/api', module, false)
   if (api === undefined)
     throw new InputError(
@@ -144,29 +164,37 @@ const ofDrizzle = async (application: Application) => {
   })
   const statements = await kit.generateMigration(before, after)
   await runSql(database, module, 'of drizzle-kit', statements.join('\n;'))
-  return process.call(() => application.filesWith(definitions, []))
+  return { values: definitions, names: [], shapesTables: (node: Node) => isOption(node, 'casing') }
 }
 
-/** @throws InputError if an ORM fails, or the module loads none */
-export const createOrmTables = async (application: Application): Promise<readonly string[]> => {
+/**
+ * Returns the files that export or define the entities, and all code on which these depend.
+ *
+ * @throws InputError if an ORM fails, or the module loads none
+ */
+export const createOrmTables = async (application: Application) => {
   const seen = new Set<DataSource>()
   const failure = await application.start(() => watchDataSources(application, seen))
   if (failure !== undefined) throw new InputError(`the module does not load: ${messageOf(failure)}`)
   const started = [...seen]
-  const files: string[] = []
+  const found: ReturnType<typeof codeOfEntities>[] = []
+  application.used.isBuilding = true
   for (const [name, create] of [
     ['`synchronize` of TypeORM', () => ofTypeOrm(application, started)],
     ['`sync` of Sequelize', () => ofSequelize(application)],
     ['drizzle-kit', () => ofDrizzle(application)],
   ] as const) {
     try {
-      files.push(...(await create()))
+      const entities: Entities | undefined = await create()
+      if (entities !== undefined)
+        found.push(await application.process.call(() => codeOfEntities(application, entities)))
     } catch (error) {
       if (error instanceof InputError) throw error
       throw new InputError(`${name} fails in PGlite: ${failureOf(error, application.module)}`)
     }
   }
-  if (files.length === 0)
+  const sources = [...new Set(found.flatMap((one) => one.sources))].toSorted()
+  if (sources.length === 0)
     throw new InputError('the module loads no entities of TypeORM, Sequelize or Drizzle')
-  return [...new Set(files)].toSorted()
+  return { sources, code: new Set(found.flatMap((one) => one.code)) }
 }

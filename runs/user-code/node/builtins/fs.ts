@@ -76,7 +76,11 @@ const refuseForeign = (key: string, path: unknown, refusal = FOREIGN): never => 
   return host.refuse(`fs.${key}('${pathOf(path)}')`, refusal)
 }
 
-const isVisible = (file: string): boolean => !isHiddenEnvFile(file) && host.isOfProject(file)
+const isVisible = (file: string): boolean => {
+  if (isHiddenEnvFile(file) || !host.isOfProject(file)) return false
+  host.usePath(file, 'existence')
+  return true
+}
 
 /** The content of an empty file, for the options of `readFile`. */
 const emptyFor = (options: unknown): unknown =>
@@ -124,8 +128,10 @@ const reading =
     // Not missing, because some programs end if `dotenv` reports an error.
     if (key === 'readFileSync' && isHiddenEnvFile(file)) return emptyFor(rest[0])
     if (host.isOfProject(file)) {
+      const isDeep = (rest[0] as { readonly recursive?: boolean } | undefined)?.recursive === true
+      host.usePath(file, key === 'readdirSync' ? (isDeep ? 'tree' : 'entries') : 'content')
       const content = callFor(key, file, rest)
-      if ((rest[0] as { readonly recursive?: boolean } | undefined)?.recursive) noteFoldersIn(file)
+      if (isDeep) noteFoldersIn(file)
       if (key === 'readFileSync' && isEnvFile(file)) host.readEnvFile(file)
       return key === 'readFileSync' && SCRIPT.test(file)
         ? withLineFeeds(content as string | Buffer)

@@ -24,5 +24,7 @@ export const isHiddenEnvFile = (file: string): boolean => {
   if (loading === undefined && !stated.has(currentProcess())) return false
   if (!isEnvFile(file)) return false
   if (loading !== undefined) loading.wantsEnvFile = true
-  return stated.has(currentProcess())
+  const isHidden = stated.has(currentProcess())
+  if (isHidden) host.usePath(file, 'variables')
+  return isHidden
 }

@@ -7,7 +7,7 @@ import { Script } from 'node:vm'
 import type { Context } from 'node:vm'
 import { ownWork } from '../../../engine/run/heartbeat.ts'
 import { refuse } from '../../traps/traps.ts'
-import type { Inside } from '../outside.ts'
+import type { FileUse, Inside } from '../outside.ts'
 import type { ClientLibraries } from '../patches/library-patch.ts'
 import { compile } from './compile.ts'
 import type { Compiled } from './compile.ts'
@@ -153,6 +153,8 @@ export class Modules {
   /** Only during a run with kept packages. */
   kept: KeptModules | undefined
   survey: PackageSurvey | undefined
+  /** Only while a dump is built. */
+  onUse: ((path: string, use: FileUse) => void) | undefined
   /** Files that programs use: their modules, and the files of the project that they look for or read. */
   private used: Set<string> | undefined
   /** By program: the paths that it has used besides its imports, whether they exist or not. */

@@ -9,7 +9,8 @@ import { InputError } from '../../../engine/plan/errors.ts'
 import { isScript } from '../../../engine/plan/reference.ts'
 import { isUndoFile, upPartOf } from './undo.ts'
 
-const NO_MIGRATION = /^\.|^node_modules$|\.(?:d|spec|test)\.[cm]?[jt]s$/i
+/** Hidden files, packages, declarations and tests. */
+export const NO_MIGRATION = /^\.|^node_modules$|\.(?:d|spec|test)\.[cm]?[jt]s$/i
 const HAS_UP = /\bup\s*[(=:]|\bclass \w+\d{13}\b/
 const OF_TYPEORM = /\bclass\b[^]*(?:\d{13}\b|\bMigrationInterface\b)/
 /** Flyway runs these after all versions. */
@@ -115,7 +116,7 @@ export const listMigrations = (folder: string, paths: readonly string[]) => {
       files: migrationFiles(path).filter(isWanted),
       isFolder: statSync(path).isDirectory(),
     }))
-  return { listed, isWanted }
+  return { listed, excluded, isWanted }
 }
 
 /** A schema of Prisma is a file, or a folder of files. */

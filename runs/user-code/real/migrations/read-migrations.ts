@@ -1,7 +1,7 @@
 /** The setting `migrations`: turns its files into the SQL that the database executes before `tables`. */
 
-import { readdirSync } from 'node:fs'
-import { basename, dirname, join, relative, sep } from 'node:path'
+import { readdirSync, statSync } from 'node:fs'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { countOf } from '#checkers'
 import { MigrationSession, scriptOf, serverWith } from '#migrations'
 import type { ScriptPart } from '#migrations'
@@ -14,6 +14,7 @@ import { theRealm } from '../backends/index.ts'
 import type { Declared } from '../module-exports.ts'
 import { checkFresh, dumpCommand, headerOf, isDump } from './dump-file.ts'
 import type { DumpHeader } from './dump-file.ts'
+import { pathsBehind } from './dump-inputs.ts'
 import { candidatesIn, journalOf, listMigrations, sqlIn } from './migration-files.ts'
 import { runTypeOrm } from './typeorm-migrations.ts'
 import { looksLikeUndo } from './undo.ts'
@@ -58,7 +59,8 @@ export class Migrations {
     this.folder = folder
     this.module = module ?? folder
     const { nameOf } = this
-    const { listed, isWanted } = listMigrations(folder, paths)
+    const { listed, excluded, isWanted } = listMigrations(folder, paths)
+    this.dependOn(excluded)
     for (const one of listed) {
       const { files } = one
       this.note(one)
@@ -87,17 +89,24 @@ export class Migrations {
 
   /** Records the files on which the module depends, and the doubts about them. */
   private note({ path, files, isFolder }: Listed): void {
-    const { modules } = theRealm()
-    modules.noteUsed(isFolder ? [...files, journalOf(path)] : files)
+    theRealm().modules.noteUsed(isFolder ? [...files, journalOf(path)] : files)
     if (!isFolder) return
     for (const file of candidatesIn(path)) this.candidates.add(file)
-    // A new or changed file anywhere in the folder may become a migration.
-    for (const name of ['', ...readdirSync(path, { recursive: true, encoding: 'utf8' })])
-      modules.pathsOf(this.module).add(join(path, name))
+    this.dependOnFolder(path)
     for (const name of files.filter((file) => looksLikeUndo(basename(file))).map(this.nameOf))
       this.warnings.push(
         `the migration ${name} ran, because no file beside it is what it would undo; leave it out with '!${name}'`,
       )
+  }
+
+  private dependOn(paths: readonly string[]): void {
+    for (const path of paths) theRealm().modules.pathsOf(this.module).add(path)
+  }
+
+  /** A new or changed file anywhere in the folder may become a source. */
+  private dependOnFolder(folder: string): void {
+    const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    this.dependOn([folder, ...names.map((name) => join(folder, name))])
   }
 
   private addSql(file: string): void {
@@ -110,16 +119,24 @@ export class Migrations {
   }
 
   private noteSources(dump: string, header: DumpHeader): void {
-    const { modules } = theRealm()
     const files = checkFresh(dump, header, this.module)
-    modules.noteUsed(files)
-    for (const file of files) modules.pathsOf(this.module).add(file)
+    const inputs = pathsBehind(dump, header.inputs ?? {})
+    theRealm().modules.noteUsed([...files, ...inputs.files])
+    this.dependOn([...files, ...inputs.paths])
+    if (header.from === 'prisma')
+      for (const path of header.paths.map((one) => resolve(dirname(dump), one)))
+        if (statSync(path).isDirectory()) this.dependOnFolder(path)
+    if (header.inputs === undefined && files.some(isScript))
+      this.warnings.push(
+        `the dump ${this.nameOf(dump)} is from locksim 0.4.0, so a change in a file that its sources import or read goes unnoticed. Refresh it once: ${dumpCommand(this.module)}`,
+      )
     if (header.settings !== undefined)
       this.warnings.push(
         `the dump ${this.nameOf(dump)} lacks what its migrations set for all sessions: ${header.settings.join(', ')}`,
       )
     if (header.from !== 'migrations') return
-    const { listed, isWanted } = listMigrations(dirname(dump), header.paths)
+    const { listed, excluded, isWanted } = listMigrations(dirname(dump), header.paths)
+    this.dependOn(excluded)
     for (const one of listed) this.note(one)
     for (const file of this.candidates)
       if (files.includes(file) || !isWanted(file)) this.candidates.delete(file)
