@@ -1,7 +1,7 @@
 /** The cache gives back only what this user has written with the same key. */
 
-import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { cacheEntry, cacheFolder } from './cache.ts'
 
@@ -40,6 +40,14 @@ describe('an entry of the cache', () => {
     const { entry, path } = written()
     chmodSync(path, 0o666)
     expect(entry.read()).toBeUndefined()
+  })
+
+  it('leaves no draft behind if it cannot be put in its place', () => {
+    const { folder, entry, path } = written()
+    rmSync(path)
+    mkdirSync(path)
+    entry.write(Buffer.from('data'))
+    expect(readdirSync(folder)).toEqual([basename(path)])
   })
 
   it('is dropped silently if it cannot be written', () => {

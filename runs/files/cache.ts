@@ -9,6 +9,7 @@ import {
   mkdirSync,
   readFileSync,
   renameSync,
+  rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs'
@@ -74,6 +75,15 @@ const CHECKSUM_BYTES = 20
 const checksumOf = (key: string, data: Uint8Array | string = ''): Buffer =>
   createHash('sha1').update(key).update(data).digest()
 
+/** On a full disk, the file is created although nothing can be written to it. */
+const removeDraft = (draft: string): void => {
+  try {
+    rmSync(draft, { force: true })
+  } catch {
+    // The folder has become read-only.
+  }
+}
+
 /**
  * One file of a cache. It reads as undefined if it is missing, damaged, or written with another key.
  *
@@ -100,6 +110,7 @@ export const cacheEntry = (folder: string, name: string, key: string) => {
         renameSync(draft, path)
       } catch {
         // The next command does the work again.
+        removeDraft(draft)
       }
     },
   }

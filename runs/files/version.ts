@@ -5,8 +5,16 @@ import { dirname, join, sep } from 'node:path'
 
 const require = createRequire(import.meta.url)
 
+const manifest = require('locksim/package.json') as {
+  readonly version: string
+  readonly dependencies: object
+}
+
 /** The version of locksim, as in its `package.json`. */
-export const { version: VERSION } = require('locksim/package.json') as { readonly version: string }
+export const VERSION = manifest.version
+
+/** Whether locksim itself uses the package with this name. */
+export const isDependency = (name: string): boolean => Object.hasOwn(manifest.dependencies, name)
 
 export const PACKAGE_FOLDER = dirname(require.resolve('locksim/package.json'))
 

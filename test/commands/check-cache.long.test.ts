@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { dumpText } from '../../runs/user-code/real/migrations/dump-file.ts'
 import { executableIn } from '../support/helpers/command-in.ts'
 
 const OPERATION = {
@@ -30,7 +31,9 @@ const MODEL = readFileSync(join(import.meta.dirname, '../examples/my-lock.ts'), 
 const recorded = (files: Record<string, string>, ...locks: string[]) => {
   const { folder, locksim } = executableIn({ ...files, 'records/.keep': '' })
   const only = locks.map((lock) => `--only ${lock}`).join(' ')
-  expect(locksim(`check records --update --runs 3 --workers 1 ${only}`)).toMatchObject({ code: 0 })
+  expect(locksim(`check records --update --runs 3 --effort 0 --workers 1 ${only}`)).toMatchObject({
+    code: 0,
+  })
   const check = (more = '') => locksim(`check records --trust --workers 1 ${more}`.trim())
   return {
     folder,
@@ -91,5 +94,44 @@ describe('check --cache', () => {
     ])
     append('b.ts', 'void process.env.TTL')
     expect([skipped('--only ./b.ts'), skipped('--only ./b.ts')]).toEqual([[false], [false]])
+  })
+
+  it('notices a new file in the folder of a Prisma schema', () => {
+    const module = OPERATION['app/count.sim.ts'].replace('./migrations', './dump.sql')
+    const { folder, locksim } = executableIn({
+      ...OPERATION,
+      'app/count.sim.ts': module,
+      'app/prisma/models/a.prisma': '',
+      'records/.keep': '',
+    })
+    const dump = join(folder, 'app/dump.sql')
+    writeFileSync(dump, dumpText(dump, { from: 'prisma', paths: ['./prisma'] }, 'SELECT 1'))
+    const check = 'check records --trust --only ./app/count.sim.ts --runs 3 --effort 0'
+    expect([locksim(`${check} --update`).code, locksim(`${check} --cache`).code]).toEqual([0, 0])
+    writeFileSync(join(folder, 'app/prisma/models/b.prisma'), '')
+    expect(locksim(`${check} --cache`)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('b.prisma is new'),
+    })
+  })
+
+  it.each([
+    ['the environment', 'export const use = () => 1\nglobalThis.process?.env.TTL', false],
+    [
+      'a folder',
+      `import fs from 'node:fs'\nfs.readdirSync('.')\nexport const use = () => 1`,
+      false,
+    ],
+    ['nothing but words', '// process.env\nexport const use = () => 1', true],
+  ])('knows whether a package uses the machine for a model: %s', (_, text, isSkipped) => {
+    const { skipped } = recorded(
+      {
+        'app/a.ts': `import { use } from 'helper'\nuse()\n${MODEL}`,
+        'app/node_modules/helper/package.json': '{ "type": "module", "main": "i.js" }',
+        'app/node_modules/helper/i.js': text,
+      },
+      './app/a.ts',
+    )
+    expect([skipped(), skipped()]).toEqual([[false], [isSkipped]])
   })
 })

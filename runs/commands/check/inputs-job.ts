@@ -2,6 +2,7 @@
 
 import { inputsOf } from '../../user-code/load/lock-inputs.ts'
 import type { LockInputs } from '../../user-code/load/lock-inputs.ts'
+import { whileWatching } from '../../user-code/traps/traps.ts'
 import type { Job } from '../fuzz/workers.ts'
 import { checkJob } from './check-lock.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
@@ -12,8 +13,10 @@ export const inputsJob: Job<
 > = {
   module: import.meta.url,
   name: 'inputsJob',
-  work: (algorithm, { task, files }) => ({
-    check: checkJob.work(algorithm, task, []),
-    inputs: inputsOf(algorithm, files),
-  }),
+  work(algorithm, { task, files }) {
+    const work = (): LockCheck => checkJob.work(algorithm, task, [])
+    // Real code cannot reach the machine.
+    const check = algorithm.isRealCode === true ? work() : whileWatching(work)
+    return { check, inputs: inputsOf(algorithm, files) }
+  },
 }

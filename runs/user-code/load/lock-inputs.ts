@@ -1,19 +1,18 @@
 /** Lists everything on disk on which the runs of a lock in this thread have depended. */
 
-import { isBuiltin } from 'node:module'
 import { dirname, join } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
 import { moduleOf } from '../../engine/plan/loaded.ts'
 import { readCode } from '../../files/read-text.ts'
-import { isOwnCode } from '../../files/version.ts'
+import { isDependency, isOwnCode } from '../../files/version.ts'
 import { importsIn } from './source-imports.ts'
 import { withImports } from '../node/loader/module-files.ts'
-import { isPackageFile } from '../node/loader/package-file.ts'
+import { isPackageFile, packageWith } from '../node/loader/package-file.ts'
 import { configPathsIn } from '../node/loader/project-config.ts'
 import { upwards } from '../node/loader/project-view.ts'
 import { findImport, isPath } from '../node/loader/resolve-import.ts'
 import { theRealm } from '../real/backends/index.ts'
-import { calledWhileLoading } from '../traps/traps.ts'
+import { passedTraps } from '../traps/traps.ts'
 import { readByModels } from './load-locks.ts'
 
 type ImportInput = Parameters<typeof findImport>
@@ -45,25 +44,27 @@ const CACHED = /[\\/]\.cache[\\/]/
 
 /** A model is loaded on the real machine. Undefined if it may have used more of that than the content of files. */
 const ofModel = (module: string): LockInputs | undefined => {
-  if ([...calledWhileLoading].some((name) => !name.includes('readFile'))) return undefined
   const files = new Set([module])
   const imports: ImportInput[] = []
-  let mayRead = false
+  let mayImportMore = false
   for (const file of files) {
     if (!SOURCE.test(file) || isOwnCode(file)) continue
-    const text = readCode(file)
-    if (text.includes('process.env')) return undefined
-    mayRead ||= /\b(?:import|require|getBuiltinModule)\s*\(/.test(text)
+    mayImportMore ||= /\b(?:import|require|createRequire)\s*\(/.test(readCode(file))
     for (const { id, kind } of importsIn(file)) {
       const input: ImportInput = [id, file, kind !== 'require']
-      mayRead ||= isBuiltin(id)
       imports.push(input)
       files.add(findImport(...input) ?? module)
     }
   }
-  const read = mayRead
-    ? readByModels().filter((file) => CACHED.test(module) || !CACHED.test(file))
-    : []
+  // The packages with which locksim loads a model use the machine, too.
+  const used = [...passedTraps].flatMap(([file, names]) =>
+    files.has(file) || !isDependency(packageWith(file) ?? '') ? [...names] : [],
+  )
+  if (used.some((name) => !name.includes('readFile'))) return undefined
+  const read =
+    mayImportMore || used.length > 0
+      ? readByModels().filter((file) => CACHED.test(module) || !CACHED.test(file))
+      : []
   return { paths: [...files, ...read], imports }
 }
 

@@ -23,7 +23,7 @@ const keysOf = (owner: object): readonly string[] =>
   Object.keys(owner).filter((key) => typeof Reflect.get(owner, key) === 'function')
 
 const READS =
-  /^(?:access|exists|l?stat|statfs|open|opendir|openAsBlob|readdir|readFile|readlink|realpath|createReadStream|watch|watchFile|mkdtemp)(?:Sync)?$/
+  /^(?:access|exists|glob|l?stat|statfs|open|opendir|openAsBlob|readdir|readFile|readlink|realpath|createReadStream|watch|watchFile|mkdtemp)(?:Sync)?$/
 
 const CONNECTS = ['request', 'get', 'connect', 'createConnection', 'createSocket']
 

@@ -19,8 +19,10 @@ let noted: SimulationError | undefined
 let whereNow: () => Place = () => ({})
 /** Trapped functions that were called while a module was loaded. This is allowed, but may explain why runs differ. */
 let loadCalls: Map<string, string> | undefined
-/** Their names, for all modules of this thread. */
-export const calledWhileLoading = new Set<string>()
+/** Whether calls outside of runs are noted although no module is being loaded. */
+let isWatched = false
+/** For all modules of this thread: the traps that were passed outside of runs, by the file that called them. */
+export const passedTraps = new Map<string, Set<string>>()
 
 const isSet = (): boolean => depth > 0 && !isLifted
 
@@ -45,13 +47,12 @@ const callerOf = (stack: string | undefined): string | undefined => {
   return undefined
 }
 
-/** The same, but only if it is the direct caller, and not Node's loader or a library. */
+/** The same, but only if it is the direct caller, and neither Node nor locksim. */
 const directCallerOf = (stack: string | undefined): string | undefined => {
   const path = FRAME.exec(
     framesOf(stack).find((frame) => !frame.includes('(<anonymous>)')) ?? '',
   )?.[1]
-  if (path === undefined || FOREIGN_FRAME.test(path)) return undefined
-  return isOwnCode(path) ? undefined : path
+  return path === undefined || isOwnCode(path) ? undefined : path
 }
 
 /** Ends the run because the lock used this function or value. */
@@ -78,13 +79,14 @@ export const refuse = (
 }
 
 const pass = ({ name }: Trap): void => {
-  if (loadCalls === undefined || loadCalls.has(name)) return
+  if (loadCalls === undefined && !isWatched) return
   // In a simulated process only its loader gets here, several times per file, and a stack is slow.
   if (ofProcesses?.isOurs() === true) return
   const caller = directCallerOf(new Error('who calls').stack)
   if (caller === undefined) return
-  loadCalls.set(name, caller)
-  calledWhileLoading.add(name)
+  const file = caller.replace(/:\d+:\d+$/, '')
+  passedTraps.set(file, (passedTraps.get(file) ?? new Set<string>()).add(name))
+  if (loadCalls?.has(name) === false && !FOREIGN_FRAME.test(caller)) loadCalls.set(name, caller)
 }
 
 /** The replacement for a function or value: it behaves like the original outside of runs. */
@@ -104,6 +106,10 @@ const replacementFor = (trap: Trap): unknown => {
       has(target, key) {
         check()
         return Reflect.has(target, key)
+      },
+      getOwnPropertyDescriptor(target, key) {
+        check()
+        return Reflect.getOwnPropertyDescriptor(target, key)
       },
       ownKeys(target) {
         check()
@@ -294,6 +300,16 @@ export const whileLoading = async <Result>(
     return { result: await load(), calls }
   } finally {
     loadCalls = undefined
+  }
+}
+
+/** Adds to `passedTraps` while `body` works with a model, whose functions are also called between its runs. */
+export const whileWatching = <Result>(body: () => Result): Result => {
+  isWatched = true
+  try {
+    return body()
+  } finally {
+    isWatched = false
   }
 }
 
