@@ -64,7 +64,7 @@ describe('a defect in a deeper run', () => {
     expect(named.notes.join()).toContain('this may be old: the defect ends-other')
     const older = checked({ examination: 3, code: faulty.record().record.code })
     expect(older.differences).not.toContainEqual(isAboutIt)
-    expect(older.notes.join()).toContain('locksim finds more now: the defect ends-other')
+    expect(older.notes.join()).toMatch(/locksim finds more now: .* new defect, ends-other/)
   })
 
   it('makes diff search the other version as deeply', async () => {

@@ -226,11 +226,11 @@ describe('checking a folder against what is recorded', () => {
     const path = join(folder, RECORD)
     writeFileSync(
       path,
-      readFileSync(path, 'utf8').replace(`"locksim": "${VERSION}"`, '"locksim": "0.0.9"'),
+      readFileSync(path, 'utf8').replace(`"locksim": "${VERSION}"`, '"locksim": "99.0.9"'),
     )
     const result = await whileEdited(repaired, () => checked(folder))
     expect(result.locks[0]?.differences[0]?.message).toMatch(
-      /\(recorded by locksim 0\.0\.9, this is /,
+      /\(recorded by locksim 99\.0\.9, this is /,
     )
   })
 })

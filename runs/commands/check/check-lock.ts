@@ -20,15 +20,7 @@ import { checkersOf } from '../../engine/workloads/index.ts'
 import { difference, differencesOf } from './differences.ts'
 import type { Budget, Case, CheckDifference, Rechecked } from './differences.ts'
 import { findEndingCases } from './ending-cases.ts'
-import {
-  asNote,
-  compareExamination,
-  guessNote,
-  newlyJudged,
-  isOnlyLocksimNew,
-  lacksDigests,
-  withFixedViolation,
-} from './examined-differences.ts'
+import { compareExamination, withFixedViolation } from './examined-differences.ts'
 import type { CheckRuns, Judgement, LockCheck, LockTask } from './lock-task.ts'
 import { compareWithRecord, differenceOfAdded } from './named-differences.ts'
 import { isBroken, updateOf } from './new-record.ts'
@@ -42,6 +34,7 @@ import { planOfRun } from '../fuzz/campaign.ts'
 import { smallestRunIn } from '../fuzz/choose-causes.ts'
 import { judgeOperation } from './check-operation.ts'
 import { withLimitViolations } from './limit-verdicts.ts'
+import { excuseByUpdate, findsMoreNote, hasNewFixedRuns, lacksDigests } from './older-record.ts'
 import { isOnlyRarer, rarerNote } from './other-runs.ts'
 import { withinRecord } from './within-record.ts'
 
@@ -73,15 +66,11 @@ const failure = (message: string): CheckDifference => difference('fails', undefi
 const ownFailure = (
   { errors, firstErrors: [first] }: CampaignSum,
   { runs }: Budget,
-  inFixedRun: string | undefined,
-): readonly CheckDifference[] =>
-  first === undefined
-    ? [inFixedRun ?? []].flat().map(failure)
-    : [
-        failure(
-          `its own code failed in ${errors} of ${runs} fresh runs, first in run ${first.run + 1} (seed ${first.seed}): ${first.message}`,
-        ),
-      ]
+): CheckDifference | undefined =>
+  first &&
+  failure(
+    `its own code failed in ${errors} of ${runs} fresh runs, first in run ${first.run + 1} (seed ${first.seed}): ${first.message}`,
+  )
 
 /** The run in which a thread ended. Counterexamples are counted first. */
 const placeOf = (at: number, files: LockTask['files'], { seed, runs }: Budget): string => {
@@ -138,24 +127,13 @@ const compared = (
     endings,
     algorithm.accepts,
   )
-  const excused = newlyJudged(task, endings)
-  const excuseOf = ({ guarantee, recorded, now }: Case) =>
-    recorded !== now && excused.some(({ guarantees }) => guarantees.includes(guarantee))
-      ? asNote({ message: `${guarantee} is violated` })
-      : undefined
   const changes = cases.map(
     (one, index) =>
-      harmless[index] ??
-      excuseOf(one) ??
-      guessNote(algorithm, task, one) ??
-      (since && coverageNote(one, since)) ??
-      luckNote(algorithm, one),
+      harmless[index] ?? (since && coverageNote(one, since)) ?? luckNote(algorithm, one),
   )
   const added = [
     ...fixed.differences,
-    ...names.added
-      .filter((one) => !excused.includes(one))
-      .flatMap((one) => differenceOfAdded(algorithm, one)),
+    ...names.added.flatMap((one) => differenceOfAdded(algorithm, one)),
   ]
   const ofGuarantees = cases
     .filter((_one, index) => changes[index] === undefined)
@@ -176,9 +154,6 @@ const compared = (
       ...rarer.map(rarerNote),
       ...fixed.notes,
       ...names.notes,
-      ...excused.flatMap(({ name, isExamined }) =>
-        isExamined ? [] : asNote({ message: `the defect ${name}` }),
-      ),
       ...changes.filter((text) => text !== undefined),
     ],
   }
@@ -196,7 +171,6 @@ const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns): Ju
   return {
     verdicts: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
     ...(lacksDigests(task) && !update && { needsUpdate: true }),
-    whyIncomplete: isOnlyLocksimNew(task) && !update ? undefined : examined.whyIncomplete,
     compare: () => compared(algorithm, task, results),
     makeUpdate: () => updateOf(algorithm, task, files, results),
   }
@@ -210,16 +184,33 @@ export const judgeRuns = (algorithm: AnyAlgorithm, task: LockTask, made: CheckRu
   const [judged, noun] = isOperation(algorithm)
     ? [judgeOperation(algorithm, task, runs), 'code']
     : [judgeLock(algorithm, task, runs), 'lock']
-  const { whyIncomplete, doubts = [], compare, makeUpdate, ...shown } = judged
-  const gaps = [...ownFailure(runs.sum, budget, whyIncomplete), ...doubts]
-  const { differences, notes } = update ? { differences: [], notes: [] } : compare()
+  const { doubts = [], compare, makeUpdate, ...shown } = judged
+  const { whyIncomplete } = examined
+  // The old fixed runs did not get to the place at which the code fails.
+  const isExcused = hasNewFixedRuns(task) && !update
+  const failed =
+    ownFailure(runs.sum, budget) ??
+    (whyIncomplete === undefined || isExcused ? undefined : failure(whyIncomplete))
+  const gaps = [...(failed ? [failed] : []), ...doubts]
+  const found = update ? { differences: [], notes: [] } : compare()
+  const excused = excuseByUpdate(task, examined, [...gaps, ...found.differences], noun)
+  const counts = (one: CheckDifference): boolean => !excused.differences.includes(one)
   return {
     ...shown,
     differences: [
-      ...gaps,
-      ...differences.map((one) => (since ? withOrigin(one, since, noun) : one)),
+      ...gaps.filter(counts),
+      ...found.differences
+        .filter(counts)
+        .map((one) => (since ? withOrigin(one, since, noun) : one)),
     ],
-    notes: [...notes, ...beyond],
+    notes: [
+      ...found.notes,
+      ...beyond,
+      ...excused.notes,
+      ...(whyIncomplete !== undefined && isExcused
+        ? [findsMoreNote({ message: whyIncomplete })]
+        : []),
+    ],
     ...given({ search: examined.search }),
     // If its code fails, the recorded results must not be overwritten.
     update: update && gaps.length === 0 ? makeUpdate() : undefined,

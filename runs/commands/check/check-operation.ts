@@ -138,7 +138,6 @@ export const judgeOperation = (
   return {
     verdicts,
     operation: searchedOperation(operation, examined, failures),
-    whyIncomplete: examined.whyIncomplete,
     doubts: doubts.map((why) => difference('untested', 'invariant', why)),
     compare: () => compared({ ...runs, operation, record, failures, saved, recorded }),
     makeUpdate: () => ({

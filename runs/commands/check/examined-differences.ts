@@ -10,13 +10,11 @@ import { placeChanges, profileChanges } from '../../plans/fixed/profile.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { difference } from './differences.ts'
-import type { Case, CheckDifference } from './differences.ts'
+import type { Case } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
-import { hasOlderExamination } from './since-record.ts'
-import type { EndingName } from '../../engine/endings/endings.ts'
+import { findsMoreNote, hasNewFixedRuns, lacksDigests } from './older-record.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { differenceOfNew } from './named-differences.ts'
-import type { EndingCase } from './named-differences.ts'
 
 /** What a record keeps of an examination. */
 export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examined) => ({
@@ -29,57 +27,6 @@ export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examine
     accepts: accepts && [...accepts],
   }),
 })
-
-/** Whether the record is older than the examination, and the lock is not known to have changed. */
-export const isOnlyLocksimNew = ({
-  record,
-  sinceRecord,
-}: Pick<LockTask, 'record' | 'sinceRecord'>): boolean =>
-  record !== undefined && hasOlderExamination(record) && (sinceRecord?.edits?.length ?? 0) === 0
-
-/** The note that takes the place of a difference for such a record. */
-export const asNote = ({ message }: Pick<CheckDifference, 'message'>): string =>
-  `locksim finds more now: ${message}`
-
-/** Whether a record cannot tell if its lock has changed. A broken rule then cannot fail the check. */
-export const lacksDigests = (task: LockTask): boolean =>
-  isOnlyLocksimNew(task) && task.sinceRecord !== undefined && task.sinceRecord.edits === undefined
-
-/** Defects that random runs did not report, or not always, before this edition. */
-const NEWLY_JUDGED: readonly EndingName[] = [
-  'work-hangs',
-  'runs-twice',
-  'ends-process',
-  'never-returns',
-]
-
-/** Those of them that an unchanged lock has, and its older record lacks. They are only notes. */
-export const newlyJudged = (task: LockTask, endings: readonly EndingCase[]) =>
-  isOnlyLocksimNew(task) && !lacksDigests(task)
-    ? endings.filter(
-        ({ name }) => NEWLY_JUDGED.includes(name) && task.record?.endings?.includes(name) !== true,
-      )
-    : []
-
-/** The first edition in which an accusation of real code needs harm to a client. */
-const NEEDS_HARM_SINCE = 3
-
-/** The note for unchanged real code whose older record rests on a guess about the holder. */
-export const guessNote = (
-  { holderBy }: AnyAlgorithm,
-  { record, sinceRecord }: LockTask,
-  { guarantee, recorded, now, files }: Case,
-): string | undefined => {
-  const isOlder = (record?.examination ?? 1) < NEEDS_HARM_SINCE && sinceRecord?.edits?.length === 0
-  const isGuessed =
-    holderBy !== undefined && (guarantee === 'ownership' || guarantee === 'exclusion/service')
-  const showsLess =
-    (now !== recorded && now !== 'violated') ||
-    files.some(({ recheck }) => recheck.outcome !== 'still broken')
-  return isOlder && isGuessed && showsLess
-    ? `${guarantee} is ${now}, and its record is outdated: a violation now needs harm to a client that has the lock`
-    : undefined
-}
 
 const NEEDS_UPDATE =
   'the record has no digests of the code, so a broken rule is only a note until --update'
@@ -98,7 +45,7 @@ export const withFixedViolation = (
     ({ guarantee, ending }) => guarantee === explainedBy(one.guarantee) && ending !== 'long-work',
   )
   const { record, update } = task
-  const isKnown = one.recorded === 'violated' || !isOnlyLocksimNew(task)
+  const isKnown = one.recorded === 'violated' || !lacksDigests(task)
   const isCompared = update || (record?.brokenRules !== undefined && isKnown)
   if (fixed === undefined || one.now === 'violated' || !isCompared) return one
   // Its times fit only this version of the lock, so it is not saved.
@@ -130,12 +77,10 @@ export const compareExamination = (
   const defects = added.map((one) =>
     differenceOfNew(algorithm, one, explainFixedRun(algorithm, one)),
   )
-  if (isOnlyLocksimNew(task)) {
-    return {
-      differences: [],
-      notes: [...(lacksDigests(task) ? [NEEDS_UPDATE] : []), ...defects.map(asNote)],
-    }
-  }
+  if (lacksDigests(task))
+    return { differences: [], notes: [NEEDS_UPDATE, ...defects.map(findsMoreNote)] }
+  // Other fixed runs measure another profile.
+  if (hasNewFixedRuns(task)) return { differences: defects, notes: [] }
   const changes = [
     ...placeChanges(record?.place, examined.place),
     ...profileChanges(profile, examined.profile),

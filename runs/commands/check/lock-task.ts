@@ -65,7 +65,6 @@ export interface LockCheck extends Pick<LockTask, 'algorithm' | 'budget' | 'edit
 /** What the runs of a lock or an operation show. `judgeRuns` compares or records it. */
 export interface Judgement extends Pick<LockCheck, 'verdicts' | 'operation' | 'needsUpdate'> {
   /** Why the runs prove too little to pass, or to be recorded. */
-  readonly whyIncomplete: string | undefined
   readonly doubts?: readonly CheckDifference[]
   compare(): Pick<LockCheck, 'differences' | 'notes'>
   makeUpdate(): LockUpdate

@@ -46,18 +46,16 @@ describe('a fresh record', () => {
   })
 })
 
-it('only notes that an older record of unchanged real code rests on a guess', async () => {
+it('notes that a violation of an older record is gone, also with other runs', async () => {
   const file = realModule({ 'a.sim.ts': keyLock(), 'records/.keep': '' })
   const request = { folder: `${dirname(file)}/records`, trust: true, runs: 5, workers: 1 }
-  await check({ ...request, only: [file], update: true })
+  await check({ ...request, only: [file], effort: 0, update: true })
   const path = `${request.folder}/a.sim.json`
   const record = JSON.parse(readFileSync(path, 'utf8'))
   Object.assign(record.verdicts, { locksim: '0.3.0', examination: 2 }).guarantees.ownership =
     'violated'
   writeFileSync(path, JSON.stringify(record))
-  const [checked] = (await check(request)).locks
-  expect(checked).toMatchObject({
-    differences: [],
-    notes: [expect.stringContaining('now needs harm')],
-  })
+  const [checked] = (await check({ ...request, runs: 6 })).locks
+  expect(checked?.differences).toEqual([])
+  expect(checked?.notes.join()).toContain('locksim has changed: ownership is recorded as violated')
 })

@@ -1,27 +1,16 @@
 /** A failure is new only if the search of the record went far enough to find it. An edit can change which runs fit the budget. */
 
-import { isDefect, isRegression } from '../../engine/endings/endings.ts'
+import { isDefect } from '../../engine/endings/endings.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
-import { isCovered } from '../../explain/examine/defect-keys.ts'
 import { isDeepVariant } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
-import type { LockRecord } from '../../files/record-file.ts'
-import { asNote, isOnlyLocksimNew } from './examined-differences.ts'
+import { findsMoreNote, isRecorded, lacksDigests } from './older-record.ts'
 import type { LockTask } from './lock-task.ts'
-
-const isRecorded = (record: LockRecord, { guarantee, ending, key }: FailingRun): boolean => {
-  const { failures, brokenRules = [], guarantees, endings } = record
-  if (failures !== undefined)
-    return failures.some((one) => one.guarantee === guarantee && one.ending === ending)
-  if (key !== undefined) return isCovered(key, brokenRules)
-  const isNamed = !isRegression(ending) || endings?.some((name) => name === ending) !== false
-  return ending === 'long-work' || (guarantees[guarantee] === 'violated' && isNamed)
-}
 
 /** The failures that can be compared with the record, and a note for each of the others. */
 export const withinRecord = (task: LockTask, all: Examined) => {
   const { record, budget, update } = task
-  const isOlder = isOnlyLocksimNew(task)
+  const isOlder = lacksDigests(task)
   // With more effort than recorded, every defect that the search finds counts.
   const isDeeper = (budget.effort ?? 1) > (record?.effort ?? 1)
   const coveredRank = isOlder ? 0 : isDeeper ? Infinity : (record?.searchedRank ?? Infinity)
@@ -36,7 +25,7 @@ export const withinRecord = (task: LockTask, all: Examined) => {
   const notes = [...all.defects, ...all.limits].filter(isBeyond).map(({ ending }) => {
     const message = `the ${isDefect(ending) ? 'defect' : 'limit'} ${ending}; \`fuzz\` shows it`
     return isOlder
-      ? asNote({ message })
+      ? findsMoreNote({ message })
       : `the recorded search made other runs, so this may be old: ${message}`
   })
   return {

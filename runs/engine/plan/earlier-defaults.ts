@@ -36,11 +36,14 @@ export const versionWithFirstDefaults = (lock: string): string => {
 const sortable = (version: string): string =>
   version.replaceAll(/\d+/g, (digits) => digits.padStart(6, '0'))
 
+export const isEarlierVersion = (version: string, other: string): boolean =>
+  sortable(version) < sortable(other)
+
 /** The defaults of a lock in that version which differ from today's, without those of the parameters that are set. */
 export const earlierDefaults = (lock: string, version: string, set: Values = {}): Values =>
   Object.fromEntries(
     Object.entries(BEFORE)
-      .filter(([release]) => sortable(version) < sortable(release))
+      .filter(([release]) => isEarlierVersion(version, release))
       .flatMap(([, locks]) => Object.entries(locks.get(lock) ?? {}))
       .filter(([name]) => !Object.hasOwn(set, name)),
   )

@@ -136,12 +136,13 @@ describe('check with a record of another version', () => {
   it('says whether locksim finds more, or the lock has changed', async () => {
     const { file, check } = await recorded(CARELESS, { ownership: 'held' })
     expect(await check()).toMatchObject({
-      code: 1,
+      code: 0,
       text: expect.stringContaining('locksim finds more now'),
     })
     expect((await check(' --runs 200')).text).not.toContain('finds more')
     appendFileSync(file, '// edited')
-    const { text } = await check()
+    const { code, text } = await check()
+    expect(code).toBe(1)
     expect(text).toContain('your lock has changed')
     expect(text).not.toContain('finds more')
   })
