@@ -46,7 +46,7 @@ describe('test/corpus', () => {
     (lock) => {
       const { verdicts, counterexamples, table = {} } = readRecord(recordPath(lock))
       // With the record of an older version, `check` would only note a changed verdict.
-      expect(verdicts, 'run `npx locksim check test/corpus --update`').toMatchObject({
+      expect(verdicts, `run \`npm run corpus -- ${lock}\``).toMatchObject({
         locksim: VERSION,
         examination: EXAMINATION_EDITION,
       })
