@@ -81,9 +81,10 @@ describe('a new violation, and one that is gone', () => {
     }
   })
 
-  it.each([FORMS['a model'], FORMS['an operation']])(
+  it.each(['a model', 'an operation'] as const)(
     'fail after an edit, on other servers, and with the record of a newer locksim: %s',
-    async (lock) => {
+    async (form) => {
+      const lock = FORMS[form]
       const version = await checkedVersion(lock, 2, { effort: 0 })
       const { record } = version.record()
       const code = { ...record.code, [relativeReference(lock.replace(/#.*/, ''))]: 'edited' }

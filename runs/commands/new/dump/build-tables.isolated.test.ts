@@ -12,13 +12,15 @@ import { writeIn } from '../../../../test/packages/clients/prisma-engine/generat
 import { projectWith } from '../../../../test/support/helpers/project-with.ts'
 import { checkFresh, dumpText, headerOf } from '../../../user-code/real/migrations/dump-file.ts'
 import type { DumpHeader, DumpSource } from '../../../user-code/real/migrations/dump-file.ts'
-import { APPLICATIONS } from '../../../../test/packages/dump-applications.ts'
+import { APPLICATIONS } from '../../../../test/support/helpers/dump-applications.ts'
 import { buildTables } from './build-tables.ts'
 import { V8_FLAGS } from './make-dump.ts'
 import { dumpOf, startPglite } from './pglite.ts'
 import type { Pglite } from './pglite.ts'
 
-const PACKAGES = 'pg postgres typeorm sequelize knex kysely drizzle-orm drizzle-kit dotenv'.split(' ')
+const PACKAGES = 'pg postgres typeorm sequelize knex kysely drizzle-orm drizzle-kit dotenv'.split(
+  ' ',
+)
 const MIGRATIONS: DumpSource = { from: 'migrations', paths: ['./m'] }
 const ENTITIES: DumpSource = { from: 'entities', paths: [] }
 

@@ -100,7 +100,9 @@ describe('a dump', () => {
     expect(code).toBe(0)
     expect(text + err).toMatch(/is from locksim 0\.4\.0.* new --dump /)
     writeIn(folder, { 'migrations/1.js': 'export const up = () => 1\n' })
-    expect((await locksim('run ./lock.sim.mjs')).err).toMatch(/because\s+\.\/migrations has changed/)
+    expect((await locksim('run ./lock.sim.mjs')).err).toMatch(
+      /because\s+\.\/migrations has changed/,
+    )
   })
 
   it.each([
