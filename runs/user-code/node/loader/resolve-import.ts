@@ -89,6 +89,10 @@ const byImport = (id: string, from: string): string => {
   return found.startsWith('file:') ? fileURLToPath(found) : found
 }
 
+/** @param place the `package.json` in an error of Node 20, or the folder that later versions name instead */
+const hasExports = (place: string): boolean =>
+  manifestOfProject(isFile(place) ? dirname(place) : place).exports !== undefined
+
 /**
  * Finds the file behind an import.
  *
@@ -113,12 +117,12 @@ export const resolveImport = (id: string, from: string, isImport: boolean): stri
   try {
     return createRequire(from).resolve(path)
   } catch (error) {
-    const { code, path: manifest } = error as NodeJS.ErrnoException
+    const { code, path: place } = error as NodeJS.ErrnoException
     // A package only for `import`, which works with TypeScript as well.
     if (code === 'ERR_PACKAGE_PATH_NOT_EXPORTED') return byImport(path, from)
     // Vitest adds the condition `development`, for which some packages name sources that they do not publish.
-    const hasExports = manifest !== undefined && readManifest(manifest).exports !== undefined
-    if (code === 'MODULE_NOT_FOUND' && hasExports) return byImport(path, from)
+    if (code === 'MODULE_NOT_FOUND' && place !== undefined && hasExports(place))
+      return byImport(path, from)
     throw error
   }
 }
