@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createJiti } from 'jiti'
 import type { Fact } from '#sim'
 import { splitReference } from '../../../runs/engine/plan/reference.ts'
-import { LOCK } from '../../../runs/engine/workloads/lock/lock-client.ts'
 import type { Answer, Job, Saying } from './job.ts'
 import { answerLookups, redirectConnections } from './redirect.ts'
 
@@ -52,7 +51,7 @@ const takeTurn = async (lock: LockModule, client: string, hold: string): Promise
   const state = (fact: Fact): Promise<number> => say(client, { fact })
   await state({ kind: 'acquiring', hold })
   const lost = (why?: unknown): void => void state({ kind: 'lost', hold, why: String(why) })
-  const held = await (async () => lock.acquire(LOCK, lost))().catch(() => undefined)
+  const held = await (async () => lock.acquire(job.lock, lost))().catch(() => undefined)
   if (!held) {
     await state({ kind: 'denied', hold })
     return false
@@ -98,7 +97,7 @@ const runWorker = async (queue: QueueModule, client: string, startMs: number): P
   setTimeout(() => queue.register(handler), startMs)
   if (startMs !== job.workload.startMs.at(-1)) return
   for (;;) {
-    await queue.add(LOCK)
+    await queue.add(job.lock)
     await sleep(ADD_EVERY_MS)
   }
 }

@@ -8,6 +8,8 @@ export interface Job {
   readonly clients: readonly { readonly name: string; readonly startMs: number }[]
   /** The module that exports the lock, with `#name` if it has several. */
   readonly file: string
+  /** The name of the lock. To import it would load the simulator into each process. */
+  readonly lock: string
   /** For each host that the module may connect to, the port on this machine that replaces it. */
   readonly hosts: Readonly<Record<string, number>>
   /** How far its wall clock is ahead. */

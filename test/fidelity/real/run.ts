@@ -6,6 +6,7 @@ import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { RunEnd } from '#checkers'
 import type { Fact, FactEvent } from '#sim'
+import { LOCK } from '../../../runs/engine/workloads/lock/lock-client.ts'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
 import type { RunSetup } from '../../../runs/engine/run/setup.ts'
 import { endProgram } from '../conformance/servers.ts'
@@ -186,7 +187,7 @@ export class RealRun implements Scene {
     const file = resolve(algorithm)
     const { offsetMs = 0, driftPpm = 0 } = clocks[name] ?? {}
     if (driftPpm !== 0) throw new Error('the clocks of real processes cannot drift')
-    const job: Job = { clients, file, hosts, offsetMs, rounds, workload }
+    const job: Job = { clients, file, lock: LOCK, hosts, offsetMs, rounds, workload }
     const child = fork(CLIENT, [JSON.stringify(job)], {
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })

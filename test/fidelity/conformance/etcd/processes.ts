@@ -176,14 +176,15 @@ export class Cluster {
   private relay(index: number, from: number, to: number): void {
     const relay = createServer((incoming) => {
       incoming.on('error', () => undefined)
-      void ownerOf(incoming, () => this.servers.map(({ pid }) => pid)).then((owner) => {
-        // A connection with an unknown owner could not be cut. Its server connects again.
-        if (owner < 0) incoming.destroy()
-        else
-          this.connect(incoming, connect({ host: '127.0.0.1', port: to, noDelay: true }), [
-            owner,
-            index,
-          ])
+      const outgoing = connect({ host: '127.0.0.1', port: to, noDelay: true })
+      outgoing.on('error', () => undefined).on('close', () => incoming.destroy())
+      // Most connections are to a server that is down, and looking for their owners is slow.
+      outgoing.once('connect', () => {
+        void ownerOf(incoming, () => this.servers.map(({ pid }) => pid)).then((owner) => {
+          // A connection with an unknown owner could not be cut. Its server connects again.
+          if (owner < 0 || incoming.destroyed) outgoing.destroy()
+          else this.connect(incoming, outgoing, [owner, index])
+        })
       })
     })
     relay.listen(from, '127.0.0.1')
