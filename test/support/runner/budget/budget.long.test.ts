@@ -7,7 +7,7 @@ import { parsePlan } from '../../../../runs/engine/plan/plan.ts'
 import { run } from '../../../../runs/engine/run/run-plan.ts'
 import { execute } from '../../helpers/outside-project.ts'
 import { realModule } from '../../helpers/real-module.ts'
-import { COUNTER } from './costs.ts'
+import { costOf, COUNTER, mergedWork } from './costs.ts'
 
 const ROOT = join(import.meta.dirname, '../../../..')
 const quoted = (path: string): string => JSON.stringify(join(ROOT, path))
@@ -44,19 +44,35 @@ export default { test: {
 
 describe('a test run', () => {
   const events = 3 * run(parsePlan(PLAN)).events
+  const { cost } = costOf({ own: { modelEvents: events, processes: 2, threads: 1 }, shared: {} })
 
   it('passes at its budget', () => {
-    expect(vitestWithin({ events, processes: 2, threads: 1 })).toMatchObject({ status: 0, err: '' })
+    expect(vitestWithin({ total: cost, perTest: cost })).toMatchObject({ status: 0, err: '' })
   })
 
-  it('fails above it, and names each total and the file that has grown', () => {
-    const { status, err } = vitestWithin({ events: events - 1, processes: 1, threads: 0 })
-    expect(err.match(/(?<=^Over budget: )[^;]*/gm)).toEqual([
-      `${events} events`,
-      '2 processes',
-      '1 threads',
-    ])
-    expect(err).toContain(`+${events}  one.test.mjs`)
+  it('fails above it, and names the file that has grown and the test that is too expensive', () => {
+    const { status, err } = vitestWithin({ total: cost - 1, perTest: cost - 1 })
+    const numeral = cost.toLocaleString('en')
+    expect(err).toContain(`Over budget: the tests cost ${numeral};`)
+    expect(err).toContain(`+${numeral}  one.test.mjs`)
+    expect(err).toMatch(new RegExp(`one test costs ${numeral};.* one.test.mjs: starts both`))
     expect(status).toBe(1)
+  })
+})
+
+describe('the cost', () => {
+  const EVENTS = 1_000_000
+
+  it('of an event of real code is 25 times that of a model', () => {
+    const [real, model] = ['realEvents', 'modelEvents'].map(
+      (name) => costOf({ own: { [name]: EVENTS }, shared: {} }).cost,
+    )
+    expect(real).toBe(25 * (model as number))
+  })
+
+  it('has a remembered result once, however many tests have used it', () => {
+    const work = { own: {}, shared: { search: { modelEvents: EVENTS } } }
+    expect(costOf(mergedWork([work, work]))).toEqual(costOf(work))
+    expect(costOf(work).modelEvents).toBe(EVENTS)
   })
 })
