@@ -139,6 +139,9 @@ const node = defineConfig({
     'diff-jobs': 'dist/runs/commands/diff/diff-jobs.js',
     'check-lock': 'dist/runs/commands/check/check-lock.js',
     'inputs-job': 'dist/runs/commands/check/inputs-job.js',
+    // For the tests of hostile modules, which start many threads.
+    'dry-run': 'dist/runs/user-code/threads/dry-run.js',
+    pool: 'dist/runs/user-code/threads/pool.js',
   },
   platform: 'node',
   external: (id) =>

@@ -1,4 +1,5 @@
 // The suites, chosen by the name of a file. All run the compiled files. CONTRIBUTING.md says what belongs where.
+import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import type { TestUserConfig, ViteUserConfig } from 'vitest/config'
 import { budgetReporter } from './test/support/runner/budget/budget.ts'
@@ -14,6 +15,8 @@ const named = (ending: string): string =>
   `{sim,algorithms,checkers,runs,bin,test,bench}/**/*${ending}`
 export const runner = (...names: readonly string[]): string[] =>
   names.map((name) => `test/support/runner/${name}.ts`)
+
+const SHORTCUTS = join(import.meta.dirname, 'test/support/runner/shortcuts/preload.cjs')
 
 /** With this, `locksim` in the module of a lock is the copy that the test has loaded, and not the bundle. */
 const conditions = ['locksim-modules', 'node']
@@ -64,8 +67,14 @@ export default defineConfig({
         name: 'long',
         include: [named('.long.test.ts')],
         isolate: false,
-        execArgv: [...V8_FLAGS],
-        setupFiles: runner('setup', 'watch-tests', 'budget/count-costs', 'shared-process'),
+        execArgv: [...V8_FLAGS, '--require', SHORTCUTS],
+        setupFiles: runner(
+          'setup',
+          'watch-tests',
+          'budget/count-costs',
+          'shortcuts/take-shortcuts',
+          'shared-process',
+        ),
         globalSetup: runner('further-packages'),
       }),
       suite({

@@ -6,6 +6,9 @@ import { SharedStateError, withPackages } from '../../runs/engine/run/kept-packa
 import { runTrial } from '../../runs/engine/run/trial.ts'
 import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
+import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const LARGE = `\n// ${'x'.repeat(120_000)}`
 const SLEEP = "const { setTimeout: sleep } = require('node:timers/promises')\n"

@@ -5,6 +5,9 @@ import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { dumpText } from '../../runs/user-code/real/migrations/dump-file.ts'
 import { executableIn } from '../support/helpers/command-in.ts'
+import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const OPERATION = {
   'package.json': '{}',

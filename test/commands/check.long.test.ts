@@ -21,6 +21,7 @@ import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 import type { Counterexample } from '../../runs/explain/shrink/counterexample.ts'
+import { noShortcutsInTest } from '../support/runner/shortcuts/shortcuts.ts'
 
 // Below the current folder, as in a project: reports name files from there.
 mkdirSync('node_modules/.cache', { recursive: true })
@@ -136,6 +137,7 @@ describe('check, for people', () => {
   })
 
   it('interrupted, ends with 130 and writes nothing', async () => {
+    noShortcutsInTest()
     const { code, err } = await locksim(['check', folder, '--workers', '1', '--update'], {
       interrupt: () => AbortSignal.abort(),
     })

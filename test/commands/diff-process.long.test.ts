@@ -7,6 +7,9 @@ import { setTimeout } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
 import { definition, IMPORTS } from '../support/helpers/lock-source.ts'
 import { openRepository } from '../support/helpers/repository.ts'
+import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const repository = openRepository()
 afterAll(() => repository.remove())

@@ -11,6 +11,9 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { RUNS_MIN } from '../../runs/commands/fuzz/campaign.ts'
 import { makeFolder, moduleOf } from '../support/helpers/planted.ts'
 import type { Plant } from '../support/helpers/planted.ts'
+import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const EXECUTABLE = 'bin/locksim.js'
 const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined }

@@ -13,6 +13,9 @@ import { locksim } from '../support/helpers/on-a-page.ts'
 import { useRealThreads } from '../support/runner/warm-thread.ts'
 import { fuzzActivity } from '../../bin/terminal/fuzz-activity.ts'
 import type { Activity } from '../../bin/terminal/progress-text.ts'
+import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 describe('a terminal', () => {
   /** Each activity of a campaign in this thread, which no timer can interrupt. */
@@ -81,14 +84,19 @@ describe('a terminal', () => {
 })
 
 describe.concurrent('a pipe', () => {
-  const start = (more = '', progress?: string) =>
-    spawn(
-      `node bin/locksim.js fuzz redis-set-px --time 11s --workers 1 --faults pause --json ${more}`,
-      {
-        shell: true,
-        env: { ...process.env, LOCKSIM_PROGRESS: progress },
-      },
+  /** The first line is due after 10 s. Where that is possible, the process spends most of them stopped, which costs nothing. */
+  const start = (more = '', progress?: string) => {
+    const canStop = process.platform !== 'win32'
+    const child = spawn(
+      `${canStop ? 'exec ' : ''}node bin/locksim.js fuzz redis-set-px --time 11s --workers 1 --faults pause --json ${more}`,
+      { shell: true, env: { ...process.env, LOCKSIM_PROGRESS: progress } },
     )
+    if (canStop) {
+      setTimeout(() => child.kill('SIGSTOP'), 1_500)
+      setTimeout(() => child.kill('SIGCONT'), 10_000)
+    }
+    return child
+  }
 
   it('gets plain lines on standard error', async () => {
     const { stdout, stderr } = start()

@@ -5,6 +5,7 @@ import { locksim } from '../support/helpers/on-a-page.ts'
 import { makeFolder, moduleOf } from '../support/helpers/planted.ts'
 import { keyLock, realModule } from '../support/helpers/real-module.ts'
 import { useRealThreads } from '../support/runner/warm-thread.ts'
+import { hurryWatch } from '../support/runner/shortcuts/shortcuts.ts'
 
 describe('limit for a module', () => {
   const limit = async (...words: string[]) => {
@@ -88,6 +89,7 @@ export const services = { payments: () => ({ status: 200, body: {} }) }`),
     ],
     ['cannot be loaded', { top: `throw new Error('boom')` }, /boom/],
   ])('reports a lock that %s', async (_what, plant, message) => {
+    hurryWatch()
     useRealThreads()
     const { code, text } = await limit(folder.write('planted', moduleOf('planted', plant)))
     expect(text).toMatch(message)

@@ -26,6 +26,7 @@ import { describeReport } from '../../runs/output/text/describe-text.ts'
 import { plainStyle } from '../../runs/output/text/style.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
 import '../../runs/user-code/load/node-host.ts'
+import { noShortcutsInTest } from '../support/runner/shortcuts/shortcuts.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const rows = recordedRows()
@@ -111,6 +112,7 @@ describe('a matrix', () => {
   })
 
   it('is the same whatever the number of threads', () => {
+    noShortcutsInTest()
     const words =
       'bin/locksim.js matrix redis-set-px db-insert --seeds 60 --under pause --under failover --json --workers'
     const outputs = ['1', '3'].map(
@@ -128,6 +130,7 @@ describe('a matrix', () => {
 
 describe('a matrix that is interrupted', () => {
   it.each(['2', '1'])('stops and reports what was run, with %s threads', async (workers) => {
+    noShortcutsInTest()
     const words = ['matrix', '--seeds', '250', '--under', 'none', '--workers', workers]
     const child = spawn('node', ['bin/locksim.js', ...words], { cwd: ROOT })
     let out = ''

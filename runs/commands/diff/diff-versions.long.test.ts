@@ -5,6 +5,7 @@ import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { comparedGuarantees, diffOutcome, sortedDifferences } from './diff-outcome.ts'
 import { diff } from './diff-versions.ts'
 import type { FoundDifference } from './diff-jobs.ts'
+import { noShortcutsInTest } from '../../../test/support/runner/shortcuts/shortcuts.ts'
 
 const blind = algorithmNamed('redis-blind-delete')
 
@@ -61,6 +62,7 @@ describe('diff', () => {
   })
 
   it('ends when it is interrupted, and keeps what was run', async () => {
+    noShortcutsInTest()
     const controller = new AbortController()
     const result = await diff(
       { before: original, after: repaired },

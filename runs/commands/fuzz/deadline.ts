@@ -25,4 +25,6 @@ export const hasPassed = ([atMs = 0, cpuMs = 0]: Deadline): boolean =>
 
 /** Runs work until a deadline, if there is one. */
 export const until = <Result>(deadline: Deadline | undefined, work: () => Result): Result =>
-  deadline === undefined ? work() : untilTimeIsUp(() => hasPassed(deadline), work)
+  deadline === undefined
+    ? work()
+    : untilTimeIsUp(() => hasPassed(deadline), work, !deadline.includes(Infinity))

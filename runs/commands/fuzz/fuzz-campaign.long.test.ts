@@ -12,6 +12,9 @@ import { campaignAnswer, causeNameOf } from './fuzz-outcome.ts'
 import { toHold } from '../../api/vitest/to-hold.ts'
 import type { FuzzRequest } from './fuzz-request.ts'
 import { PART_RUNS, RUNS_MIN } from './campaign.ts'
+import { noShortcutsInFile } from '../../../test/support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const lock = algorithmNamed('redis-set-px') as AnyLock
 const asked: FuzzRequest = { runs: 250, seed: 3 }

@@ -11,6 +11,7 @@ import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { planOfRun } from './campaign.ts'
 import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
+import { noShortcutsInTest } from '../../../test/support/runner/shortcuts/shortcuts.ts'
 
 const correct = algorithmNamed('redis-set-px')
 const defective = algorithmNamed('redis-blind-delete')
@@ -81,6 +82,7 @@ describe('a campaign until a defect', () => {
   )
 
   it('ends there with any number of threads, and in a folder that has more runs', async () => {
+    noShortcutsInTest()
     const alone = fuzzHere(racy, request)
     expect(await fuzz(racy, { ...request, workers: 3 })).toEqual(alone)
     const folder = join(dirname(realModule({ '.keep': '' })), 'found')

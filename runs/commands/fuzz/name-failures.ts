@@ -13,6 +13,7 @@ import {
 import { currentHost } from '../../engine/plan/host.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { withRecall } from '../../engine/run/recall.ts'
+import { remembered } from '../../engine/run/shortcuts.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { runCampaign } from './campaign.ts'
@@ -76,15 +77,17 @@ export const runNaming = (
   { asked, endsAtDefect = false }: Naming = {},
   begun: (run: number) => void = beginRun,
 ): CampaignSum =>
-  withRecall(algorithm, () => {
-    const failures: (FailingRun & RunEntry)[] = []
-    let isOver = false
-    const ended = (run: number, result: RunResult, facts: readonly FactEvent[]): void => {
-      const ofRun = failuresOfRun(run, result, facts, asked)
-      failures.push(...ofRun)
-      isOver = endsAtDefect && ofRun.some((one) => showsDefect(algorithm, one, failures))
-    }
-    const sum = runCampaign(algorithm, source, runs, begun, ended, () => isOver)
-    addFailures(sum, algorithm, failures, begun)
-    return sum
-  })
+  remembered(algorithm, ['runs', source, runs, asked, endsAtDefect], () =>
+    withRecall(algorithm, () => {
+      const failures: (FailingRun & RunEntry)[] = []
+      let isOver = false
+      const ended = (run: number, result: RunResult, facts: readonly FactEvent[]): void => {
+        const ofRun = failuresOfRun(run, result, facts, asked)
+        failures.push(...ofRun)
+        isOver = endsAtDefect && ofRun.some((one) => showsDefect(algorithm, one, failures))
+      }
+      const sum = runCampaign(algorithm, source, runs, begun, ended, () => isOver)
+      addFailures(sum, algorithm, failures, begun)
+      return sum
+    }),
+  )

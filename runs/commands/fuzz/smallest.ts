@@ -24,6 +24,7 @@ import { keepsPackages, sharedStateIn } from '../../engine/run/kept-packages.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { reportProgress } from '../../engine/run/job-progress.ts'
 import { withRecall } from '../../engine/run/recall.ts'
+import { remembered } from '../../engine/run/shortcuts.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
@@ -201,7 +202,7 @@ const explainFixed = ({ target, failure }: Shrinking) => {
 }
 
 const explainingBy =
-  (explain: (shrinking: Shrinking) => Omit<Finding, 'guarantee'>) =>
+  (name: string, explain: (shrinking: Shrinking) => Omit<Finding, 'guarantee'>) =>
   (
     algorithm: AnyAlgorithm,
     failure: FailingRun,
@@ -209,8 +210,10 @@ const explainingBy =
     begun: Begun = beginRun,
   ): Finding | Unrepeatable => {
     try {
-      const made = currentHost().guarded(() =>
-        withRecall(algorithm, () => explain(beginShrinking(algorithm, failure, wanted, begun))),
+      const made = remembered(algorithm, [name, failure, wanted], () =>
+        currentHost().guarded(() =>
+          withRecall(algorithm, () => explain(beginShrinking(algorithm, failure, wanted, begun))),
+        ),
       )
       return { guarantee: failure.guarantee, ...made }
     } catch (error) {
@@ -223,10 +226,10 @@ const explainingBy =
   }
 
 /** Shrinks the plan of a run while it still violates the guarantee. */
-export const shrinkViolation = explainingBy(shrinkFully)
+export const shrinkViolation = explainingBy('shrink', shrinkFully)
 
 /** The same with the ending of the smallest plan, and with its repair. */
-export const explainViolation = explainingBy((shrinking) => {
+export const explainViolation = explainingBy('explain', (shrinking) => {
   const { asDrawn = false, mayBeRough = false } = shrinking
   if (asDrawn) return explainAsDrawn(shrinking)
   if (isScripted(shrinking.failure.plan)) return explainFixed(shrinking)

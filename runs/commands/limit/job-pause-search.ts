@@ -63,12 +63,11 @@ export class JobPauseSearch {
   run(): void {
     for (const name of ['race', 'late'] as const) {
       const scenes = this.sweep.scenesFor(name)
-      let next = scenes.next([])
+      let next = scenes.next()
       while (next.done !== true && !this.isRace) {
         const pause = jobPauseIn(this.operation, next.value)
-        next = scenes.next(
-          pause ? this.explore(pause, name === 'late') : this.play(next.value, 0).jobs,
-        )
+        const jobs = pause ? this.explore(pause, name === 'late') : this.play(next.value, 0).jobs
+        next = scenes.next(() => jobs)
       }
     }
   }

@@ -34,7 +34,9 @@ export const hostGlobals = globalThis as unknown as {
   readonly TextEncoder: new () => { encode(text: string): Uint8Array }
   readonly console: { warn(text: string): void }
   /** Set by the budget of the tests. As a global, it reaches every copy of locksim in a thread. */
-  readonly locksimCountEvents?: (events: number) => void
+  readonly locksimCountEvents?: (events: number, isRealCode: boolean) => void
+  /** Set by the tests, which tell locks apart by the content of their files. */
+  readonly locksimLoaded?: (lock: object, reference: string) => void
   readonly navigator?: { readonly platform?: string }
 }
 

@@ -2,7 +2,7 @@
 
 import { algorithms } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import { currentHost } from './host.ts'
+import { currentHost, hostGlobals } from './host.ts'
 import { splitReference } from './reference.ts'
 
 const byReference = new Map<string, AnyAlgorithm>()
@@ -22,7 +22,9 @@ export const remember = (
   let found: ReturnType<FindFiles> | undefined
   files.set(algorithm, () => (found ??= findFiles()))
   byReference.set(absolute, algorithm)
-  if (!references.has(algorithm)) references.set(algorithm, absolute)
+  if (references.has(algorithm)) return
+  references.set(algorithm, absolute)
+  hostGlobals.locksimLoaded?.(algorithm, absolute)
 }
 
 /** The lock that was loaded from this path, if any. */

@@ -225,7 +225,7 @@ const simulate = <Guarantee extends string>(
   workload.begin()
 
   const stopped = runWorld(world, plan, algorithm)
-  hostGlobals.locksimCountEvents?.(world.kernel.events)
+  hostGlobals.locksimCountEvents?.(world.kernel.events, algorithm.isRealCode === true)
   const end: RunEnd = {
     atMs: world.kernel.nowMs,
     why: reasonOf(stopped, living.size),

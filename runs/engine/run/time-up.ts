@@ -1,19 +1,27 @@
 /** Whether the time for a search is over. The core reads no clock, so the program around it decides. */
 
-const never = (): boolean => false
+let limit = { isUp: (): boolean => false, isFinite: false }
 
-let check = never
-
-/** Runs work whose searches end early, with what they have found, once `isUp` returns true. */
-export const untilTimeIsUp = <Result>(isUp: () => boolean, work: () => Result): Result => {
-  const before = check
-  check = isUp
+/**
+ * Runs work whose searches end early, with what they have found, once `isUp` returns true.
+ *
+ * @param isFinite false if only an interruption ends the time
+ */
+export const untilTimeIsUp = <Result>(
+  isUp: () => boolean,
+  work: () => Result,
+  isFinite = true,
+): Result => {
+  const before = limit
+  limit = { isUp, isFinite }
   try {
     return work()
   } finally {
-    check = before
+    limit = before
   }
 }
 
 /** Whether a search should end. Asked between runs, so it never changes one. */
-export const isTimeUp = (): boolean => check()
+export const isTimeUp = (): boolean => limit.isUp()
+
+export const hasTimeLimit = (): boolean => limit.isFinite

@@ -3,6 +3,7 @@
 import { isOperation } from '#algorithms'
 import type { Ending } from '../../engine/endings/endings.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
+import { remembered } from '../../engine/run/shortcuts.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { Explanation } from './answer.ts'
@@ -34,6 +35,10 @@ export const advise = (
 ): Advised => {
   const named = nameAdvice(target, plan, ending)
   const { cause, frames } = named.repair
-  const repair = findRepair(target, plan, ending, named.repair, options)
+  const { algorithm, ...checked } = target
+  const input = ['repair', checked, plan, ending, named.repair, options]
+  const repair = remembered(algorithm, input, () =>
+    findRepair(target, plan, ending, named.repair, options),
+  )
   return { ...named, repair: { ...repair, ...given({ cause, frames }) } }
 }

@@ -6,6 +6,7 @@ import { currentHost } from '../../engine/plan/host.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { withRecall } from '../../engine/run/recall.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { remembered } from '../../engine/run/shortcuts.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { measureNature } from '../../plans/fixed/lock-nature.ts'
 import { findPlace } from '../../plans/fixed/lock-place.ts'
@@ -56,6 +57,8 @@ export const examineWith =
   (algorithm: One, options: ExamineOptions): Examined =>
     workloadOf(algorithm, options).search === undefined
       ? NOT_EXAMINED
-      : currentHost().guarded(() => withRecall(algorithm, () => search(algorithm, options)))
+      : remembered(algorithm, ['search', options], () =>
+          currentHost().guarded(() => withRecall(algorithm, () => search(algorithm, options))),
+        )
 
 export const examineLock = examineWith(searchLock)

@@ -52,18 +52,23 @@ class OperationSearch {
   /** Runs the scenes of the first level that look for this name. */
   sweep(name: JobEndingName, scenes: JobScenes): void {
     const mayWarn = !acceptedBy(this.operation, this.options.accept).includes(name)
-    let jobs: readonly JobOfRun[] = []
+    let jobs = (): readonly JobOfRun[] => []
     while (!this.isSettled(name)) {
       const { done, value } = scenes.next(jobs)
       if (done === true) return
       const { onlyProgress, ...scene } = value
       const depth = new Set(scene.faults?.map(({ at }) => typeof at === 'object' && at.node)).size
-      jobs = this.play(
-        name,
-        scene,
-        { depth, only: onlyProgress && 'liveness' },
-        mayWarn && !onlyProgress,
-      )
+      const play = (isLeaf: boolean) =>
+        this.play(
+          name,
+          scene,
+          { depth, only: onlyProgress && 'liveness', isLeaf },
+          mayWarn && !onlyProgress,
+        )
+      // The errors of the jobs are counted in the runs without faults.
+      const played = play(name !== 'race')
+      // A run that was left out is made after all if the sweep plans further runs from it.
+      jobs = () => played ?? play(false) ?? []
     }
   }
 
@@ -84,7 +89,7 @@ class OperationSearch {
     scene: ScenarioPlan,
     fixed: Omit<FixedRun, 'plan'>,
     mayWarn = false,
-  ): readonly JobOfRun[] {
+  ): readonly JobOfRun[] | undefined {
     const { operation, counts, planOf } = this
     const plan = planOf(scene)
     const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
@@ -97,7 +102,7 @@ class OperationSearch {
       result: run(plan, { ...options, ...listeners }),
       facts,
     }))
-    if (done === undefined) return []
+    if (done === undefined) return undefined
     const verdict = done.result.verdicts.find(({ guarantee }) => guarantee === 'invariant')?.verdict
     const jobs = jobsIn(facts)
     if (name === 'race') this.errors.add(facts, true)
@@ -107,9 +112,12 @@ class OperationSearch {
     for (const fault of verdict === 'inconclusive' ? [] : plan.faults)
       if (fault.kind === 'pause')
         counts.longestPauseMs = Math.max(counts.longestPauseMs, fault.forMs)
-    if (verdict !== 'held') return jobs
-    if (isWatched) this.weakness = (this.weaknessIn ??= watchWeakness(operation, planOf))(events)
-    if (fixed.only === undefined) this.offerChildren(name, scene, facts, (fixed.depth ?? 0) + 1)
+    if (verdict === 'held' && isWatched)
+      this.weakness = (this.weaknessIn ??= watchWeakness(operation, planOf))(events)
+    if (verdict !== 'held' || (isWatched && this.weakness !== undefined))
+      this.examiner.quietRuns?.note(plan, false)
+    if (verdict === 'held' && fixed.only === undefined)
+      this.offerChildren(name, scene, facts, (fixed.depth ?? 0) + 1)
     return jobs
   }
 
@@ -119,7 +127,7 @@ class OperationSearch {
     facts: readonly FactEvent[],
     depth: number,
   ): void {
-    const { frontier, kinds, goesDeeper } = this.examiner
+    const { frontier, kinds, goesDeeper, quietRuns } = this.examiner
     if (!goesDeeper || depth > DEPTH_MAX) return
     for (const { trouble, kind, names, cost, scene } of errorPathMoves(
       this.operation,
@@ -131,6 +139,7 @@ class OperationSearch {
       const play = (rank: number): void => {
         if (this.isSettled(worst)) return
         kinds.set(kind, kinds.get(kind) ?? false)
+        quietRuns?.note(this.planOf(parent), false)
         this.play(worst, scene, { rank, depth })
       }
       frontier.offer({ move: trouble.name, names, rank: Math.max(1, depth - 1) + cost, play })

@@ -17,6 +17,8 @@ import { reportProgress } from '../../engine/run/job-progress.ts'
 import type { RunWithFacts } from '../../engine/run/recall.ts'
 import { run as runPlan } from '../../engine/run/run-plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import { shortcuts } from '../../engine/run/shortcuts.ts'
+import type { QuietRuns } from '../../engine/run/shortcuts.ts'
 import { isTimeUp } from '../../engine/run/time-up.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Workload } from '../../engine/workloads/workload.ts'
@@ -61,6 +63,8 @@ export class Examiner implements SearchRunner {
   readonly failures: FailingRun[] = []
   /** The first error with which the code under test ended a process. */
   endsProcess: string | null = null
+  /** Only in tests. */
+  readonly quietRuns: QuietRuns | undefined
   private readonly counts = { runs: 0, cutOff: 0, depth: 0, spent: 0 }
   private readonly missed = { unprobed: new Set<EndingName>(), unfinished: new Set<EndingName>() }
   private readonly lookalikes = new Map<string, number>()
@@ -75,6 +79,7 @@ export class Examiner implements SearchRunner {
     this.options = options
     this.workload = workloadOf(algorithm, options)
     this.whyIncomplete = algorithm.realCode?.whyOutlastsRuns
+    this.quietRuns = shortcuts()?.quietRunsOf(algorithm, options.guarantee)
   }
 
   get goesDeeper(): boolean {
@@ -117,6 +122,10 @@ export class Examiner implements SearchRunner {
     if (isTimeUp()) {
       if (rank === 0) this.whyIncomplete ??= ENDED_EARLY
       if (rank === 0 && seeks !== undefined) this.missed.unfinished.add(seeks)
+      return undefined
+    }
+    if (run.isLeaf === true && this.quietRuns?.skips(run.plan) === true) {
+      this.count(run)
       return undefined
     }
     const played = this.attempt(() => {
@@ -203,25 +212,45 @@ export class Examiner implements SearchRunner {
     } as const
   }
 
-  /** Returns whether the run shows a defect. */
-  private take(done: RunWithFacts, run: FixedRun): boolean {
+  private count({ rank = 0, depth = 0 }: FixedRun, events = 0): void {
     const { counts } = this
-    const { why, remarks, events } = done.result
-    const { rank = 0, depth = 0, only } = run
+    if (rank > 0) counts.spent += Math.max(1, events / EVENTS_PER_RUN)
+    reportProgress('runs', ++counts.runs)
+    counts.depth = Math.max(counts.depth, depth)
+  }
+
+  /** Keeps what a run shows besides failures. Returns whether a search without this run would have had another result. */
+  private observe(result: RunResult, run: FixedRun): boolean {
+    const { why, remarks, events } = result
+    const { rank = 0 } = run
+    const before = { endsProcess: this.endsProcess, caveats: this.caveats.size }
     // The profile must not depend on the budget.
     if (rank === 0)
       this.endsProcess ??= remarks.find(({ kind }) => kind === 'process-ended')?.reason ?? null
-    else counts.spent += Math.max(1, events / EVENTS_PER_RUN)
-    reportProgress('runs', ++counts.runs)
-    counts.depth = Math.max(counts.depth, depth)
-    this.keepCaveats(done.result)
-    if (why === 'event-budget') counts.cutOff++
+    this.count(run, events)
+    this.keepCaveats(result)
+    if (why === 'event-budget') this.counts.cutOff++
+    return (
+      why === 'event-budget' ||
+      (rank > 0 && events > EVENTS_PER_RUN) ||
+      this.endsProcess !== before.endsProcess ||
+      this.caveats.size > before.caveats
+    )
+  }
+
+  /** Returns whether the run shows a defect. */
+  private take(done: RunWithFacts, run: FixedRun): boolean {
+    const { rank = 0, only, isLeaf = false } = run
+    const hasNews = this.observe(done.result, run)
     const failures = failuresIn(done.result, done.facts, this.options.guarantee)
     const isStuck = failures.some(({ guarantee }) => isLiveness(guarantee))
-    return [
+    const all = [
       ...failures.map((failure) => ({ failure, done })),
       ...(isStuck ? [] : slowHandOvers(done, run, this.runOptions(run.plan))),
     ]
+    const isViolated = done.result.verdicts.some(({ verdict }) => verdict === 'violated')
+    if (isLeaf) this.quietRuns?.note(run.plan, !hasNews && !isViolated && all.length === 0)
+    return all
       .filter(
         ({ failure }) =>
           only === undefined ||

@@ -7,6 +7,7 @@ import { InputError } from '../../engine/plan/errors.ts'
 import { createTaskLock } from './task-lock.ts'
 import { readHeartbeat } from '../../engine/run/heartbeat.ts'
 import { SharedStateError } from '../../engine/run/kept-packages.ts'
+import { shortcuts } from '../../engine/run/shortcuts.ts'
 import type { Answered, GuardedTask, Thrown } from './thread.ts'
 import { openWatch } from './watch.ts'
 import type { Limits, Watched } from './watch.ts'
@@ -126,8 +127,11 @@ const openThreadPool = <Task, Answer>({
     return pool
   })
   const limits = { stallMs, heapMb }
-  const watch = openWatch(limits, () =>
-    threads.reduce((sum, thread) => sum + thread.performance.eventLoopUtilization().active, 0),
+  const watch = openWatch(
+    limits,
+    () =>
+      threads.reduce((sum, thread) => sum + thread.performance.eventLoopUtilization().active, 0),
+    shortcuts()?.clockRate(),
   )
   const turns = createTaskLock()
   let isClosed = false

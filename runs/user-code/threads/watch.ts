@@ -59,10 +59,11 @@ export const cpuTimeMs = (): number => {
  *
  * @param activeMs how long the event loops of all threads have been active. A thread that gets no processor time, or waits
  *   for a slow disk while it loads a file, is active
+ * @param clockRate for tests of hangs: how many times as fast the time of a task passes, once its thread has loaded locksim
  */
-export const openWatch = ({ stallMs, heapMb }: Required<Limits>, activeMs: () => number) => {
+export const openWatch = (limits: Required<Limits>, activeMs: () => number, clockRate = 1) => {
+  const { heapMb } = limits
   const tasks = new Set<Watched>()
-  const looksPerPeriod = Math.ceil(stallMs / LOOK_MS)
   /** How many tasks have begun or ended. */
   let changes = 0
 
@@ -103,6 +104,8 @@ export const openWatch = ({ stallMs, heapMb }: Required<Limits>, activeMs: () =>
     }
     // Checks are counted instead of time: none happen while this thread is blocked.
     for (const watched of quiet) {
+      const stallMs = limits.stallMs / (watched.beats > 1n ? clockRate : 1)
+      const looksPerPeriod = Math.ceil(stallMs / LOOK_MS)
       if (watched.blame !== undefined || watched.silentLooks % looksPerPeriod !== 0) continue
       // On a busy machine a thread may have got little CPU time in this period. Then it gets another one.
       const isWaiting = Math.abs(active - watched.periodActiveMs) < stallMs * IDLE

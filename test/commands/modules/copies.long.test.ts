@@ -14,6 +14,9 @@ import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 import { commandIn } from '../../support/helpers/command-in.ts'
 import { outsideProject } from '../../support/helpers/outside-project.ts'
 import type { OutsideProject } from '../../support/helpers/outside-project.ts'
+import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const resultsOf = (algorithm: AnyAlgorithm) =>
   [{ seed: 1 }, { seed: 2 }, { seed: 7 }, { scenario: 'gc-pause' }].map((request) => {

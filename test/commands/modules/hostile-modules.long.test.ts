@@ -8,6 +8,7 @@ import type { Plant } from '../../support/helpers/planted.ts'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import type { PlansResult, PlansTask } from '../../../runs/user-code/threads/plans-task.ts'
 import type { TaskEnd } from '../../../runs/user-code/threads/pool.ts'
+import { hurryWatch, setShortcuts } from '../../support/runner/shortcuts/shortcuts.ts'
 
 /** The code of the module, and the expected message. */
 interface Row extends Plant {
@@ -163,13 +164,15 @@ describe('a module that', () => {
   const write = (name: string, plant: Plant): string => folder.write(name, moduleOf(name, plant))
   let said: readonly (string | null)[]
   beforeAll(() => {
+    // A module that hangs while it is loaded still takes its real time.
+    setShortcuts({ clockRate: 3 })
     const asked = ROWS.map(({ what, ...plant }) => ({
       reference: folder.write(what.replaceAll(/\W/g, '-'), moduleOf('hostile', plant)),
       plan: planOf('hostile', 7),
       limits: limitsFor(plant.says),
     }))
     said = outside(
-      'dry-run.js',
+      'dry-run',
       `(async () => {
         const said = []
         for (const { reference, plan, limits } of asked) {
@@ -181,6 +184,7 @@ describe('a module that', () => {
       })()`,
       asked,
     ) as readonly (string | null)[]
+    setShortcuts({})
   })
   afterAll(() => folder.clear())
 
@@ -208,7 +212,7 @@ describe('a module that', () => {
 
   it('has no mistake is not reported', () => {
     const dryRunIfUntrusted = outside(
-      'dry-run.js',
+      'dry-run',
       'guard.dryRun(asked.reference, asked.plan).then((error) => error?.message ?? null)',
       { reference: write('honest', {}), plan: planOf('honest', 7) },
     )
@@ -216,6 +220,7 @@ describe('a module that', () => {
   })
 
   it('hangs only without the fault of a plan is reported before the report runs that', () => {
+    hurryWatch(3)
     const release = `if (me.name === 'client-1' && (yield* clock()) < 9_000) for (;;);`
     const reference = write('hangs-without-fault', { release })
     const predicate = folder.write(
@@ -236,7 +241,7 @@ describe('a module that', () => {
     })
     const [guarantee, setup] = ['exclusion/effect', { lock: { claims: [] } }]
     const ended = outside(
-      'dry-run.js',
+      'dry-run',
       `(async () => [
         (await guard.dryRun(asked.reference, asked.plan))?.message ?? null,
         { lockError: (await guard.runSimilarInThread(asked.reference, asked.answer, asked.limits)).lockError?.message },
@@ -263,6 +268,7 @@ describe('a module that', () => {
   })
 
   it('is lost does not affect other locks, and the process ends normally', () => {
+    hurryWatch()
     const honest = write('honest', {})
     const tasks: readonly PlansTask[] = LOST.filter(
       ({ what }) => !what.includes('loops in r'),
@@ -275,7 +281,7 @@ describe('a module that', () => {
       { reference: honest, plans: [3, 4, 5].map((seed) => planOf('honest', seed)), traced: [] },
     ])
     const ended = outside(
-      'pool.js',
+      'pool',
       `(async () => {
         const pool = guard.openPool({ ...asked.options, filename: new URL(asked.options.filename) })
         const ended = await Promise.all(asked.tasks.map((task) => pool.run(task)))
@@ -290,7 +296,7 @@ describe('a module that', () => {
           heapMb: 96,
           workers: 2,
           name: 'runPlans',
-          filename: pathToFileURL(resolve('dist/runs/user-code/threads/plans-task.js')).href,
+          filename: pathToFileURL(resolve('dist/bundle/plans-task.cjs')).href,
         },
       },
     ) as readonly TaskEnd<PlansResult>[]

@@ -16,6 +16,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createLock } from '../../../runs/commands/new/create-model.ts'
+import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const ROOT = join(import.meta.dirname, '../../..')
 const top = mkdtempSync(join(tmpdir(), 'locksim-project-'))

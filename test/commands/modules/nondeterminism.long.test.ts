@@ -201,7 +201,7 @@ const plansOf = (algorithm: string, count = 3) =>
 
 const auditAll = (requests: readonly AuditRequest[]): readonly (readonly Nondeterminism[])[] =>
   outside(
-    'audit.js',
+    'library',
     `(async () => {
       const found = []
       for (const request of asked) found.push(await guard.auditDeterminism(request))

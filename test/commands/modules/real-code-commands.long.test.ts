@@ -9,6 +9,7 @@ import { asProject } from '../../support/helpers/as-project.ts'
 import { locksim } from '../../support/helpers/on-a-page.ts'
 import type { Printed } from '../../support/helpers/on-a-page.ts'
 import { useRealThreads } from '../../support/runner/warm-thread.ts'
+import { hurryWatch } from '../../support/runner/shortcuts/shortcuts.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-real-cli-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -107,6 +108,7 @@ export const release = () => redis.del('x', 'y')`,
   })
 
   it('is reported if it loops for ever after a request', async () => {
+    hurryWatch()
     useRealThreads()
     const acquire = 'export const acquire = async () => { await redis.ping(); for (;;); }\n'
     const path = written('loop.sim.ts', REDIS + acquire + RELEASE)

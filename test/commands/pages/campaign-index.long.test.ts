@@ -17,6 +17,7 @@ import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { locksim } from '../../support/helpers/on-a-page.ts'
 import { barriersIn, chartTexts, collisionsIn } from '../../support/helpers/page-checks.ts'
 import { describePages } from '../../support/helpers/pages.ts'
+import { noShortcutsInTest } from '../../support/runner/shortcuts/shortcuts.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'locksim-index-'))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
@@ -155,6 +156,7 @@ describePages('the index of a campaign', (pages) => {
   })
 
   it('shows no success for a campaign that was interrupted, or whose lock is not deterministic', async () => {
+    noShortcutsInTest()
     const request = { runs: 10, seed: 0, faults: ['message'], guarantee: 'ownership' } as const
     const result = fuzzHere(algorithmNamed('redlock'), request)
     await write('changed', result)

@@ -8,6 +8,9 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { lockSource } from '../../support/helpers/lock-source.ts'
 import { keyLock } from '../../support/helpers/real-module.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
+import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const LOCKS = ['./model.js', './service.sim.ts']
 /** Each is disturbed by the others. */

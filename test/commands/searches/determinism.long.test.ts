@@ -9,6 +9,9 @@ import { run } from '../../../runs/engine/run/run-plan.ts'
 import { planScenario, scenarios } from '../../../runs/plans/scenarios/index.ts'
 import { seeds } from '../../support/helpers/seeds.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
+import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const locks = algorithms.map((algorithm) => [algorithm.name, algorithm] as const)
 

@@ -19,6 +19,9 @@ import fc from 'fast-check'
 import { afterAll, describe, expect, it } from 'vitest'
 import { lockSource } from '../../support/helpers/lock-source.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
+import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const EXECUTABLE = resolve('bin/locksim.js')
 const env = { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined }

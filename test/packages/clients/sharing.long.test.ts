@@ -9,6 +9,9 @@ import { theRealm } from '../../../runs/user-code/real/backends/index.ts'
 import { run } from '../../../runs/engine/run/run-plan.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
 import { moduleOf } from './client-modules.ts'
+import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 describe('a lock on unmodified packages', () => {
   it.each([

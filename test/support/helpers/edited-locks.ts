@@ -9,6 +9,7 @@ import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { counterexampleOf } from '../../../runs/explain/shrink/explain.ts'
 import type { Counterexample } from '../../../runs/explain/shrink/counterexample.ts'
+import { noteReplacement } from '../runner/shortcuts/shortcuts.ts'
 
 /** One key with a time to live. Fails if its holder is paused for longer. */
 export const original = algorithmNamed('redis-set-px') as AnyLock
@@ -123,6 +124,7 @@ export const whileEdited = async <Result>(
 ): Promise<Result> => {
   const registry = algorithms as AnyAlgorithm[]
   const index = registry.findIndex(({ name }) => name === lock.name)
+  noteReplacement(lock)
   const [before] = registry.splice(index, 1, lock)
   try {
     return await act()

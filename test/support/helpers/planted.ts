@@ -4,7 +4,6 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { asProject } from './as-project.ts'
 
 /** The code to plant. */
@@ -75,18 +74,21 @@ export const makeFolder = () => {
 }
 
 /**
- * Evaluates an expression with the compiled modules of locksim in a separate Node process, where threads load compiled
- * files too. The expression may use `asked`. Its value is returned as JSON.
+ * Evaluates an expression in a separate Node process, whose threads start from the bundle as those of users do. The expression may use
+ * `asked`, and `guard` for the exports of this entry of the bundle. Its value is returned as JSON.
  */
-export const outside = (module: string, expression: string, asked: unknown): unknown => {
+export const outside = (entry: string, expression: string, asked: unknown): unknown => {
   const code = `
     import { readFileSync } from 'node:fs'
-    import * as guard from '${pathToFileURL(resolve('dist/runs/user-code/threads', module)).href}'
+    import { createRequire } from 'node:module'
+    const require = createRequire(${JSON.stringify(resolve('dist/bundle/main.js'))})
+    require('./code-cache.cjs').useCodeCache(['threads'])
+    const guard = require('./${entry}.cjs')
     const asked = JSON.parse(readFileSync(0, 'utf8'))
     console.log(JSON.stringify(await (${expression})))`
   const { stdout, stderr, status } = spawnSync(
-    'node',
-    ['--conditions=locksim-modules', '--input-type=module', '-e', code],
+    process.execPath,
+    ['--input-type=module', '-e', code],
     {
       encoding: 'utf8',
       input: JSON.stringify(asked),

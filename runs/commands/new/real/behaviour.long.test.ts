@@ -8,6 +8,7 @@ import { newModule } from '../../../../test/support/helpers/new-module.ts'
 import { projectWith } from '../../../../test/support/helpers/project-with.ts'
 import { useRealThreads } from '../../../../test/support/runner/warm-thread.ts'
 import { createRealLock } from './create-real.ts'
+import { hurryWatch } from '../../../../test/support/runner/shortcuts/shortcuts.ts'
 
 const top = mkdtempSync(join(tmpdir(), 'locksim-behaviour-'))
 afterAll(() => rmSync(top, { recursive: true, force: true }))
@@ -453,6 +454,7 @@ export const withLock = async (cache: Cache, key: string, fn: () => Promise<void
   })
 
   it('leaves its module if it never returns', async () => {
+    hurryWatch()
     useRealThreads()
     const what = written('export const acquireLock = () => { for (;;); }')
     const { problem, file } = await createRealLock({ what, javascript: false })

@@ -27,7 +27,7 @@ const FIRST_WRITES = 2
 
 /** A request is sent again: after a second job, or in the middle of it and before a third one. */
 function* repeats(operation: Operation, after: SceneAfter, againMs: number): JobScenes {
-  const writes = laterStepsOf((yield after(1)).at(-1)).filter((one) => !onlyReads(one))
+  const writes = laterStepsOf((yield after(1))().at(-1)).filter((one) => !onlyReads(one))
   const forMs = Math.min(roundedUp(againMs + overtakeMsOf(operation)), timesOf(operation).raceMs)
   for (const { nth } of writes.slice(0, FIRST_WRITES))
     yield withFaults(after(1, againMs + 1), pauseAt({ client: SECOND, nth, forMs }))
@@ -40,7 +40,7 @@ const TAKEOVER_LEAD_MAX = 3
 /** One job is paused while it takes over, and goes on when another has got further. */
 function* takeovers(operation: Operation, after: SceneAfter, overMs: number): JobScenes {
   const forMs = shortMsOf(operation)
-  const steps = laterStepsOf((yield after(overMs)).at(-1)).slice(0, TAKEOVER_STEPS_MAX)
+  const steps = laterStepsOf((yield after(overMs))().at(-1)).slice(0, TAKEOVER_STEPS_MAX)
   for (const [index, { nth, atMs }] of steps.entries()) {
     for (const ahead of steps.slice(index, index + TAKEOVER_LEAD_MAX)) {
       const lagMs = Math.max(1, atMs + forMs - ahead.atMs - 1)
@@ -70,7 +70,7 @@ export function* interruptedScenes(
         ms.map((one) => step.atMs + one),
         planned,
       )
-    const [troubled, next] = (yield after(soonMs)).slice(-2)
+    const [troubled, next] = (yield after(soonMs))().slice(-2)
     if (next?.n === 2 && !next.hasReturned) yield { ...after(recoveredMs), onlyProgress: true }
     const again = troubled?.requests.find(
       ({ text, atMs }) => text === step.text && atMs > step.atMs,
@@ -80,7 +80,7 @@ export function* interruptedScenes(
     if (trouble.name !== 'crash') continue
     yield after(1)
     // Two jobs find what the dead one has left. If they take a new path, one overtakes the other on it.
-    const paths = (yield withFaults(after(overMs, overMs), ...slowCommits)).slice(-2).map(pathOf)
+    const paths = (yield withFaults(after(overMs, overMs), ...slowCommits))().slice(-2).map(pathOf)
     if (paths.some((path) => !known.has(path))) yield* takeovers(operation, after, overMs)
     for (const path of paths) known.add(path)
   }

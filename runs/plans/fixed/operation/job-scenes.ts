@@ -18,11 +18,11 @@ import { SECOND } from '../scene.ts'
 import type { JobOfRun } from '../../../engine/requests/job-requests.ts'
 import { slowCommits } from '../../../engine/workloads/aimed-faults.ts'
 
-/** Scenes, each of which is answered with its jobs. `onlyProgress`: it lasts longer than the invariant may allow. */
+/** Scenes, each of which is answered with a function for its jobs. `onlyProgress`: it lasts longer than the invariant may allow. */
 export type JobScenes = Generator<
   ScenarioPlan & { readonly onlyProgress?: true },
   void,
-  readonly JobOfRun[]
+  () => readonly JobOfRun[]
 >
 
 /** Requests that a job sends at one instant: a pipeline, or the votes of a quorum. */

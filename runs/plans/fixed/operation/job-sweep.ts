@@ -123,7 +123,7 @@ export class JobSweep {
       if (atMs - Math.max(job.beganMs, this.steps[index - 1]?.atMs ?? 0) > 2 * RACE_MS)
         yield jobScene(job.n, [atMs - RACE_MS])
     const most = Math.max(CROWD, this.clients)
-    const crowd = yield jobScene(1, repeated(most - 1, 0))
+    const crowd = (yield jobScene(1, repeated(most - 1, 0)))()
     const usual = Math.min(...observed.jobs.slice(0, 2).map((job) => shapesOfJob(job).length))
     const admitted = crowd.filter(
       (job) =>
@@ -144,7 +144,7 @@ export class JobSweep {
     const startOf = (step: JobStep): number => this.rivalAt(step, trouble, forMs)
     const pairs: (readonly [JobStep, JobStep])[] = []
     for (const step of steps) {
-      const rival = (yield this.sceneAt(step, trouble, forMs, [startOf(step)])).at(-1)
+      const rival = (yield this.sceneAt(step, trouble, forMs, [startOf(step)]))().at(-1)
       // Only the requests that the rival got to, so that no run tries a pair that cannot occur.
       const reached = laterStepsOf(rival).filter(({ atMs }) => atMs < step.atMs + forMs)
       if (step.nth !== step.job.requests[0]?.nth)

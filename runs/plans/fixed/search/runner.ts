@@ -18,6 +18,8 @@ export interface FixedRun {
   readonly only?: 'safety' | 'liveness' | undefined
   /** Whether a release in it is aimed between two requests of a waiter. */
   readonly testsWakeUp?: boolean | undefined
+  /** Whether the search can do without it if it shows nothing. */
+  readonly isLeaf?: boolean
 }
 
 /** Makes a run with as much of its trace as its search needs. */

@@ -104,7 +104,7 @@ export class SearchTree {
     const { runner, firstLevel } = this
     for (const root of this.search.roots) this.playRoot(root)
     for (const run of timelines.filter(({ plan }) => runner.allows(plan))) {
-      const play = (): void => void runner.play(run, runOrRecall)
+      const play = (): void => void runner.play({ ...run, isLeaf: true }, runOrRecall)
       firstLevel.push({
         order: ORDER.timeline,
         offer: { move: 'timeline', names: [''], rank: 0, play },
@@ -170,7 +170,8 @@ export class SearchTree {
       runner.kinds.set(kind, this.usualKinds.has(kind))
     const isLeaf =
       move.isLeaf === true || node.path.length === DEPTH_MAX || scene.scripts.length >= CLIENTS_MAX
-    if (isLeaf || !runner.goesDeeper) return void runner.play(fixed, runOrRecall)
+    if (isLeaf || !runner.goesDeeper)
+      return void runner.play({ ...fixed, isLeaf: true }, runOrRecall)
     const run = this.trace(fixed)
     // The children of a defect would show it again.
     if (run === undefined || run.showsDefect || run.result.why === 'event-budget') return

@@ -1,5 +1,7 @@
 /** The test files that `test:release` goes through: one line per generator. */
 
+import { SAMPLED_FILES } from '../shortcuts/sampled-files.ts'
+
 export interface CaseGenerator {
   readonly file: string
   /** Whether another seed gives other runs. Otherwise one lap through its cases is all. */
@@ -49,7 +51,10 @@ const SEEDED = [
   'runs/commands/check/check-folder.long',
 ]
 
-export const GENERATORS: readonly CaseGenerator[] = [...SEEDED, ...CAMPAIGNS].map((name) => ({
+/** The search takes no shortcuts, so it makes the runs that CI only samples. */
+const ALL = new Set([...SEEDED, ...CAMPAIGNS, ...SAMPLED_FILES])
+
+export const GENERATORS: readonly CaseGenerator[] = [...ALL].map((name) => ({
   file: `${name}.test.ts`,
   isSeeded: SEEDED.includes(name),
 }))
