@@ -18,8 +18,13 @@ import { locksim } from '../support/helpers/on-a-page.ts'
 import { randomRuns } from '../support/runner/search/random-runs.ts'
 import { repairIn, repairLine } from './repair-line.ts'
 
-/** One of each kind goes through the commands. `scenario-reports.long.test.ts` compares the outputs of all locks on data. */
-const FIXED_LOCKS = ['redlock', 'redis-setnx-expire', 'shedlock', 'two-phase-commit']
+/** One lock of each kind goes through the commands, under a scenario that it fails. `scenario-reports.long.test.ts` compares the outputs of all locks on data. */
+const FIXED_CASES = [
+  ['redlock', 'gc-pause'],
+  ['redis-setnx-expire', 'late-reply'],
+  ['shedlock', 'gc-pause'],
+  ['two-phase-commit', 'coordinator-crash'],
+]
 
 const FILES = {
   'leaky.sim.mjs': `import { Redis } from 'ioredis'
@@ -85,9 +90,10 @@ describe('one run', () => {
     expect(repairLine(playRun({ plan }).picture.advice)).toBe(repair)
   }
 
-  it.each(cases.filter(([lock]) => FIXED_LOCKS.includes(lock)))(
-    'of %s under %s has one repair in every output',
-    (...one) => expectOneRepair(...one),
+  it.each(FIXED_CASES)('of %s under %s has one repair in every output', (lock, scenario) =>
+    expectOneRepair(
+      ...(cases.find((one) => one[0] === lock && one[1] === scenario) as (typeof cases)[number]),
+    ),
   )
 
   it('of a random lock and scenario has one repair in every output', () =>

@@ -3,7 +3,6 @@
 import { execFile } from 'node:child_process'
 import {
   cpSync,
-  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -14,6 +13,10 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { INSTALLED_NODE } from '../support/helpers/outside-project.ts'
+import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
+
+noShortcutsInFile()
 
 const ROOT = join(import.meta.dirname, '../..')
 const RELEASES = join(import.meta.dirname, '../released')
@@ -21,7 +24,7 @@ const RELEASES = join(import.meta.dirname, '../released')
 const check = (release: string, checkout: string, ...options: readonly string[]) =>
   new Promise<string>((resolve) => {
     const words = [join(RELEASES, release, 'check.mjs'), checkout, ...options]
-    execFile(process.execPath, words, (_error, out, err) => resolve(out + err))
+    execFile(INSTALLED_NODE, words, (_error, out, err) => resolve(out + err))
   })
 
 /** A change of the built package that breaks what users have. */
@@ -33,6 +36,8 @@ interface Break {
   /** The release whose users notice it, and the part of its check that shows it. */
   readonly release: string
   readonly part: string
+  /** The line of that check about it. */
+  readonly says: RegExp
 }
 
 const SILENT: readonly Break[] = [
@@ -42,6 +47,7 @@ const SILENT: readonly Break[] = [
     replace: '"due-times"',
     release: 'd63b989f',
     part: 'seeds',
+    says: /seeds: laravel-scheduler/,
   },
   {
     what: 'a corrected default changes again',
@@ -49,6 +55,7 @@ const SILENT: readonly Break[] = [
     replace: '$<call>5,',
     release: 'c393ce7e',
     part: 'files',
+    says: /dynamodb-lease, sdkAttempts/,
   },
   {
     what: 'verdicts lose a field',
@@ -56,6 +63,7 @@ const SILENT: readonly Break[] = [
     replace: '',
     release: '7df8c2d',
     part: 'library',
+    says: /verdicts\[\]\.promise/,
   },
   {
     what: 'an option is ignored',
@@ -63,6 +71,7 @@ const SILENT: readonly Break[] = [
     replace: '{ promise: _ignored, guarantee, ...rest } = options;',
     release: '7df8c2d',
     part: 'library',
+    says: /counterexampleOf\(\{ promise \}\)/,
   },
   {
     what: 'claims decide nothing',
@@ -70,6 +79,7 @@ const SILENT: readonly Break[] = [
     replace: 'rest.guarantee',
     release: '7df8c2d',
     part: 'library',
+    says: /a claimed promise no longer decides/,
   },
   {
     what: 'a field of JSON has another name',
@@ -77,13 +87,15 @@ const SILENT: readonly Break[] = [
     replace: 'struck: run.landed,',
     release: 'c393ce7e',
     part: 'run redlock --scenario gc-pause',
+    says: /"tookEffect" is gone/,
   },
   {
     what: 'a plan has another default',
-    find: /thinkMs: optional\(\S+ 50\)/,
-    replace: 'thinkMs: optional(number(), 60)',
+    find: /(?<call>thinkMs: optional\(\S+) 50\)/,
+    replace: '$<call> 60)',
     release: 'c393ce7e',
     part: 'files',
+    says: /thinkMs/,
   },
 ]
 
@@ -94,6 +106,7 @@ const LOUD: readonly Break[] = [
     replace: 'TRACE_FORMAT = "locksim-trace/3"',
     release: 'c393ce7e',
     part: 'files',
+    says: /not the header of a trace/,
   },
   {
     what: 'the migration of counterexamples is gone',
@@ -101,6 +114,7 @@ const LOUD: readonly Break[] = [
     replace: '"locksim-counterexample/0": ',
     release: '7df8c2d',
     part: 'files',
+    says: /not a counterexample/,
   },
   {
     what: 'the library lacks a function',
@@ -108,6 +122,7 @@ const LOUD: readonly Break[] = [
     replace: '$1',
     release: 'c393ce7e',
     part: 'library',
+    says: /sparsePlan is not a function/,
   },
   {
     what: 'a command lacks an option',
@@ -115,6 +130,7 @@ const LOUD: readonly Break[] = [
     replace: '"--together <n>"',
     release: 'c393ce7e',
     part: 'surface',
+    says: /--per-process: the option is gone/,
   },
   {
     what: 'a matcher has another name',
@@ -122,36 +138,50 @@ const LOUD: readonly Break[] = [
     replace: '$1toHaveKept: toHaveHeld,',
     release: 'c393ce7e',
     part: 'matchers',
+    says: /Invalid Chai property: toHaveHeld/,
   },
 ]
 
 const folder = mkdtempSync(join(tmpdir(), 'locksim-breaks-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** A copy of the package with one change in its compiled code. */
-const broken = ({ what, find, replace }: Break): string => {
-  const copy = join(folder, what.replaceAll(' ', '-'))
-  mkdirSync(copy)
-  for (const part of ['bin/locksim.js', 'dist/bundle', 'package.json', 'docs']) {
+/** A copy of the package with these changes in its compiled code. */
+const broken = (breaks: readonly Break[]): string => {
+  const copy = mkdtempSync(join(folder, 'copy-'))
+  for (const part of ['bin/locksim.js', 'dist/bundle', 'package.json'])
     cpSync(join(ROOT, part), join(copy, part), { recursive: true })
-  }
-  symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction')
+  for (const part of ['node_modules', 'docs'])
+    symlinkSync(join(ROOT, part), join(copy, part), 'junction')
   const bundle = join(copy, 'dist/bundle')
   const files = readdirSync(bundle).filter((name) => /\.c?js$/.test(name) && name !== 'core.js')
-  const changed = files.filter((name) => {
-    const path = join(bundle, name)
-    const text = readFileSync(path, 'utf8')
-    if (find.test(text)) writeFileSync(path, text.replace(find, replace))
-    return find.test(text)
-  })
-  expect(changed).toHaveLength(1)
+  for (const { find, replace } of breaks) {
+    const changed = files.filter((name) => {
+      const path = join(bundle, name)
+      const text = readFileSync(path, 'utf8')
+      if (find.test(text)) writeFileSync(path, text.replace(find, replace))
+      return find.test(text)
+    })
+    expect(changed).toHaveLength(1)
+  }
   return copy
+}
+
+const outputs = new Map<Break | undefined, Promise<string>>()
+
+/** Silent breaks that one part of a check shows share a copy. A loud one could hide the others. */
+const outputWith = (one: Break): Promise<string> => {
+  const isAlike = ({ release, part }: Break) => release === one.release && part === one.part
+  const together = SILENT.includes(one) ? SILENT.filter(isAlike) : [one]
+  const output =
+    outputs.get(together[0]) ?? check(one.release, broken(together), '--only', one.part)
+  outputs.set(together[0], output)
+  return output
 }
 
 describe('a planted break is found', () => {
   it.each([...SILENT, ...LOUD])('$what', async (one) => {
-    const output = await check(one.release, broken(one), '--only', one.part)
-    expect(output).toMatch(/^BROKEN /m)
+    const output = await outputWith(one)
+    expect(output.match(/^BROKEN .*/gm)?.join('\n')).toMatch(one.says)
     expect(output).toMatch(/^\d+ broke\n$/m)
   })
 })

@@ -20,8 +20,8 @@ const sameIn = (names: readonly string[], plans: number, fresh: number): number 
   return lines.filter((line) => line.includes(`: ${plans} plans, digest `)).length
 }
 
-/** For each package. In CI, one for each class of faults. */
-const plans = randomRuns({ ci: 13, search: 40 })
+/** For each package. In CI, the packages share the classes of faults among them. */
+const plans = randomRuns({ ci: 4, search: 40 })
 const withOwnCopies = randomRuns({ ci: 2, search: 16 })
 
 describe('the hashes of drawn plans', () => {

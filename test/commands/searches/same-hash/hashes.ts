@@ -8,6 +8,7 @@ import { RollingHash } from '#sim'
 import { PACKAGE_FOLDER } from '../../../../runs/files/version.ts'
 import { theRealm } from '../../../../runs/user-code/real/backends/index.ts'
 import { run } from '../../../../runs/engine/run/run-plan.ts'
+import { faultClasses } from '../../../../runs/plans/random/classes/index.ts'
 import { copyProject } from './copy.ts'
 import { drawnPlans, packageNamed } from '../../../../bench/real-code/drawn.ts'
 
@@ -23,7 +24,9 @@ const hashesOf = (
   arrange = (drawn: readonly number[]) => drawn,
 ): readonly Hash[] => {
   const algorithm = packageNamed(name)
-  const drawn = [...drawnPlans(algorithm, plans)]
+  // With fewer plans than classes of faults, the packages take different ones.
+  const first = plans < faultClasses.length ? name.length % (faultClasses.length - plans + 1) : 0
+  const drawn = [...drawnPlans(algorithm, first + plans)].slice(first)
   const hashes: Hash[] = []
   for (const index of arrange([...drawn.keys()])) {
     const plan = drawn[index] as (typeof drawn)[number]
