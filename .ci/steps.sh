@@ -10,13 +10,15 @@ step() {
   shift
   own=$(mktemp "$scratch/step.XXXXXX")
   echo "== $name"
-  "$@" 2>&1 | tee -a "$scratch/output" "$own" || code=$?
+  local TIMEFORMAT='%0U + %0S'
+  # In a subshell, which does not count the steps that run beside it.
+  (time "$@" 2>&1 | tee -a "$scratch/output" "$own") 2>"$own.cpu" || code=$?
   if [ "$code" != 0 ]; then
     result=FAILED
     # vitest names the failed tests long before its last lines.
     { echo "== the end of $name" && tail -n 100 "$own" && sed -n '/ FAIL /p' "$own"; } >>"$scratch/failures"
   fi
-  printf '%5d s  %s  %s\n' $((SECONDS - began)) "$result" "$name" >>"$scratch/times"
+  printf '%5d s  %5d s of CPU  %s  %s\n' $((SECONDS - began)) $(($(tail -n 1 "$own.cpu"))) "$result" "$name" >>"$scratch/times"
   return "$code"
 }
 

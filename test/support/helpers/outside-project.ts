@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { inject } from 'vitest'
 import { writeWhole } from '../../../runs/files/text-file.ts'
 import { PACKAGE_FOLDER } from '../../../runs/files/version.ts'
@@ -36,7 +36,7 @@ export interface OutsideProject {
   readonly folder: string
   /** The files in the tarball of locksim. */
   readonly packed: readonly PackedFile[]
-  /** Runs a program in the project; `node` is the current Node. */
+  /** Runs a program in the project; `node` is the installed Node. */
   exec(program: string, ...words: readonly string[]): Ended
   /** Runs a command line in a shell. */
   shell(line: string): Ended
@@ -48,6 +48,9 @@ export interface OutsideProject {
   remove(): void
 }
 
+/** `.ci/run` runs the long tests on a newer Node, which is faster. The packed product is still tested on the installed one. */
+export const INSTALLED_NODE = process.env['LOCKSIM_INSTALLED_NODE'] ?? process.execPath
+
 /** The environment without the variables that npm and vitest set for this repository. */
 const plainEnvironment = (): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(
@@ -56,6 +59,9 @@ const plainEnvironment = (): NodeJS.ProcessEnv => ({
     ),
   ),
   NO_COLOR: '1',
+  ...(INSTALLED_NODE !== process.execPath && {
+    PATH: `${dirname(INSTALLED_NODE)}${delimiter}${process.env['PATH']}`,
+  }),
 })
 
 export const execute = (
@@ -106,7 +112,7 @@ export const outsideProject = (installed: readonly string[] = []): OutsideProjec
   mkdirSync(folder)
   const exec = (program: string, ...words: readonly string[]): Ended =>
     program === 'node'
-      ? execute(folder, process.execPath, words, false)
+      ? execute(folder, INSTALLED_NODE, words, false)
       : // On Windows npm and npx are scripts that need a shell.
         execute(folder, program, words, process.platform === 'win32')
   const write = (path: string, text: string): void => writeFileSync(join(folder, path), text)

@@ -51,7 +51,7 @@ describe.skipIf(process.platform === 'win32')('the last lines of .ci/run', () =>
     execute(ROOT, 'bash', ['-c', `set -euo pipefail; source .ci/steps.sh; ${steps}`], false)
   const summaryOf = (steps: string) => {
     const { status, out } = runSteps(steps)
-    return [status, out.split('== summary\n')[1]?.replaceAll(/^ +\d+ s +/gm, '')]
+    return [status, out.split('== summary\n')[1]?.replaceAll(/^ +\d+ s +(?:\d+ s of CPU +)?/gm, '')]
   }
   const LACKING = "step one echo 'not tested: Consul'"
 

@@ -13,6 +13,9 @@ const folder = join(inject('temporaryFolder'), env['VITEST_POOL_ID'] ?? '0')
 mkdirSync(folder, { recursive: true })
 for (const name of ['TMPDIR', 'TEMP', 'TMP']) env[name] = folder
 
+// Node has this cache from version 22 on.
+env['NODE_COMPILE_CACHE'] ??= join(inject('temporaryFolder'), 'compiled')
+
 const preload = `--require ${JSON.stringify(join(import.meta.dirname, 'late-optimizer.cjs'))}`
 const options = env['NODE_OPTIONS'] ?? ''
 if (!options.includes(preload)) env['NODE_OPTIONS'] = `${options} ${preload}`
