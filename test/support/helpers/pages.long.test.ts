@@ -1,12 +1,13 @@
 /** When a test with pages fails, and when it is repeated. */
 
+import { errors } from 'playwright-core'
 import type { Page } from 'playwright-core'
 import { describe, expect, it, vi } from 'vitest'
 import { describePages } from './pages.ts'
 
 /** Chromium cannot be made to stall. This is what a page does when it has. */
 const stall = (page: Page): void =>
-  void vi.spyOn(page, 'screenshot').mockReturnValue(new Promise(() => undefined))
+  void vi.spyOn(page, 'screenshot').mockRejectedValue(new errors.TimeoutError('screenshot'))
 
 const hang = (page: Page): void => void page.evaluate('for (;;);').catch(() => undefined)
 
@@ -40,7 +41,7 @@ describePages('a test with pages', (pages) => {
     expect(await page.title()).toBe('Right')
   })
 
-  // A stall or a hang takes 20 s to notice.
+  // A hang takes 20 s to notice.
   describe.for(FAILURES)('on $what', ({ text, scripts = true, harm, why, tries }) => {
     const reasons: unknown[] = []
 

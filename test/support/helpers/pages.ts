@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
-import { chromium as playwright } from 'playwright-core'
+import { errors, chromium as playwright } from 'playwright-core'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { afterEach, beforeAll, describe, expect } from 'vitest'
 import { chromium } from './browser.ts'
@@ -26,15 +26,21 @@ const PATIENCE_MS = 120_000
 const ANSWER_MAX_MS = 20_000
 const STALLED = 'Chromium has stopped drawing a page that still answers'
 
-const comesInTime = (answer: Promise<unknown>): Promise<boolean> =>
-  Promise.race([answer.then(() => true), delay(ANSWER_MAX_MS, false, { ref: false })])
+const answers = (page: Page): Promise<boolean> =>
+  Promise.race([page.evaluate<boolean>('true'), delay(ANSWER_MAX_MS, false, { ref: false })])
+
+const draws = (page: Page): Promise<boolean> =>
+  page.screenshot({ timeout: ANSWER_MAX_MS }).then(
+    () => true,
+    (error: unknown) => !(error instanceof errors.TimeoutError),
+  )
 
 /**
  * On a busy machine, Chromium 156 without a GPU now and then draws no further frame of a page, while all its threads sleep.
  * Playwright waits for a frame before each click. A script of ours that hangs is no such stall: its page does not answer at all.
  */
 const hasStalled = async (page: Page): Promise<boolean> =>
-  (await comesInTime(page.evaluate('0'))) && !(await comesInTime(page.screenshot()))
+  (await answers(page)) && !(await draws(page))
 
 /** Starts a browser for the tests of the current suite. */
 const pagesOfSuite = (): Pages => {
