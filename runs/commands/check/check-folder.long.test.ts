@@ -8,6 +8,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,6 +21,7 @@ import { slashed } from '../../files/module-path.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { check } from './check-folder.ts'
 import type { CheckRequest, CheckResult } from './check-folder.ts'
+import { readFolder } from './folder.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import {
   repaired,
@@ -523,5 +525,34 @@ describe('an interrupted check', () => {
     expect(told).toEqual(['no-lock'])
     expect(result.locks.map(({ algorithm }) => algorithm)).toEqual(told)
     expect(textsOf(folder)).toEqual(before)
+  })
+})
+
+describe('the subfolders of a folder', () => {
+  const pathsIn = async (folder: string) =>
+    (await readFolder(folder)).flatMap(({ files }) => files.map(({ path }) => path))
+
+  it('are read once, under their own name, however many links lead to them', async () => {
+    const folder = join(root, String(++folders))
+    writeCounterexample(join(folder, 'saved'), counterexample)
+    symlinkSync(join(folder, 'saved'), join(folder, 'latest'), 'junction')
+    symlinkSync(folder, join(folder, 'saved/top'), 'junction')
+    expect(await pathsIn(folder)).toEqual([expect.stringMatching(/\/\d+\/saved\/[^/]+$/)])
+  })
+
+  it('include a linked one, on every version of Node', async () => {
+    const folder = freshFolder()
+    symlinkSync(freshFolder(), join(folder, 'shared'), 'junction')
+    symlinkSync(join(root, 'nowhere'), join(folder, 'broken'), 'junction')
+    expect(await pathsIn(folder)).toHaveLength(2)
+  })
+
+  it('are not entered if they are hidden or hold packages', async () => {
+    const folder = freshFolder()
+    for (const name of ['.git', 'node_modules']) {
+      symlinkSync(freshFolder(), join(folder, name), 'junction')
+      for (const loop of ['one', 'two']) symlinkSync(folder, join(folder, name, loop), 'junction')
+    }
+    expect(await pathsIn(folder)).toHaveLength(1)
   })
 })

@@ -1,7 +1,7 @@
 /** Reads a folder of counterexamples and recorded verdicts completely, before any run. */
 
-import { readdirSync, statSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
+import { join } from 'node:path'
 import { countOf } from '#checkers'
 import { slashed } from '../../files/module-path.ts'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -43,16 +43,35 @@ export interface RecordedLock {
 
 const MISTAKES_SHOWN = 10
 
-/** Files that may be counterexamples, sorted by name. Hidden files are ignored. */
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
+
+/** Hidden folders and packages are not entered, because they are large, and other programs change them meanwhile. */
+const jsonFilesBelow = (top: string): readonly string[] => {
+  const files: string[] = []
+  const seen = new Set<string>()
+  const waiting = [top]
+  for (let folder = waiting.pop(); folder !== undefined; folder = waiting.pop()) {
+    const real = realpathSync(folder)
+    if (seen.has(real)) continue
+    seen.add(real)
+    for (const entry of readdirSync(folder, { withFileTypes: true })) {
+      if (/^(?:\.|node_modules)/.test(entry.name)) continue
+      const path = join(folder, entry.name)
+      if (entry.isFile() && /\.jsonc?$/i.test(entry.name)) files.push(path)
+      else if (entry.isDirectory()) waiting.push(path)
+      // Links come last, so that a folder keeps its own name.
+      else if (isFolder(path)) waiting.unshift(path)
+    }
+  }
+  return files
+}
+
+/** Files that may be counterexamples, sorted by name. */
 const listed = (folder: string): readonly string[] => {
   try {
     if (!statSync(folder).isDirectory())
       throw new InputError(`${folder} is a file; expected a folder of counterexamples`)
-    return readdirSync(folder, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile() && /\.jsonc?$/i.test(entry.name))
-      .map((entry) => join(entry.parentPath, entry.name))
-      .filter((path) => !/(^|[\\/])(\.|node_modules)/.test(relative(folder, path)))
-      .sort((one, other) => (slashed(one) < slashed(other) ? -1 : 1))
+    return jsonFilesBelow(folder).toSorted((one, other) => (slashed(one) < slashed(other) ? -1 : 1))
   } catch (error) {
     throw error instanceof InputError ? error : fileError('read the folder', folder, error)
   }
