@@ -2,7 +2,7 @@
 
 import type { Workflow } from '../../runs/commands/new/create-ci.ts'
 import { createLock } from '../../runs/commands/new/create-model.ts'
-import type { NewRealLock, RealLockRequest } from '../../runs/commands/new/real/create-real.ts'
+import type { NewRealLock, RealLockRequest } from '../../runs/real-code/new/create-real.ts'
 import { SHARDS_MAX } from '../../runs/commands/new/workflow-template.ts'
 import { InputError } from '../../runs/engine/plan/errors.ts'
 import { newJson } from '../../runs/output/json/new-json.ts'
@@ -93,7 +93,7 @@ const realLines = (created: NewRealLock, io: Io): readonly string[] => {
 
 /** `--real` and `--job`: returns the exit code. */
 const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promise<number> => {
-  const { createRealLock } = await import('../../runs/commands/new/real/create-real.ts')
+  const { createRealLock } = await import('../../runs/real-code/new/create-real.ts')
   const { signal, follow, clear, exitCode } = liveCampaign(io)
   const { what, isJob = false } = request
   follow(() => ({ subject: what, phase: isJob ? 'trying the job' : 'trying its functions' }))
@@ -113,7 +113,7 @@ const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promi
 
 /** `--dump`: returns the exit code. */
 const writeDump = async (module: string, json: boolean, io: Io): Promise<number> => {
-  const { createDump } = await import('../../runs/commands/new/dump/make-dump.ts')
+  const { createDump } = await import('../../runs/real-code/dump/make-dump.ts')
   const { signal, follow, clear, exitCode } = liveCampaign(io)
   follow(() => ({ subject: module, phase: 'building its tables in PGlite' }))
   const created = await createDump(module, signal)

@@ -3,7 +3,7 @@
 import { dirname } from 'node:path'
 import * as v from 'valibot'
 import { VERDICTS } from '#checkers'
-import { profileSchema } from '../plans/fixed/profile.ts'
+import { profileSchema } from '../plans/systematic/profile.ts'
 import { InputError } from '../engine/plan/errors.ts'
 import { openObject } from '../engine/plan/issues.ts'
 import { statedSchema } from '../engine/plan/plan.ts'

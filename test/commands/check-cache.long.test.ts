@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { dumpText } from '../../runs/user-code/real/migrations/dump-file.ts'
+import { dumpText } from '../../runs/real-code/adapter/migrations/dump-file.ts'
 import { executableIn } from '../support/helpers/command-in.ts'
 import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
 

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest'
 import { examine } from '../../runs/explain/examine/examine.ts'
-import { FIRST, planScene } from '../../runs/plans/fixed/scene.ts'
-import type { Scene } from '../../runs/plans/fixed/scene.ts'
+import { FIRST, planScene } from '../../runs/plans/systematic/scene.ts'
+import type { Scene } from '../../runs/plans/systematic/scene.ts'
 import { traceRequests } from '../../runs/engine/requests/traced-requests.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 import { examinedLock, sourceOfLock } from './examined-locks.ts'

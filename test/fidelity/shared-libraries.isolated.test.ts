@@ -1,7 +1,7 @@
 /** Simulated processes share some libraries, but not their state. */
 
 import { describe, expect, it } from 'vitest'
-import { inspectModule } from '../../runs/user-code/real/module.ts'
+import { inspectModule } from '../../runs/real-code/adapter/module.ts'
 import { simulate } from '../support/helpers/program.ts'
 import { realModule } from '../support/helpers/real-module.ts'
 

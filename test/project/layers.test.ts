@@ -9,10 +9,10 @@ const ROOT = join(import.meta.dirname, '../..')
 /** The folders of `runs` with their parts. Each may import only those before it. */
 const RUNS = {
   engine: ['plan', 'endings', 'workloads', 'run', 'requests'],
-  plans: ['scenarios', 'published', 'table', 'random', 'fixed'],
+  plans: ['scenarios', 'published', 'table', 'random', 'systematic'],
   explain: ['shrink', 'diagnosis', 'examine', 'answer', 'story'],
   files: [],
-  'user-code': ['traps', 'node', 'real', 'load', 'threads'],
+  'user-code': ['traps', 'load', 'threads'],
   commands: ['fuzz', 'matrix', 'diff', 'check', 'limit', 'play', 'new'],
   output: [],
   api: [],
@@ -75,7 +75,11 @@ const files = ['sim', 'algorithms', 'checkers', 'runs', 'bin'].flatMap((folder) 
 const imports = files.flatMap(importsOf)
 
 /** The layer of a file: the narrowest that contains it; -1 for packages. */
-const layerOf = (path: string): number => {
+const layerOf = (file: string): number => {
+  const path = file
+    .replace(/^sim\/wire/, 'sim/services')
+    .replace(/^runs\/real-code\/(?:node|adapter)/, 'runs/user-code/load')
+    .replace(/^runs\/real-code/, 'runs/commands/new')
   const places = LAYERS.filter((layer) => path === layer || path.startsWith(`${layer}/`))
   return LAYERS.indexOf(places.toSorted((one, other) => other.length - one.length)[0] as never)
 }

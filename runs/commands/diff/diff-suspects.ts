@@ -7,7 +7,7 @@ import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { NO_FAULT } from '../../explain/examine/defect-keys.ts'
 import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
-import { longWorkChange } from '../../plans/fixed/profile.ts'
+import { longWorkChange } from '../../plans/systematic/profile.ts'
 import {
   bySide,
   comparedPlans,

@@ -1,7 +1,7 @@
 /** A run of the sweep in which a job is paused, with the two times that the search for the shortest pause changes. */
 
 import type { Operation } from '#algorithms'
-import { FIRST } from '../../plans/fixed/scene.ts'
+import { FIRST } from '../../plans/systematic/scene.ts'
 import type { ScenarioPlan } from '../../engine/plan/plan.ts'
 import type { PauseKind } from './pause-answer.ts'
 

@@ -3,7 +3,7 @@
 import { givesOf } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
-import { findSite } from '../../plans/fixed/lock-site.ts'
+import { findSite } from '../../plans/systematic/lock-site.ts'
 import type { Breach, Ending } from '../../engine/endings/endings.ts'
 import { repairOfBreach } from '../../engine/endings/endings.ts'
 import { HINTS, UNTESTED_HINTS } from '../../engine/endings/hints.ts'

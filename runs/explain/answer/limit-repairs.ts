@@ -1,8 +1,8 @@
 /** Chooses the repair of a limit by its server, and by what carries the lock. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { findSite, poolerRefusalIn } from '../../plans/fixed/lock-site.ts'
-import type { LockSite } from '../../plans/fixed/lock-site.ts'
+import { findSite, poolerRefusalIn } from '../../plans/systematic/lock-site.ts'
+import type { LockSite } from '../../plans/systematic/lock-site.ts'
 import type { Repair } from '../../engine/endings/endings.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
 import { settingsForFencing, storeChecks } from '../../engine/plan/fencing.ts'

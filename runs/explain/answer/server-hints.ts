@@ -1,7 +1,7 @@
 /** The repairs of defects that depend on the server, or on what carries the lock. */
 
-import { commitsUnsafely } from '../../plans/fixed/lock-site.ts'
-import type { LockSite } from '../../plans/fixed/lock-site.ts'
+import { commitsUnsafely } from '../../plans/systematic/lock-site.ts'
+import type { LockSite } from '../../plans/systematic/lock-site.ts'
 import { observe } from '../diagnosis/observe-run.ts'
 import type { CheckTarget } from '../diagnosis/observe-run.ts'
 import type { Ending } from '../../engine/endings/endings.ts'

@@ -22,8 +22,8 @@ import { workloadOf } from '../../engine/workloads/index.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
-import { measureNature } from '../../plans/fixed/lock-nature.ts'
-import { commitsUnsafely, findSite, poolerRefusalIn } from '../../plans/fixed/lock-site.ts'
+import { measureNature } from '../../plans/systematic/lock-nature.ts'
+import { commitsUnsafely, findSite, poolerRefusalIn } from '../../plans/systematic/lock-site.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 import {
@@ -31,7 +31,7 @@ import {
   forgettingOf,
   withDurableServers,
   withKeepalive,
-} from '../../plans/fixed/sturdier-plans.ts'
+} from '../../plans/systematic/sturdier-plans.ts'
 
 /** How a violation is to be named. */
 export interface Diagnosis {

@@ -13,7 +13,7 @@ import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
 import { diagnose } from './diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { endingOf } from './how-it-ended.ts'
-import { measureNature } from '../../plans/fixed/lock-nature.ts'
+import { measureNature } from '../../plans/systematic/lock-nature.ts'
 import { announceFailure } from './announce.ts'
 import type { FailingRun } from './failing-run.ts'
 

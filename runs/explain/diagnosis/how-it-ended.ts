@@ -13,8 +13,8 @@ import type { Ending } from '../../engine/endings/endings.ts'
 import { faultSpansOf } from '../../engine/endings/hindrances.ts'
 import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
-import { measureNature } from '../../plans/fixed/lock-nature.ts'
-import { forgettingOf } from '../../plans/fixed/sturdier-plans.ts'
+import { measureNature } from '../../plans/systematic/lock-nature.ts'
+import { forgettingOf } from '../../plans/systematic/sturdier-plans.ts'
 
 /** The parts of a finished run that are read here. */
 export type JudgedRun = Pick<RunResult, 'algorithm' | 'plan' | 'setup' | 'verdicts'>

@@ -11,7 +11,7 @@ import { judgeAgain } from '../../engine/run/recall.ts'
 import type { RunWithFacts } from '../../engine/run/recall.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
-import type { FixedRun } from '../../plans/fixed/search/runner.ts'
+import type { FixedRun } from '../../plans/systematic/search/runner.ts'
 import { failuresIn } from '../diagnosis/hold-failures.ts'
 
 /** A free lock must be handed over within this share of a lease. */

@@ -8,8 +8,8 @@ import { jobRequestsIn, jobsIn } from '../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../engine/requests/job-requests.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import { renumbered } from '../../engine/workloads/operation/renumbered.ts'
-import { jobScene } from '../../plans/fixed/operation/job-scenes.ts'
-import { shapesOfJob } from '../../plans/fixed/operation/swept-jobs.ts'
+import { jobScene } from '../../plans/systematic/operation/job-scenes.ts'
+import { shapesOfJob } from '../../plans/systematic/operation/swept-jobs.ts'
 
 /** The values in a reply of Redis, PostgreSQL or a service. */
 const valuesIn = (reply: unknown): readonly string[] => {

@@ -3,7 +3,7 @@
 import * as v from 'valibot'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../commands/fuzz/fuzz-request.ts'
-import { profileSchema } from '../../plans/fixed/profile.ts'
+import { profileSchema } from '../../plans/systematic/profile.ts'
 import { given, omitted } from '../../engine/plan/defaults.ts'
 import type { ReadonlyDeep } from '../../engine/plan/issues.ts'
 import { planSchema, statedSchema } from '../../engine/plan/plan.ts'

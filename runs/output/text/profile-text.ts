@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { countOf } from '#checkers'
-import type { LockProfile } from '../../plans/fixed/profile.ts'
+import type { LockProfile } from '../../plans/systematic/profile.ts'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
 import { hanging, indented } from './style.ts'
 import type { Style } from './style.ts'

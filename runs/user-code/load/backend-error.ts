@@ -5,9 +5,13 @@ import { installedManifest } from '../../files/manifest.ts'
 import { readCode } from '../../files/read-text.ts'
 import { nameIn, nodesIn, parseFile } from '../../files/syntax-tree.ts'
 import { InputError } from '../../engine/plan/errors.ts'
-import { backendAdvice, backendOfCall, backendOfPackage } from '../node/other-backends.ts'
-import { packageWith } from '../node/loader/package-file.ts'
-import { backends, theRealm } from '../real/backends/index.ts'
+import {
+  backendAdvice,
+  backendOfCall,
+  backendOfPackage,
+} from '../../real-code/node/other-backends.ts'
+import { packageWith } from '../../real-code/node/loader/package-file.ts'
+import { backends, theRealm } from '../../real-code/adapter/backends/index.ts'
 import { importsOf } from './imports.ts'
 import { StartError } from './start-error.ts'
 

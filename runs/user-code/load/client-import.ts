@@ -5,11 +5,11 @@ import { dirname } from 'node:path'
 import { installedManifest } from '../../files/manifest.ts'
 import { relativeReference } from '../../files/module-path.ts'
 import { isOwnCode } from '../../files/version.ts'
-import { importsIn } from '../node/loader/imports-in.ts'
-import { isPackageFile, packageNameOf } from '../node/loader/package-file.ts'
+import { importsIn } from '../../real-code/node/loader/imports-in.ts'
+import { isPackageFile, packageNameOf } from '../../real-code/node/loader/package-file.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { definesModel } from './real-code.ts'
-import { findImport, isPath } from '../node/loader/resolve-import.ts'
+import { findImport, isPath } from '../../real-code/node/loader/resolve-import.ts'
 
 /** Clients that do not depend on the driver that they use. */
 const ORM = /^(?:@prisma\/client|knex|kysely|sequelize|typeorm|drizzle-orm)$/

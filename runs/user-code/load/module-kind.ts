@@ -39,8 +39,8 @@ const isModel = (value: unknown): boolean =>
 const isPlainObject = (value: unknown): boolean => (value as object).constructor?.name === 'Object'
 
 const kindByExports = async (path: string, file: string): Promise<'model' | ApplicationFile> => {
-  const { exportsOf, locksIn } = await import('../real/module.ts')
-  const { secretsOf } = await import('../node/secrets.ts')
+  const { exportsOf, locksIn } = await import('../../real-code/adapter/module.ts')
+  const { secretsOf } = await import('../../real-code/node/secrets.ts')
   const locksim = await import('locksim')
   try {
     const exports = exportsOf(path, file, new Map([['locksim', locksim]]))

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { absoluteReference, relativeReference } from '../../files/module-path.ts'
 import { currentHost, useHost } from '../../engine/plan/host.ts'
-import { lineIn } from '../node/source-line.ts'
+import { lineIn } from '../../real-code/node/source-line.ts'
 import { withoutTraps, withTraps } from '../traps/traps.ts'
 
 useHost({

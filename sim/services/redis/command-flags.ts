@@ -2,7 +2,7 @@
 
 import { commands } from './commands.ts'
 import type { RedisRequest } from './requests.ts'
-import { wordCommands } from './word-commands/index.ts'
+import { wordCommands } from '../../wire/redis/word-commands/index.ts'
 
 /** Whether a request is a command that writes, which a replica refuses. A script is refused at its first write. */
 export const isWrite = (request: RedisRequest): boolean => {

@@ -1,10 +1,17 @@
 /** Libraries of Lua functions. Unlike scripts they are data, which reach the disk and the replicas (function_lua.c). */
 
 import { fromBytes } from '../utf8.ts'
-import { shown, toText } from './lua/numbers.ts'
-import { globalsWhileLoading } from './lua/redis-library.ts'
-import { CHUNK, FUNCTION_CHUNK, LuaError, LuaTable, NOTHING, Run } from './lua/values.ts'
-import type { LuaFunction, LuaValue } from './lua/values.ts'
+import { shown, toText } from '../../wire/redis/lua/numbers.ts'
+import { globalsWhileLoading } from '../../wire/redis/lua/redis-library.ts'
+import {
+  CHUNK,
+  FUNCTION_CHUNK,
+  LuaError,
+  LuaTable,
+  NOTHING,
+  Run,
+} from '../../wire/redis/lua/values.ts'
+import type { LuaFunction, LuaValue } from '../../wire/redis/lua/values.ts'
 import { compileOnce } from './script-cache.ts'
 import { SCRIPT_FLAGS, shebangOf } from './shebang.ts'
 import type { RedisState } from './state.ts'

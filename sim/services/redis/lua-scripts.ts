@@ -7,10 +7,17 @@ import { isWrite, needsMemory } from './command-flags.ts'
 import { functionIn, librariesOf } from './libraries.ts'
 import { injected } from './injected-errors.ts'
 import { fromBytes, toBytes } from '../utf8.ts'
-import { numberText, shown } from './lua/numbers.ts'
-import { GLOBALS, labelled } from './lua/redis-library.ts'
-import { CHUNK, FUNCTION_CHUNK, GlobalNames, LuaError, LuaTable, Run } from './lua/values.ts'
-import type { LuaValue, RedisAccess } from './lua/values.ts'
+import { numberText, shown } from '../../wire/redis/lua/numbers.ts'
+import { GLOBALS, labelled } from '../../wire/redis/lua/redis-library.ts'
+import {
+  CHUNK,
+  FUNCTION_CHUNK,
+  GlobalNames,
+  LuaError,
+  LuaTable,
+  Run,
+} from '../../wire/redis/lua/values.ts'
+import type { LuaValue, RedisAccess } from '../../wire/redis/lua/values.ts'
 import { NO_SCRIPT, READ_ONLY_SCRIPT, StatusReply, TypedValue } from './refusals.ts'
 import type { ImmediateRequest, ProgramRequest, RedisRequest } from './requests.ts'
 import { loadScript } from './script-cache.ts'

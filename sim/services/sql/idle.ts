@@ -2,8 +2,8 @@
 
 import type { Session, SqlState } from './memory.ts'
 import { drop } from './session.ts'
-import { cancel, pushTo } from './text/backend.ts'
-import { SqlError, TERMINATED } from './text/errors.ts'
+import { cancel, pushTo } from '../../wire/sql/text/backend.ts'
+import { SqlError, TERMINATED } from '../../wire/sql/text/errors.ts'
 
 const IN_TRANSACTION = new SqlError(
   '25P03',

@@ -6,7 +6,7 @@ import { error, newSession, remove } from './memory.ts'
 import type { Request, Session, SqlState } from './memory.ts'
 import { timeoutsOf } from './options.ts'
 import { closeSession, drop, start } from './session.ts'
-import type { Prepared } from './text/portals.ts'
+import type { Prepared } from '../../wire/sql/text/portals.ts'
 import { rollback } from './transactions.ts'
 
 export interface PoolClient {

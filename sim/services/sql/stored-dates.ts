@@ -1,7 +1,7 @@
 /** Reads the date in a column, for those who must know when a lease ends. */
 
 import { quantiseDown } from '../../kernel/index.ts'
-import { daysUntil, DAY_MS } from './text/values/times.ts'
+import { daysUntil, DAY_MS } from '../../wire/sql/text/values/times.ts'
 import type { Value } from './values.ts'
 
 /** Seconds or ms since 1970. */

@@ -1,7 +1,7 @@
 /** For each repair of a limit, locks that get it, and what their owners then type. */
 
 import type { REPAIRS } from '../../../runs/explain/answer/repairs.ts'
-import { withKeepalive } from '../../../runs/plans/fixed/sturdier-plans.ts'
+import { withKeepalive } from '../../../runs/plans/systematic/sturdier-plans.ts'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import {
   appended,

@@ -1,7 +1,7 @@
 /** Splits the bytes on a connection into requests and replies, as a simulated run counts them. */
 
 import { toBytes } from '../../../sim/services/utf8.ts'
-import { CommandReader } from '../../../sim/services/redis/wire/reader.ts'
+import { CommandReader } from '../../../sim/wire/redis/protocol/reader.ts'
 import { parse } from '../conformance/redis/resp.ts'
 
 interface FramedRequest {

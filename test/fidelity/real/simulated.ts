@@ -6,7 +6,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
 import { run } from '../../../runs/engine/run/run-plan.ts'
 import type { RunResult } from '../../../runs/engine/run/run-plan.ts'
-import { CommandReader } from '../../../sim/services/redis/wire/reader.ts'
+import { CommandReader } from '../../../sim/wire/redis/protocol/reader.ts'
 import type { Conversation } from './link.ts'
 
 /** Runs a plan and records its connections. */

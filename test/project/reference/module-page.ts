@@ -15,7 +15,7 @@ import {
 
 /** All forms, in the order in which an error lists them. */
 const allForms = (): readonly Declaration[] => {
-  const index = sourceAt('runs/user-code/real/forms/index.ts')
+  const index = sourceAt('runs/real-code/adapter/forms/index.ts')
   const ofLocks = fieldsOf(declared(index, 'FORMS')).map(({ name }) => name)
   return [...ofLocks, 'schedulerForm', 'operationForm'].map((name) => declared(index, name))
 }
@@ -32,7 +32,7 @@ const formSection = (form: Declaration): string => {
 
 export const modulePage = (): string => {
   const fieldsIn = (name: string) =>
-    fieldsOf(declared(sourceAt('runs/user-code/real/module-exports.ts'), name))
+    fieldsOf(declared(sourceAt('runs/real-code/adapter/module-exports.ts'), name))
   const forms = allForms()
   const required = forms.flatMap(neededBy).map(({ name }) => name)
   const optional = ['FUNCTIONS', 'SHARED']

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { code } from '../../../docs/generate/markdown.ts'
 import { FORMS } from '../../../sim/services/redis/forms.ts'
 import { knownName } from '../../../sim/services/redis/known-commands.ts'
-import { DIRECT } from '../../../sim/services/redis/wire/commands.ts'
-import { OWN } from '../../../sim/services/redis/wire/conversation.ts'
-import { CONFIGURATION, SESSION_COMMANDS } from '../../../sim/services/redis/wire/session.ts'
+import { DIRECT } from '../../../sim/wire/redis/protocol/commands.ts'
+import { OWN } from '../../../sim/wire/redis/protocol/conversation.ts'
+import { CONFIGURATION, SESSION_COMMANDS } from '../../../sim/wire/redis/protocol/session.ts'
 import { list, ROOT } from './fields.ts'
 
 const FOLDER = join(ROOT, 'sim/services/redis')

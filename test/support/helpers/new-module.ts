@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs'
 import type { AnyLock } from '#algorithms'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
-import { createRealLock } from '../../../runs/commands/new/real/create-real.ts'
-import type { RealLockRequest } from '../../../runs/commands/new/real/create-real.ts'
-import { searchModule } from '../../../runs/commands/new/real/module-task.ts'
+import { createRealLock } from '../../../runs/real-code/new/create-real.ts'
+import type { RealLockRequest } from '../../../runs/real-code/new/create-real.ts'
+import { searchModule } from '../../../runs/real-code/new/module-task.ts'
 
 /** What the command reports, the text of its module, and a function that loads it. */
 export const newModule = async (

@@ -2,13 +2,13 @@
 
 import type { AnyLock } from '#algorithms'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
-import { backends, theRealm } from '../../../runs/user-code/real/backends/index.ts'
-import { lockForm } from '../../../runs/user-code/real/forms/lock-form.ts'
+import { backends, theRealm } from '../../../runs/real-code/adapter/backends/index.ts'
+import { lockForm } from '../../../runs/real-code/adapter/forms/lock-form.ts'
 import { run } from '../../../runs/engine/run/run-plan.ts'
 import type { RunResult } from '../../../runs/engine/run/run-plan.ts'
 import '../../../runs/user-code/load/node-host.ts'
-import { realLock } from '../../../runs/user-code/real/real-lock.ts'
-import { keyPlace } from '../../../runs/user-code/real/backends/redis/redis-places.ts'
+import { realLock } from '../../../runs/real-code/adapter/real-lock.ts'
+import { keyPlace } from '../../../runs/real-code/adapter/backends/redis/redis-places.ts'
 
 const REDIS = ['redis:6379']
 

@@ -8,7 +8,7 @@ import { runForFailures } from '../../../../runs/explain/diagnosis/hold-failures
 import { observe } from '../../../../runs/explain/diagnosis/observe-run.ts'
 import { acceptedBy } from '../../../../runs/engine/run/accepted-limits.ts'
 import { examine } from '../../../../runs/explain/examine/examine.ts'
-import { planJobScene } from '../../../../runs/plans/fixed/operation/job-scenes.ts'
+import { planJobScene } from '../../../../runs/plans/systematic/operation/job-scenes.ts'
 import { loadAlgorithms } from '../../../../runs/user-code/load/load-locks.ts'
 import type { ScenarioPlan } from '../../../../runs/engine/plan/plan.ts'
 import type { FailingRun } from '../../../../runs/explain/diagnosis/failing-run.ts'

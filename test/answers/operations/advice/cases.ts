@@ -1,9 +1,9 @@
 /** For each piece of advice on operations: code that gets it in a run, and the same code after following it. */
 
 import type { AnyFaultPlan } from '#sim'
-import { jobScene } from '../../../../runs/plans/fixed/operation/job-scenes.ts'
+import { jobScene } from '../../../../runs/plans/systematic/operation/job-scenes.ts'
 import type { ScenarioPlan } from '../../../../runs/engine/plan/plan.ts'
-import type { JOB_REPAIRS } from '../../../../runs/user-code/real/operation/advice/job-repairs.ts'
+import type { JOB_REPAIRS } from '../../../../runs/real-code/adapter/operation/advice/job-repairs.ts'
 import { pauseAt } from '../../../../runs/engine/workloads/operation/job-troubles.ts'
 
 /** Modules are named by their path from `test/answers/operations`, without the extension. */

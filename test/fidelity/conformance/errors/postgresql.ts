@@ -80,7 +80,7 @@ export const postgresqlErrors = defineComparison<Sequence, Recording>({
   mistakes: [
     {
       fault: 'a serializable transaction always commits',
-      file: 'sim/services/sql/text/refuse-statement.ts',
+      file: 'sim/wire/sql/text/refuse-statement.ts',
       find: 'session.writes.length > 0',
       replace: 'false',
     },

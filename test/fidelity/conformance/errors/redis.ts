@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { EVICTION_POLICIES } from '../../../../sim/services/redis/eviction.ts'
-import { sha1 } from '../../../../sim/services/redis/lua/sha1.ts'
+import { sha1 } from '../../../../sim/wire/redis/lua/sha1.ts'
 import { defineComparison } from '../comparison.ts'
 import type { Comparison, Covered } from '../comparison.ts'
 import { redisProtocol } from '../redis-protocol/index.ts'

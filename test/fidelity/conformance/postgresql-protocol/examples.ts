@@ -1,6 +1,6 @@
 /** Sessions that chance would not draw: timers, signals, startup settings, binary parameters, and what packages send. */
 
-import { TYPE_NAMES } from '../../../../sim/services/sql/text/values/types.ts'
+import { TYPE_NAMES } from '../../../../sim/wire/sql/text/values/types.ts'
 import { OTHER_PID } from './steps.ts'
 import type { Query, Sequence, Side, Step } from './steps.ts'
 

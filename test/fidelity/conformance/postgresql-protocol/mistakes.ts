@@ -2,7 +2,7 @@
 
 import type { Mistake } from '../comparison.ts'
 
-const TEXT = 'sim/services/sql/text'
+const TEXT = 'sim/wire/sql/text'
 
 export const mistakes: readonly Mistake[] = [
   {

@@ -40,7 +40,7 @@ const WITH_7: Comparison<readonly Step[], Recording> = {
   mistakes: [
     {
       fault: 'an empty answer to BLPOP is one of GET',
-      file: 'sim/services/redis/wire/resp.ts',
+      file: 'sim/wire/redis/protocol/resp.ts',
       find: "version === 3 ? '_\\r\\n' : '*-1\\r\\n'",
       replace: "version === 3 ? '_\\r\\n' : '$-1\\r\\n'",
     },

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { commands } from '../../../../sim/services/redis/commands.ts'
 import { scripts } from '../../../../sim/services/redis/scripts.ts'
-import { wordCommands } from '../../../../sim/services/redis/word-commands/index.ts'
+import { wordCommands } from '../../../../sim/wire/redis/word-commands/index.ts'
 import { readRecorded } from '../recorded.ts'
 import { redis8Protocol, redisProtocol } from '../redis-protocol/index.ts'
 import { redis } from './index.ts'

@@ -25,7 +25,7 @@ const CAMPAIGNS = [
   'test/packages/clients/sharing.long',
   'test/commands/searches/busy.long',
   'test/commands/searches/same-hash.long',
-  'runs/commands/new/real/applications.long',
+  'runs/real-code/new/applications.long',
 ]
 
 const SEEDED = [

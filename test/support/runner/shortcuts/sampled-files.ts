@@ -15,5 +15,5 @@ export const SAMPLED_FILES: readonly string[] = [
   'test/answers/edits.long',
   'runs/commands/check/older-record.long',
   'runs/commands/diff/diff-plans.long',
-  'runs/commands/new/real/applications.long',
+  'runs/real-code/new/applications.long',
 ]
