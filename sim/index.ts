@@ -13,7 +13,7 @@ export type {
   ClientRequest as SqlRequest,
   IntendedDifference,
   StallPoints,
-} from './wire/sql/text/requests.ts'
+} from './services/sql/client-requests.ts'
 export { redisKeysOf } from './services/redis/log-command.ts'
 export type { Caller, KeyAccess, ServerLog } from './services/server-log.ts'
 export { ERRORS as SQL_ERRORS } from './services/sql/statements.ts'

@@ -7,7 +7,7 @@ import { drawPlan } from '../../runs/plans/random/draw.ts'
 import { PACKAGE_FOLDER } from '../../runs/files/version.ts'
 import type { Plan } from '../../runs/engine/plan/plan.ts'
 import '../../runs/user-code/load/node-host.ts'
-import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 
 /** The folder of the modules, from the top of the project. */
 export const MODULES = 'test/packages'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { SharedStateError, withPackages } from '../../runs/engine/run/kept-packages.ts'
 import { runTrial } from '../../runs/engine/run/trial.ts'
-import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'
 

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 
 const project = ({ ttl = "'EX', 30_000", tries = Infinity, everyMs = 100, renews = false }) =>

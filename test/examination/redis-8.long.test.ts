@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
 import { answerRun } from '../../runs/explain/answer/run-answer.ts'
-import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../runs/engine/plan/plan.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
 import '../../runs/user-code/load/node-host.ts'
-import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 
 it('calls pending callbacks of the host only after `run` has returned', async () => {
   const path = 'test/packages/redlock-5.sim.ts'

@@ -6,7 +6,7 @@ import type { TraceEvent } from '#sim'
 import '../../runs/user-code/load/node-host.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
-import { loadRealLock } from '../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 
 const OVER_MS = 3_000
 

@@ -12,7 +12,7 @@ const RUNS = {
   plans: ['scenarios', 'published', 'table', 'random', 'systematic'],
   explain: ['shrink', 'diagnosis', 'examine', 'answer', 'story'],
   files: [],
-  'user-code': ['traps', 'load', 'threads'],
+  'user-code': ['traps', 'modules', 'load', 'threads'],
   commands: ['fuzz', 'matrix', 'diff', 'check', 'limit', 'play', 'new'],
   output: [],
   api: [],

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { installedVersion } from '../../runs/real-code/new/installed.ts'
+import { installedVersion } from '../../runs/user-code/modules/installed.ts'
 import { unwrappedPage } from '../support/helpers/findings-page.ts'
 import { execute } from '../support/helpers/outside-project.ts'
 

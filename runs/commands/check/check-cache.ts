@@ -8,7 +8,7 @@ import { warn } from '../../engine/plan/warn.ts'
 import { buildOfLocksim } from '../../files/build.ts'
 import { cacheEntry, cacheFolder } from '../../files/cache.ts'
 import type { LockInputs } from '../../user-code/load/lock-inputs.ts'
-import { findImport } from '../../real-code/node/loader/resolve-import.ts'
+import { findImport } from '../../user-code/modules/resolve-import.ts'
 import type { RecordedLock } from './folder.ts'
 import type { LockCheck } from './lock-task.ts'
 

@@ -6,7 +6,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { codeOf } from '../../files/lock-code.ts'
 import { slashed } from '../../files/module-path.ts'
 import { readCode } from '../../files/read-text.ts'
-import { isPackageFile } from '../../real-code/node/loader/package-file.ts'
+import { isPackageFile } from '../../user-code/modules/package-file.ts'
 import { isPathReference } from '../../engine/plan/reference.ts'
 import { posixWord } from '../../engine/plan/shell.ts'
 

@@ -9,7 +9,7 @@ import { projectOf } from '../../files/manifest.ts'
 import { relativeReference } from '../../files/module-path.ts'
 import { writeWhole } from '../../files/text-file.ts'
 import { installCommands } from './install.ts'
-import { isInstalled } from '../../real-code/new/installed.ts'
+import { isInstalled } from '../../user-code/modules/installed.ts'
 
 type NewFile = readonly [name: string, text: string]
 

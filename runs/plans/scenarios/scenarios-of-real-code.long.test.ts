@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import '../../user-code/load/node-host.ts'
 import { run } from '../../engine/run/run-plan.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../real-code/adapter/load-real-lock.ts'
 import { planScenario, scenarioNamed } from './index.ts'
 
 const exclusionOf = (name: string, scenario: string): string | undefined => {

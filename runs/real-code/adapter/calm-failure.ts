@@ -3,7 +3,7 @@
 import { InputError } from '../../engine/plan/errors.ts'
 import { backends } from './backends/index.ts'
 import type { CalmResult } from './calm-run.ts'
-import { backendAdvice, backendAt } from '../node/other-backends.ts'
+import { backendAdvice, backendAt } from '../../user-code/modules/other-backends.ts'
 import type { ModuleForm } from './real-lock.ts'
 
 const NOTES_MAX = 3

@@ -3,10 +3,10 @@
 import { readCode } from '../../files/read-text.ts'
 import { wasReadEarly } from '../node/loader/early-settings.ts'
 import { EARLY_SETTINGS } from '../node/loader/hoist-settings.ts'
-import { importsIn } from '../node/loader/imports-in.ts'
+import { importsIn } from '../../user-code/modules/imports-in.ts'
 import type { Loader } from '../node/loader/modules.ts'
-import { isPackageFile } from '../node/loader/package-file.ts'
-import { findImport, isPath } from '../node/loader/resolve-import.ts'
+import { isPackageFile } from '../../user-code/modules/package-file.ts'
+import { findImport, isPath } from '../../user-code/modules/resolve-import.ts'
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
 import { lineFor } from './module-exports.ts'
 

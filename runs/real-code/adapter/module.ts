@@ -1,7 +1,7 @@
 /** Validates the exports of a module that uses real code as a lock. */
 
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
-import { moduleError } from '../node/loader/module-error.ts'
+import { moduleError } from '../../user-code/modules/module-error.ts'
 import type { Provided } from '../node/loader/modules.ts'
 import { exportsText, formOf, hasForm, hasOnlyOperation } from './forms/index.ts'
 import { firstSqlOf } from './migrations/read-migrations.ts'

@@ -13,7 +13,7 @@ import { parsePlan } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import '../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from './load-real-lock.ts'
 
 const lockOf = (files: Readonly<Record<string, string>>): AnyLock => {
   const file = realModule(files)

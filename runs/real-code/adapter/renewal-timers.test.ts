@@ -6,7 +6,7 @@ import { parsePlan } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import '../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from './load-real-lock.ts'
 
 const START = `import { Redis } from 'ioredis'
 const redis = new Redis('redis://redis')

@@ -9,7 +9,7 @@ import { run } from '../../engine/run/run-plan.ts'
 import { highlightsOf } from '../../explain/story/highlights.ts'
 import { storyOf } from '../../explain/story/story.ts'
 import '../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from './load-real-lock.ts'
 
 const BARE = 'redis.pExpire(name, TTL)'
 const COMPARED = `redis.eval(ifOurs("'pexpire', KEYS[1], 5000"), { keys: [name], arguments: [token] })`

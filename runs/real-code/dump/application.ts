@@ -2,8 +2,8 @@
 
 import { InputError } from '../../engine/plan/errors.ts'
 import { isScript } from '../../engine/plan/reference.ts'
-import { isPackageFile } from '../node/loader/package-file.ts'
-import { findImport } from '../node/loader/resolve-import.ts'
+import { isPackageFile } from '../../user-code/modules/package-file.ts'
+import { findImport } from '../../user-code/modules/resolve-import.ts'
 import { theRealm } from '../adapter/backends/index.ts'
 import { EMPTY_ENV } from './make-dump.ts'
 import type { Pglite } from './pglite.ts'

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { statementsIn } from '#migrations'
 import { InputError } from '../../engine/plan/errors.ts'
 import { upwards } from '../node/loader/project-view.ts'
-import { findImport } from '../node/loader/resolve-import.ts'
+import { findImport } from '../../user-code/modules/resolve-import.ts'
 import { PACKAGE_MANAGERS } from '../../commands/new/workflow-template.ts'
 
 const PGLITE = '@electric-sql/pglite'

@@ -7,8 +7,8 @@ import { dirname, join } from 'node:path'
 import { relativeReference } from '../../files/module-path.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { shellWord } from '../../engine/plan/shell.ts'
-import { findImport } from '../node/loader/resolve-import.ts'
-import { installedVersion } from '../new/installed.ts'
+import { findImport } from '../../user-code/modules/resolve-import.ts'
+import { installedVersion } from '../../user-code/modules/installed.ts'
 
 /**
  * It replaces the configuration of the project, so neither that code nor `.env` is loaded. It chooses the engine in WebAssembly,

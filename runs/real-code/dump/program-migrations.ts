@@ -2,7 +2,7 @@
 
 import { readCode } from '../../files/read-text.ts'
 import { InputError } from '../../engine/plan/errors.ts'
-import { findImport, resolveImport } from '../node/loader/resolve-import.ts'
+import { findImport, resolveImport } from '../../user-code/modules/resolve-import.ts'
 import type { Application } from './application.ts'
 import { failureOf } from './pglite.ts'
 

@@ -2,7 +2,7 @@
 
 import type { Node } from '@babel/types'
 import { nameIn, nodesIn, parseFile } from '../../files/syntax-tree.ts'
-import { isPackageFile } from '../node/loader/package-file.ts'
+import { isPackageFile } from '../../user-code/modules/package-file.ts'
 import { theRealm } from '../adapter/backends/index.ts'
 import { valuesOf } from './application.ts'
 import type { Application } from './application.ts'

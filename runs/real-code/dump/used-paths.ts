@@ -1,7 +1,7 @@
 /** Watches what an application reads, lists and looks for, and tells which of that has helped to build its tables. */
 
 import { basename, dirname, extname, sep } from 'node:path'
-import { isPackageFile } from '../node/loader/package-file.ts'
+import { isPackageFile } from '../../user-code/modules/package-file.ts'
 import type { FileUse } from '../node/outside.ts'
 import { filesOnStack } from '../node/source-line.ts'
 import { theRealm } from '../adapter/backends/index.ts'

@@ -3,7 +3,7 @@
 import { InputError } from '../../engine/plan/errors.ts'
 import { backends } from '../adapter/backends/index.ts'
 import { installedLibraries } from './draft/client-libraries.ts'
-import { installedVersion } from './installed.ts'
+import { installedVersion } from '../../user-code/modules/installed.ts'
 
 /**
  * The text of the module for a package; undefined if there is no template.

@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { newModule } from '../../../test/support/helpers/new-module.ts'
 import { projectWith } from '../../../test/support/helpers/project-with.ts'
 import '../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../adapter/load-real-lock.ts'
 
 const PACKAGES = {
   'node_modules/shell/index.js': `exports.later = async () => { await 0; require('child_process').exec('uname') }

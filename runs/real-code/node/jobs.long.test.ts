@@ -10,7 +10,7 @@ import { parsePlan } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import '../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../adapter/load-real-lock.ts'
 
 /**
  * A lock with the token `job-1` for the first call of acquire, and so on. `waiting` defines `wait(again)`, which a refused

@@ -5,7 +5,7 @@ import { keyLock, realModule } from '../../../test/support/helpers/real-module.t
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import '../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../adapter/load-real-lock.ts'
 
 /** The errors of an idle connection whose server loses power after half a second, each with its second. */
 const errorsOf = (connection: string): readonly string[] => {

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { simulate } from '../../../test/support/helpers/program.ts'
 import { realModule } from '../../../test/support/helpers/real-module.ts'
 import '../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../adapter/load-real-lock.ts'
 import { inspectModule } from '../adapter/module.ts'
 
 /** A lock whose `acquire` runs a statement in its third line, and ignores its errors. */

@@ -1,12 +1,12 @@
 /** Ends a run for what a simulated process cannot do. The user cannot change a package, so for one the error names its mock. */
 
 import { endRun, refuse } from '../../user-code/traps/traps.ts'
-import type { FailedImport } from './loader/failed-imports.ts'
+import type { FailedImport } from '../../user-code/modules/failed-imports.ts'
 import { mockAdvice, ownImportIn, packageRefusals } from './loader/load-advice.ts'
 import type { ModuleFile } from './loader/module-files.ts'
 import type { Modules } from './loader/modules.ts'
-import { isPackageFile, packageWith } from './loader/package-file.ts'
-import { backendRefusal } from './other-backends.ts'
+import { isPackageFile, packageWith } from '../../user-code/modules/package-file.ts'
+import { backendRefusal } from '../../user-code/modules/other-backends.ts'
 import type { Refusal } from './outside.ts'
 import { filesOnStack, lineOfProgram } from './source-line.ts'
 

@@ -5,7 +5,7 @@ import { simulate } from '../../../test/support/helpers/program.ts'
 import { keyLock, realModule } from '../../../test/support/helpers/real-module.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import { run } from '../../engine/run/run-plan.ts'
-import { loadRealLock } from '../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../adapter/load-real-lock.ts'
 
 /** `get` resolves to the status or the code of the error. */
 const CLIENT = `import http from 'node:http'

@@ -3,8 +3,8 @@
 import { basename, dirname, isAbsolute, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isOwnCode } from '../../files/version.ts'
-import { lockLineOf } from './lock-lines.ts'
-import { isPackageFile, packageWith } from './loader/package-file.ts'
+import { lockLineOf } from '../../user-code/modules/lock-lines.ts'
+import { isPackageFile, packageWith } from '../../user-code/modules/package-file.ts'
 import { wrapperLinesOf } from './wrapper-lines.ts'
 
 type Frames = readonly NodeJS.CallSite[]

@@ -5,11 +5,11 @@ import { dirname } from 'node:path'
 import { installedManifest } from '../../files/manifest.ts'
 import { relativeReference } from '../../files/module-path.ts'
 import { isOwnCode } from '../../files/version.ts'
-import { importsIn } from '../../real-code/node/loader/imports-in.ts'
-import { isPackageFile, packageNameOf } from '../../real-code/node/loader/package-file.ts'
+import { importsIn } from '../modules/imports-in.ts'
+import { isPackageFile, packageNameOf } from '../modules/package-file.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { definesModel } from './real-code.ts'
-import { findImport, isPath } from '../../real-code/node/loader/resolve-import.ts'
+import { findImport, isPath } from '../modules/resolve-import.ts'
 
 /** Clients that do not depend on the driver that they use. */
 const ORM = /^(?:@prisma\/client|knex|kysely|sequelize|typeorm|drizzle-orm)$/
@@ -28,7 +28,7 @@ const isClient = async (id: string, from: string): Promise<boolean> => {
   if (isBuiltin(id)) return SOCKETS.test(id) && !definesModel(from)
   const name = packageNameOf(id)
   if (id.startsWith('.') || NO_CLIENT.test(name) || needsLocksim(name, from)) return false
-  const { hasBackendClient } = await import('./backend-error.ts')
+  const { hasBackendClient } = await import('../../real-code/adapter/backend-error.ts')
   return ORM.test(name) || hasBackendClient(from, [name])
 }
 

@@ -15,7 +15,7 @@ import { readCode } from '../../files/read-text.ts'
 import { transformCacheOf } from '../../files/cache.ts'
 import { VERSION } from '../../files/version.ts'
 import { copiesOfLocksim } from './copies.ts'
-import { moduleError } from '../../real-code/node/loader/module-error.ts'
+import { moduleError } from '../modules/module-error.ts'
 
 const LOADING_MS_MAX = 30_000
 /** Share of a period in which an idle thread may work. */

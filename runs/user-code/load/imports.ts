@@ -3,8 +3,8 @@
 import { isBuiltin } from 'node:module'
 import { basename, dirname, sep } from 'node:path'
 import { isOwnCode } from '../../files/version.ts'
-import { isPackageFile, packageNameOf } from '../../real-code/node/loader/package-file.ts'
-import { packageOf, resolveImport } from '../../real-code/node/loader/resolve-import.ts'
+import { isPackageFile, packageNameOf } from '../modules/package-file.ts'
+import { packageOf, resolveImport } from '../modules/resolve-import.ts'
 import { importsIn } from './source-imports.ts'
 
 const SOURCE = /\.[cm]?[jt]sx?$/i

@@ -90,8 +90,8 @@ const loadModule = async (reference: string): Promise<AnyAlgorithm> => {
   if (typeof kind === 'object') throw applicationError(path, kind)
   if (kind === 'real code') {
     // Loaded on demand, because it is large.
-    const { loadRealLock } = await import('./load-real-lock.ts')
-    const { explainingBackends } = await import('./backend-error.ts')
+    const { loadRealLock } = await import('../../real-code/adapter/load-real-lock.ts')
+    const { explainingBackends } = await import('../../real-code/adapter/backend-error.ts')
     const { lock, files } = explainingBackends(path, file, () =>
       loadRealLock(path, file, exportName),
     )

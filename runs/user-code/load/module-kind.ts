@@ -23,7 +23,7 @@ type ModuleKind = 'model' | 'real code' | ApplicationFile
 const isModelByImports = async (file: string): Promise<boolean> => {
   if (definesModel(file)) return true
   const { importsOf } = await import('./imports.ts')
-  const { hasBackendClient } = await import('./backend-error.ts')
+  const { hasBackendClient } = await import('../../real-code/adapter/backend-error.ts')
   const { files, packages } = importsOf(file, definesModel)
   const hasModel =
     files.some((one) => isOwnCode(one) || importsLocksim(one) || definesModel(one)) ||

@@ -6,7 +6,7 @@ import { nameIn, nodesIn, parseFile } from '../../files/syntax-tree.ts'
 import { exportsIn } from './source-exports.ts'
 import { importsIn } from './source-imports.ts'
 import type { SourceImport } from './source-imports.ts'
-import { importsIn as valueImportsIn } from '../../real-code/node/loader/imports-in.ts'
+import { importsIn as valueImportsIn } from '../modules/imports-in.ts'
 
 const NAMED = /\.sim\.[cm]?[jt]sx?$/i
 

@@ -3,7 +3,7 @@
 import type { Node, Program } from '@babel/types'
 import { readCode } from '../../files/read-text.ts'
 import { isOfType, nameIn, nodesIn, parseSource, withoutTypes } from '../../files/syntax-tree.ts'
-import { withOriginalRuntime } from '../../real-code/node/loader/prisma-runtime.ts'
+import { withOriginalRuntime } from '../modules/prisma-runtime.ts'
 
 /** An import of a module that is named by a string, in any module system. */
 export interface SourceImport {

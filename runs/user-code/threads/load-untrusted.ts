@@ -19,7 +19,7 @@ interface LoadingOptions extends Limits {
 
 const rememberStandIn = async (reference: string, outline: LockOutline): Promise<void> => {
   if (loadedAlgorithm(reference) !== undefined) return
-  const { loadRealLock } = await import('../load/load-real-lock.ts')
+  const { loadRealLock } = await import('../../real-code/adapter/load-real-lock.ts')
   const { path, exportName } = splitReference(reference)
   const file = resolve(path)
   const standIn = standInFor(outline, () => loadRealLock(path, file, exportName).lock)

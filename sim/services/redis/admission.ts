@@ -3,7 +3,7 @@
 import type { Reply } from '../../kernel/reply.ts'
 import { isWrite, needsData, needsMemory } from './command-flags.ts'
 import { injected, injectedForWrite } from './injected-errors.ts'
-import { declaredFlags } from './lua-scripts.ts'
+import { declaredFlags } from '../../wire/redis/scripting/lua-scripts.ts'
 import { refusalOfWrites } from './replicas.ts'
 import type { RedisRequest } from './requests.ts'
 import type { RedisState } from './state.ts'

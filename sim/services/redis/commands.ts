@@ -40,7 +40,7 @@ import type {
   SetOptions,
   SetRequest,
 } from './requests.ts'
-import { forgetScripts, knowsScripts, loadScript } from './script-cache.ts'
+import { forgetScripts, knowsScripts, loadScript } from '../../wire/redis/scripting/script-cache.ts'
 import { useDatabase } from './sessions.ts'
 import { streamCommands } from './streams/stream-commands.ts'
 import {

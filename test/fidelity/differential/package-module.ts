@@ -6,7 +6,7 @@ import type { AnyLock } from '#algorithms'
 import { PACKAGE_FOLDER } from '../../../runs/files/version.ts'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
 import '../../../runs/user-code/load/node-host.ts'
-import { loadRealLock } from '../../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../../runs/real-code/adapter/load-real-lock.ts'
 import { resolvePlan } from '../../../runs/engine/run/resolve-plan.ts'
 
 /** The folder for the modules. From there they find the packages, and git ignores them. */

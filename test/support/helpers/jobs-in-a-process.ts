@@ -2,7 +2,7 @@
 
 import type { TraceEvent } from '#sim'
 import '../../../runs/user-code/load/node-host.ts'
-import { loadRealLock } from '../../../runs/user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../../runs/real-code/adapter/load-real-lock.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
 import { run } from '../../../runs/engine/run/run-plan.ts'

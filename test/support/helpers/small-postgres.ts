@@ -12,7 +12,7 @@ import type {
   Cell,
   ClientRequest,
   FrontendMessage,
-} from '../../../sim/wire/sql/text/requests.ts'
+} from '../../../sim/services/sql/client-requests.ts'
 
 /** The SQLSTATE of an error, the rows of the last statement as `a,1 b,2`, or else its tag. */
 const short = ({ answers, summary }: Answered): string => {

@@ -15,7 +15,7 @@ import { run } from '../../../engine/run/run-plan.ts'
 import { planScenario, scenarioNamed } from '../../../plans/scenarios/index.ts'
 import { isRealCode } from '../../../user-code/load/real-code.ts'
 import '../../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../load-real-lock.ts'
 
 const load = (file: string): AnyLock => loadRealLock(file, file).lock
 const lockOf = (source: string): AnyLock => load(realModule({ 'queue.sim.mjs': source }))

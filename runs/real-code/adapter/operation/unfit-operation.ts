@@ -1,6 +1,6 @@
 /** Explains in one message why an operation does not work with one job and no fault. */
 
-import { backendAdvice, backendAt } from '../../node/other-backends.ts'
+import { backendAdvice, backendAt } from '../../../user-code/modules/other-backends.ts'
 import { jobsIn } from '../../../engine/requests/job-requests.ts'
 import type { CalmResult } from '../calm-run.ts'
 import type { RealLock } from '../real-lock.ts'

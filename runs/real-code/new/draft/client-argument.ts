@@ -3,7 +3,7 @@
 import { dirname } from 'node:path'
 import { parseFile } from '../../../files/syntax-tree.ts'
 import { importsOf } from '../../../user-code/load/imports.ts'
-import { packageNameOf } from '../../node/loader/package-file.ts'
+import { packageNameOf } from '../../../user-code/modules/package-file.ts'
 import { isPathReference } from '../../../engine/plan/reference.ts'
 import type { ExportRef } from '../source/declarations.ts'
 import { wordsIn } from '../source/signatures.ts'

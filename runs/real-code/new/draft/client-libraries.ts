@@ -3,7 +3,7 @@
 import { dirname } from 'node:path'
 import { installedManifest } from '../../../files/manifest.ts'
 import { importsOf } from '../../../user-code/load/imports.ts'
-import { installedVersion } from '../installed.ts'
+import { installedVersion } from '../../../user-code/modules/installed.ts'
 
 const LIBRARIES: readonly string[] = ['ioredis', 'redis']
 

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path'
 import { DATABASE_URL } from '../../adapter/backends/postgres/postgres-templates.ts'
-import { installedVersion } from '../installed.ts'
+import { installedVersion } from '../../../user-code/modules/installed.ts'
 import type { ExportRef } from '../source/declarations.ts'
 import { nearbyEntities } from '../source/nearby-exports.ts'
 import { indent, objectLiteral } from '../text.ts'

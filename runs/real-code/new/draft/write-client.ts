@@ -1,7 +1,7 @@
 /** Writes the argument for a parameter that takes a client: that of the application, or a new one. */
 
 import { dirname } from 'node:path'
-import { installedVersion } from '../installed.ts'
+import { installedVersion } from '../../../user-code/modules/installed.ts'
 import { lineOf } from '../source/callers.ts'
 import { isFunctionNode, valueIn, wordsIn } from '../source/signatures.ts'
 import type { Parameter } from '../source/signatures.ts'

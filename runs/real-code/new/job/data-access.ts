@@ -6,7 +6,7 @@ import { DATABASE_URL } from '../../adapter/backends/postgres/postgres-templates
 import { installedLibraries } from '../draft/client-libraries.ts'
 import type { Target } from '../draft/draft.ts'
 import type { ModuleBuilder } from '../draft/module-builder.ts'
-import { installedVersion } from '../installed.ts'
+import { installedVersion } from '../../../user-code/modules/installed.ts'
 import { bindingsOf, ownFileOf } from '../source/declarations.ts'
 import type { ExportRef } from '../source/declarations.ts'
 import { objectLiteral, stringLiteral } from '../text.ts'

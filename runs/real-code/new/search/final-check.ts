@@ -3,7 +3,7 @@
 import type { AnyLock } from '#algorithms'
 import { SimulationError } from '#sim'
 import { relativeReference } from '../../../files/module-path.ts'
-import { loadRealLock } from '../../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../adapter/load-real-lock.ts'
 import { InputError } from '../../../engine/plan/errors.ts'
 import { runTrial } from '../../../engine/run/trial.ts'
 import { checkersFor } from '../../../engine/workloads/index.ts'

@@ -2,7 +2,7 @@
 
 import { writeWhole } from '../../../files/text-file.ts'
 import { importsOf } from '../../../user-code/load/imports.ts'
-import { isPackageFile } from '../../node/loader/package-file.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 import { theRealm } from '../../adapter/backends/index.ts'
 import { exportsOf } from '../../adapter/module.ts'
 import { heartbeat, ownWork } from '../../../engine/run/heartbeat.ts'

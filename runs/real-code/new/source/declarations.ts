@@ -2,8 +2,8 @@
 
 import type { Node, Program } from '@babel/types'
 import { nameIn, parseFile } from '../../../files/syntax-tree.ts'
-import { isPackageFile } from '../../node/loader/package-file.ts'
-import { resolveImport } from '../../node/loader/resolve-import.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
+import { resolveImport } from '../../../user-code/modules/resolve-import.ts'
 import { isScript } from '../../../engine/plan/reference.ts'
 
 /** A node with its file. The source of a loaded function has none. */

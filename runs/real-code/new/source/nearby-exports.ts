@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { isPackageFile } from '../../node/loader/package-file.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 import { isScript } from '../../../engine/plan/reference.ts'
 import { bindingsOf, declarationOf, dottedName, exportedBy, ownFileOf } from './declarations.ts'
 import type { ExportRef, Located } from './declarations.ts'

@@ -5,9 +5,9 @@ import type { Node } from '@babel/types'
 import { readCode } from '../../../files/read-text.ts'
 import { nameIn, nodesIn, parseFile } from '../../../files/syntax-tree.ts'
 import { importsOf } from '../../../user-code/load/imports.ts'
-import { isPackageFile } from '../../node/loader/package-file.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 import type { ModuleBuilder } from '../draft/module-builder.ts'
-import { installedVersion } from '../installed.ts'
+import { installedVersion } from '../../../user-code/modules/installed.ts'
 
 const SKIPS = [
   {

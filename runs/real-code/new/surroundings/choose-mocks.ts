@@ -2,17 +2,17 @@
 
 import { dirname } from 'node:path'
 import { relativeReference } from '../../../files/module-path.ts'
-import type { FailedImport } from '../../node/loader/failed-imports.ts'
+import type { FailedImport } from '../../../user-code/modules/failed-imports.ts'
 import { mockKeyOf, ownImportIn } from '../../node/loader/load-advice.ts'
-import { isPackageFile } from '../../node/loader/package-file.ts'
-import { findImport } from '../../node/loader/resolve-import.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
+import { findImport } from '../../../user-code/modules/resolve-import.ts'
 import { effectsOf, narrowIndexes } from './index-files.ts'
 import type { Definition, NarrowIndex } from './index-files.ts'
 import { jobPartTest } from './job-parts.ts'
 import { lockPartTest } from './lock-parts.ts'
 import { SourceGraph } from './source-graph.ts'
 import type { Edge } from './source-graph.ts'
-import { aliasNote } from '../../node/loader/module-error.ts'
+import { aliasNote } from '../../../user-code/modules/module-error.ts'
 
 /** Why an import is a stub. */
 type StubReason = 'monitoring' | 'migrations' | 'missing' | 'failing' | 'refused'

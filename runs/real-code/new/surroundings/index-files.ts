@@ -2,7 +2,7 @@
 
 import type { Node } from '@babel/types'
 import { isOfType, nameIn, nodesIn } from '../../../files/syntax-tree.ts'
-import { takenBy, treeOf } from '../../node/loader/imports-in.ts'
+import { takenBy, treeOf } from '../../../user-code/modules/imports-in.ts'
 import type { Edge, SourceGraph } from './source-graph.ts'
 
 /** Where an export comes from. The name `*` is the whole file. */

@@ -1,8 +1,8 @@
 /** Finds functions such as `getEnv()`, which check the environment only when they are first called. */
 
-import { importsIn } from '../../node/loader/imports-in.ts'
-import { isPackageFile } from '../../node/loader/package-file.ts'
-import { findImport } from '../../node/loader/resolve-import.ts'
+import { importsIn } from '../../../user-code/modules/imports-in.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
+import { findImport } from '../../../user-code/modules/resolve-import.ts'
 import { stringLiteral } from '../text.ts'
 import { usesIn } from './variable-uses.ts'
 

@@ -2,9 +2,9 @@
 
 import { basename, dirname } from 'node:path'
 import { nameIn, nodesIn } from '../../../files/syntax-tree.ts'
-import { treeOf } from '../../node/loader/imports-in.ts'
-import { packageNameOf } from '../../node/loader/package-file.ts'
-import { backendOfPackage } from '../../node/other-backends.ts'
+import { treeOf } from '../../../user-code/modules/imports-in.ts'
+import { packageNameOf } from '../../../user-code/modules/package-file.ts'
+import { backendOfPackage } from '../../../user-code/modules/other-backends.ts'
 import type { SourceGraph } from './source-graph.ts'
 
 const OF_LOCK = /(?<![bc])lock|mutex|semaphore|leader/i

@@ -1,10 +1,10 @@
 /** The imports between the user's own files. */
 
 import { dirname } from 'node:path'
-import { importsIn } from '../../node/loader/imports-in.ts'
-import type { Import } from '../../node/loader/imports-in.ts'
-import { isPackageFile } from '../../node/loader/package-file.ts'
-import { findImport } from '../../node/loader/resolve-import.ts'
+import { importsIn } from '../../../user-code/modules/imports-in.ts'
+import type { Import } from '../../../user-code/modules/imports-in.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
+import { findImport } from '../../../user-code/modules/resolve-import.ts'
 import { ownWork } from '../../../engine/run/heartbeat.ts'
 import { workspaceSource } from './workspace-source.ts'
 

@@ -2,7 +2,7 @@
 
 import type { Node, Program } from '@babel/types'
 import { childrenOf, nameIn, nodesIn, withoutTypes } from '../../../files/syntax-tree.ts'
-import { treeOf } from '../../node/loader/imports-in.ts'
+import { treeOf } from '../../../user-code/modules/imports-in.ts'
 import { dottedName } from '../source/declarations.ts'
 
 /** One place that names a variable. */

@@ -3,9 +3,9 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { manifestOfProject } from '../../../files/manifest.ts'
-import { packageNameOf } from '../../node/loader/package-file.ts'
+import { packageNameOf } from '../../../user-code/modules/package-file.ts'
 import { projectFolder } from '../../node/loader/project-view.ts'
-import { fileAt, isPath, packageOf } from '../../node/loader/resolve-import.ts'
+import { fileAt, isPath, packageOf } from '../../../user-code/modules/resolve-import.ts'
 
 const DEPTH_MAX = 4
 const NO_PACKAGES = /^(?:\..*|node_modules|src|dist|build)$/

@@ -1,6 +1,6 @@
 /** The modules of one process that are still waiting at a top-level `await`, or for an import that is. */
 
-import type { FailedImport, FailedImports } from './failed-imports.ts'
+import type { FailedImport, FailedImports } from '../../../user-code/modules/failed-imports.ts'
 
 interface Module {
   readonly exports: unknown

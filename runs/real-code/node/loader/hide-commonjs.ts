@@ -1,6 +1,6 @@
 /** Hides the variables of CommonJS from an ES module that is compiled to it, because code tells the two apart by them. */
 
-import { isPackageFile } from './package-file.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 
 const HIDDEN = new Set(['require', 'exports', 'module', '__filename', '__dirname'])
 

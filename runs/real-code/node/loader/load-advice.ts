@@ -2,9 +2,9 @@
 
 import { dirname, resolve } from 'node:path'
 import { relativeReference } from '../../../files/module-path.ts'
-import type { FailedImport } from './failed-imports.ts'
-import { isPackageFile } from './package-file.ts'
-import { isPath } from './resolve-import.ts'
+import type { FailedImport } from '../../../user-code/modules/failed-imports.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
+import { isPath } from '../../../user-code/modules/resolve-import.ts'
 import { addressFor } from './variable-values.ts'
 
 /** Environment variables that packages read, but do not need. */

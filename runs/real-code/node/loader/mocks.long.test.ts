@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { simulate } from '../../../../test/support/helpers/program.ts'
 import { keyLock, realModule } from '../../../../test/support/helpers/real-module.ts'
-import { loadRealLock } from '../../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../adapter/load-real-lock.ts'
 import { inspectModule } from '../../adapter/module.ts'
 
 type Files = Readonly<Record<string, string>>

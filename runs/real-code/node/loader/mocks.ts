@@ -5,9 +5,9 @@ import { dirname } from 'node:path'
 import { isNativeError } from 'node:util/types'
 import { SettingsError } from './early-settings.ts'
 import type { Mock } from './early-settings.ts'
-import type { FailedImports } from './failed-imports.ts'
-import { isPackageFile, packageNameOf } from './package-file.ts'
-import { findImport, isPath, pathsMeant } from './resolve-import.ts'
+import type { FailedImports } from '../../../user-code/modules/failed-imports.ts'
+import { isPackageFile, packageNameOf } from '../../../user-code/modules/package-file.ts'
+import { findImport, isPath, pathsMeant } from '../../../user-code/modules/resolve-import.ts'
 
 const withoutEnding = (path: string): string =>
   path.replace(/(?:[\\/]index)?(?:\.[cm]?[jt]sx?)?$/, '')

@@ -5,9 +5,9 @@ import { readCode } from '../../../files/read-text.ts'
 import type { ClientLibraries } from '../patches/library-patch.ts'
 import type { Compiled } from './compile.ts'
 import { withOwnRegistry } from './metadata-registry.ts'
-import { packageFolderOf, packageWith } from './package-file.ts'
-import { withPrismaEngine } from './prisma-runtime.ts'
-import { packageOf, resolveImport } from './resolve-import.ts'
+import { packageFolderOf, packageWith } from '../../../user-code/modules/package-file.ts'
+import { withPrismaEngine } from '../../../user-code/modules/prisma-runtime.ts'
+import { packageOf, resolveImport } from '../../../user-code/modules/resolve-import.ts'
 
 /** The files that specifiers lead to; undefined for one that was not found. */
 type Targets = Map<string, ModuleFile | undefined>

@@ -2,7 +2,7 @@
 
 import { escaped } from '../../../engine/plan/regexp.ts'
 import type { ModuleFile } from './module-files.ts'
-import { packageWith } from './package-file.ts'
+import { packageWith } from '../../../user-code/modules/package-file.ts'
 
 /** A package is large from this size on, with its small dependencies. Only the files that the program loads count. */
 const LARGE_BYTES = 100_000

@@ -5,7 +5,7 @@ import hostPaths, { dirname, join, posix } from 'node:path'
 import type { PlatformPath } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isNativeError } from 'node:util/types'
-import { packageOf } from './resolve-import.ts'
+import { packageOf } from '../../../user-code/modules/resolve-import.ts'
 import { escaped } from '../../../engine/plan/regexp.ts'
 
 /** The folder of each project, as simulated processes see it. */

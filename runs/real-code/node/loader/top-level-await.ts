@@ -1,7 +1,7 @@
 /** Finds `await` outside of functions, which a simulated process can run only in the user's own ES modules. */
 
 import type { Refusal } from '../outside.ts'
-import { isPackageFile } from './package-file.ts'
+import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 
 /** The beginning of the message for it. */
 export const TOP_LEVEL_AWAIT = 'top-level `await` is not supported here'

@@ -3,8 +3,8 @@
 import { createRequire, SourceMap } from 'node:module'
 import type { SourceMapPayload } from 'node:module'
 import { withoutTraps } from '../../../user-code/traps/traps.ts'
-import { configsFor } from './project-config.ts'
-import type { Settings } from './project-config.ts'
+import { configsFor } from '../../../user-code/modules/project-config.ts'
+import type { Settings } from '../../../user-code/modules/project-config.ts'
 
 /** The functions of the compiler that are used here. */
 interface TypeScript {

@@ -2,7 +2,7 @@
 
 import type { Caller } from '#sim'
 import { manifestOfProject } from '../../../files/manifest.ts'
-import { packageFolderOf, packageWith } from '../loader/package-file.ts'
+import { packageFolderOf, packageWith } from '../../../user-code/modules/package-file.ts'
 import type { AsJob } from '../outside.ts'
 import type { Frame } from '../realm.ts'
 import type { DescribeWait } from '../jobs.ts'

@@ -1,18 +1,11 @@
 /** Converts the commands of clients to requests of the model, and the answers of the model to the protocol. */
 
-import { formNamed, requestIn } from '../../../services/redis/forms.ts'
-import { knownName, mistakeIn, wrongNumber } from '../../../services/redis/known-commands.ts'
+import { formNamed, requestIn } from '../forms/forms.ts'
+import { knownName, mistakeIn, wrongNumber } from '../forms/known-commands.ts'
 import type { RedisRequest } from '../../../services/redis/requests.ts'
-import { timeoutIn, xreadIn } from '../../../services/redis/streams/stream-words.ts'
+import { timeoutIn, xreadIn } from '../forms/stream-words.ts'
 import type { WordsRequest } from '../word-commands/index.ts'
-import {
-  countIn,
-  end,
-  isWholeWord,
-  notModelled,
-  refuse,
-  whole,
-} from '../../../services/redis/words.ts'
+import { countIn, end, isWholeWord, notModelled, refuse, whole } from '../forms/words.ts'
 import type { Words } from './reader.ts'
 import {
   byKey,

@@ -1,12 +1,12 @@
 /** Commands about the connection that sends them: HELLO, CLIENT, SELECT and the like. */
 
 import { maxMemoryOf } from '../../../services/redis/eviction.ts'
-import { database } from '../../../services/redis/forms.ts'
+import { database } from '../forms/forms.ts'
 import { isAppendOnly } from '../../../services/redis/persistence.ts'
 import type { SessionRequest } from '../../../services/redis/requests.ts'
 import type { SessionView } from '../../../services/redis/sessions.ts'
 import type { RedisOptions, Session } from '../../../services/redis/state.ts'
-import { notModelled, refuse } from '../../../services/redis/words.ts'
+import { notModelled, refuse } from '../forms/words.ts'
 import type { Asked } from './commands.ts'
 import type { Words } from './reader.ts'
 import { bulk, fields, plain, status, verbatim } from './resp.ts'

@@ -1,14 +1,14 @@
 /** The rarer commands on lists and sets (t_list.c, t_set.c). */
 
-import { wrongNumber } from '../../../services/redis/known-commands.ts'
+import { wrongNumber } from '../forms/known-commands.ts'
 import { llen, pop, push } from '../../../services/redis/lists.ts'
 import type { End } from '../../../services/redis/requests.ts'
 import { call } from '../../../services/redis/script.ts'
 import { sadd, sismember, smembers, srem } from '../../../services/redis/sets.ts'
 import type { RedisState } from '../../../services/redis/state.ts'
 import { delOne } from '../../../services/redis/strings.ts'
-import { countIn, notModelled, refuse, refuseSyntax, whole } from '../../../services/redis/words.ts'
-import type { Words } from '../../../services/redis/words.ts'
+import { countIn, notModelled, refuse, refuseSyntax, whole } from '../forms/words.ts'
+import type { Words } from '../forms/words.ts'
 import { changing, growing, reading } from './word-command.ts'
 
 const popSeveral = (end: End) =>

@@ -1,8 +1,8 @@
 /** Parses the commands on hash fields with a time to live: `FIELDS count field …`, and the options before or after it. */
 
 import { instantOf } from '../../../services/redis/key-commands.ts'
-import { refuse, refuseTime, whole, wholeFrom } from '../../../services/redis/words.ts'
-import type { Words } from '../../../services/redis/words.ts'
+import { refuse, refuseTime, whole, wholeFrom } from '../forms/words.ts'
+import type { Words } from '../forms/words.ts'
 import type { Execution } from './word-command.ts'
 
 const DATE_MAX_MS = 2 ** 46 - 1

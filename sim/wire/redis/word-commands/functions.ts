@@ -2,16 +2,11 @@
 
 import { matcherOf } from '../../../services/redis/glob.ts'
 import { writeLibraries } from '../../../services/redis/keys.ts'
-import {
-  functionIn,
-  librariesOf,
-  libraryName,
-  loadLibrary,
-} from '../../../services/redis/libraries.ts'
-import type { Library } from '../../../services/redis/libraries.ts'
+import { functionIn, librariesOf, libraryName, loadLibrary } from '../scripting/libraries.ts'
+import type { Library } from '../scripting/libraries.ts'
 import { OK, StatusReply, TypedValue } from '../../../services/redis/refusals.ts'
 import type { RedisState } from '../../../services/redis/state.ts'
-import { refuse } from '../../../services/redis/words.ts'
+import { refuse } from '../forms/words.ts'
 import { changing, growing, reading } from './word-command.ts'
 
 const keep = (state: RedisState, libraries: readonly Library[]): void => {

@@ -13,7 +13,7 @@ import {
 import { permits } from '../../../services/redis/key-commands.ts'
 import type { ExpireCondition } from '../../../services/redis/requests.ts'
 import { call } from '../../../services/redis/script.ts'
-import { pairs, refuse, scan } from '../../../services/redis/words.ts'
+import { pairs, refuse, scan } from '../forms/words.ts'
 import {
   argumentsIn,
   fieldsIn,

@@ -1,8 +1,8 @@
 /** The rarer commands and options of sorted sets (t_zset.c). */
 
-import { zaddWords } from '../../../services/redis/collection-words.ts'
+import { zaddWords } from '../forms/collection-words.ts'
 import { matcherOf } from '../../../services/redis/glob.ts'
-import { wrongNumber } from '../../../services/redis/known-commands.ts'
+import { wrongNumber } from '../forms/known-commands.ts'
 import { NAN_SCORE } from '../../../services/redis/refusals.ts'
 import { call, ScriptError } from '../../../services/redis/script.ts'
 import { smembers } from '../../../services/redis/sets.ts'
@@ -19,8 +19,8 @@ import {
 } from '../../../services/redis/sorted-sets.ts'
 import type { RedisState } from '../../../services/redis/state.ts'
 import { delOne } from '../../../services/redis/strings.ts'
-import { refuse, refuseSyntax, scan, score, whole } from '../../../services/redis/words.ts'
-import type { Words } from '../../../services/redis/words.ts'
+import { refuse, refuseSyntax, scan, score, whole } from '../forms/words.ts'
+import type { Words } from '../forms/words.ts'
 import { difference, intersection, union } from './collections.ts'
 import type { SetOperation } from './collections.ts'
 import { changing, growing, reading } from './word-command.ts'

@@ -14,7 +14,7 @@ import {
   setOptions,
   whole,
   wholeFrom,
-} from '../../../services/redis/words.ts'
+} from '../forms/words.ts'
 import { longDoubleIn, sumText } from './long-double.ts'
 import { growing, reading } from './word-command.ts'
 import type { Execution } from './word-command.ts'

@@ -3,7 +3,7 @@
 import type { Origin } from '../../../kernel/trace.ts'
 import type { KeyEvent } from '../../../services/redis/notifications.ts'
 import type { RedisState } from '../../../services/redis/state.ts'
-import type { Words } from '../../../services/redis/words.ts'
+import type { Words } from '../forms/words.ts'
 
 /** One execution of a command. */
 export interface Execution {

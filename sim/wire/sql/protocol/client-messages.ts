@@ -1,8 +1,8 @@
 /** Reads the messages of a client of PostgreSQL (manual, protocol-message-formats). Bytes are one character each. */
 
 import { fromBytes } from '../../../services/utf8.ts'
-import { isBinary } from '../text/requests.ts'
-import type { FrontendMessage } from '../text/requests.ts'
+import { isBinary } from '../../../services/sql/client-requests.ts'
+import type { FrontendMessage } from '../../../services/sql/client-requests.ts'
 import { hexOf } from '../text/values/bytes.ts'
 
 /** The content of a message, which is read from left to right. */

@@ -1,8 +1,8 @@
 /** Writes the messages of PostgreSQL to its client (manual, protocol-message-formats). Bytes are one character each. */
 
 import { toBytes } from '../../../services/utf8.ts'
-import { isBinary, SERVER_VERSION } from '../text/requests.ts'
-import type { Answer, Cell } from '../text/requests.ts'
+import { isBinary, SERVER_VERSION } from '../../../services/sql/client-requests.ts'
+import type { Answer, Cell } from '../../../services/sql/client-requests.ts'
 import { bytesInHex } from '../text/values/bytes.ts'
 
 const int16 = (value: number): string => String.fromCharCode((value >> 8) & 0xff, value & 0xff)

@@ -3,8 +3,13 @@
 import type { Line, Wire } from '../../../services/machine.ts'
 import { ERRORS } from '../../../services/sql/statements.ts'
 import { SqlError, unmodelledText } from '../text/errors.ts'
-import { PUSHES } from '../text/requests.ts'
-import type { Answer, Answered, ClientRequest, FrontendMessage } from '../text/requests.ts'
+import { PUSHES } from '../../../services/sql/client-requests.ts'
+import type {
+  Answer,
+  Answered,
+  ClientRequest,
+  FrontendMessage,
+} from '../../../services/sql/client-requests.ts'
 import { Content, parametersIn, saidIn } from './client-messages.ts'
 import { bytesOfAnswer } from './server-messages.ts'
 

@@ -2,7 +2,7 @@
 
 import { SimulationError } from '../../../kernel/index.ts'
 import type { Ending } from '../../../services/sql/waits.ts'
-import type { Answer, Severity } from './requests.ts'
+import type { Answer, Severity } from '../../../services/sql/client-requests.ts'
 
 /** The fields of an error besides its code and text (manual, protocol-error-fields). */
 export interface ErrorDetails {

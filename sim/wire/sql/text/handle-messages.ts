@@ -14,7 +14,12 @@ import { rememberZone, restoreZone } from './pooled-zones.ts'
 import { bind, described, execute, prepare, typesFor } from './portals.ts'
 import type { Portal, Prepared } from './portals.ts'
 import { emptyNotes, replyFieldsOf } from './request-notes.ts'
-import type { Answer, Answered, Query, FrontendMessage } from './requests.ts'
+import type {
+  Answer,
+  Answered,
+  Query,
+  FrontendMessage,
+} from '../../../services/sql/client-requests.ts'
 import { settingOf, timeoutMsOf } from './settings.ts'
 import { UnusableTable } from './storage/gaps.ts'
 import { parse } from './syntax/parse.ts'

@@ -7,7 +7,7 @@ import { stalled } from '../../../services/sql/waits.ts'
 import type { Execution } from '../../../services/sql/waits.ts'
 import type { Running } from './backend.ts'
 import { raiseFor } from './errors.ts'
-import type { Answered, IntendedDifference } from './requests.ts'
+import type { Answered, IntendedDifference } from '../../../services/sql/client-requests.ts'
 
 export interface RequestNotes {
   readonly stallPoints: Record<StallPoint, number>

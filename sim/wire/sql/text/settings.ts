@@ -5,7 +5,7 @@ import type { Session } from '../../../services/sql/memory.ts'
 import { isolationOf, timeoutsOf } from '../../../services/sql/options.ts'
 import type { Running, Variables } from './backend.ts'
 import { raise, unmodelled } from './errors.ts'
-import { SERVER_VERSION } from './requests.ts'
+import { SERVER_VERSION } from '../../../services/sql/client-requests.ts'
 import {
   amountIn,
   duration,

@@ -6,7 +6,7 @@ import { backendOf, cancel } from './backend.ts'
 import type { Variables } from './backend.ts'
 import { answered } from './handle-messages.ts'
 import { SqlError } from './errors.ts'
-import type { Answered, SessionRequest } from './requests.ts'
+import type { Answered, SessionRequest } from '../../../services/sql/client-requests.ts'
 import { setInitial } from './settings.ts'
 import { zoneSettingIn } from './values/time-input.ts'
 

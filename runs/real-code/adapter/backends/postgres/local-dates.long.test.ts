@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { realModule } from '../../../../../test/support/helpers/real-module.ts'
 import '../../../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../load-real-lock.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../../engine/plan/plan.ts'
 import { run } from '../../../../engine/run/run-plan.ts'
 

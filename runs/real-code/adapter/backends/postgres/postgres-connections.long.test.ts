@@ -6,7 +6,7 @@ import { parsePlan, PLAN_FORMAT } from '../../../../engine/plan/plan.ts'
 import type { PlanInput } from '../../../../engine/plan/plan.ts'
 import { run } from '../../../../engine/run/run-plan.ts'
 import '../../../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../load-real-lock.ts'
 
 interface Code {
   /** The options of the client that takes the lock. */

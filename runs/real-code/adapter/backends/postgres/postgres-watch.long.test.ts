@@ -10,7 +10,7 @@ import { parsePlan } from '../../../../engine/plan/plan.ts'
 import type { PlanInput } from '../../../../engine/plan/plan.ts'
 import { run } from '../../../../engine/run/run-plan.ts'
 import '../../../../user-code/load/node-host.ts'
-import { loadRealLock } from '../../../../user-code/load/load-real-lock.ts'
+import { loadRealLock } from '../../load-real-lock.ts'
 
 interface Code {
   /** The columns of the table `locks`, which may be followed by further statements. */

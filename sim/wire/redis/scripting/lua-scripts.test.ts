@@ -2,13 +2,13 @@
 
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { requests } from '../../../test/fidelity/conformance/redis/requests.ts'
-import { LUA } from '../../../test/fidelity/conformance/redis/scripts.ts'
-import { ALL_KEYS } from '../../../test/fidelity/conformance/redis/steps.ts'
-import { connectionOf, redisOnATable } from '../../../test/support/helpers/redis-on-a-table.ts'
-import { commands } from './commands.ts'
-import { formOf } from './forms.ts'
-import type { RedisRequest } from './requests.ts'
+import { requests } from '../../../../test/fidelity/conformance/redis/requests.ts'
+import { LUA } from '../../../../test/fidelity/conformance/redis/scripts.ts'
+import { ALL_KEYS } from '../../../../test/fidelity/conformance/redis/steps.ts'
+import { connectionOf, redisOnATable } from '../../../../test/support/helpers/redis-on-a-table.ts'
+import { commands } from '../../../services/redis/commands.ts'
+import { formOf } from '../forms/forms.ts'
+import type { RedisRequest } from '../../../services/redis/requests.ts'
 
 const text = (source: string, ...keys: readonly string[]): RedisRequest => ({
   op: 'eval',

@@ -1,17 +1,17 @@
 /** SCRIPT: the Lua scripts that a server knows. */
 
-import { ok, refused } from '../../kernel/reply.ts'
-import type { Reply } from '../../kernel/reply.ts'
-import { toBytes } from '../utf8.ts'
-import { compile } from '../../wire/redis/lua/compile.ts'
-import { shown } from '../../wire/redis/lua/numbers.ts'
-import { sha1 } from '../../wire/redis/lua/sha1.ts'
-import { LuaError } from '../../wire/redis/lua/values.ts'
-import type { LuaFunction } from '../../wire/redis/lua/values.ts'
-import { OK } from './refusals.ts'
-import { replyOf } from './script.ts'
+import { ok, refused } from '../../../kernel/reply.ts'
+import type { Reply } from '../../../kernel/reply.ts'
+import { toBytes } from '../../../services/utf8.ts'
+import { compile } from '../lua/compile.ts'
+import { shown } from '../lua/numbers.ts'
+import { sha1 } from '../lua/sha1.ts'
+import { LuaError } from '../lua/values.ts'
+import type { LuaFunction } from '../lua/values.ts'
+import { OK } from '../../../services/redis/refusals.ts'
+import { replyOf } from '../../../services/redis/script.ts'
 import { flagsIn, withoutShebang } from './shebang.ts'
-import type { RedisState } from './state.ts'
+import type { RedisState } from '../../../services/redis/state.ts'
 
 /** A compiled script. It has no state, so all servers and runs can share it. */
 interface LuaScript {

@@ -3,7 +3,7 @@
 import { algorithms } from '#algorithms'
 import type { ServiceName } from '#sim'
 import { commandLine } from '../../engine/plan/repeat.ts'
-import type { HttpRequest } from './outside.ts'
+import type { HttpRequest } from '../../real-code/node/outside.ts'
 
 /** A backend that real code cannot use yet. */
 export interface OtherBackend {

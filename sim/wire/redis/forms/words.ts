@@ -1,11 +1,11 @@
 /** Parses the arguments of a command that a script calls: numbers, pairs and options. */
 
-import { SimulationError } from '../../kernel/errors.ts'
-import { refused } from '../../kernel/reply.ts'
-import type { CommandRequest } from './commands.ts'
-import { fits64Bits } from './integers.ts'
+import { SimulationError } from '../../../kernel/errors.ts'
+import { refused } from '../../../kernel/reply.ts'
+import type { CommandRequest } from '../../../services/redis/commands.ts'
+import { fits64Bits } from '../../../services/redis/integers.ts'
 import { wrongNumber } from './known-commands.ts'
-import { NOT_AN_INTEGER, SYNTAX_ERROR } from './refusals.ts'
+import { NOT_AN_INTEGER, SYNTAX_ERROR } from '../../../services/redis/refusals.ts'
 import type {
   Comparison,
   End,
@@ -17,8 +17,8 @@ import type {
   SetOptions,
   SetRequest,
   ZpopRequest,
-} from './requests.ts'
-import { ScriptError } from './script.ts'
+} from '../../../services/redis/requests.ts'
+import { ScriptError } from '../../../services/redis/script.ts'
 
 export type Words = readonly string[]
 

@@ -2,17 +2,22 @@
 
 import { stripVTControlCharacters } from 'node:util'
 import { SimulationError } from '#sim'
-import { isOwnCode } from '../../../files/version.ts'
-import { InputError } from '../../../engine/plan/errors.ts'
-import type { Loading } from '../builtins/loading.ts'
-import { SettingsError } from './early-settings.ts'
+import { isOwnCode } from '../../files/version.ts'
+import { InputError } from '../../engine/plan/errors.ts'
+import type { Loading } from '../../real-code/node/builtins/loading.ts'
+import { SettingsError } from '../../real-code/node/loader/early-settings.ts'
 import type { FailedImport } from './failed-imports.ts'
 import { importsIn } from './imports-in.ts'
-import { envAdvice, mockAdvice, ownImportIn, packageRefusals } from './load-advice.ts'
+import {
+  envAdvice,
+  mockAdvice,
+  ownImportIn,
+  packageRefusals,
+} from '../../real-code/node/loader/load-advice.ts'
 import { isPackageFile, packageNameOf } from './package-file.ts'
 import { findImport, isPath } from './resolve-import.ts'
 import { configsFor } from './project-config.ts'
-import { relativeReference } from '../../../files/module-path.ts'
+import { relativeReference } from '../../files/module-path.ts'
 
 /** Why a module did not load in a simulated process, and what it did before. */
 export interface LoadFailure extends Loading {

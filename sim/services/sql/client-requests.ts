@@ -1,8 +1,8 @@
 /** What a client of PostgreSQL asks, and what the server answers (manual, protocol-message-formats), as plain data. */
 
-import type { LockWait } from '../../../kernel/trace.ts'
-import type { StallPoint } from '../../../services/service.ts'
-import type { ErrorDetails } from './errors.ts'
+import type { LockWait } from '../../kernel/trace.ts'
+import type { StallPoint } from '../service.ts'
+import type { ErrorDetails } from '../../wire/sql/text/errors.ts'
 
 /** A value as text. One in binary format is written like a `bytea`: `\x00ff`. */
 export type Cell = string | null

@@ -1,7 +1,7 @@
 /** Lists what a source file imports when it runs. */
 
 import type { Node, Program } from '@babel/types'
-import { childrenOf, isOfType, nameIn, nodesIn, parseFile } from '../../../files/syntax-tree.ts'
+import { childrenOf, isOfType, nameIn, nodesIn, parseFile } from '../../files/syntax-tree.ts'
 import { withOriginalRuntime } from './prisma-runtime.ts'
 
 /** One import, re-export or call of `require`. */

@@ -1,19 +1,19 @@
 /** Parses the arguments of commands on streams. Mistakes are found in the same order as in t_stream.c. */
 
-import { NEGATIVE_TIMEOUT } from '../refusals.ts'
-import { ScriptError } from '../script.ts'
-import { isWholeWord, notModelled, refuse, refuseSyntax, whole } from '../words.ts'
-import type { Words, Writable } from '../words.ts'
-import { idIn, INVALID_ID } from './stream-ids.ts'
-import type { StreamTrim } from './stream-nodes.ts'
+import { NEGATIVE_TIMEOUT } from '../../../services/redis/refusals.ts'
+import { ScriptError } from '../../../services/redis/script.ts'
+import { isWholeWord, notModelled, refuse, refuseSyntax, whole } from './words.ts'
+import type { Words, Writable } from './words.ts'
+import { idIn, INVALID_ID } from '../../../services/redis/streams/stream-ids.ts'
+import type { StreamTrim } from '../../../services/redis/streams/stream-nodes.ts'
 import type {
   BlockingXreadRequest,
   XaddRequest,
   XrangeRequest,
   XreadRequest,
   XtrimRequest,
-} from './stream-requests.ts'
-import { endOfRange, lowestIdFor } from './streams.ts'
+} from '../../../services/redis/streams/stream-requests.ts'
+import { endOfRange, lowestIdFor } from '../../../services/redis/streams/streams.ts'
 
 const notNegative = (option: string, word: string): number =>
   whole(word) < 0 ? refuse(`ERR The ${option} argument must be >= 0.`) : whole(word)

@@ -4,11 +4,11 @@ import { realpathSync, statSync } from 'node:fs'
 import { createRequire, isBuiltin } from 'node:module'
 import { basename, dirname, extname, join, resolve as resolvePath } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { createJiti } from '../../../files/jiti.ts'
-import { hasMark, manifestOfProject, readManifest } from '../../../files/manifest.ts'
+import { createJiti } from '../../files/jiti.ts'
+import { hasMark, manifestOfProject, readManifest } from '../../files/manifest.ts'
 import { isPackageFile } from './package-file.ts'
 import { configsFor } from './project-config.ts'
-import { escaped } from '../../../engine/plan/regexp.ts'
+import { escaped } from '../../engine/plan/regexp.ts'
 
 const EXTENSIONS = ['.ts', '.tsx', '.mts', '.cts', '.js', '.jsx', '.mjs', '.cjs', '.json']
 /** Source files that an extension can mean if nothing is compiled yet. */

@@ -9,11 +9,11 @@ import {
   backendAdvice,
   backendOfCall,
   backendOfPackage,
-} from '../../real-code/node/other-backends.ts'
-import { packageWith } from '../../real-code/node/loader/package-file.ts'
+} from '../../user-code/modules/other-backends.ts'
+import { packageWith } from '../../user-code/modules/package-file.ts'
 import { backends, theRealm } from '../../real-code/adapter/backends/index.ts'
-import { importsOf } from './imports.ts'
-import { StartError } from './start-error.ts'
+import { importsOf } from '../../user-code/load/imports.ts'
+import { StartError } from '../../user-code/load/start-error.ts'
 
 const isSimulated = (name: string): boolean =>
   Object.values(backends).some(({ packages }) => packages.test(name))

@@ -1,33 +1,35 @@
 /** EVAL, EVALSHA and FCALL: Lua scripts and functions that run on the commands of the model. */
 
-import { SimulationError } from '../../kernel/errors.ts'
-import { ok, refused } from '../../kernel/reply.ts'
-import type { Reply } from '../../kernel/reply.ts'
-import { isWrite, needsMemory } from './command-flags.ts'
+import { SimulationError } from '../../../kernel/errors.ts'
+import { ok, refused } from '../../../kernel/reply.ts'
+import type { Reply } from '../../../kernel/reply.ts'
+import { isWrite, needsMemory } from '../../../services/redis/command-flags.ts'
 import { functionIn, librariesOf } from './libraries.ts'
-import { injected } from './injected-errors.ts'
-import { fromBytes, toBytes } from '../utf8.ts'
-import { numberText, shown } from '../../wire/redis/lua/numbers.ts'
-import { GLOBALS, labelled } from '../../wire/redis/lua/redis-library.ts'
+import { injected } from '../../../services/redis/injected-errors.ts'
+import { fromBytes, toBytes } from '../../../services/utf8.ts'
+import { numberText, shown } from '../lua/numbers.ts'
+import { GLOBALS, labelled } from '../lua/redis-library.ts'
+import { CHUNK, FUNCTION_CHUNK, GlobalNames, LuaError, LuaTable, Run } from '../lua/values.ts'
+import type { LuaValue, RedisAccess } from '../lua/values.ts'
 import {
-  CHUNK,
-  FUNCTION_CHUNK,
-  GlobalNames,
-  LuaError,
-  LuaTable,
-  Run,
-} from '../../wire/redis/lua/values.ts'
-import type { LuaValue, RedisAccess } from '../../wire/redis/lua/values.ts'
-import { NO_SCRIPT, READ_ONLY_SCRIPT, StatusReply, TypedValue } from './refusals.ts'
-import type { ImmediateRequest, ProgramRequest, RedisRequest } from './requests.ts'
+  NO_SCRIPT,
+  READ_ONLY_SCRIPT,
+  StatusReply,
+  TypedValue,
+} from '../../../services/redis/refusals.ts'
+import type {
+  ImmediateRequest,
+  ProgramRequest,
+  RedisRequest,
+} from '../../../services/redis/requests.ts'
 import { loadScript } from './script-cache.ts'
 import type { Program } from './script-cache.ts'
-import { beforeWrite, replyOf, ScriptError } from './script.ts'
+import { beforeWrite, replyOf, ScriptError } from '../../../services/redis/script.ts'
 import { flagsIn } from './shebang.ts'
-import type { RedisState } from './state.ts'
-import { formOf, requestIn } from './forms.ts'
-import type { Form } from './forms.ts'
-import { notModelled } from './words.ts'
+import type { RedisState } from '../../../services/redis/state.ts'
+import { formOf, requestIn } from '../forms/forms.ts'
+import type { Form } from '../forms/forms.ts'
+import { notModelled } from '../forms/words.ts'
 
 /** Converts an answer of the model for a script (script_lua.c, redisProtocolToLuaType). */
 const toLua = (value: unknown, form: Form): LuaValue => {

@@ -2,19 +2,19 @@
 
 // Aliases and older forms are converted to the equivalent command of the model.
 
-import { refused } from '../../kernel/reply.ts'
+import { refused } from '../../../kernel/reply.ts'
 import { linsertIn, lposIn, rangeOf, scanOf, zaddIn } from './collection-words.ts'
-import { commands } from './commands.ts'
-import type { CommandRequest } from './commands.ts'
+import { commands } from '../../../services/redis/commands.ts'
+import type { CommandRequest } from '../../../services/redis/commands.ts'
 import { argumentCounts, knownName } from './known-commands.ts'
-import { SYNTAX_ERROR } from './refusals.ts'
-import type { ImmediateRequest } from './requests.ts'
-import { ScriptError } from './script.ts'
-import { xaddIn, xrangeIn, xreadInScript, xrevrangeIn, xtrimIn } from './streams/stream-words.ts'
-import { requestOf, syntaxOf } from './syntax.ts'
-import type { CommandSyntax } from './syntax.ts'
-import { wordCommands } from '../../wire/redis/word-commands/index.ts'
-import type { WordsRequest } from '../../wire/redis/word-commands/index.ts'
+import { SYNTAX_ERROR } from '../../../services/redis/refusals.ts'
+import type { ImmediateRequest } from '../../../services/redis/requests.ts'
+import { ScriptError } from '../../../services/redis/script.ts'
+import { xaddIn, xrangeIn, xreadInScript, xrevrangeIn, xtrimIn } from './stream-words.ts'
+import { requestOf, syntaxOf } from '../../../services/redis/syntax.ts'
+import type { CommandSyntax } from '../../../services/redis/syntax.ts'
+import { wordCommands } from '../word-commands/index.ts'
+import type { WordsRequest } from '../word-commands/index.ts'
 import {
   copy,
   delex,

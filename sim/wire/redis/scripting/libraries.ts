@@ -1,22 +1,15 @@
 /** Libraries of Lua functions. Unlike scripts they are data, which reach the disk and the replicas (function_lua.c). */
 
-import { fromBytes } from '../utf8.ts'
-import { shown, toText } from '../../wire/redis/lua/numbers.ts'
-import { globalsWhileLoading } from '../../wire/redis/lua/redis-library.ts'
-import {
-  CHUNK,
-  FUNCTION_CHUNK,
-  LuaError,
-  LuaTable,
-  NOTHING,
-  Run,
-} from '../../wire/redis/lua/values.ts'
-import type { LuaFunction, LuaValue } from '../../wire/redis/lua/values.ts'
+import { fromBytes } from '../../../services/utf8.ts'
+import { shown, toText } from '../lua/numbers.ts'
+import { globalsWhileLoading } from '../lua/redis-library.ts'
+import { CHUNK, FUNCTION_CHUNK, LuaError, LuaTable, NOTHING, Run } from '../lua/values.ts'
+import type { LuaFunction, LuaValue } from '../lua/values.ts'
 import { compileOnce } from './script-cache.ts'
 import { SCRIPT_FLAGS, shebangOf } from './shebang.ts'
-import type { RedisState } from './state.ts'
-import { refuse } from './words.ts'
-import type { Words } from './words.ts'
+import type { RedisState } from '../../../services/redis/state.ts'
+import { refuse } from '../forms/words.ts'
+import type { Words } from '../forms/words.ts'
 
 interface LibraryFunction {
   readonly name: string

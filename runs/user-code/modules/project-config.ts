@@ -3,7 +3,7 @@
 import { dirname, join, relative, resolve } from 'node:path'
 import { createFilesMatcher, createPathsMatcher, findTsconfig, parseTsconfig } from 'get-tsconfig'
 import type { TsConfigJsonResolved } from 'get-tsconfig'
-import { readCode } from '../../../files/read-text.ts'
+import { readCode } from '../../files/read-text.ts'
 
 /** Compiler options of a project. */
 export type Settings = NonNullable<TsConfigJsonResolved['compilerOptions']>

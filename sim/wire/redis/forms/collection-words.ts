@@ -1,7 +1,11 @@
 /** Parses the options of commands that search in lists, hashes, sets and sorted sets. */
 
-import type { CommandRequest } from './commands.ts'
-import type { ImmediateRequest, LposRequest, RangeOptions } from './requests.ts'
+import type { CommandRequest } from '../../../services/redis/commands.ts'
+import type {
+  ImmediateRequest,
+  LposRequest,
+  RangeOptions,
+} from '../../../services/redis/requests.ts'
 import { pairs, refuse, refuseSyntax, scan, score, whole, wholeFrom } from './words.ts'
 import type { Words, Writable } from './words.ts'
 
