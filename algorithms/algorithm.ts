@@ -1,15 +1,13 @@
 /** The interface of a lock: how a client acquires and releases it, which services it needs, and what it claims. */
 
-import type { FactOf, Machine, Observer, Origin, Process } from '#sim'
+import type { Machine, Origin, Process } from '#sim'
 import type { AlgorithmBase, ClientsOf, Needs, Views } from './base.ts'
 import type { ParameterDefinitions, ParameterValues } from './parameters.ts'
 import type { AnyProtocol } from './protocol.ts'
-import type { PlannedJob, TransactionStore, WorkControl } from './work.ts'
-import type { Semaphore } from './semaphore.ts'
+import type { EarlierMembers, RealCode } from './real-code.ts'
+import type { PlannedJob } from './work.ts'
 
 export type * from './base.ts'
-export type * from './semaphore.ts'
-export type * from './work.ts'
 
 /** What `acquire` returns when the client gets the lock. A lock may add its own fields, for `release`. */
 export interface Grant {
@@ -124,97 +122,6 @@ export interface Doorway<Needed extends Needs, Definitions extends ParameterDefi
   ): readonly Origin[]
 }
 
-/** What the `work` of real code did in a run of one client without faults. */
-export interface ObservedWork {
-  /** How long it took; Infinity if it was still busy at the end. */
-  readonly ms: number
-  /** Its requests that the store applied, in order. */
-  readonly requests: readonly {
-    readonly writes: boolean
-    /** Its position among the reads, or among the writes, of the run, from 1. */
-    readonly nth: number
-    /** The time from the grant to its arrival. */
-    readonly afterMs: number
-  }[]
-  /** Whether the client sent no request at all meanwhile. */
-  readonly isSilent: boolean
-  /** Whether it changed keys in Redis besides the lock. */
-  readonly changesRedis: boolean
-  /** Whether it changed rows in PostgreSQL besides the lock. */
-  readonly changesDatabase?: boolean
-}
-
-/** What a job queue did in a run in which the worker that had the job crashed. */
-export interface JobQueue {
-  /** The time until another worker got the job; Infinity if none did. Scenarios scale their times by it. */
-  readonly takeoverMs: number
-  /** The time until a worker that runs alone gets its first job. */
-  readonly firstJobMs?: number
-}
-
-/** @internal What the processes of real code did in a run, beyond its trace hash. */
-export interface ProcessActivity {
-  /** A digest of all bytes that they sent. */
-  readonly sent: string
-  /** The pairs of consecutive steps that its jobs took, such as `BEGIN, error`. */
-  readonly steps: ReadonlySet<string>
-  /** Whether a process acted for another one, or evaluated a kept file. */
-  readonly isSuspect: boolean
-}
-
-/** @internal The packages of real code that take long to evaluate. */
-export interface LargePackages {
-  readonly names: readonly string[]
-  /** Makes a run in which all processes have the kept copies, or in which each has fresh ones. */
-  readonly watch: (copies: 'kept' | 'fresh', run: () => void) => ProcessActivity
-}
-
-/** What the backend and the client libraries of real code add to the answer on it. */
-export interface RealCodeNotes {
-  /** The repair if a deciding request gets this reply. */
-  readonly replyHints?: readonly (readonly [reply: RegExp, hint: string])[]
-  /** Where its lock is kept, such as `lock:jobs on Redis`. */
-  readonly place?: string
-  /** Whether its servers are often behind a pooler. */
-  readonly mayHavePooler?: boolean
-  /** What was wrong already with one client, and the rule that it breaks. */
-  readonly flaw?: { readonly rule: string; readonly hint: string } | undefined
-  /** Whether it can tell its holder that the lock is lost. */
-  readonly takesLost?: boolean
-  /** How its form does that, and what the module lacks if it cannot. */
-  readonly lossReport?: { readonly by: string; readonly missing?: string }
-  /** What the verdicts assume about the work, such as `work that obeys the AbortSignal`. */
-  readonly assumedWork?: readonly string[]
-  /** What its module assumes about the application, such as `db is a pool`. */
-  readonly onlyIf?: readonly string[] | undefined
-  /** What to declare, if it behaves like a semaphore. */
-  readonly undeclaredPermits?: string | undefined
-  /** Its lease, if that was measured by when another client can take the lock over. */
-  readonly measuredLeaseMs?: number | undefined
-  /** Whether its lease is the TTL of a key. */
-  readonly expiresOnServer?: boolean
-  /** The lease that was probably meant, if the TTL of its key looks like milliseconds that were taken for seconds. */
-  readonly likelyLeaseMs?: number
-  /** Why its runs are cut off long before its lease ends, if they are. A search is then short, and never conclusive. */
-  readonly whyOutlastsRuns?: string | undefined
-  /** The name of its servers, such as `Redis`. */
-  readonly backend?: string
-  /** Who runs its servers, if their address shows that they have other settings. */
-  readonly provider?: 'upstash' | undefined
-  /** If its server always has replicas: how many of them must answer before it gets the lock. */
-  readonly awaitedReplicas?: number | undefined
-  /** Whether its client waits for a dead server without a timeout. */
-  readonly waitsForEver?: boolean
-  /** Hints for errors of its clients that end a process. */
-  readonly errorHints: readonly (readonly [error: RegExp, hint: string])[]
-  /** The files of variables that it has read. They differ between machines, so they are not part of its code. */
-  readonly envFiles?: ReadonlySet<string>
-  /** What was read besides its code, a sentence each. */
-  readonly inputs?: readonly string[]
-  /** Why verdicts may be wrong, a sentence each. */
-  readonly warnings: readonly string[]
-}
-
 /** The parameter that is the TTL of a lock. */
 export interface TtlParameter {
   /** The name of the parameter. */
@@ -281,37 +188,11 @@ export interface Algorithm<
   readonly keepParameter?: string
   /** The date that its code reads when a wall clock shows 0, in ms; default 0. Due times are multiples of their period by this date. */
   readonly epochMs?: number
-  /** @internal Whether this is real code, not a model. Its runs take longer. */
-  readonly isRealCode?: boolean
-  /**
-   * @internal How the holder of real code is found. `writer` is a guess: the client that wrote the
-   * lock. If a run without faults refutes that, it is the client that was last `told` that it has it.
-   */
-  readonly holderBy?: 'writer' | 'told'
-  /** @internal Takes the secrets of real code out of a text. */
-  readonly mask?: (text: string) => string
-  /** @internal What the answer on real code needs to know about its servers and client libraries. */
-  readonly realCode?: RealCodeNotes
-  /** @internal Set for real code whose searches can keep packages from one process to the next. */
-  readonly largePackages?: LargePackages
-  /** @internal Set for real code on PostgreSQL, and called for each run. */
-  readonly watchReplies?: () => ReplyWatch
-  /** @internal The nodes that are the `readReplicas` of real code. */
-  readonly readReplicas?: readonly string[]
-  /** @internal Called before each run, for a lock that locksim has made of another. */
-  readonly beforeRun?: (() => void) | undefined
-  /** @internal Set for real code that declares several permits. */
-  readonly semaphore?: Semaphore | undefined
   /**
    * Whether clients in one process share its code and memory. Random plans then put several clients into
    * one process.
    */
   readonly sharesProcess?: boolean
-  /**
-   * @internal For real code that is a job queue, whose lock is one job. Its clients are workers
-   * that share their rounds, and `acquire` returns when the queue calls their handler.
-   */
-  readonly jobQueue?: JobQueue | undefined
   /** The queue, for a lock that serves clients in order. Without it, `fairness` is not offered. */
   readonly doorway?: Doorway<Needed, Definitions>
   /**
@@ -337,12 +218,6 @@ export interface Algorithm<
    * way.
    */
   work?(me: Client<Needed, Session>, held: Held, parameters: ParameterValues<Definitions>): Process
-  /** @internal For real code with its own `work`. Scenarios aim their faults by it. */
-  readonly observedWork?: ObservedWork | undefined
-  /** @internal For real code with `withLock`, and for a leader. */
-  readonly workControl?: WorkControl<Client<Needed, Session>, Held>
-  /** @internal For real code that declares `worksInTransaction`. */
-  readonly transaction?: TransactionStore<Client<Needed, Session>, Held>
   /**
    * Releases the lock. `held` is what `acquire` returned. It returns `'ok'`, `'not-held'` if the
    * client no longer held the lock, or `'unknown'` if no answer came.
@@ -364,21 +239,8 @@ export interface Algorithm<
     lock: string,
     parameters: ParameterValues<Definitions>,
   ): readonly Origin[]
-  /**
-   * @internal For a job queue, whose workers write other keys, too: what the servers store of the
-   * grant, as text. A request of the holder renews the lease only if it changes this.
-   */
-  grantRecord?(views: Views<Needed>): string
-  /**
-   * @internal For real code, whose requests cannot always be attributed when they are sent. Called
-   * when `acquire` has returned a grant; `isHolder` says whether `holders` names this hold. If the
-   * servers have the grant under another origin, it returns a function that corrects them.
-   */
-  reassign?(
-    me: Client<Needed, Session>,
-    views: Views<Needed>,
-    isHolder: boolean,
-  ): (() => void) | undefined
+  /** @internal Set by locksim for a lock that it has made of a Node program. A model leaves it out. */
+  readonly realCode?: RealCode<Client<Needed, Session>, Held, Views<Needed>>
 }
 
 /** Defines a lock. Checks its type, and infers the types of `me`, `held` and `parameters` in its methods. */
@@ -392,7 +254,7 @@ export const defineAlgorithm = <
 ): Algorithm<Needed, Definitions, Session, Held> => algorithm
 
 /** Any lock, whatever the types of its parameters and grants. */
-export type AnyLock = Algorithm<Needs, ParameterDefinitions, unknown, AnyGrant>
+export type AnyLock = Algorithm<Needs, ParameterDefinitions, unknown, AnyGrant> & EarlierMembers
 
 /** What only some locks declare. A commit protocol declares none of it. */
 type Undeclared = {
@@ -419,19 +281,3 @@ export const givesOf = (algorithm: AnyAlgorithm, parameters: object): Gives =>
 /** Its lease; Infinity if it has none. */
 export const leaseMsOf = (algorithm: AnyAlgorithm, parameters: object): number =>
   isProtocol(algorithm) ? Infinity : algorithm.leaseMs(parameters as never)
-
-/** Something that real code does and the verdicts do not cover. */
-export interface Caveat {
-  /** The same in each run that meets it. */
-  readonly key: string
-  /** A sentence; with the line of the code, if the run names lines. */
-  readonly text: string
-}
-
-/** What the replies of one run show about real code, beyond its verdicts. */
-export interface ReplyWatch {
-  readonly see: NonNullable<Observer['answered']>
-  /** What the servers have refused this job, which has returned or thrown this error. */
-  errorsOf(hold: string, thrown?: string): Pick<FactOf<'job-ended'>, 'codes' | 'deadlock'>
-  caveats(): readonly Caveat[]
-}

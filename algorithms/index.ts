@@ -55,6 +55,9 @@ export { writerOf as redisWriterOf } from './redis/redis-holders.ts'
 export * from './operation.ts'
 export * from './parameters.ts'
 export * from './protocol.ts'
+export * from './real-code.ts'
+export type * from './semaphore.ts'
+export type * from './work.ts'
 
 /** All built-in locks and commit protocols. */
 export const algorithms: readonly AnyAlgorithm[] = [

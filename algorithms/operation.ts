@@ -3,6 +3,7 @@
 import type { Process, StallPoints, TraceEvent } from '#sim'
 import type { AnyAlgorithm, Client } from './algorithm.ts'
 import type { Needs } from './base.ts'
+import { isRealCode } from './real-code.ts'
 
 /** One job as `invariant` gets it. */
 export interface JobResult {
@@ -106,4 +107,4 @@ export type Operation = AnyAlgorithm & OperationParts
 
 /** Whether it was loaded from a module with `job` and `invariant`. */
 export const isOperation = (algorithm: AnyAlgorithm): algorithm is Operation =>
-  algorithm.isRealCode === true && 'observed' in algorithm
+  isRealCode(algorithm) && 'observed' in algorithm

@@ -7,7 +7,7 @@ import { basename, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
-import { algorithms } from '#algorithms'
+import { algorithms, isRealCode } from '#algorithms'
 import { cpuTimeMs } from '../runs/user-code/threads/watch.ts'
 import type * as Library from '../runs/api/library.ts'
 import { measurePairs, PROGRAM, programIn } from './node-process.ts'
@@ -46,7 +46,7 @@ const runLock = async (library: typeof Library, { lock, seeds }: Task) => {
   const [algorithm] = (await library.loadAlgorithms([lock])) as [Library.AnyAlgorithm]
   const digests: Digests = new Map()
   const beganMs = cpuTimeMs()
-  for (const options of algorithm.isRealCode === true ? [{}] : [{}, { due: { everyMs: 60_000 } }]) {
+  for (const options of isRealCode(algorithm) ? [{}] : [{}, { due: { everyMs: 60_000 } }]) {
     const add = (name: string, plan: Library.Plan | { readonly skip: string }): void => {
       const result = 'skip' in plan ? undefined : library.run(plan, { algorithm })
       const parts = [plan, result?.hash ?? '', result?.verdicts ?? '']

@@ -33,8 +33,8 @@ import { liveCampaign, startProgress } from '../terminal/progress.ts'
 /** Whether most of its code runs too rarely to be worth optimizing: a model fails soon, and large packages have many functions. */
 const isShort = ({ locks: [lock, ...others], request }: AskedFuzz): boolean =>
   others.length === 0 &&
-  (lock?.isRealCode === true
-    ? lock.largePackages !== undefined && request.runs <= PART_RUNS
+  (lock?.realCode !== undefined
+    ? lock.realCode.hooks.largePackages !== undefined && request.runs <= PART_RUNS
     : request.until === 'found')
 
 /** A search that goes on after so many random runs is a long one after all. */

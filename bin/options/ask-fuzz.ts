@@ -1,7 +1,7 @@
 /** Turns the options of `locksim fuzz` into a request. In a folder with a campaign, the earlier options apply. */
 
 import { availableParallelism } from 'node:os'
-import { algorithms } from '#algorithms'
+import { algorithms, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
 import { RUNS_MIN } from '../../runs/commands/fuzz/campaign.ts'
@@ -46,8 +46,8 @@ const runsFor = (locks: readonly AnyAlgorithm[]): number => {
   const own = locks.map((one) => workloadOf(one).randomRuns)
   if (own.every((runs) => runs !== undefined)) return Math.max(1, ...own)
   if (locks.length !== 1 || lock === undefined) return RUNS_OF_EACH
-  if (lock.realCode?.whyOutlastsRuns !== undefined) return RUNS_MIN
-  return lock.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS_OF_ONE
+  if (lock.realCode?.observed.whyOutlastsRuns !== undefined) return RUNS_MIN
+  return isRealCode(lock) ? RUNS_OF_REAL_CODE : RUNS_OF_ONE
 }
 
 /** The saved request of the campaign in a folder. */

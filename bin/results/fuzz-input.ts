@@ -1,5 +1,6 @@
 /** Prepares the result of a campaign for its reports, which run nothing themselves. */
 
+import { isRealCode } from '#algorithms'
 import { sourceOf } from '../../runs/commands/fuzz/campaign-options.ts'
 import type { AnsweredCampaign } from '../../runs/commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
@@ -43,7 +44,7 @@ export const storyFromThread = async ({
   answer,
 }: AnsweredCampaign): Promise<Story | undefined> => {
   const [first] = answer.findings
-  if (first === undefined || algorithm.isRealCode !== true) return undefined
+  if (first === undefined || !isRealCode(algorithm)) return undefined
   const ended = await searchSimilar(algorithm, 'story', parsePlan(first.counterexample.plan))
   return 'answer' in ended ? ended.answer : undefined
 }

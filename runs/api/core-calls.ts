@@ -18,6 +18,7 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
   step: true,
   requested: true,
   log: true,
+  beforeRun: true,
   stopNoticed: true,
   deadline: true,
   until: true,

@@ -35,7 +35,7 @@ export const codeOf = async (algorithm: AnyAlgorithm): Promise<LockCode | undefi
   const files = await filesOf(algorithm)
   if (files === undefined) return undefined
   const isOfMachine = (file: string): boolean =>
-    isNamedEnvFile(file) || algorithm.realCode?.envFiles?.has(file) === true
+    isNamedEnvFile(file) || algorithm.realCode?.notes.envFiles?.has(file) === true
   const versions = new Map<string, string | undefined>()
   const entries = new Map<string, string>()
   for (const file of files.filter((each) => existsSync(each) && !isOfMachine(each))) {

@@ -1,6 +1,7 @@
 /** The brief report of `fuzz` shrinks few counterexamples, and `--json` all of them. Both must give the same answer. */
 
 import { describe, expect, it } from 'vitest'
+import { isRealCode } from '#algorithms'
 import { fuzzEach } from '../../runs/commands/fuzz/fuzz-campaign.ts'
 import { campaignAnswer } from '../../runs/commands/fuzz/fuzz-outcome.ts'
 import type { FuzzResult } from '../../runs/commands/fuzz/fuzz-request.ts'
@@ -32,7 +33,7 @@ export const describeBriefAnswers = (
       'has the findings, repairs and exit code of the whole result for $lock',
       async ({ lock, parameters }) => {
         const algorithm = await lockNamed(lock)
-        const runs = algorithm.isRealCode === true ? RUNS_OF_REAL_CODE : RUNS
+        const runs = isRealCode(algorithm) ? RUNS_OF_REAL_CODE : RUNS
         const request = { runs, seed: 0, effort: 0, ...(parameters && { parameters }) }
         const brief = await fuzzEach([algorithm], request, { isBrief: true })
         const whole = await fuzzEach([algorithm], request)

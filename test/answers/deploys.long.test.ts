@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
 import { runForFailures } from '../../runs/explain/diagnosis/hold-failures.ts'
 import { planOfRun } from '../../runs/commands/fuzz/campaign.ts'
@@ -76,7 +77,7 @@ describe.each(CORRECT)('%s', (name) => {
   it('violates nothing if it only gets signals', async () => {
     const lock = await lockNamed(name)
     const { result } = answerOf(lock, {
-      runs: lock.isRealCode === true ? 200 : 2_000,
+      runs: isRealCode(lock) ? 200 : 2_000,
       faults: ['stop'],
     })
     expect(result.found).toEqual([])

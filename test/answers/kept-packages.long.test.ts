@@ -147,7 +147,7 @@ globalThis.polyfill = () => key + process.env.JOB + require('process').env.JOB`,
       `(n) => redis.set((process.env.JOB = n, polyfill()), Math.random()).then(${INCR})`,
       { settings: "{ env: { KEY: 'k' } }" },
     )
-    expect(lock.largePackages?.names).toEqual(['kit'])
+    expect(lock.realCode?.hooks.largePackages?.names).toEqual(['kit'])
     expect(twoRuns(lock)).not.toThrow()
   })
 })
@@ -168,7 +168,7 @@ exports.job = async () => {
 exports.invariant = async () => void (await redis.get('count'))`,
     })
     const { lock } = loadRealLock('app', join(folder, 'app.sim.cjs'))
-    expect(lock.largePackages?.names).toContain('@nestjs/core')
+    expect(lock.realCode?.hooks.largePackages?.names).toContain('@nestjs/core')
     expect(twoRuns(lock)).not.toThrow()
   })
 })
@@ -189,6 +189,6 @@ describe('each process evaluates a package', () => {
     ],
     ['if its module says so', '', INCR, { settings: '{ isolate: true }' }],
   ])('%s', (_, ...given) => {
-    expect(load(...given).largePackages).toBeUndefined()
+    expect(load(...given).realCode?.hooks.largePackages).toBeUndefined()
   })
 })

@@ -35,8 +35,8 @@ describe('a lease of hours', () => {
     ['five days', { ttl: "'EX', 432_000", tries: 1 }, undefined, false],
   ])('is doubted, or too long for runs: %s', (_, options, likelyMs, outlastsRuns) => {
     const { realCode } = loadRealLock('slow', join(project(options).folder, 'slow.sim.mjs')).lock
-    expect(realCode?.likelyLeaseMs).toBe(likelyMs)
-    expect(realCode?.whyOutlastsRuns !== undefined).toBe(outlastsRuns)
+    expect(realCode?.observed.likelyLeaseMs).toBe(likelyMs)
+    expect(realCode?.observed.whyOutlastsRuns !== undefined).toBe(outlastsRuns)
   })
 
   it('gets a short campaign that names it first, and is not green, if clients poll for ever', async () => {

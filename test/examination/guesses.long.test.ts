@@ -59,7 +59,7 @@ describe('a correct lock', () => {
   it('is not blamed if the error of the plan comes after a conflict that it would repeat', async () => {
     const scripts = [[{ workMs: 1_000 }], [{ atMs: 500, fails: 'after-write' as const }]]
     const lock = await examinedLock('transactions#repeatsConflict')
-    expect(lock.holderBy).toBe('writer')
+    expect(lock.realCode?.observed.holderBy).toBe('writer')
     expect(answerTo(lock, { workload: { scripts } }).findings).toEqual([])
   })
 

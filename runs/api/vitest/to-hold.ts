@@ -1,6 +1,6 @@
 /** `toHold`: a lock holds a guarantee in many runs with faults. */
 
-import { isLock, isProtocol } from '#algorithms'
+import { isLock, isProtocol, isRealCode } from '#algorithms'
 import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { assumedOf } from '../../explain/answer/answer.ts'
@@ -120,7 +120,7 @@ const isObject = (received: unknown): received is object =>
 export const lockIn = (matcher: string, received: unknown): AnyAlgorithm => {
   if (isObject(received)) {
     const algorithm = received as AnyAlgorithm
-    if (algorithm.isRealCode || isLock(algorithm) || isProtocol(algorithm)) return algorithm
+    if (isRealCode(algorithm) || isLock(algorithm) || isProtocol(algorithm)) return algorithm
     if ('job' in received) {
       throw new InputError(
         `${matcher} cannot simulate a module that you have imported; load it with \`await loadAlgorithms(['./my-job.sim.ts'])\``,

@@ -1,6 +1,6 @@
 /** Checks one lock: repeats its counterexamples, makes fresh runs, and compares both with the recorded results. */
 
-import { isOperation } from '#algorithms'
+import { isOperation, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Job } from '../fuzz/workers.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
@@ -104,10 +104,10 @@ export const failedCheck = (
 
 /** An edit of real code moves its requests, so luck decides what few runs test and nobody claims. */
 const luckNote = (
-  { isRealCode }: AnyAlgorithm,
+  algorithm: AnyAlgorithm,
   { guarantee, recorded, now, files, decides: isDeciding }: Case,
 ) => {
-  const isByLuck = isRealCode === true && !isDeciding && !(explainedBy(guarantee) in READERS)
+  const isByLuck = isRealCode(algorithm) && !isDeciding && !(explainedBy(guarantee) in READERS)
   return isByLuck && recorded !== undefined && (now !== recorded || !files.every(isBroken))
     ? `${guarantee} is recorded as ${recorded}, and is ${now} now; the lock does not claim it`
     : undefined
@@ -257,7 +257,7 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
   const { record, budget, edits, recordPath } = task
   const files = withPackages('fresh', () => recheckFiles(algorithm, task))
   const made = { files, ...makeFreshRuns(algorithm, task) }
-  const { inputs = [], warnings = [] } = algorithm.realCode ?? {}
+  const { inputs = [], warnings = [] } = algorithm.realCode?.notes ?? {}
   return {
     algorithm: task.algorithm,
     caveats: [

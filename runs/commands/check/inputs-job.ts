@@ -1,5 +1,6 @@
 /** The check of a lock for the cache. Only the thread that has made the runs knows which files they have read. */
 
+import { isRealCode } from '#algorithms'
 import { inputsOf } from '../../user-code/load/lock-inputs.ts'
 import type { LockInputs } from '../../user-code/load/lock-inputs.ts'
 import { whileWatching } from '../../user-code/traps/traps.ts'
@@ -16,7 +17,7 @@ export const inputsJob: Job<
   work(algorithm, { task, files }) {
     const work = (): LockCheck => checkJob.work(algorithm, task, [])
     // Real code cannot reach the machine.
-    const check = algorithm.isRealCode === true ? work() : whileWatching(work)
+    const check = isRealCode(algorithm) ? work() : whileWatching(work)
     return { check, inputs: inputsOf(algorithm, files) }
   },
 }

@@ -1,5 +1,6 @@
 /** `diff`: runs two versions of a lock with the same random plans, and explains what only one of them violates. */
 
+import { isRealCode } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TokenChange } from '../../explain/answer/compare-answers.ts'
 import { NOT_EXAMINED } from '../../explain/examine/examined.ts'
@@ -209,7 +210,7 @@ const compareVersions = async (
   const { runs, signal } = request
   const options = campaignOptionsOf(request)
   const { prepared } = comparedPlans(versions, options)
-  const isSlow = [before, after].some((one) => one.isRealCode)
+  const isSlow = [before, after].some((one) => isRealCode(one))
   const state = new DiffState(request, prepared)
   const workers = openWorkers([after, before], request.workers ?? 1).within({ keeping })
   const found: FoundDifference[] = []

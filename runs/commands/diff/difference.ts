@@ -3,6 +3,7 @@
 // One run cannot show that: if a version sends one more request, each later fault hits another
 // step. So that version must also fail with similar plans, and the other one must not.
 
+import { isRealCode } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { shrink } from '../../explain/shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions, Shrunk } from '../../explain/shrink/shrink-plan.ts'
@@ -41,7 +42,7 @@ export interface VersionDifference extends Pick<Shrunk, 'plan' | 'minimal'> {
 
 /** How many similar plans are tried for these versions. */
 export const effortOf = ({ failing, other, thorough }: Contrast): Effort => ({
-  ...([failing, other].some((one) => one.isRealCode) ? EFFORT_OF_REAL_CODE : EFFORT),
+  ...([failing, other].some((one) => isRealCode(one)) ? EFFORT_OF_REAL_CODE : EFFORT),
   ...(thorough && { thorough }),
 })
 

@@ -1,6 +1,6 @@
 /** Versions of a lock that take a moment longer, as with one more request. They show what depends on a few ms. */
 
-import { isProtocol } from '#algorithms'
+import { isProtocol, isRealCode } from '#algorithms'
 import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { sleep } from '#sim'
 import type { ExtraRequest } from '#sim'
@@ -59,7 +59,7 @@ const EXTRA_REQUESTS: readonly ExtraRequest[] = [
 
 /** The same with one more request. Real code sends its requests itself, so it does not get any. */
 export const withExtraRequest = (algorithm: AnyAlgorithm): readonly Disturbed[] =>
-  isProtocol(algorithm) || algorithm.isRealCode === true
+  isProtocol(algorithm) || isRealCode(algorithm)
     ? []
     : EXTRA_REQUESTS.map((extraRequest) => ({ algorithm, extraRequest }))
 

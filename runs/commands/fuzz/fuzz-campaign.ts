@@ -1,6 +1,7 @@
 /** `fuzz`: runs a lock with many random plans, and returns a counterexample of each violated guarantee and the coverage. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { planDrawer } from '../../plans/random/draw.ts'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { PART_RUNS, planOfRun } from './campaign.ts'
@@ -83,7 +84,7 @@ const nondeterminismOf = async (
   }: { loaded: PlansPool | undefined; guarded: Workers; keeping: Keeping },
 ): Promise<readonly string[]> => {
   const plans = auditedPlans(algorithm, request)
-  if (keeping !== 'fresh' && algorithm.largePackages !== undefined) {
+  if (keeping !== 'fresh' && algorithm.realCode?.hooks.largePackages !== undefined) {
     // If a repetition differs, the campaign begins again, and the audit below looks for the cause.
     await guarded
       .within({ keeping: 'audited', interrupt: request.signal })
@@ -92,7 +93,7 @@ const nondeterminismOf = async (
   }
   const found = await auditDeterminism(
     { reference: referenceOf(algorithm), plans },
-    { loaded, interrupt: request.signal, isRealCode: algorithm.isRealCode },
+    { loaded, interrupt: request.signal, isRealCode: isRealCode(algorithm) },
   )
   // Errors that ended a run are found by the campaign itself.
   return found

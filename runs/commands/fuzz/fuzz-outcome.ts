@@ -126,7 +126,7 @@ export const campaignAnswer = (result: FuzzResult): CampaignAnswer => {
     findings: found.map((one, index) => (index === 0 ? withRemedy(one, result.algorithm) : one)),
     assumed: { service, ...assumedOf(result.algorithm) },
     warnings,
-    inputs: result.algorithm.realCode?.inputs,
+    inputs: result.algorithm.realCode?.notes.inputs,
     untested,
     // Any client without a timeout hangs at a server that stays down, so that hides no finding.
     hasOwnTrouble:

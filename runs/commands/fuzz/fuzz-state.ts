@@ -1,6 +1,7 @@
 /** The state of a running `fuzz` campaign: when it ends, and its result. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
@@ -175,7 +176,7 @@ export class FuzzState {
     const named = workloadOf(algorithm).namesByFault
       ? firstOfEachName(this.examined, failures)
       : withFixedRuns(failures, isCutShort ? { ...this.examined, limits: [] } : this.examined, {
-          isRealCode: this.algorithm.isRealCode === true,
+          isRealCode: isRealCode(this.algorithm),
           wantsLongWork: (request.faults ?? request.guarantee) === undefined,
         })
     const others = this.violatedGuarantees.filter((name) =>

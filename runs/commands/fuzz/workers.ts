@@ -127,7 +127,7 @@ const inThreads = (threads: JobThreads, controls: JobControls = {}): Workers => 
     }
     const ended = await threads.pool().run(sent, interrupt)
     const isLost = 'lockError' in ended && ended.lockError.kind !== 'closed'
-    const keeper = locks.find(({ largePackages }) => largePackages !== undefined)
+    const keeper = locks.find(({ realCode }) => realCode?.hooks.largePackages !== undefined)
     // A kept package may have filled the memory, which is not the fault of the lock.
     if (isLost && keeper && (sent.keeping ?? 'fresh') !== 'fresh') throw sharedStateIn(keeper)
     return ended as TaskEnd<Answer>

@@ -1,6 +1,6 @@
 /** Answers the two questions of `limit`: how long may a pause be, and which TTL do pauses of some length need? */
 
-import { givesOf } from '#algorithms'
+import { givesOf, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { priceWarnings } from '../../engine/plan/priced-settings.ts'
@@ -31,7 +31,7 @@ const ttlAnswer = (runs: PauseRuns, finding: PauseFinding, search: SearchWith): 
   const { shortest, untested } = finding
   if (untested !== undefined) return { outcome: 'untested', why: untested }
   // Real code may keep the end of its lease in the value of its key.
-  if (leaseMs === Infinity && lock.isRealCode === true && (shortest?.ms ?? 0) > 0) {
+  if (leaseMs === Infinity && isRealCode(lock) && (shortest?.ms ?? 0) > 0) {
     const why = 'its key has none; if it has a lease, add `export const locksim = { leaseMs: … }`'
     return { outcome: 'untested', why }
   }
@@ -44,7 +44,7 @@ const ttlAnswer = (runs: PauseRuns, finding: PauseFinding, search: SearchWith): 
 
 const carefulWarnings = ({ lock, parameters, careful }: PauseSetup): readonly string[] => {
   if (!careful || givesOf(lock, parametersOf(lock, parameters)).validity) return []
-  const how = lock.isRealCode === true ? '; export validUntil from its module' : ''
+  const how = isRealCode(lock) ? '; export validUntil from its module' : ''
   return [
     `${lock.name} does not say when its lease ends, so a careful client checks only whether it was told of a loss${how}`,
   ]

@@ -1,5 +1,6 @@
 /** Turns a search into its result: the harmful pause in words, or why the runs show nothing. */
 
+import { isRealCode } from '#algorithms'
 import type { Verdict } from '#checkers'
 import type { FactEvent } from '#sim'
 import { harmOf } from '../../explain/shrink/cause.ts'
@@ -40,7 +41,7 @@ const handOver = (
   )?.atMs
   const renewedLeaseMs = Number((revoked.atMs - (renewedMs ?? -Infinity)).toPrecision(3))
   // A model has one TTL, which its parameter sets.
-  if (runs.setup.lock.isRealCode === true && renewedLeaseMs < mostOfLeaseMs)
+  if (isRealCode(runs.setup.lock) && renewedLeaseMs < mostOfLeaseMs)
     return { how: 'expired', renewedLeaseMs }
   const hasRunOut = renews && usedMs + nextMs - (moment?.atMs ?? 0) >= mostOfLeaseMs
   const told = ofFirst.find((fact) => fact.kind === 'lost')?.why

@@ -1,6 +1,6 @@
 /** What a search for the shortest pause works with: the user's options, and the defaults that follow from the lock. */
 
-import { leaseMsOf } from '#algorithms'
+import { isRealCode, leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm, Fencing } from '#algorithms'
 import type { FactKind } from '#sim'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -51,7 +51,7 @@ const OWN_WORK_MAX_MS = 3_600_000
 const isRenewed = (basis: PlanBasis, leaseMs: number): boolean => {
   const { lock, parameters } = basis
   const isDeclared = lock.holdMaxMs?.(parametersOf(lock, parameters) as never) === Infinity
-  if (lock.work !== undefined || (isDeclared && lock.isRealCode !== true)) return isDeclared
+  if (lock.work !== undefined || (isDeclared && !isRealCode(lock))) return isDeclared
   const workMs = Math.ceil(2 * leaseMs)
   const workload = { startMs: [0, Math.ceil(leaseMs / 2)], workMs, retryMs: leaseMs / 10 }
   const order: string[] = []

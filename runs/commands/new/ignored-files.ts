@@ -48,7 +48,9 @@ const schemaOption = (): string => {
 
 /** The commands that the workflow needs before the check, and the files that none of them makes. */
 export const findIgnored = async (lock: AnyAlgorithm) => {
-  const envFiles = [...(lock.realCode?.envFiles ?? [])].map((file) => slashed(relative('.', file)))
+  const envFiles = [...(lock.realCode?.notes.envFiles ?? [])].map((file) =>
+    slashed(relative('.', file)),
+  )
   const files = [...Object.keys((await codeOf(lock)) ?? {}).filter(isPathReference), ...envFiles]
   // In `node_modules`, only generated files are listed one by one.
   const missing = [

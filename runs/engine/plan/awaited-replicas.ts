@@ -9,10 +9,11 @@ import { optionsInRun } from './service-options.ts'
 
 /** Whether its usual servers are a primary and its replicas, and not a quorum. */
 export const hasOwnReplicas = ({ realCode }: AnyAlgorithm): boolean =>
-  realCode?.awaitedReplicas !== undefined
+  realCode?.observed.awaitedReplicas !== undefined
 
 const checkReadReplicas = (setup: LockSetup, plan: Plan): void => {
-  const { name, readReplicas } = setup.algorithm
+  const { name, realCode } = setup.algorithm
+  const readReplicas = realCode?.observed.readReplicas
   if (readReplicas === undefined) return
   const group = setup.groups.find(({ nodes }) => readReplicas.every((node) => nodes.includes(node)))
   if (group !== undefined && optionsInRun(setup, plan, group)['replication'] !== 'none') return
@@ -27,7 +28,8 @@ const checkReadReplicas = (setup: LockSetup, plan: Plan): void => {
  * @throws InputError with the flags that give it enough replicas
  */
 export const checkReplicas = (setup: LockSetup, plan: Plan): void => {
-  const { name, realCode: { awaitedReplicas = 0 } = {} } = setup.algorithm
+  const { name, realCode } = setup.algorithm
+  const { awaitedReplicas = 0 } = realCode?.observed ?? {}
   checkReadReplicas(setup, plan)
   if (awaitedReplicas === 0) return
   const group = setup.groups[0] as ServerGroup

@@ -21,7 +21,8 @@ const hitsClient = (fault: AnyFaultPlan): boolean =>
  * The copies of a client have its jobs, clock and faults. Together they take all permits, so the plan tests what it tests of a lock. The
  * plan of any other lock stays as it is.
  */
-export const withClientCopies = (plan: Plan, { semaphore }: AnyAlgorithm): Plan => {
+export const withClientCopies = (plan: Plan, { realCode }: AnyAlgorithm): Plan => {
+  const semaphore = realCode?.observed.semaphore
   if (semaphore === undefined) return plan
   const { permits, gapMs } = semaphore
   const { workload, clocks, faults } = plan

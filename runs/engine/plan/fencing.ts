@@ -1,6 +1,6 @@
 /** What the protected store checks. If it checked tokens of a lock that gives none, it would refuse every write. */
 
-import { algorithms, givesOf } from '#algorithms'
+import { algorithms, givesOf, isRealCode } from '#algorithms'
 import type { AnyAlgorithm, Fencing, ParameterDefinition } from '#algorithms'
 import { InputError } from './errors.ts'
 import { whyNoStore } from './only-locks.ts'
@@ -46,7 +46,7 @@ const howToGetOne = (lock: AnyAlgorithm, parameters: Parameters): string => {
     const [name, value] = setting
     return `set its parameter ${name} to ${value} (--set ${name}=${value})`
   }
-  if (lock.isRealCode === true) {
+  if (isRealCode(lock)) {
     return 'export the token from its module: `export const token = (held) => held.fence`, a number that is higher for each grant'
   }
   return algorithms.includes(lock)

@@ -1,5 +1,6 @@
 /** Faults that only some servers can have: what a node of a run can do, and why a plan asks for too much. */
 
+import { isRealCode } from '#algorithms'
 import { evictingServers, serversWithShutdown, services, sqlServersOf } from '#sim'
 import type { AnyFaultPlan, AnyService } from '#sim'
 import { didYouMean } from './errors.ts'
@@ -11,7 +12,7 @@ import { optionsInRun } from './service-options.ts'
 /** The errors with which a node can refuse requests. The store has them for the HTTP requests of real code. */
 const refusalsOf = (setup: LockSetup, plan: Plan, node: string): readonly string[] => {
   const store = { service: STORE, definition: services.store as AnyService, nodes: [STORE] }
-  const groups = setup.algorithm.isRealCode === true ? [...setup.groups, store] : setup.groups
+  const groups = isRealCode(setup.algorithm) ? [...setup.groups, store] : setup.groups
   const group = groups.find(({ nodes }) => nodes.includes(node))
   if (group === undefined) return []
   const { definition } = group

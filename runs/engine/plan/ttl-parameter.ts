@@ -1,6 +1,7 @@
 /** The parameter that is the TTL of a lock, and its value for a time. */
 
 import type { AnyAlgorithm, TtlParameter } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { inMs } from '#checkers'
 import { InputError } from './errors.ts'
 import type { Parameters } from './fencing.ts'
@@ -61,10 +62,9 @@ export const ttlSetting = (lock: AnyAlgorithm, ms: number, given: Parameters): P
   if (usual !== undefined) return { [usual]: ms }
   const ttl = ttlOf(lock, given)
   if (ttl === undefined) {
-    const hint =
-      lock.isRealCode === true
-        ? 'it is real code: change the TTL there'
-        : `its parameters are: ${namesOf(lock)}`
+    const hint = isRealCode(lock)
+      ? 'it is real code: change the TTL there'
+      : `its parameters are: ${namesOf(lock)}`
     throw new InputError(`${lock.name} has no TTL to set; ${hint}`)
   }
   const { name, unitMs } = ttl

@@ -1,6 +1,7 @@
 /** The exact log of a failing run: its traced requests, with what their servers and their callers report. Searches need less. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import type { Caller, Connection, FactEvent, KeyAccess, Reply, TraceEvent } from '#sim'
 import { CONNECTION_BREAKS } from '#sim'
 import { RACE_MS } from '../endings/hindrances.ts'
@@ -118,7 +119,7 @@ const ownEffect = (events: readonly TraceEvent[], request: TracedRequest, notes:
 /** A reply in the terms of the client that has asked. */
 const asSeen = (text: string, { body }: TracedRequest, { reply }: Notes, lock: AnyAlgorithm) => {
   if (reply?.ok !== true) return text
-  if (typeof reply.value === 'boolean') return lock.isRealCode === true ? asIntegers(text) : text
+  if (typeof reply.value === 'boolean') return isRealCode(lock) ? asIntegers(text) : text
   // ZooKeeper answers `exists` without an error in both cases.
   const { zxid, value } = Object(reply.value) as Record<string, unknown>
   return zxid !== undefined && (body as { op?: string }).op === 'exists'
@@ -139,7 +140,7 @@ export const logRequests = (
     log,
     fact: (fact) => void indices.set(fact, events.length),
   })
-  const { mask = (text) => text } = options.algorithm
+  const mask = options.algorithm.realCode?.hooks.mask ?? ((text: string) => text)
   const replies = answersOf(events, readableReply)
   const requests = traced.requests
     // The end of the run has cut off the last replies.

@@ -140,7 +140,7 @@ export const traceRequests = (
   const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
   const requests = new Map<number, TracedRequest>()
   const stages = followStages()
-  const seeEffect = options.algorithm.semaphore
+  const seeEffect = options.algorithm.realCode?.observed.semaphore
     ? followPermits(requests, leaseOf(options.algorithm, plan.parameters))
     : followEffects(requests)
   let origin: Origin | undefined

@@ -13,8 +13,8 @@ import type { RunOptions, RunResult } from './run-plan.ts'
 export class SharedStateError extends Error {}
 
 /** The error for a lock, with the line for the user. */
-export const sharedStateIn = ({ name, largePackages }: AnyAlgorithm): SharedStateError => {
-  const [first, ...others] = largePackages?.names ?? []
+export const sharedStateIn = ({ name, realCode }: AnyAlgorithm): SharedStateError => {
+  const [first, ...others] = realCode?.hooks.largePackages?.names ?? []
   const where = others.length === 0 ? first : `${first} or another large package`
   return new SharedStateError(
     `${name}: state in ${where} affects its runs; starting again with isolated processes`,
@@ -41,8 +41,8 @@ export const withPackages = <Result>(wanted: Keeping, work: () => Result): Resul
 }
 
 /** Whether runs of this lock keep packages now. */
-export const keepsPackages = ({ largePackages }: AnyAlgorithm): boolean =>
-  keeping !== 'fresh' && largePackages !== undefined
+export const keepsPackages = ({ realCode }: AnyAlgorithm): boolean =>
+  keeping !== 'fresh' && realCode?.hooks.largePackages !== undefined
 
 /** Makes a search in this thread: with kept packages, and if they affect it, again with fresh processes. */
 export const keptOrFresh = <Result>(search: () => Result): Result => {
@@ -77,7 +77,7 @@ export const runKept = <Guarantee extends string>(
   options: RunOptions<Guarantee>,
   simulate: (options: RunOptions<Guarantee>) => RunResult<Guarantee>,
 ): RunResult<Guarantee> => {
-  const packages = algorithm.largePackages as LargePackages
+  const packages = algorithm.realCode?.hooks.largePackages as LargePackages
   const attempt = (copies: 'kept' | 'fresh', asked: RunOptions<Guarantee>) => {
     let end!: RunResult<Guarantee> | SimulationError
     const { sent, steps, isSuspect } = packages.watch(copies, () => {
@@ -91,7 +91,7 @@ export const runKept = <Guarantee extends string>(
     })
     return { end, steps, isSuspect, digest: `${sent} ${'hash' in end ? end.hash : end.message}` }
   }
-  const { until, extraRequest } = options
+  const { until, extraRequest, beforeRun } = options
   const halts: boolean[] = []
   const noting: RunOptions['until'] = until && ((event) => (halts[halts.length] = until(event)))
   const { end, steps, isSuspect, digest } = attempt('kept', {
@@ -101,7 +101,7 @@ export const runKept = <Guarantee extends string>(
   const isRepeatedBy = (copies: 'kept' | 'fresh'): boolean => {
     let facts = 0
     const again = { algorithm, checkers: [], until: () => halts[facts++] === true }
-    return attempt(copies, { ...again, ...given({ extraRequest }) }).digest === digest
+    return attempt(copies, { ...again, ...given({ extraRequest, beforeRun }) }).digest === digest
   }
 
   const sample = samples.get(packages) ?? { seen: new Set(), since: 0 }

@@ -28,6 +28,7 @@ import type {
   TraceEvent,
 } from '#sim'
 import type { AnyAlgorithm, Caveat } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { checkersOf, workloadOf } from '../workloads/index.ts'
 import { heartbeat } from './heartbeat.ts'
 import { judge } from './judge.ts'
@@ -59,6 +60,8 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly requested?: (origin: Origin) => void
   /** @internal Receives what the trace does not have about each request. `sends` comes right before its event. */
   readonly log?: ServerLog & { sends(connection: Connection, caller: Caller | undefined): void }
+  /** @internal */
+  readonly beforeRun?: () => void
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
   /** Called when a server sets a timeout that no heartbeat can put off. */
@@ -131,11 +134,13 @@ const simulate = <Guarantee extends string>(
 ): RunResult<Guarantee> => {
   heartbeat()
   const { algorithm, clients, groups } = resolved
-  algorithm.beforeRun?.()
+  algorithm.realCode?.hooks.load?.()
+  options.beforeRun?.()
+  const { mask, watchReplies } = algorithm.realCode?.hooks ?? {}
   const setup = setupOf(resolved)
   const choice = options.choice ?? randomChoice(plan.seed)
   const facts: FactEvent[] = []
-  const replies = algorithm.watchReplies?.()
+  const replies = watchReplies?.()
   const living = new Set(clients)
   // Whether the fault that crashes a node right now will restart it.
   let revives = false
@@ -152,7 +157,7 @@ const simulate = <Guarantee extends string>(
     lineNow: namesLines ? lineFinder(algorithm, options.lines === true) : undefined,
     clockOf: (node) => plan.clocks[node] ?? EXACT,
     observer: {
-      fact: masking(algorithm.mask, (event: FactEvent) => {
+      fact: masking(mask, (event: FactEvent) => {
         heartbeat()
         facts.push(event)
         options.fact?.(event)
@@ -175,7 +180,7 @@ const simulate = <Guarantee extends string>(
       handled: (server) => workload.handled?.(server),
       stopNoticed: () => options.stopNoticed?.(),
       deadline: (afterMs) => options.deadline?.(afterMs),
-      ...(options.record === undefined ? {} : { record: masking(algorithm.mask, options.record) }),
+      ...(options.record === undefined ? {} : { record: masking(mask, options.record) }),
     },
   })
   const nodes: Node[] = []
@@ -225,7 +230,7 @@ const simulate = <Guarantee extends string>(
   workload.begin()
 
   const stopped = runWorld(world, plan, algorithm)
-  hostGlobals.locksimCountEvents?.(world.kernel.events, algorithm.isRealCode === true)
+  hostGlobals.locksimCountEvents?.(world.kernel.events, isRealCode(algorithm))
   const end: RunEnd = {
     atMs: world.kernel.nowMs,
     why: reasonOf(stopped, living.size),
@@ -275,7 +280,7 @@ const lineFinder = (
   ofBuiltIn: boolean,
 ): (() => string | undefined) | undefined => {
   const module = moduleOf(algorithm)
-  if (algorithm.isRealCode === true || (module === undefined && !ofBuiltIn)) return undefined
+  if (isRealCode(algorithm) || (module === undefined && !ofBuiltIn)) return undefined
   const { lineIn } = currentHost()
   return () => lineIn(module)
 }
@@ -293,7 +298,7 @@ const reasonOf = (stopped: StopReason, living: number): RunEnd['why'] => {
   }
 }
 
-const runWorld = (world: World, plan: Plan, { name: lock, mask }: AnyAlgorithm) => {
+const runWorld = (world: World, plan: Plan, { name: lock, realCode }: AnyAlgorithm) => {
   try {
     return currentHost().guarded(
       () => world.kernel.run(plan.horizonMs, plan.eventsMax),
@@ -308,7 +313,7 @@ const runWorld = (world: World, plan: Plan, { name: lock, mask }: AnyAlgorithm) 
         `at ${atMs ?? 0} ms`,
         ...(effect === undefined ? [] : [`(effect ${effect})`]),
       ].join(' ')
-      error.message = `${where}: ${mask?.(error.message) ?? error.message}`
+      error.message = `${where}: ${realCode?.hooks.mask(error.message) ?? error.message}`
     }
     throw error
   }

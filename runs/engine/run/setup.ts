@@ -85,6 +85,7 @@ export const setupIn = (whole: RunSetup): RunSetup => v.parse(schema, whole)
 export const setupOf = (resolved: ResolvedPlan): RunSetup => {
   const { algorithm, parameters, clients, groups, jobs, stores, fencing, settings } = resolved
   const { name, claims } = algorithm
+  const { semaphore, holderBy } = algorithm.realCode?.observed ?? {}
   const { kind, jobTimes } = workloadOf(algorithm)
   const { token, validity, reentry = false, perDueTime = false } = givesOf(algorithm, parameters)
   // A job that runs periodically removes a lease later than it is allowed to.
@@ -98,8 +99,8 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
       gives: { token, validity, reentry },
       leaseMs: Number.isFinite(leaseMs) ? leaseMs : null,
       doorway: algorithm.doorway?.name ?? null,
-      ...(algorithm.semaphore && { permits: algorithm.semaphore.permits }),
-      ...(algorithm.holderBy && { holderBy: algorithm.holderBy }),
+      ...(semaphore && { permits: semaphore.permits }),
+      ...(holderBy && { holderBy }),
     },
     nodes: {
       clients,

@@ -10,7 +10,7 @@ const workWarnings = (
   algorithm: AnyAlgorithm | undefined,
   isUntested: boolean,
 ): readonly string[] => {
-  const work = algorithm?.observedWork
+  const work = algorithm?.realCode?.observed.work
   if (work === undefined) return []
   const { requests, changesRedis, changesDatabase = false, isSilent } = work
   const stores = [
@@ -32,6 +32,6 @@ export const warningsOn = (
   algorithm: AnyAlgorithm | undefined,
   isUntested?: boolean,
 ): readonly string[] => [
-  ...(algorithm?.realCode?.warnings ?? []),
+  ...(algorithm?.realCode?.notes.warnings ?? []),
   ...(isUntested === undefined ? [] : workWarnings(algorithm, isUntested)),
 ]

@@ -55,7 +55,7 @@ export interface Answer<One extends Explanation> extends WeighedVerdicts {
 export const assumedOf = (
   lock: AnyAlgorithm | undefined,
 ): Pick<Answer<Explanation>['assumed'], 'work' | 'conditions'> => {
-  const { assumedWork = [], onlyIf = [] } = lock?.realCode ?? {}
+  const { assumedWork = [], onlyIf = [] } = lock?.realCode?.notes ?? {}
   return {
     ...(assumedWork.length > 0 && { work: `assumes ${assumedWork.join(', and ')}` }),
     ...(onlyIf.length > 0 && { conditions: onlyIf.map((text) => `only if ${text}`) }),

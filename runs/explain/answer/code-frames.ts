@@ -42,7 +42,10 @@ export const framesOf = (
       const { lines } = statement
       const isReadable = lines.length > 0 && lines.every(({ length }) => length <= LENGTH_MAX)
       if (source === undefined || !isReadable) return []
-      return { path: source.path, ...(lock.mask ? maskedData(statement, lock.mask) : statement) }
+      return {
+        path: source.path,
+        ...(lock.realCode ? maskedData(statement, lock.realCode.hooks.mask) : statement),
+      }
     })
     .slice(-FRAMES_MAX)
 }

@@ -1,6 +1,6 @@
 /** The advice on a defect of a lock: its evidence, its cause, its lines, and its repair if one is known. */
 
-import { givesOf } from '#algorithms'
+import { givesOf, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { findSite } from '../../plans/systematic/lock-site.ts'
@@ -36,9 +36,9 @@ import { isTestable } from './limit-repairs.ts'
 import { hintIn, ruleHint } from './run-hints.ts'
 import { findServerHint } from './server-hints.ts'
 
-const declarationText = ({ isRealCode }: AnyAlgorithm, { declaration }: Breach) =>
+const declarationText = (lock: AnyAlgorithm, { declaration }: Breach) =>
   declaration &&
-  (isRealCode === true
+  (isRealCode(lock)
     ? `If ${declaration.intent}, say so in the module:\nexport const locksim = { ${declaration.inModule} }`
     : `If ${declaration.intent}, say so in the lock:\n${declaration.inModel}`)
 
@@ -118,7 +118,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
       ...given({
         cause: cause?.fact,
         declaration:
-          algorithm.realCode?.undeclaredPermits ??
+          algorithm.realCode?.notes.undeclaredPermits ??
           // A cause shows that this is no intent.
           (cause ? undefined : declarationText(algorithm, breach)),
       }),
@@ -132,7 +132,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
       ...evidenceOf(log, withRequests(log, shown, added), breach, {
         events,
         isWait,
-        showsHolder: algorithm.holderBy !== 'told',
+        showsHolder: algorithm.realCode?.observed.holderBy !== 'told',
       }),
     ],
   }

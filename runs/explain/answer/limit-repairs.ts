@@ -1,6 +1,7 @@
 /** Chooses the repair of a limit by its server, and by what carries the lock. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { findSite, poolerRefusalIn } from '../../plans/systematic/lock-site.ts'
 import type { LockSite } from '../../plans/systematic/lock-site.ts'
 import type { Repair } from '../../engine/endings/endings.ts'
@@ -45,7 +46,7 @@ export const newTokens = ({ name }: AnyAlgorithm, site: LockSite): Repair => {
 
 /** Tokens would make the store refuse holders of a semaphore that have a permit. */
 const againstOldHolder: Choice = (site, lock, plan) => {
-  if (lock.semaphore !== undefined) return UNTESTED.spareCapacity
+  if (lock.realCode?.observed.semaphore !== undefined) return UNTESTED.spareCapacity
   if (isFenced(lock, plan)) return ALREADY_FENCED
   const own = ownTokens(lock, plan)
   // A counter on one of several independent servers may fail alone, so it is never advised without a trial.
@@ -73,7 +74,7 @@ const againstLoss: Choice = (site, _lock, { faults }) => {
 const againstFailover: Choice = (site, lock, plan) => {
   // Then no data were lost, so tokens keep their order.
   if (site.isSynchronous) return againstOldHolder(site, lock, plan)
-  if (!site.isOfSession || lock.transaction !== undefined) return replication(site)
+  if (!site.isOfSession || lock.realCode?.hooks.transaction !== undefined) return replication(site)
   return site.server === 'postgres' ? REPAIRS.leaveSession : UNTESTED.leaveMysqlSession
 }
 
@@ -83,8 +84,8 @@ const againstDeadClient: Choice = ({ server, isPooled }) => {
 }
 
 /** A model does not use the client libraries of Node. */
-const againstDeadServer: Choice = ({ server }, { isRealCode }) => {
-  if (isRealCode !== true) return UNTESTED.requestTimeout
+const againstDeadServer: Choice = ({ server }, lock) => {
+  if (!isRealCode(lock)) return UNTESTED.requestTimeout
   if (server === 'postgres') return REPAIRS.queryTimeout
   return server === 'upstash' ? REPAIRS.upstashTimeout : REPAIRS.socketTimeout
 }

@@ -27,6 +27,7 @@ export interface RepairCandidate extends Repair {
   readonly plan: (plan: Plan) => Plan
   /** The changed lock. */
   readonly lock?: AnyAlgorithm
+  readonly beforeRun?: () => void
   /** Whether it is dropped if it has a price. */
   readonly mustBeFree?: boolean
 }
@@ -64,17 +65,14 @@ class Counter {
   }
 }
 
-const numbered = (lock: AnyLock): AnyLock => {
+const numbered = (lock: AnyLock) => {
   const counter = new Counter(lock)
-  return changedLock(lock, {
-    beforeRun() {
-      lock.beforeRun?.()
-      counter.last = 0
-    },
+  const changed = changedLock(lock, {
     gives: (parameters) => ({ ...lock.gives(parameters), token: true }),
     acquire: (me, parameters) => counter.acquire(me, parameters as never),
     release: (me, held, parameters) => lock.release(me, (held as Numbered).inner, parameters),
   })
+  return { lock: changed, beforeRun: () => void (counter.last = 0) }
 }
 
 const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined): Plan => ({
@@ -86,11 +84,12 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
   // A token counter moves the requests of a lock, so a guarantee that tokens cannot protect may hold by luck.
   const canHelp = checkers.some((one) => one.guarantee === guarantee && one.fencingHelps === true)
   // Work of the lock's own sends no token.
-  if (!canHelp || (lock.work ?? lock.transaction ?? lock.semaphore) !== undefined) return []
+  const { hooks, observed } = lock.realCode ?? {}
+  if (!canHelp || (lock.work ?? hooks?.transaction ?? observed?.semaphore) !== undefined) return []
   if (isFenced(lock, plan)) return []
   const checked = (one: Plan): Plan => ({ ...one, store: { fencing: 'all' } })
   const site = findSite(lock, plan)
-  const added = { ...withTested(newTokens(lock, site), site), plan: checked, lock: numbered(lock) }
+  const added = { ...withTested(newTokens(lock, site), site), plan: checked, ...numbered(lock) }
   const own = ownTokens(lock, plan)
   if (own === undefined) return [added]
   const candidate = {

@@ -136,7 +136,10 @@ export const findPrice = (
   )
   const clauses = Object.entries(HARMS).flatMap(([name, words]) => {
     const whens = new Set(found.flatMap(({ harm, when }) => (harm === name ? when : [])))
-    const harm = lock.semaphore === undefined ? words : words.replace('two jobs', 'too many jobs')
+    const harm =
+      lock.realCode?.observed.semaphore === undefined
+        ? words
+        : words.replace('two jobs', 'too many jobs')
     return whens.size === 0 ? [] : `${harm} if ${[...whens].join(', or if ')}`
   })
   return [...clauses, ...waitClauses(lock, before, after)].join('; ') || undefined

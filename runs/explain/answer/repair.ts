@@ -3,6 +3,7 @@
 import { isLock } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { withoutSettings } from '../../engine/plan/workload-settings.ts'
+import { given } from '../../engine/plan/defaults.ts'
 import { isTimeUp } from '../../engine/run/time-up.ts'
 import { reseeded, similarPlans } from '../shrink/similar-plans.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
@@ -66,7 +67,7 @@ const heldIn = (
   for (const plan of plans) {
     const algorithm = candidate.lock ?? target.algorithm
     const { verdict = 'violated' } = observe(
-      { ...target, algorithm },
+      { ...target, algorithm, ...given({ beforeRun: candidate.beforeRun }) },
       bounded(candidate.plan(plan)),
     )
     if (verdict === 'held') held++
@@ -152,7 +153,7 @@ export const findRepair = (
       const triedIn = heldIn(target, candidate, [...failing, ...alsoIn])
       if (triedIn < TRIED_MIN) continue
       if (source === otherSettings && isNoRepair(failed, candidate)) continue
-      const { plan: _plan, lock: _lock, mustBeFree, ...repair } = candidate
+      const { plan: _plan, lock: _lock, beforeRun: _reset, mustBeFree, ...repair } = candidate
       const price = findPrice(lock, plan, candidate)
       if (price === undefined) return { ...repair, triedIn }
       if (mustBeFree !== true) return { ...repair, triedIn, price }

@@ -101,7 +101,7 @@ const explainFinding = (
 
 /** A TTL hides a release that does nothing from an ordinary run. */
 const flawWarnings = (algorithm: AnyAlgorithm | undefined): readonly string[] => {
-  const flaw = algorithm?.realCode?.flaw
+  const flaw = algorithm?.realCode?.notes.flaw
   return flaw === undefined ? [] : [`\`fuzz\` tells whether this is a defect: ${flaw.hint}`]
 }
 
@@ -171,7 +171,7 @@ export const answerRun = (
     assumed,
     warnings,
     ...(isSavedByFencing(findings, outcome) && { isSavedByFencing: true }),
-    ...given({ defective, inputs: algorithm?.realCode?.inputs }),
+    ...given({ defective, inputs: algorithm?.realCode?.notes.inputs }),
   }
 }
 

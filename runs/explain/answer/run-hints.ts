@@ -1,6 +1,6 @@
 /** Repairs that are more specific than a rule, each with the condition that a run must show. */
 
-import type { AnyAlgorithm, RealCodeNotes } from '#algorithms'
+import type { AnswerNotes, AnyAlgorithm } from '#algorithms'
 import type { Breach, Ending } from '../../engine/endings/endings.ts'
 import { HINTS } from '../../engine/endings/hints.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
@@ -70,7 +70,7 @@ const poolHint = ({ log, factOf }: SuspectHold, { rule, breach }: Ending) => {
 /** What was noticed in a run of one client, unless the requests show that the lock does that already. */
 const flawHint = (
   { own, takeOf }: SuspectHold,
-  { rule, hint }: NonNullable<RealCodeNotes['flaw']>,
+  { rule, hint }: NonNullable<AnswerNotes['flaw']>,
 ) => {
   const take = takeOf()
   const releases = own.filter((one) => one.stage === 'release' && one.isWrite)
@@ -133,7 +133,7 @@ export const hintIn = (
   requests: readonly TracedRequest[],
   suspect: SuspectHold,
 ) => {
-  const { replyHints = [], flaw } = realCode ?? {}
+  const { replyHints = [], flaw } = realCode?.notes ?? {}
   const last = requests.findLast(({ reply }) => reply !== 'ROLLBACK')
   const [, ofReply] = replyHints.find(([error]) => error.test(last?.reply ?? '')) ?? []
   return (

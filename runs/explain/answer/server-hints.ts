@@ -1,5 +1,6 @@
 /** The repairs of defects that depend on the server, or on what carries the lock. */
 
+import { isRealCode } from '#algorithms'
 import { commitsUnsafely } from '../../plans/systematic/lock-site.ts'
 import type { LockSite } from '../../plans/systematic/lock-site.ts'
 import { observe } from '../diagnosis/observe-run.ts'
@@ -28,7 +29,7 @@ const needsPooler = ({ target, plan, site }: Defect): boolean => {
 }
 
 const hasSequenceCache = ({ target }: Defect): boolean =>
-  target.algorithm.isRealCode === true &&
+  isRealCode(target.algorithm) &&
   /\bcache +(?!1\b)\d/i.test(JSON.stringify(target.algorithm.services?.({}) ?? {}))
 
 const onPostgres = (defect: Defect): Hint | undefined => {

@@ -1,6 +1,7 @@
 /** Names a violation. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { faults as faultKinds, RESEND_MAX_MS } from '#sim'
 import type { AnyFaultPlan } from '#sim'
 import { isForGood } from '../../plans/random/kinds.ts'
@@ -119,7 +120,8 @@ const limitOfWait = (
   if (guarantee !== 'deadlock-freedom') return undefined
   if (demandsHandOver(measureNature(algorithm, plan.parameters), plan)) {
     // A semaphore that refuses a client beside a free permit has not missed a release.
-    if (plan.faults.length === 0 && algorithm.semaphore !== undefined) return undefined
+    if (plan.faults.length === 0 && algorithm.realCode?.observed.semaphore !== undefined)
+      return undefined
     // A client that polls slowly also waits without the race.
     const calm = { ...plan, faults: [], progressWithinMs: plan.progressWithinMs / 3 }
     const control = plan.faults.length > 0 ? calm : withLaterReleases(calm)
@@ -142,7 +144,7 @@ const limitOfWait = (
 /** A worker of a queue, or `pg`, waits for a reply without a timeout, and sends nothing that would show that its connection is dead. */
 const waitForDeadServer = (algorithm: AnyAlgorithm, { way }: Ending): WayName | undefined => {
   if (way === 'job-stuck') return 'waits-for-dead-server'
-  const { waitsForEver = false } = algorithm.realCode ?? {}
+  const { waitsForEver = false } = algorithm.realCode?.notes ?? {}
   return waitsForEver && way === 'nobody-gets-it' ? 'waits-for-dead-database' : undefined
 }
 
@@ -153,7 +155,7 @@ const withNoticedCrashes = (plan: Plan): Plan => ({
 
 /** Whether real code waits for a free lock only until TCP repeats a request to a server that had lost power. */
 const needsTcpBackoff = (target: CheckTarget, plan: Plan, { way }: Ending, fails: Fails): boolean =>
-  target.algorithm.isRealCode === true &&
+  isRealCode(target.algorithm) &&
   way === 'nobody-gets-it' &&
   plan.faults.some((one) => one.kind === 'crash' && one.silent === true && isServerCrash(one)) &&
   !fails(withNoticedCrashes(plan)) &&
@@ -185,7 +187,7 @@ const needsUnsafeCommit = (target: CheckTarget, plan: Plan): boolean => {
 
 /** Whether a plan fails only because a crash or a promotion resets an unlogged table or sequence. */
 const needsUnlogged = (target: CheckTarget, plan: Plan): boolean =>
-  target.algorithm.isRealCode === true &&
+  isRealCode(target.algorithm) &&
   plan.faults.some(
     (one) => one.kind === 'failover' || (one.kind === 'crash' && isServerCrash(one)),
   ) &&

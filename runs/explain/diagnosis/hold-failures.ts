@@ -37,7 +37,7 @@ export const answeringCheckers = (...asked: Parameters<typeof answeringGuarantee
 
 /** Work in the transaction that has the lock cannot write once it has lost the lock. */
 const endsWithItsLock = ({ algorithm, plan }: RunResult): boolean =>
-  algorithm.transaction !== undefined &&
+  algorithm.realCode?.hooks.transaction !== undefined &&
   measureNature(algorithm, plan.parameters).carrier === 'connection'
 
 /** A store that checks tokens hides defects. One that compares and sets needs no exclusion. */

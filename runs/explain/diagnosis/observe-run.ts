@@ -17,7 +17,7 @@ import { checkersFor } from '../../engine/workloads/index.ts'
 import { endingOf } from './how-it-ended.ts'
 
 /** A lock, and the guarantee to look at. */
-export interface CheckTarget extends Pick<RunOptions, 'extraRequest'> {
+export interface CheckTarget extends Pick<RunOptions, 'extraRequest' | 'beforeRun'> {
   readonly algorithm: AnyAlgorithm
   readonly guarantee: GuaranteeName
 }

@@ -1,6 +1,7 @@
 /** The fixed runs of a lock, a scheduler or a queue. Browsers load them without those of operations. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
@@ -43,7 +44,7 @@ const searchLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {
     return { ...searched, planOf, roots: measured ? [...lockRoots(searched, measured.voters)] : [] }
   }
   new SearchTree(chooseSearch(), examiner).plant(timelineRuns(lock, options))
-  const examined = examiner.search(DEEPER_RUNS[lock.isRealCode === true ? 'realCode' : 'model'])
+  const examined = examiner.search(DEEPER_RUNS[isRealCode(lock) ? 'realCode' : 'model'])
   const profile = measured && { ...measured.profile, endsProcess: examiner.endsProcess }
   return {
     ...examined,

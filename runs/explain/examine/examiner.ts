@@ -1,6 +1,7 @@
 /** The runner of all fixed runs: it judges each, collects the failures, and keeps the search within its budget. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { SimulationError } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -78,7 +79,7 @@ export class Examiner implements SearchRunner {
     this.algorithm = algorithm
     this.options = options
     this.workload = workloadOf(algorithm, options)
-    this.whyIncomplete = algorithm.realCode?.whyOutlastsRuns
+    this.whyIncomplete = algorithm.realCode?.observed.whyOutlastsRuns
     this.quietRuns = shortcuts()?.quietRunsOf(algorithm, options.guarantee)
   }
 
@@ -86,7 +87,9 @@ export class Examiner implements SearchRunner {
     const { effort, wantsAnyViolation = false } = this.options
     const isAnswered =
       wantsAnyViolation && this.failures.some(({ ending }) => ending !== 'long-work')
-    return effort !== 0 && !isAnswered && this.algorithm.realCode?.whyOutlastsRuns === undefined
+    return (
+      effort !== 0 && !isAnswered && this.algorithm.realCode?.observed.whyOutlastsRuns === undefined
+    )
   }
 
   /** Whether it has found what the command waits for. */
@@ -283,7 +286,7 @@ export class Examiner implements SearchRunner {
 
   /** The failures that make a plan needless. A timeline tells a limit better than a generated run, but real code is slow to shrink. */
   private rivalsOf(plan: Plan): readonly FailingRun[] {
-    const isPreferred = !isScripted(plan) && this.algorithm.isRealCode !== true
+    const isPreferred = !isScripted(plan) && !isRealCode(this.algorithm)
     return isPreferred ? this.failures.filter((one) => !isScripted(one.plan)) : this.failures
   }
 

@@ -90,7 +90,7 @@ export const limitsOf = (algorithm: AnyAlgorithm, plan: Plan): Limits => {
   return {
     leaseMs,
     holdMaxMs: algorithm.holdMaxMs?.(parameters) ?? leaseMs,
-    ownWorkMs: algorithm.observedWork?.ms,
+    ownWorkMs: algorithm.realCode?.observed.work?.ms,
     ofWorkload: workloadOf(algorithm, plan.workload).causesIn?.(plan),
   }
 }

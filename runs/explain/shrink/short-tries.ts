@@ -1,6 +1,7 @@
 /** Gives up long tries: with a weaker plan, real code may stall and poll for hundreds of times as long as the run that is shrunk. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { runOrRecall } from '../../engine/run/recall.ts'
@@ -16,7 +17,7 @@ const EVENTS_MIN = 3_000
  * models are fast, so those always get one. A try that ends within the limit is recalled afterwards.
  */
 export const failsAsSoonAs = (algorithm: AnyAlgorithm, guarantee: string, drawn: Plan): Fails => {
-  if (algorithm.isRealCode !== true || isLiveness(guarantee)) return () => true
+  if (!isRealCode(algorithm) || isLiveness(guarantee)) return () => true
   const violates = breaks(algorithm, guarantee)
   const { events } = runOrRecall(drawn, { algorithm, checkers: [] }).result
   const eventsMax = Math.max(EVENTS_MIN, TIMES * events)

@@ -15,7 +15,8 @@ import { frameLines } from './frame-text.ts'
 import type { CodeShown } from './frame-text.ts'
 
 /** The harm of a limit. */
-const harmOf = ({ semaphore }: AnyAlgorithm, guarantee: string): string => {
+const harmOf = ({ realCode }: AnyAlgorithm, guarantee: string): string => {
+  const semaphore = realCode?.observed.semaphore
   if (isLiveness(guarantee)) return 'nobody gets in'
   return guarantee === 'ownership'
     ? 'a client ends the hold of another'

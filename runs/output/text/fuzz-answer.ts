@@ -1,5 +1,6 @@
 /** The answer of a campaign in words, which the brief report and the page share. */
 
+import { isRealCode } from '#algorithms'
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
 import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
@@ -65,7 +66,7 @@ export const acceptingTexts = (result: AnsweredCampaign): readonly string[] => {
   const missing = LIMITS.filter((name) => open.some(({ ending }) => ending?.name === name))
   const names = LIMITS.filter((name) => missing.includes(name) || accepts.includes(name))
   const why = `Exit code 1, because of ${accepts.length === 0 ? 'these limits' : listOf(missing)}. To accept them, add`
-  return algorithm.isRealCode === true
+  return isRealCode(algorithm)
     ? [
         `${why} this to the export \`locksim\` of the module, or use --accept:`,
         `accepts: [${names.map((name) => `'${name}'`).join(', ')}]`,

@@ -213,7 +213,9 @@ const isOverwriteAfterPause = ({ guarantee, counterexample }: ViolatedGuarantee)
   (counterexample.plan.faults ?? []).some(({ kind }) => kind === 'pause')
 
 const moreText = ({ algorithm, answer: { findings } }: AnsweredCampaign): string =>
-  !algorithm.semaphore && findings.some(isOverwriteAfterPause) && !findings.some(isDefectFound)
+  !algorithm.realCode?.observed.semaphore &&
+  findings.some(isOverwriteAfterPause) &&
+  !findings.some(isDefectFound)
     ? '--full shows each counterexample; `limit` finds the shortest pause'
     : '--full shows each counterexample with its command, and the coverage'
 

@@ -193,7 +193,8 @@ export const endedText = (
   const where =
     first === undefined ? 'a fixed run' : `${numeral(runs)} of ${countOf(result.runs, 'run')}`
   // Several clients report a broken connection with the same error.
-  const hints = result.algorithm.realCode?.errorHints.filter(([error]) => error.test(reason)) ?? []
+  const hints =
+    result.algorithm.realCode?.notes.errorHints?.filter(([error]) => error.test(reason)) ?? []
   // The class of an error says enough, unless it is a plain `Error`.
   const why = isBrief ? reason.replace(/^(\w+Error): .*/s, '$1') : message
   return `its own code ended a process in ${where}: ${why}${hints.map(([, hint]) => ` (${hint})`).join('')}`

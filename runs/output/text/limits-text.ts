@@ -29,7 +29,8 @@ export const limitsIn = (
   )
 }
 
-const harmTo = ({ semaphore }: AnyAlgorithm, { guarantee, ending }: FoundLimit): string => {
+const harmTo = ({ realCode }: AnyAlgorithm, { guarantee, ending }: FoundLimit): string => {
+  const semaphore = realCode?.observed.semaphore
   if (ending.name === 'repeated' || ending.name === 'missed')
     return 'Due work may not run exactly once:'
   if (isLiveness(guarantee)) return 'Nobody gets the lock for a long time, if'

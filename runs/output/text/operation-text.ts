@@ -38,8 +38,8 @@ const TROUBLE_WORDS: Readonly<Record<JobTroubleName, string>> = {
 }
 
 /** Whether the operation has the servers for a fault. */
-const canMeet = ({ needs, readReplicas }: Operation, name: string): boolean => {
-  if (name.endsWith('lag')) return readReplicas !== undefined
+const canMeet = ({ needs, realCode }: Operation, name: string): boolean => {
+  if (name.endsWith('lag')) return realCode?.observed.readReplicas !== undefined
   if (name === 'stall') return 'sql' in needs
   return 'redis' in needs || !['empty-restart', 'failover', 'eviction'].includes(name)
 }

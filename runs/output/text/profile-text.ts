@@ -32,7 +32,7 @@ const entryTexts = (ms: number | null | undefined, after: string): readonly stri
 
 /** What is wrong with a lease of hours. */
 const longLeaseRows = (lock: AnyAlgorithm | undefined): readonly (readonly [string, string])[] => {
-  const { likelyLeaseMs: ms, whyOutlastsRuns } = lock?.realCode ?? {}
+  const { likelyLeaseMs: ms, whyOutlastsRuns } = lock?.realCode?.observed ?? {}
   if (ms === undefined)
     return whyOutlastsRuns === undefined ? [] : [['not tested', 'waiting until the lease ends']]
   const hours = countOf(Number((ms / 3_600).toFixed(1)), 'hour')
@@ -50,10 +50,10 @@ export const profileRows = (
     ...entryTexts(afterReleaseMs, 'a release'),
     ...entryTexts(afterCrashMs, 'a crash'),
   ]
-  const isSafeUntold = lock?.transaction !== undefined && profile.firstLeaseMs === 0
+  const isSafeUntold = lock?.realCode?.hooks.transaction !== undefined && profile.firstLeaseMs === 0
   const untested = [
     'lost lock reported',
-    `not tested: ${lock?.realCode?.lossReport?.missing ?? 'acquire(name, lost) takes no `lost`'}`,
+    `not tested: ${lock?.realCode?.notes.lossReport?.missing ?? 'acquire(name, lost) takes no `lost`'}`,
   ] as const
   return [
     ['lease', [leaseText(profile), ...longWorkTexts(profile)].join('; ')],
@@ -76,7 +76,7 @@ export const profileSentence = (profile: LockProfile): string =>
 
 /** The question above the rows. */
 export const profileTitle = ({ realCode }: AnyAlgorithm): string =>
-  `Measured on simulated ${realCode?.backend ?? 'servers'}. Is this what you meant?`
+  `Measured on simulated ${realCode?.notes.backend ?? 'servers'}. Is this what you meant?`
 
 const LABEL_COLUMNS = 21
 

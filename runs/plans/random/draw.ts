@@ -4,6 +4,7 @@
 // counterexamples have to be made again: `npm run table`, then `npm run corpus`.
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { pickOne, randomChoice } from '#sim'
 import type { Stream } from '#sim'
 import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
@@ -76,7 +77,7 @@ const EVENTS_OF_REAL_CODE = 4
 
 const drawLimits = (stream: Stream, setup: LockSetup, { workload }: Shape) => {
   const progressWithinMs = progressOf(setup, workload.retryMs ?? 0)
-  const times = setup.algorithm.isRealCode === true ? EVENTS_OF_REAL_CODE : 1
+  const times = isRealCode(setup.algorithm) ? EVENTS_OF_REAL_CODE : 1
   return stream.pick(LONG_ONE_IN) === 0
     ? {
         progressWithinMs,

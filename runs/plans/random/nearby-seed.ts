@@ -1,6 +1,7 @@
 /** Finds a seed whose run tests a lock, after one that was inconclusive. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { SimulationError } from '#sim'
 import { InputError } from '../../engine/plan/errors.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
@@ -20,7 +21,7 @@ const EVENTS_MAX = 300_000
  */
 export const findNearbySeed = (lock: AnyAlgorithm, request: RunRequest): number | undefined => {
   const { seed: first = 0, under, guarantee } = request
-  const seeds = lock.isRealCode === true ? SEEDS_MAX_OF_REAL_CODE : SEEDS_MAX
+  const seeds = isRealCode(lock) ? SEEDS_MAX_OF_REAL_CODE : SEEDS_MAX
   let eventsLeft = EVENTS_MAX
   for (let seed = first + 1; seed <= first + seeds && Number.isSafeInteger(seed); seed++) {
     try {

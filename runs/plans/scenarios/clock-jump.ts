@@ -10,7 +10,8 @@ const jump = (setup: LockSetup): ScenarioPlan | Skip => {
   const { leaseMs, servers } = setup
   if (servers.length === 0) return { skip: 'it has no servers' }
   // A queue needs its usual time to notice that the lease is gone.
-  const isLong = setup.algorithm.jobQueue !== undefined && setup.holdMaxMs === Infinity
+  const isLong =
+    setup.algorithm.realCode?.observed.jobQueue !== undefined && setup.holdMaxMs === Infinity
   const workMs = isLong ? leaseMs * 2 : leaseMs / 2
   return withSlowWork(setup, 'client-1', {
     clients: 2,

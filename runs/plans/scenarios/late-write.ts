@@ -11,7 +11,7 @@ const GRANTED = { node: 'client-1', event: 'granted' } as const
 /** The message that is the write, and a moment soon after it was sent; undefined if the lock's own work has no write. */
 const aimsOf = (setup: LockSetup) => {
   const { leaseMs } = setup
-  const work = setup.algorithm.observedWork
+  const work = setup.algorithm.realCode?.observed.work
   if (work === undefined) {
     return {
       write: { operation: 'write', at: 0 },

@@ -22,10 +22,10 @@ const beforeLastWrite = (work: Work) => {
 }
 
 /** A moment after client-1 has read and before it writes, if its work takes a tenth of the lease. */
-export const duringWork = ({ algorithm: { observedWork }, leaseMs }: LockSetup) =>
-  observedWork === undefined
+export const duringWork = ({ algorithm: { realCode }, leaseMs }: LockSetup) =>
+  realCode?.observed.work === undefined
     ? ({ node: 'client-1', event: 'read-returned', afterMs: leaseMs / 20 } as const)
-    : beforeLastWrite(observedWork)
+    : beforeLastWrite(realCode.observed.work)
 
 /** The reason to skip a scenario that delays a request of the work. */
 export const withoutRequest = (need: string): Skip => ({
@@ -42,7 +42,7 @@ export const withSlowWork = (
   plan: ScenarioPlan,
   workMs = plan.workload?.workMs ?? 0,
 ): ScenarioPlan | Skip => {
-  const work = setup.algorithm.observedWork
+  const work = setup.algorithm.realCode?.observed.work
   if (work === undefined || work.ms >= workMs) return plan
   if (work.requests.length === 0) {
     return withoutRequest(`its work would have to take ${spokenDuration(workMs)} or send a request`)

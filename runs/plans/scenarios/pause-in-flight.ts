@@ -1,5 +1,6 @@
 /** `pause-in-flight` and two variants: the client is paused while the servers' replies are in flight. */
 
+import { isRealCode } from '#algorithms'
 import type { ScenarioPlan } from '../../engine/plan/plan.ts'
 import { withSlowWork } from './own-work.ts'
 import { acquisitionOf, defineScenario } from './scenario.ts'
@@ -12,10 +13,13 @@ const inFlight = (setup: LockSetup) => ({ ...acquisitionOf(setup), afterMs: 0.5 
 const withClients = (setup: LockSetup, plan: ScenarioPlan) => {
   const { leaseMs } = setup
   // Own work is slow in one round only, so client-2 starts later by the first round of client-1.
-  const firstRoundMs = Math.min(Math.ceil(setup.algorithm.observedWork?.ms ?? 0), leaseMs * 10)
+  const firstRoundMs = Math.min(
+    Math.ceil(setup.algorithm.realCode?.observed.work?.ms ?? 0),
+    leaseMs * 10,
+  )
   return withSlowWork(setup, 'client-2', {
     clients: 2,
-    ...(setup.algorithm.isRealCode === true ? { rounds: 3 } : {}),
+    ...(isRealCode(setup.algorithm) ? { rounds: 3 } : {}),
     workload: {
       startMs: [0, firstRoundMs + leaseMs * 1.1],
       workMs: leaseMs / 2,

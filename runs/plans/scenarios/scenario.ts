@@ -1,5 +1,6 @@
 /** The contract of a scenario: a published timeline as a plan, for every lock to which it applies. */
 
+import { isRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
 import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
 import type { LockSetup } from '../../engine/plan/lock-setup.ts'
@@ -67,7 +68,7 @@ export const acquisitionOf = ({ algorithm, servers }: LockSetup) =>
     : ({
         node: 'client-1',
         event: 'acquiring',
-        ...(algorithm.isRealCode === true ? { nth: 2 } : {}),
+        ...(isRealCode(algorithm) ? { nth: 2 } : {}),
       } as const)
 
 /**

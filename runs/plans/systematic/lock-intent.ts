@@ -27,7 +27,7 @@ const whileWorking = ({ result, facts, requests }: TracedRun): readonly TracedRe
     (one) => one.enteredMs !== undefined,
   )
   const { enteredMs = 0, releasingMs = Infinity } = hold ?? {}
-  const untilMs = releasingMs - (result.algorithm.observedWork?.ms ?? 0) - RACE_MS
+  const untilMs = releasingMs - (result.algorithm.realCode?.observed.work?.ms ?? 0) - RACE_MS
   return requests.filter(
     (one) => one.client === hold?.client && one.atMs > enteredMs + RACE_MS && one.atMs < untilMs,
   )
@@ -75,19 +75,20 @@ export const measureIntent = (
   parameters: Plan['parameters'],
   { leaseMs, renews }: Pick<LockNature, 'leaseMs' | 'renews'>,
 ): LockIntent | undefined => {
-  if (workloadOf(lock).search !== 'lock' || lock.observedWork?.ms === Infinity) return undefined
+  if (workloadOf(lock).search !== 'lock' || lock.realCode?.observed.work?.ms === Infinity)
+    return undefined
   const { leaseMs: scaleMs, holdMaxMs } = lockSetupWith(lock, parameters)
   const isSettled = leaseMs === Infinity || lock.holdMaxMs !== undefined
   const tries = !isSettled && triesToRenew(lock, parameters, leaseMs)
   return {
     renewal: renews ? 'renews' : tries ? 'tries' : 'none',
     workMaxMs: Math.min(leaseMs, holdMaxMs),
-    ownWorkMs: lock.observedWork?.ms ?? 0,
+    ownWorkMs: lock.realCode?.observed.work?.ms ?? 0,
     scaleMs,
-    takesLost: lock.realCode?.takesLost === true,
-    tellsBy: lock.realCode?.lossReport?.by,
-    callsWork: lock.workControl?.fail !== undefined,
-    worksInTransaction: lock.transaction !== undefined,
+    takesLost: lock.realCode?.observed.takesLost === true,
+    tellsBy: lock.realCode?.notes.lossReport?.by,
+    callsWork: lock.realCode?.hooks.workControl?.fail !== undefined,
+    worksInTransaction: lock.realCode?.hooks.transaction !== undefined,
     staysAfterRelease: lock.staysAfterRelease === true,
   }
 }

@@ -37,8 +37,8 @@ const natureWith = (lock: AnyAlgorithm, given: Plan['parameters']): LockNature =
     leaseMs,
     renews,
     carrier: hasLease ? 'lease' : endsWithConnection(lock, given) ? 'connection' : 'nothing',
-    expiresOnServer: lock.realCode?.expiresOnServer === true,
-    holderBy: lock.holderBy,
+    expiresOnServer: lock.realCode?.observed.expiresOnServer === true,
+    holderBy: lock.realCode?.observed.holderBy,
     reactsToStop: reactsToStop(lock),
     intent: measureIntent(lock, given, { leaseMs, renews }),
   }

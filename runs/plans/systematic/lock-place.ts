@@ -1,6 +1,7 @@
 /** Where a lock is kept. Two versions that keep it in different places do not exclude each other during a deploy. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import { traceRequests } from '../../engine/requests/traced-requests.ts'
@@ -26,7 +27,7 @@ export const findPlace = (
   algorithm: AnyAlgorithm,
   parameters: Plan['parameters'],
 ): string | undefined => {
-  if (algorithm.isRealCode === true) return algorithm.realCode?.place
+  if (isRealCode(algorithm)) return algorithm.realCode?.notes.place
   const plan = trialPlan(algorithm, { parameters, clients: 1, eventsMax: EVENTS_MAX })
   const { requests } = traceRequests(plan, { algorithm, checkers: [], lines: 'none' })
   const taking = requests.find((one) => effectOf(one) === 'takes')

@@ -1,6 +1,7 @@
 /** Where a lock is kept in a plan: on which kind of server, with which settings, and what carries it. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { optionsInRun } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
@@ -20,7 +21,7 @@ export interface LockSite {
 }
 
 const serverOf = (lock: AnyAlgorithm, service: unknown, flavour: unknown): LockSite['server'] => {
-  if (service === 'redis') return lock.realCode?.provider ?? 'redis'
+  if (service === 'redis') return lock.realCode?.notes.provider ?? 'redis'
   if (service !== 'sql') return 'other'
   return flavour === 'innodb' ? 'mysql' : 'postgres'
 }
@@ -51,7 +52,7 @@ const COMMIT_LEVEL = /synchronous_commit(?:\W|to)+(off|false|no|0|local)\b/i
 /** Whether real code on PostgreSQL asks for commits that a fault of this plan can undo. */
 export const commitsUnsafely = (lock: AnyAlgorithm, plan: Plan): boolean => {
   const { server, isSynchronous } = findSite(lock, plan)
-  if (server !== 'postgres' || lock.isRealCode !== true) return false
+  if (server !== 'postgres' || !isRealCode(lock)) return false
   const { servers } = lockSetupWith(lock, plan.parameters, plan.servers)
   const promotes = plan.faults.some(({ kind }) => kind === 'failover')
   const crashes = plan.faults.some(

@@ -17,7 +17,7 @@ const leaseOf = (lock: AnyAlgorithm): number => leaseMsOf(lock, {} as never)
 
 /** Whether the TTL of its key looks like a round number of milliseconds that was taken for seconds. */
 const mayBeThousandfold = (lock: AnyAlgorithm): boolean =>
-  lock.realCode?.expiresOnServer === true &&
+  lock.realCode?.observed.expiresOnServer === true &&
   leaseOf(lock) % THOUSANDFOLD_MS === 0 &&
   leaseOf(lock) % DAY_MS !== 0
 
@@ -50,9 +50,10 @@ export const withLongLease = (lock: AnyLock): AnyLock => {
   const leaseMs = leaseOf(lock)
   const isLong = leaseMs >= THOUSANDFOLD_MS && leaseMs < Infinity
   if (!isLong || realCode === undefined || workloadOf(lock).search !== 'lock') return lock
-  const notes = {
+  const observed = {
+    ...realCode.observed,
     ...(mayBeThousandfold(lock) && { likelyLeaseMs: leaseMs / 1_000 }),
     whyOutlastsRuns: whyOutlastsRuns(lock),
   }
-  return { ...lock, realCode: { ...realCode, ...notes } }
+  return { ...lock, realCode: { ...realCode, observed } }
 }

@@ -79,7 +79,7 @@ const killedAt = (trace: TraceScene, { leaseMs, readyMs }: SceneTimes, atMs: num
   const { realCode } = traced.result.algorithm
   // A holder that had no lock at that time shows nothing of the lease.
   if (
-    realCode?.expiresOnServer === true &&
+    realCode?.observed.expiresOnServer === true &&
     (grantedMs === undefined || (revoked?.cause === 'request' && revoked.atMs < at))
   )
     return { entryMs, leaseMs: undefined }
@@ -147,8 +147,8 @@ export const measureProfile = (
   const { realCode } = alone.result.algorithm
   const profile = given({
     firstLeaseMs:
-      realCode?.whyOutlastsRuns === undefined
-        ? (realCode?.measuredLeaseMs ?? killed.leaseMs)
+      realCode?.observed.whyOutlastsRuns === undefined
+        ? (realCode?.observed.measuredLeaseMs ?? killed.leaseMs)
         : nature.leaseMs,
     renewedLeaseMs: first && killedAt(trace, times, first.atMs + RACE_MS / 2).leaseMs,
     renewsAfterMs: first && rounded(first.atMs - enteredMs),
@@ -156,7 +156,7 @@ export const measureProfile = (
     afterReleaseMs: entryAfter(released, releasedMs),
     afterCrashMs: killed.entryMs,
     survivesMinority: survivesMinority(trace, times, voters),
-    takesLost: realCode?.takesLost,
+    takesLost: realCode?.observed.takesLost,
   })
   const patientMs = times.lasts
     ? affordableMs(trace, longWorkMs, (workMs) => ({ scripts: [[{ atMs: readyMs, workMs }]] }))

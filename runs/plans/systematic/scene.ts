@@ -99,7 +99,7 @@ const BRIEF_EVENTS_MAX = 1_500
 
 /** The events of a fixed run. Few if a wait for the lease would be cut off in any case. */
 export const fixedEventsOf = ({ realCode }: AnyAlgorithm): number =>
-  realCode?.whyOutlastsRuns === undefined ? FIXED_EVENTS_MAX : BRIEF_EVENTS_MAX
+  realCode?.observed.whyOutlastsRuns === undefined ? FIXED_EVENTS_MAX : BRIEF_EVENTS_MAX
 
 /** When the last fault of a scene is over. */
 export const faultsEndMs = ({ faults = [] }: Scene): number =>
@@ -142,7 +142,7 @@ export const planScene = (lock: AnyAlgorithm, scene: Scene, options: ClassOverri
     faults: [...faults],
     progressWithinMs,
     horizonMs: Math.ceil(
-      lengthOf(scene, lock.observedWork?.ms) + 2 * setup.leaseMs + progressWithinMs,
+      lengthOf(scene, lock.realCode?.observed.work?.ms) + 2 * setup.leaseMs + progressWithinMs,
     ),
     eventsMax: fixedEventsOf(lock),
   })

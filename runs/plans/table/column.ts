@@ -1,5 +1,6 @@
 /** The contract of a column of the table of locks, and the plan that all columns fill with their faults. */
 
+import { isRealCode } from '#algorithms'
 import type { AnyFaultPlan, Moment } from '#sim'
 import { given } from '../../engine/plan/defaults.ts'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
@@ -64,7 +65,7 @@ const RARE_RETRY = 0.1
 export const limitsOfRun = (lock: TableLock, startMs = 0) => ({
   horizonMs: startMs + horizonOf(lock),
   progressWithinMs: Math.max(lock.base.progressWithinMs, 3 * lock.leaseMs),
-  eventsMax: lock.algorithm.isRealCode === true ? 40_000 : 200_000,
+  eventsMax: isRealCode(lock.algorithm) ? 40_000 : 200_000,
 })
 
 const QUICK_JOB_LEASES = 0.02

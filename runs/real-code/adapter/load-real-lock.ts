@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path'
 import { algorithms } from '#algorithms'
-import type { AnyLock, RealCodeNotes } from '#algorithms'
+import type { AnswerNotes, AnyLock, EarlierMembers, ObservedCode, RealCode } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
 import { withLongLease } from '../../plans/systematic/long-lease.ts'
@@ -72,27 +72,31 @@ const observeModule = (path: string, file: string, exportName?: string) => {
   const lock = {
     ...realLock(seen),
     ...seen.settings,
-    ...given({ statedOptions, drawnAs, staysAfterRelease, accepts, holdMaxMs, largePackages }),
+    ...given({ statedOptions, drawnAs, staysAfterRelease, accepts, holdMaxMs }),
   }
   checkStated(`${path}: locksim.service`, [lock], statedOptions)
-  const { assumedWork = [], ...ofForm } = seen.form.notesOn?.(seen) ?? {}
+  const { hooks, observed: first } = lock.realCode as RealCode
+  const { assumedWork = [], lossReport, ...ofForm } = seen.form.notesOn?.(seen) ?? {}
   const backend = backends[seen.place.service]
   const { hasNoLock = false } = seen.form
   const { envFiles, mask } = secretsOf(file)
   const read = [...inputs, ...[...envFiles].map(envFileText)]
-  const realCode: RealCodeNotes = {
+  const observed: ObservedCode = {
+    ...first,
+    takesLost,
+    ...ofForm,
+    expiresOnServer: seen.ttlMs === seen.leaseMs,
+    measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
+    awaitedReplicas: seen.replicas?.awaited ?? (backend.replicaAt && first.readReplicas && 0),
+  }
+  const notes: AnswerNotes = {
     ...backend.advice,
     backend: backend.name,
     provider: backend.providerAt?.(seen.endpoints[backend.service]),
-    takesLost,
-    ...ofForm,
     assumedWork: [...assumedWork, ...(seen.transaction ? [IN_TRANSACTION] : [])],
-    ...given({ onlyIf: declared.onlyIf }),
-    expiresOnServer: seen.ttlMs === seen.leaseMs,
-    measuredLeaseMs: seen.isLeaseMeasured === true ? seen.leaseMs : undefined,
+    ...given({ lossReport, onlyIf: declared.onlyIf }),
     flaw: seen.flaw,
     ...(!hasNoLock && { place: `"${seen.place.name}" on ${backend.name}` }),
-    awaitedReplicas: seen.replicas?.awaited ?? (backend.replicaAt && lock.readReplicas && 0),
     undeclaredPermits:
       declared.permits === undefined && !hasNoLock ? undeclaredPermits(seen) : undefined,
     errorHints: usedServices(seen)
@@ -109,11 +113,13 @@ const observeModule = (path: string, file: string, exportName?: string) => {
       ...patches.missingIn(files).map(unpatchedText),
     ],
   }
-  const checked = checkAlgorithm(
-    { ...lock, realCode: maskedData(realCode, mask) },
-    path,
-    hasNoLock,
-  ) as AnyLock
+  const realCode = { hooks: { ...hooks, largePackages }, observed, notes: maskedData(notes, mask) }
+  const earlier: EarlierMembers = {
+    isRealCode: true,
+    jobQueue: first.jobQueue,
+    observedWork: first.work,
+  }
+  const checked = checkAlgorithm({ ...lock, ...earlier, realCode }, path, hasNoLock) as AnyLock
   return {
     lock: withLongLease(checked),
     files,

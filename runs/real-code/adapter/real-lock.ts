@@ -1,7 +1,17 @@
 /** A lock from real code: a module that runs unmodified in simulated processes. */
 
 import { basename } from 'node:path'
-import type { AnyLock, Gives, OperationParts, RealCodeNotes, TransactionStore } from '#algorithms'
+import type {
+  AnswerNotes,
+  AnyLock,
+  Gives,
+  JobQueue,
+  ObservedCode,
+  OperationParts,
+  RealCode,
+  RunHooks,
+  TransactionStore,
+} from '#algorithms'
 import { countOf, inMs } from '#checkers'
 import { numberedNames, services } from '#sim'
 import { EPOCH_MS } from '../node/node-process.ts'
@@ -60,9 +70,9 @@ export interface RealLock {
   readonly ttlMs?: number
   /** Whether the lease is the age at which another client took the lock over. */
   readonly isLeaseMeasured?: boolean
-  readonly holderBy?: AnyLock['holderBy']
-  readonly semaphore?: AnyLock['semaphore']
-  readonly flaw?: RealCodeNotes['flaw']
+  readonly holderBy?: ObservedCode['holderBy']
+  readonly semaphore?: ObservedCode['semaphore']
+  readonly flaw?: AnswerNotes['flaw']
   /** Whether it renews its lease. */
   readonly renews: boolean
   /** Whether clients on the same machine share a process. */
@@ -76,13 +86,14 @@ export interface RealLock {
   /** The protected counter, if the work uses the lock's transaction. */
   readonly transaction?: TransactionStore<ProgramClient, RealGrant>
   readonly claims: AnyLock['claims']
-  readonly observedWork?: AnyLock['observedWork']
+  readonly observedWork?: ObservedCode['work']
   /** The settings of its workload. Runs that observe it have none, so they are added last. */
   readonly settings: WorkloadSettings | undefined
   /** What its form has observed: fields of the lock and of `gives`, and their description. */
   readonly ofForm?: {
     readonly fields?: Partial<AnyLock & OperationParts>
     readonly gives?: Partial<Gives>
+    readonly jobQueue?: JobQueue
     readonly steps: readonly string[]
   }
 }
@@ -94,8 +105,11 @@ export interface ModuleForm {
   /** The functions that it needs, each with an example. */
   readonly needed: readonly (readonly [name: string, example: string])[]
   settingsIn?(path: string, exports: ModuleExports): WorkloadSettings
-  /** The functions of the lock that call the module. */
-  client(source: ProgramSource, lock: RealLock): object
+  /** The functions of the lock that call the module, and its hooks. */
+  client(
+    source: ProgramSource,
+    lock: RealLock,
+  ): object & { hooks?: Partial<RunHooks>; jobQueue?: JobQueue }
   /** What happened instead of a grant. */
   whyNoGrant(isDenied: boolean): string
   /** Whether no lock has to be found, so that `observe` makes all runs. */
@@ -111,7 +125,9 @@ export interface ModuleForm {
   /** Adds what further runs show. `stays`: the lock still existed after the release. */
   observe(lock: RealLock, declared: Declared, stays: boolean): RealLock
   /** How it reports a lost lock, if not by `lost`. */
-  notesOn?(lock: RealLock): Pick<RealCodeNotes, 'takesLost' | 'lossReport' | 'assumedWork'>
+  notesOn?(
+    lock: RealLock,
+  ): Pick<ObservedCode, 'takesLost'> & Pick<AnswerNotes, 'lossReport' | 'assumedWork'>
 }
 
 /** The backends that it uses. That of the lock is first, because scenarios and reports mean the first servers. */
@@ -156,7 +172,7 @@ const serversOf = (lock: RealLock) => {
   }))
   return {
     needs: needs as RealNeeds,
-    ...(readReplicas.length > 0 && { readReplicas }),
+    readReplicas,
     services: () => options,
     ...(primaries[place.service] === 1 ? { scales: place.service } : {}),
   }
@@ -201,33 +217,44 @@ export const realLock = (lock: RealLock, find = finderOf(lock)): AnyLock => {
     functions.has('token') && !lock.semaphore,
     functions.has('validUntil'),
   ]
+  const { readReplicas, ...servers } = serversOf(lock)
+  const { hooks, jobQueue, ...client } = lock.form.client({ file, exportName, find, realm }, lock)
+  const realCode: RealCode = {
+    hooks: {
+      mask,
+      ...(watch && { watchReplies: () => watch(lock.readReplicas, mask) }),
+      ...(lock.transaction && { transaction: lock.transaction }),
+      reassign: (me: ProgramClient, views: BackendViews, isHolder: boolean) =>
+        claimGrant(me, place, views, isHolder),
+      ...hooks,
+    },
+    observed: {
+      ...(lock.form.hasNoLock !== true && { holderBy: lock.holderBy ?? 'writer' }),
+      semaphore: lock.semaphore,
+      jobQueue: lock.ofForm?.jobQueue ?? jobQueue,
+      work: lock.observedWork,
+      ...(readReplicas.length > 0 && { readReplicas }),
+    },
+    notes: {},
+  }
   return {
     name,
     summary: 'real code, run unmodified',
-    mask,
     steps: stepsOf(lock).map(mask),
     sources: [basename(file)],
     claims,
-    ...serversOf(lock),
-    ...(watch && { watchReplies: () => watch(lock.readReplicas, mask) }),
+    ...servers,
     parameters: {},
     gives: () => ({ token: hasToken, validity: hasValidity, ...lock.ofForm?.gives }),
     leaseMs: () => leaseMs,
-    isRealCode: true,
-    ...(lock.form.hasNoLock !== true && { holderBy: lock.holderBy ?? 'writer' }),
-    semaphore: lock.semaphore,
+    realCode,
     epochMs: EPOCH_MS,
     sharesProcess: lock.sharesProcess,
-    observedWork: lock.observedWork,
     ...(lock.reactsToStop === undefined ? {} : { reactsToStop: lock.reactsToStop }),
     ...(renews ? { holdMaxMs: () => Infinity } : {}),
-
     ...(functions.has('work') ? { work: ownWork(lock.observedWork?.ms) } : {}),
-    ...(lock.transaction && { transaction: lock.transaction }),
     holders: (views: BackendViews) => place.holders(views),
-    reassign: (me: ProgramClient, views: BackendViews, isHolder: boolean) =>
-      claimGrant(me, place, views, isHolder),
-    ...lock.form.client({ file, exportName, find, realm }, lock),
+    ...client,
     ...lock.ofForm?.fields,
   } as unknown as AnyLock
 }

@@ -2,6 +2,7 @@
 
 import { dirname, join } from 'node:path'
 import type { AnyAlgorithm } from '#algorithms'
+import { isRealCode } from '#algorithms'
 import { moduleOf } from '../../engine/plan/loaded.ts'
 import { readCode } from '../../files/read-text.ts'
 import { isDependency, isOwnCode } from '../../files/version.ts'
@@ -79,7 +80,7 @@ export const inputsOf = (
 ): LockInputs | undefined => {
   const module = moduleOf(algorithm)
   if (module === undefined) return { paths: [], imports: [] }
-  const inputs = algorithm.isRealCode === true ? ofRealCode([module, ...files]) : ofModel(module)
+  const inputs = isRealCode(algorithm) ? ofRealCode([module, ...files]) : ofModel(module)
   if (inputs === undefined) return undefined
   const folders = [...new Set([...new Set(inputs.paths.map(dirname))].flatMap(upwards))]
   const settings = [

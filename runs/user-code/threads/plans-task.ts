@@ -72,7 +72,7 @@ export const runPlans = async ({
   if (similar !== undefined) beginRun(plans.length)
   const found = similar && (await runSimilar(algorithm, similar))
   const outline =
-    wantsOutline && lock.isRealCode === true
+    wantsOutline && lock.realCode !== undefined
       ? outlineLock(lock, (await filesOf(lock)) ?? [])
       : undefined
   return { lock: lock.name, runs, outline, similar: found, loadCalls: calls }

@@ -1,7 +1,7 @@
 /** Read-only views of the servers' data: a lock whose `holders` changes the data would change the run. */
 
 import { SimulationError } from '#sim'
-import { isLock } from '#algorithms'
+import { isLock, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { changedLock } from '../../engine/plan/changed-lock.ts'
 
@@ -88,7 +88,7 @@ const readOnly = <Value>(value: Value): Value => {
 /** The same lock with read-only views of the servers. This is much slower, so campaigns do not use it. */
 export const withReadOnlyViews = (algorithm: AnyAlgorithm): AnyAlgorithm => {
   // Real code does not see the servers' data.
-  if (!isLock(algorithm) || algorithm.isRealCode === true) return algorithm
+  if (!isLock(algorithm) || isRealCode(algorithm)) return algorithm
   const { doorway } = algorithm
   return changedLock(algorithm, {
     holders: (views, lock, parameters) => algorithm.holders(readOnly(views), lock, parameters),

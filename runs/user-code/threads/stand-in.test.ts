@@ -8,7 +8,11 @@ import { outlineLock, standInFor } from './stand-in.ts'
 
 const lock = {
   ...(algorithmNamed('no-lock') as AnyLock),
-  mask: (text: string) => text.toLowerCase(),
+  realCode: {
+    hooks: { mask: (text: string) => text.toLowerCase(), reassign: () => undefined },
+    observed: {},
+    notes: {},
+  },
 }
 
 const standingIn = () => {
@@ -23,7 +27,7 @@ it('has the data of its lock without loading it', () => {
 })
 
 it('loads it for a call of its code', () => {
-  expect(standingIn().standIn.mask?.('A')).toBe('a')
+  expect(standingIn().standIn.realCode?.hooks.mask('A')).toBe('a')
 })
 
 it('has the runs of its lock', () => {

@@ -42,8 +42,7 @@ export const outlineLock = (lock: AnyLock, files: readonly string[]): LockOutlin
 /** A lock that becomes the result of `load` before its first run, or when any of its code is called. */
 export const standInFor = ({ fields, results }: LockOutline, load: () => AnyLock): AnyLock => {
   const loadHere = (): void => {
-    if (standIn.beforeRun !== undefined)
-      Object.assign(standIn, withoutTraps(load), { beforeRun: undefined })
+    if (standIn.realCode.hooks.load !== undefined) Object.assign(standIn, withoutTraps(load))
   }
   const functionAt = (path: readonly string[]) =>
     function (this: unknown, ...given: readonly unknown[]): unknown {
@@ -52,7 +51,9 @@ export const standInFor = ({ fields, results }: LockOutline, load: () => AnyLock
       const real = path.reduce((owner: unknown, key) => (owner as Fields)[key], standIn)
       return Reflect.apply(real as Function, this, given)
     }
-  const restored = mapLeaves(fields, (leaf, path) => (leaf === FUNCTION ? functionAt(path) : leaf))
-  const standIn: AnyLock = { ...(restored as AnyLock), beforeRun: loadHere }
+  const standIn = mapLeaves(fields, (leaf, path) =>
+    leaf === FUNCTION ? functionAt(path) : leaf,
+  ) as AnyLock & Required<Pick<AnyLock, 'realCode'>>
+  Object.assign(standIn.realCode.hooks, { load: loadHere })
   return standIn
 }

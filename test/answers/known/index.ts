@@ -33,7 +33,7 @@ export const knownLock = (name: string): Truth =>
   TABLE.find(({ lock }) => lock === name) ?? expect.fail(`${name} is not in the table`)
 
 /** The campaign that a row is about. `fuzz` makes more runs by default. */
-export const requestFor = ({ parameters, runs }: Truth, { isRealCode }: AnyAlgorithm) => ({
+export const requestFor = ({ parameters, runs }: Truth, { realCode }: AnyAlgorithm) => ({
   ...given({ parameters }),
-  runs: runs ?? (isRealCode === true ? 200 : 1_000),
+  runs: runs ?? (realCode === undefined ? 1_000 : 200),
 })

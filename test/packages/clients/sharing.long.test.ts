@@ -27,7 +27,7 @@ describe('a lock on unmodified packages', () => {
       name === 'service'
         ? loadRealLock(name, join(import.meta.dirname, '../frameworks/service.sim.ts'))
         : loadRealLock(name, moduleOf(name), 'correct')
-    expect(algorithm.largePackages?.names).toEqual(kept)
+    expect(algorithm.realCode?.hooks.largePackages?.names).toEqual(kept)
     const plans = [...drawnPlans(algorithm, randomRuns({ ci: 2, search: 40 }))]
     const hashes = (): string[] => plans.map((plan) => run(plan, { algorithm, checkers: [] }).hash)
     const shared = withPackages('sampled', hashes)

@@ -6,9 +6,10 @@ import type { Observer, World } from '#sim'
 /** `committed` gets the value that each hold has written. */
 export const watchCommits = (
   world: World,
-  { transaction }: AnyLock,
+  { realCode }: AnyLock,
   committed: Map<string, number>,
 ): Pick<Observer, 'stepped'> => {
+  const transaction = realCode?.hooks.transaction
   if (transaction === undefined) return {}
   const factAfter = transaction.watch()
   return {

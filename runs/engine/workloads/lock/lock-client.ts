@@ -185,7 +185,7 @@ export function* holdLock(
   if (value !== undefined) yield* mark({ kind: 'write-acknowledged', hold, value })
   yield* mark({ kind: 'released', hold, outcome }, actFor(member, hold, 'opening'))
 
-  if (algorithm.workControl?.goesOn(me) === true) {
+  if (algorithm.realCode?.hooks.workControl?.goesOn(me) === true) {
     const next = yield* askForLock(member, due?.dueMs)
     const again = yield* algorithm.acquire(me, parameters)
     if (again !== undefined) return yield* holdLock(shared, client, next, again, due, true)

@@ -42,7 +42,12 @@ export const workloadOfLock = (lock: AnyLock): Workload => ({
   checkers: lockCheckers,
   stores: [STORE],
   start: (context) =>
-    startLock(lock, context, runClient, lock.holderBy === 'told' ? watchToldGrants : undefined),
+    startLock(
+      lock,
+      context,
+      runClient,
+      lock.realCode?.observed.holderBy === 'told' ? watchToldGrants : undefined,
+    ),
   timeScaleMs: (parameters) => leaseMsOf(lock, parameters),
   clientAims: CLIENT_AIMS,
   requestAims: ['acquiring', 'releasing'],

@@ -61,7 +61,7 @@ function* useStore(
   { hold, held, scriptedMs, writes }: PlannedWork,
 ): Process<StoreUse> {
   const { plan, fencing } = shared
-  const { transaction, workControl } = shared.algorithm
+  const { transaction, workControl } = shared.algorithm.realCode?.hooks ?? {}
   const { storeTimeoutMs, careful, nested } = plan.workload
   const workMs = scriptedMs ?? workMsOfRound(plan.workload, member.roundsDone)
   const latest = transaction && [...shared.committed.values()].at(-1)
@@ -105,8 +105,8 @@ function* doOwnWork(
   { me }: OpenClient,
   { hold, held, scriptedMs = 0, writes }: PlannedWork,
 ): Process<StoreUse> {
-  const { workControl, observedWork } = algorithm
-  const ownMs = observedWork?.ms ?? 0
+  const workControl = algorithm.realCode?.hooks.workControl
+  const ownMs = algorithm.realCode?.observed.work?.ms ?? 0
   const restMs = scriptedMs - ownMs
   // Work that outlasts a lease may renew the lock itself, so it cannot wait.
   if (restMs > 0 && ownMs < leaseMsOf(algorithm, parameters)) {
@@ -141,7 +141,7 @@ export function* doWork(
     // Due work counts as done unless a fact says otherwise.
     if (dueTurn !== undefined && !planned.writes)
       yield* mark({ kind: 'write-skipped', hold, why: 'its work has failed' })
-    algorithm.workControl?.fail?.(held, message)
+    algorithm.realCode?.hooks.workControl?.fail?.(held, message)
     yield* note(`${WORK_THREW}${message}`)
   }
   return use

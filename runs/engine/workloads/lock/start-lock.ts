@@ -166,7 +166,7 @@ const watchGrants = (
     last = now
     lastCause = cause
     const recordBefore = record
-    record = lock.grantRecord?.(views as never)
+    record = lock.realCode?.hooks.grantRecord?.(views as never)
     // Most changes are one vote of several, and do not change the holder.
     if (now.length === 0 ? before.length === 0 : sameHolds(now, before)) {
       const isRewritten = record === undefined || record !== recordBefore
@@ -193,9 +193,9 @@ const watchGrants = (
   return {
     holders: (): readonly Origin[] => before,
     acquired(me: Client<Needs, unknown>): void {
-      if (lock.reassign === undefined) return
+      if (lock.realCode === undefined) return
       const isHolder = before.some(({ hold }) => hold === me.origin().hold)
-      const correct = lock.reassign(me as never, views as never, isHolder)
+      const correct = lock.realCode.hooks.reassign(me as never, views as never, isHolder)
       if (correct === undefined) return
       const fire = (): void => {
         before = before.map((origin) => ({ ...origin }))

@@ -240,7 +240,7 @@ const jobServersOf = (operation: Operation, stated: StatedOptions): JobServers =
     ofLocks: withoutData.slice(0, majorityOf(withoutData.length)),
     withClocks: [...redis, ...sql],
     primary: sql.slice(0, 1),
-    readReplicas: operation.readReplicas ?? [],
+    readReplicas: operation.realCode?.observed.readReplicas ?? [],
     hasReplicas: hasOwnReplicas(operation),
     isSingleRedis: operation.scales === 'redis',
     stated,

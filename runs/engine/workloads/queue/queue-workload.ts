@@ -1,5 +1,6 @@
 /** The workload of a job queue: its lock is one job, and its clients are workers. */
 
+import { isLock } from '#algorithms'
 import { ALMOST_OVER } from '#checkers'
 import { hasWrongClock } from '../../endings/failed-run.ts'
 import type { FailedRun, Revoked } from '../../endings/failed-run.ts'
@@ -50,8 +51,8 @@ const interpret = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked 
 }
 
 export const queueWorkload: WorkloadDefinition = (lock, asked) => {
-  if (lock.jobQueue === undefined) return undefined
-  const { takeoverMs, firstJobMs = 0 } = lock.jobQueue
+  if (lock.realCode?.observed.jobQueue === undefined || !isLock(lock)) return undefined
+  const { takeoverMs, firstJobMs = 0 } = lock.realCode.observed.jobQueue
   return {
     ...workloadOfLock(lock),
     refusal: asked.due && 'it is a job queue, whose workers have no due times',

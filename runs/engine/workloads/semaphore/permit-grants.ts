@@ -112,7 +112,7 @@ export const watchPermits =
         const origin = me.origin()
         const { hold } = origin
         entered.add(hold)
-        const correct = lock.reassign?.(me as never, views, granted.has(hold))
+        const correct = lock.realCode?.hooks.reassign(me as never, views, granted.has(hold))
         const fire = (): void => {
           correct?.()
           if (granting === undefined) return

@@ -18,7 +18,7 @@ const withMoreClients = (plan: Plan, permits: number): Plan => ({
 })
 
 export const semaphoreWorkload: WorkloadDefinition = (lock, { due }) => {
-  const { semaphore } = lock
+  const { semaphore } = lock.realCode?.observed ?? {}
   if (semaphore === undefined || !isLock(lock)) return undefined
   return {
     ...workloadOfLock(lock),

@@ -1,5 +1,6 @@
 /** The moves at a hold: other work, and faults that hit its client or its servers. */
 
+import { isRealCode } from '#algorithms'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { STORE } from '../../../engine/plan/lock-setup.ts'
 import { WORK_FAILURES } from '../../../engine/plan/plan.ts'
@@ -35,7 +36,7 @@ function* otherWork(hold: HoldSite, parent: ParentRun): Generator<Move> {
     yield leaf(moveOf('endless', 8, changeJob(hold, { workMs: endlessMs }), last))
   }
   // With `acquire` and `release`, it is locksim that releases the lock after an error.
-  if (parent.setup.algorithm.workControl?.fail === undefined) return
+  if (parent.setup.algorithm.realCode?.hooks.workControl?.fail === undefined) return
   const next = arrive({ atMs: at, workMs: fullMs })
   for (const [index, fails] of WORK_FAILURES.entries()) {
     // The process stays idle, because its next job might repair the damage.
@@ -57,7 +58,7 @@ function* ties(hold: HoldSite, { setup, times }: ParentRun): Generator<Move> {
   ]
   yield moveOf('tie', 3, ...both)
   const [database] = nodesOf(setup, 'sql')
-  if (database === undefined || setup.algorithm.isRealCode !== true) return
+  if (database === undefined || !isRealCode(setup.algorithm)) return
   const slow = slowCommits(
     database,
     Math.floor(askedMs),
@@ -143,7 +144,7 @@ function* outages(hold: HoldSite, parent: ParentRun): Generator<Move> {
     ...(definition.options as object),
     ...algorithm.services?.(parameters as never)[service],
   }
-  const errors = algorithm.isRealCode === true ? (definition.refusals?.(options) ?? []) : []
+  const errors = isRealCode(algorithm) ? (definition.refusals?.(options) ?? []) : []
   // A server that has lost its scripts takes them again at once.
   for (const error of errors.filter((one) => one !== 'NOSCRIPT')) {
     const refusals = inject(refusedWith(error, { ...aim, servers: nodes, forMs: outageMs(times) }))
@@ -165,7 +166,7 @@ export function* holdMoves(hold: HoldSite, parent: ParentRun): Generator<Move> {
   yield* losses(hold, parent)
   if (nature.reactsToStop) yield* signals(hold, parent)
   if (isCalm) yield* outages(hold, parent)
-  if ((setup.algorithm.observedWork?.requests.length ?? 0) > 0) {
+  if ((setup.algorithm.realCode?.observed.work?.requests.length ?? 0) > 0) {
     const aim = { client: hold.client, servers: [STORE], at: hold.enteredMs, forMs: 0 }
     const rival = arrive({ atMs: hold.enteredMs + RACE_MS / 2, workMs: times.usualMs })
     yield moveOf('host-error', 3, rival, inject(refusedWith('500', aim)))

@@ -53,7 +53,7 @@ function* suddenLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault>
     const services = { redis: { eviction: WORST_POLICY } }
     yield ['eviction', 'evicted', amend({ services }), inject(AIMED.evict({ ...all, servers }))]
   }
-  if (algorithm.realCode?.mayHavePooler === true && nature.carrier !== 'lease')
+  if (algorithm.realCode?.notes.mayHavePooler === true && nature.carrier !== 'lease')
     yield ['pooler', 'setting', amend({ services: { sql: { pooler: 'transaction' } } })]
   const group = groups.find(({ service }) => service === algorithm.scales)
   if (group?.definition.replicas === undefined || isQuorum(setup)) return

@@ -1,5 +1,6 @@
 /** The moves at a request: each fault that it can meet, and what other clients do right beside it. */
 
+import { isRealCode } from '#algorithms'
 import { majorityOf } from '#sim'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { isRead } from '../../../engine/requests/traced-requests.ts'
@@ -196,7 +197,7 @@ const errorsFor = ({ sent: [request], attempt }: RequestSite): readonly string[]
 
 /** The mildest way in which a request can fail: an error if its code can get one, or else a loss. */
 const failure = (site: RequestSite, { setup }: ParentRun, laterMs = 0): SceneEdit => {
-  const error = setup.algorithm.isRealCode === true ? errorsFor(site)[0] : undefined
+  const error = isRealCode(setup.algorithm) ? errorsFor(site)[0] : undefined
   return inject(
     error === undefined
       ? AIMED.lost(aimAt(site, UNSENT + laterMs))
@@ -308,7 +309,7 @@ export function* requestMoves(site: RequestSite, parent: ParentRun): Generator<M
       seeks: 'stuck',
     })
   }
-  for (const error of parent.setup.algorithm.isRealCode === true ? errorsFor(site) : []) {
+  for (const error of isRealCode(parent.setup.algorithm) ? errorsFor(site) : []) {
     const refusal = inject(refusedWith(error, aimAt(site, UNDER_WAY)))
     yield { ...moveOf('refused', 1, ...sufferers(site, parent, 0), refusal), variant: error }
   }

@@ -38,7 +38,8 @@ const crowd = (lock: SearchedLock, [length = 0, ...larger]: readonly number[]): 
 
 export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Generator<SearchRoot> {
   const { leaseMs, readyMs: atMs, heldMs, shortMs, usualMs, fullMs, lasts } = lock.times
-  const { sharesProcess, isRealCode, transaction } = lock.setup.algorithm
+  const { sharesProcess, realCode } = lock.setup.algorithm
+  const transaction = realCode?.hooks.transaction
   const [brief, usual] = [
     { atMs, workMs: shortMs },
     { atMs, workMs: usualMs },
@@ -93,7 +94,7 @@ export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Gener
     focus: 1,
     first: { acquire: ['race', 'stall', 'crash', 'pause'], hold: ['long', 'tie'] },
   }
-  const { readReplicas: servers = [] } = lock.setup.algorithm
+  const { readReplicas: servers = [] } = lock.setup.algorithm.realCode?.observed ?? {}
   const lagging = AIMED.lag({ client: FIRST, servers, at: 0, forMs: heldMs + 2 * RACE_MS })
   for (const scene of lagging.length > 0 ? [waiting, atOnce] : [])
     yield { name: 'lag', scene: { ...scene, faults: lagging }, first: {} }
@@ -114,5 +115,5 @@ export function* lockRoots(lock: SearchedLock, voters: readonly string[]): Gener
     focus: 1,
     first: { acquire: ['gives-up'], hold: ['long'] },
   }
-  if (isRealCode === true) yield crowd(lock, CROWDS)
+  if (realCode !== undefined) yield crowd(lock, CROWDS)
 }

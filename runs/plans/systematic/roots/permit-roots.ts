@@ -11,7 +11,7 @@ import type { SearchRoot } from './root.ts'
 
 /** A race for the last permit, a release beside other holders, and a dead holder among live ones. */
 function* permitScenes(times: SceneTimes, setup: LockSetup): Generator<Scene> {
-  const { permits } = setup.algorithm.semaphore ?? {}
+  const { permits } = setup.algorithm.realCode?.observed.semaphore ?? {}
   if (permits === undefined) return
   const { leaseMs, readyMs, heldMs, shortMs, usualMs } = times
   const inTurn = (length: number, fromMs: number): ScriptTurn[][] =>

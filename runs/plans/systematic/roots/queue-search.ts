@@ -48,7 +48,10 @@ export const queueSearch = (
     'limit',
   ]
   const heir = [
-    { atMs: othersStartMs(setup.algorithm.jobQueue?.firstJobMs), workMs: times.usualMs },
+    {
+      atMs: othersStartMs(setup.algorithm.realCode?.observed.jobQueue?.firstJobMs),
+      workMs: times.usualMs,
+    },
   ]
   const crash = { kind: 'crash', node: FIRST, at: { node: FIRST, event: 'granted' } } as const
   return {

@@ -79,7 +79,7 @@ export const sitesOf = (run: TracedRun, scene: Scene, turnAt?: (ms: number) => n
   const holds = attempts
     .filter((one): one is HoldSite => one.enteredMs !== undefined)
     .sort((one, other) => one.enteredMs - other.enteredMs)
-  const marginMs = RACE_MS + (run.result.algorithm.observedWork?.ms ?? 0)
+  const marginMs = RACE_MS + (run.result.algorithm.realCode?.observed.work?.ms ?? 0)
   const refusedMs = (scene.faults ?? []).flatMap(({ kind, at }) =>
     kind === 'refuse' ? Number(at) : [],
   )

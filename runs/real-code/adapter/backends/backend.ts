@@ -1,6 +1,6 @@
 /** The contract of a backend for real code: its servers and their client libraries. */
 
-import type { ObservedWork, RealCodeNotes, ReplyWatch } from '#algorithms'
+import type { AnswerNotes, ObservedWork, ReplyWatch } from '#algorithms'
 import type { Machine, Origin, ServerView, ServiceViews, TraceEvent } from '#sim'
 import type { Hint } from '../../../engine/endings/hints.ts'
 import type { ClientLibraries } from '../../node/patches/library-patch.ts'
@@ -79,10 +79,10 @@ export interface Backend {
   /** For how many replicas the requests of a run have waited. */
   replicasAwaitedIn?(events: readonly TraceEvent[]): number
   readonly libraries: ClientLibraries
-  readonly advice?: Omit<RealCodeNotes, 'errorHints' | 'warnings' | 'replyHints'> & {
+  readonly advice?: Omit<AnswerNotes, 'errorHints' | 'warnings' | 'replyHints'> & {
     readonly replyHints: readonly (readonly [reply: RegExp, hint: Hint])[]
   }
-  providerAt?(endpoints: readonly string[]): RealCodeNotes['provider']
+  providerAt?(endpoints: readonly string[]): AnswerNotes['provider']
   /** Hints for errors that end a process. One with a package is only for code that uses it. */
   readonly errorHints?: readonly (readonly [error: RegExp, hint: string, onlyWith?: string])[]
   readonly templates: readonly PackageTemplate[]
@@ -144,7 +144,7 @@ export interface FoundPlace {
   readonly isLeaseMeasured?: boolean
   /** What would break it in other surroundings, and what breaks it already. */
   readonly placeWarnings?: readonly string[]
-  readonly flaw?: RealCodeNotes['flaw']
+  readonly flaw?: AnswerNotes['flaw']
   readonly endpoints: Endpoints
 }
 

@@ -139,7 +139,9 @@ const controlOf = (stepMs: number): WorkControl<Me, Term> => ({
 
 /** The steps of such a client. */
 export const leaderClient = (source: ProgramSource, { functions, leaseMs }: RealLock) => ({
-  workControl: controlOf(functions.has('isLeader') ? Math.ceil(leaseMs / FLAG_READS) : Infinity),
+  hooks: {
+    workControl: controlOf(functions.has('isLeader') ? Math.ceil(leaseMs / FLAG_READS) : Infinity),
+  },
 
   *open(this: { readonly sharesProcess?: boolean }, me: StartingClient): Process<LeaderSession> {
     const reportLoss = yield* watchLosses(me)

@@ -22,7 +22,7 @@ describe.each([
     (await loadAlgorithms([realModule({ 'queue.sim.mjs': source })]))[0] as AnyLock
 
   it('is taken over when the lease of the crashed worker has expired', async () => {
-    const takeoverMs = (await load()).jobQueue?.takeoverMs
+    const takeoverMs = (await load()).realCode?.observed.jobQueue?.takeoverMs
     expect(takeoverMs).toBeGreaterThanOrEqual(30_000)
     expect(takeoverMs).toBeLessThan(40_000)
   })

@@ -120,7 +120,7 @@ const withWorkers = (lock: RealLock): RealLock => {
   const leaseMs = Number.isFinite(lock.leaseMs) ? lock.leaseMs : jobQueue.takeoverMs
   // The key may contain the number of the job.
   const widened = /\d/.test(lock.place.name) ? lock.place.widened?.() : undefined
-  const ofForm = { fields: { jobQueue }, steps: workersText({ ...lock, leaseMs }, jobQueue) }
+  const ofForm = { jobQueue, steps: workersText({ ...lock, leaseMs }, jobQueue) }
   return { ...lock, ofForm, leaseMs, sharesProcess: false, place: widened ?? lock.place }
 }
 
@@ -145,15 +145,10 @@ export const queueForm: ModuleForm = {
   client(source, lock) {
     const { place } = lock
     const storedOn = (views: BackendViews) => place.stored?.(views) ?? []
-    return {
-      ...queueWorker(source, addEveryMsOf(lock)),
-      jobQueue: { takeoverMs: Infinity },
+    const worker = queueWorker(source, addEveryMsOf(lock))
+    const hooks = {
+      ...worker.hooks,
       grantRecord: (views: BackendViews) => grantRecordOf(storedOn(views)),
-      holders: (views: BackendViews) =>
-        place.holders(views).map((writer) => {
-          const stored = storedOn(views).find((one) => one.writer === writer)
-          return stored === undefined ? writer : holdOfStored(stored)
-        }),
       reassign(me: ProgramClient, views: BackendViews, isHolder: boolean) {
         const { jobs } = me.session.program.nodeProcess
         const own = storedOn(views).find(({ writer }) => writer.client === me.name)
@@ -161,6 +156,16 @@ export const queueForm: ModuleForm = {
           jobs.grants.set(me.origin().hold, grantIdentityOf(own))
         return claimGrant(me, place, views, isHolder)
       },
+    }
+    return {
+      ...worker,
+      hooks,
+      jobQueue: { takeoverMs: Infinity },
+      holders: (views: BackendViews) =>
+        place.holders(views).map((writer) => {
+          const stored = storedOn(views).find((one) => one.writer === writer)
+          return stored === undefined ? writer : holdOfStored(stored)
+        }),
     }
   },
   whyNoGrant: () => 'the handler was not called (do add and register use the same queue?)',

@@ -74,8 +74,8 @@ describe('a job queue', () => {
       'The lock is the key bull:jobs:lock:lock, which expires after 30,000 ms.',
     )
     // Two checks for stalled jobs, 30 s apart.
-    expect(lock.jobQueue?.takeoverMs).toBeGreaterThan(60_000)
-    expect(lock.jobQueue?.takeoverMs).toBeLessThan(65_000)
+    expect(lock.realCode?.observed.jobQueue?.takeoverMs).toBeGreaterThan(60_000)
+    expect(lock.realCode?.observed.jobQueue?.takeoverMs).toBeLessThan(65_000)
   })
 
   it('is paused by gc-pause until the job has been taken over', () => {

@@ -72,7 +72,7 @@ const workControl: WorkControl<Me, HandlerCall> = {
 
 /** The steps of a worker, and the producer, which waits for `addEveryMs` after each job that it has added. */
 export const queueWorker = (source: ProgramSource, addEveryMs: number) => ({
-  workControl,
+  hooks: { workControl },
   jobs: [{ name: PRODUCER, run: (me: StartingClient) => produce(me, source, addEveryMs) }],
 
   *open(me: StartingClient): Process<WorkerSession> {

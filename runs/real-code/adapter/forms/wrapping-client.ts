@@ -117,7 +117,7 @@ const workControl: WorkControl<Me, WorkCall> = {
 
 /** The steps of such a client. */
 export const wrappingClient = (source: ProgramSource) => ({
-  workControl,
+  hooks: { workControl },
 
   *open(this: { readonly sharesProcess?: boolean }, me: StartingClient): Process<WrappingSession> {
     const reportLoss = yield* watchLosses(me)

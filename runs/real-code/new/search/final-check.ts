@@ -19,7 +19,7 @@ export const NOBODY =
   'in a run without faults the lock was free and no client got it; does the call return or throw if the lock is taken, and does its release free it?'
 
 const problemWith = (lock: AnyLock, callsRelease: boolean): string | undefined => {
-  const flaw = lock.realCode?.flaw
+  const flaw = lock.realCode?.notes.flaw
   if (callsRelease && flaw?.rule === 'release-frees' && lock.staysAfterRelease !== true)
     return flaw.hint
   if (flaw !== undefined) return undefined

@@ -59,11 +59,11 @@ const isHopeless = (events: readonly TraceEvent[]): boolean =>
 const collecting = (form: ModuleForm, grants: Map<string, RealGrant>): ModuleForm => ({
   ...form,
   client(source, lock) {
-    const plain = form.client(source, lock) as AnyLock
+    const plain = form.client(source, lock)
     return {
       ...plain,
       *acquire(...given: Parameters<AnyLock['acquire']>) {
-        const grant = yield* plain.acquire(...given)
+        const grant = yield* (plain as AnyLock).acquire(...given)
         if (grant !== undefined) grants.set(given[0].origin().hold, grant as RealGrant)
         return grant
       },

@@ -20,14 +20,14 @@ globalThis.locksimShortcuts = {
     const identity = identityOf(algorithm, isBuiltIn)
     if (results === undefined || identity === undefined) return work().result
     // A test of the packed product must not get a result of the compiled files. A sample counts fewer jobs.
-    const scope = [pid === testPid && isMainThread, isSampled && algorithm.isRealCode === true]
+    const scope = [pid === testPid && isMainThread, isSampled && algorithm.realCode !== undefined]
     return remember(results, input[0] === 'search' ? scope : scope[0], identity, input, work)
   },
   quietRunsOf(algorithm, guarantee) {
     const { isSampled = false, quietLog } = settings()
     const identity = identityOf(algorithm)
     // The runs of models are cheap, and show most false accusations, so all of them are made.
-    if (!isSampled || identity === undefined || algorithm.isRealCode !== true) return undefined
+    if (!isSampled || identity === undefined || algorithm.realCode === undefined) return undefined
     return quietRunsOf(identity, guarantee, quietLog)
   },
   clockRate: () => settings().clockRate ?? 1,

@@ -39,8 +39,8 @@ export const release = (held) => pool.query('DELETE FROM locks WHERE name = $1 A
   return {
     leaseMs: algorithm.leaseMs({}),
     violated: verdicts.flatMap((one) => (one.verdict === 'violated' ? one.guarantee : [])),
-    warning: algorithm.realCode?.warnings?.join(),
-    hint: algorithm.realCode?.flaw?.hint,
+    warning: algorithm.realCode?.notes.warnings?.join(),
+    hint: algorithm.realCode?.notes.flaw?.hint,
   }
 }
 
