@@ -136,9 +136,9 @@ const node = defineConfig({
     'dump-child': 'dist/runs/real-code/dump/dump-child.js',
     workers: 'dist/runs/commands/fuzz/workers.js',
     schedule: 'dist/runs/commands/fuzz/schedule.js',
-    'diff-jobs': 'dist/runs/commands/diff/diff-jobs.js',
+    'diff-tasks': 'dist/runs/commands/diff/diff-tasks.js',
     'check-lock': 'dist/runs/commands/check/check-lock.js',
-    'inputs-job': 'dist/runs/commands/check/inputs-job.js',
+    'inputs-task': 'dist/runs/commands/check/inputs-task.js',
     // For the tests of hostile modules, which start many threads.
     'dry-run': 'dist/runs/user-code/threads/dry-run.js',
     pool: 'dist/runs/user-code/threads/pool.js',

@@ -3,7 +3,7 @@
 import { withRemedy } from '../../runs/explain/answer/answer.ts'
 import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
 import type { DiffRequest, DiffResult } from '../../runs/commands/diff/diff-versions.ts'
-import type { FoundDifference } from '../../runs/commands/diff/diff-jobs.ts'
+import type { FoundDifference } from '../../runs/commands/diff/diff-tasks.ts'
 import { SIDES } from '../../runs/commands/diff/compare.ts'
 import { writeWhole } from '../../runs/files/text-file.ts'
 import { absoluteReference, relativeReference } from '../../runs/files/module-path.ts'

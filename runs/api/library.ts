@@ -153,7 +153,7 @@ export type {
   ViolatedGuarantee,
 } from '../commands/fuzz/fuzz-request.ts'
 export type { DiffRequest, DiffResult } from '../commands/diff/diff-versions.ts'
-export type { FoundDifference } from '../commands/diff/diff-jobs.ts'
+export type { FoundDifference } from '../commands/diff/diff-tasks.ts'
 export type { PlanOptions } from '../plans/random/draw.ts'
 export type { PlanSource, RunRange } from '../commands/fuzz/campaign.ts'
 export type { CampaignSum } from '../commands/fuzz/sum.ts'

@@ -1,6 +1,6 @@
 /** The comparison of two versions of an operation in words. */
 
-import type { FoundDifference } from '../commands/diff/diff-jobs.ts'
+import type { FoundDifference } from '../commands/diff/diff-tasks.ts'
 import { failuresOf } from '../commands/diff/diff-outcome.ts'
 import type { DiffResult } from '../commands/diff/diff-versions.ts'
 import { noteOn, unaccepted } from '../commands/diff/job-failures.ts'

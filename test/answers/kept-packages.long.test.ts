@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { SharedStateError, withPackages } from '../../runs/engine/run/kept-packages.ts'
-import { runTrial } from '../../runs/engine/run/trial.ts'
+import { SharedStateError, withPackages } from '../../runs/engine/runner/kept-packages.ts'
+import { runTrial } from '../../runs/engine/runner/trial.ts'
 import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 import { noShortcutsInFile } from '../support/runner/shortcuts/shortcuts.ts'

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { logRequests } from '../../runs/engine/requests/request-log.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
-import { trialPlan } from '../../runs/engine/run/trial.ts'
+import { trialPlan } from '../../runs/engine/runner/trial.ts'
 import type { PlanInput } from '../../runs/engine/plan/plan.ts'
 import { lockNamed } from './answer-of.ts'
 

@@ -7,7 +7,7 @@ import { examine } from '../../runs/explain/examine/examine.ts'
 import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
 import type { PlanInput } from '../../runs/engine/plan/plan.ts'
 import { run } from '../../runs/engine/run/run-plan.ts'
-import { trialPlan } from '../../runs/engine/run/trial.ts'
+import { trialPlan } from '../../runs/engine/runner/trial.ts'
 import { realModule } from '../support/helpers/real-module.ts'
 import { examinedLock } from './examined-locks.ts'
 

@@ -6,7 +6,7 @@ import type { GuaranteeName, Verdict } from '#checkers'
 import { assumedOf, isAnswered } from '../../explain/answer/answer.ts'
 import type { AnsweredFinding, Finding } from '../../explain/answer/answer.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
-import type { FoundDifference } from '../../commands/diff/diff-jobs.ts'
+import type { FoundDifference } from '../../commands/diff/diff-tasks.ts'
 import type { DiffResult } from '../../commands/diff/diff-versions.ts'
 import type {
   FuzzRequest,

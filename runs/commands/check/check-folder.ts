@@ -174,7 +174,7 @@ const runTask = async (
 ): Promise<TaskEnd<LockCheck>> => {
   const algorithm = algorithmNamed(task.algorithm)
   if (cache === undefined) return crew.run(checkJob, algorithm, task)
-  const { inputsJob } = await import('./inputs-job.ts')
+  const { inputsJob } = await import('./inputs-task.ts')
   const ended = await crew.run(inputsJob, algorithm, {
     task,
     files: (await filesOf(algorithm)) ?? [],

@@ -12,8 +12,8 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { algorithmNamed, parametersOf } from '../../engine/plan/resolve.ts'
 import { statedFor, withStatedText } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
-import { runWithFacts } from '../../engine/run/recall.ts'
-import type { RunWithFacts } from '../../engine/run/recall.ts'
+import { runWithFacts } from '../../engine/runner/recall.ts'
+import type { RunWithFacts } from '../../engine/runner/recall.ts'
 import {
   hasFailover,
   onStatedServers,

@@ -5,15 +5,15 @@ import { examiningOf, ranksToCatchUp } from './compare-profiles.ts'
 import { bySide, comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import type { Side, Versions } from './compare.ts'
-import { explainJob } from './diff-jobs.ts'
-import type { FoundDifference } from './diff-jobs.ts'
+import { explainJob } from './diff-tasks.ts'
+import type { FoundDifference } from './diff-tasks.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
 import { diffResultOf } from './diff-versions.ts'
 import type { DiffResult } from './diff-versions.ts'
 import { isRegression } from '../../engine/endings/endings.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
-import { keptOrFresh } from '../../engine/run/kept-packages.ts'
+import { keptOrFresh } from '../../engine/runner/kept-packages.ts'
 
 type CountedOptions = CampaignOptions & { readonly runs: number }
 

@@ -4,7 +4,7 @@ import { repaired, original, throwing } from '../../../test/support/helpers/edit
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { comparedGuarantees, diffOutcome, sortedDifferences } from './diff-outcome.ts'
 import { diff } from './diff-versions.ts'
-import type { FoundDifference } from './diff-jobs.ts'
+import type { FoundDifference } from './diff-tasks.ts'
 import { noShortcutsInTest } from '../../../test/support/runner/shortcuts/shortcuts.ts'
 
 const blind = algorithmNamed('redis-blind-delete')

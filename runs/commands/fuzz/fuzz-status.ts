@@ -2,8 +2,8 @@
 
 import { guaranteeNames } from '#checkers'
 import type { GuaranteeName } from '#checkers'
-import { makeProgress, readFailures, readProgress } from '../../engine/run/job-progress.ts'
-import type { JobProgress } from '../../engine/run/job-progress.ts'
+import { makeProgress, readFailures, readProgress } from '../../engine/runner/task-progress.ts'
+import type { JobProgress } from '../../engine/runner/task-progress.ts'
 import type { AnnouncedFailure } from '../../explain/diagnosis/announce.ts'
 import type { FuzzState } from './fuzz-state.ts'
 import type { Phase } from './phases.ts'

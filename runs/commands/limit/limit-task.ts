@@ -9,7 +9,7 @@ import type { PauseAnswer } from './pause-answer.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
-import { keptOrFresh } from '../../engine/run/kept-packages.ts'
+import { keptOrFresh } from '../../engine/runner/kept-packages.ts'
 import { lockOf } from '../../user-code/threads/load-in-thread.ts'
 
 /** The question, with the parameters as the user wrote them. */

@@ -6,7 +6,7 @@ import type { PlanInput } from '../../engine/plan/plan.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
 import type { RunOptions, RunResult } from '../../engine/run/run-plan.ts'
 import { groupsOf } from '../../engine/plan/lock-setup.ts'
-import { runTrial } from '../../engine/run/trial.ts'
+import { runTrial } from '../../engine/runner/trial.ts'
 import { checkersOf, workloadOf } from '../../engine/workloads/index.ts'
 import { dueEndMs, OTHERS_LATE_MS } from '../../engine/workloads/scheduler/due-plans.ts'
 

@@ -1,7 +1,7 @@
 /** The matrix: every lock under every fault class. The number of threads does not affect it. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { Keeping } from '../../engine/run/kept-packages.ts'
+import type { Keeping } from '../../engine/runner/kept-packages.ts'
 import type { FaultClass } from '../../plans/random/classes/index.ts'
 import { partsOf } from '../fuzz/campaign.ts'
 import type { RunRange } from '../fuzz/campaign.ts'

@@ -43,7 +43,7 @@ import type { RunContext } from '../workloads/run-context.ts'
 import { headerOf, setupOf } from './setup.ts'
 import type { RunSetup } from './setup.ts'
 import { optionsInRun } from '../plan/service-options.ts'
-import { keepsPackages, runKept } from './kept-packages.ts'
+import { keepsPackages, runKept } from '../runner/kept-packages.ts'
 import { masking } from './masked-events.ts'
 
 /** Options of a run besides its plan. Only the last three affect what happens in it. */

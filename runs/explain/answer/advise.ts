@@ -3,7 +3,7 @@
 import { isOperation } from '#algorithms'
 import type { Ending } from '../../engine/endings/endings.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
-import { remembered } from '../../engine/run/shortcuts.ts'
+import { remembered } from '../../engine/runner/shortcuts.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { Explanation } from './answer.ts'

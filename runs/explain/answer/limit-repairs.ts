@@ -2,8 +2,8 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
-import { findSite, poolerRefusalIn } from '../../plans/systematic/lock-site.ts'
-import type { LockSite } from '../../plans/systematic/lock-site.ts'
+import { findSite, poolerRefusalIn } from '../diagnosis/planned-backend.ts'
+import type { LockSite } from '../diagnosis/planned-backend.ts'
 import type { Repair } from '../../engine/endings/endings.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
 import { settingsForFencing, storeChecks } from '../../engine/plan/fencing.ts'

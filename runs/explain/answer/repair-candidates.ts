@@ -4,7 +4,7 @@ import type { AnyAlgorithm, AnyGrant, AnyLock, Client, Needs } from '#algorithms
 import { checkers } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
-import { findSite } from '../../plans/systematic/lock-site.ts'
+import { findSite } from '../diagnosis/planned-backend.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending, EndingName, Repair } from '../../engine/endings/endings.ts'
 import { changedLock } from '../../engine/plan/changed-lock.ts'

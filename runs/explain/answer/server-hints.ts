@@ -1,8 +1,8 @@
 /** The repairs of defects that depend on the server, or on what carries the lock. */
 
 import { isRealCode } from '#algorithms'
-import { commitsUnsafely } from '../../plans/systematic/lock-site.ts'
-import type { LockSite } from '../../plans/systematic/lock-site.ts'
+import { commitsUnsafely } from '../diagnosis/planned-backend.ts'
+import type { LockSite } from '../diagnosis/planned-backend.ts'
 import { observe } from '../diagnosis/observe-run.ts'
 import type { CheckTarget } from '../diagnosis/observe-run.ts'
 import type { Ending } from '../../engine/endings/endings.ts'

@@ -2,8 +2,8 @@
 
 import type { GuaranteeName } from '#checkers'
 import type { Ending } from '../../engine/endings/endings.ts'
-import { reportFailure } from '../../engine/run/job-progress.ts'
-import { keepsPackages, sharedStateIn, withPackages } from '../../engine/run/kept-packages.ts'
+import { reportFailure } from '../../engine/runner/task-progress.ts'
+import { keepsPackages, sharedStateIn, withPackages } from '../../engine/runner/kept-packages.ts'
 import { run } from '../../engine/run/run-plan.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import type { Diagnosis } from './diagnose.ts'

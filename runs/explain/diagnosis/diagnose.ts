@@ -24,7 +24,7 @@ import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { measureNature } from '../../plans/systematic/lock-nature.ts'
-import { commitsUnsafely, findSite, poolerRefusalIn } from '../../plans/systematic/lock-site.ts'
+import { commitsUnsafely, findSite, poolerRefusalIn } from './planned-backend.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 import {

@@ -20,7 +20,7 @@ import type { Examined, ExamineOptions } from './examined.ts'
 import { planJobScene } from '../../plans/systematic/operation/job-scenes.ts'
 import { JobSweep } from '../../plans/systematic/operation/job-sweep.ts'
 import type { JobScenes } from '../../plans/systematic/operation/job-scenes.ts'
-import type { FixedRun } from '../../plans/systematic/search/runner.ts'
+import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
 import { DEEPER_RUNS, Examiner } from './examiner.ts'
 import { watchWeakness } from './weak-invariant.ts'
 

@@ -5,7 +5,7 @@ import { SimulationError } from '#sim'
 import type { FactEvent, FactKind } from '#sim'
 import { isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall } from '../../engine/run/recall.ts'
+import { runOrRecall } from '../../engine/runner/recall.ts'
 
 /** Facts that describe a moment clearly. */
 const TELLING: readonly FactKind[] = [

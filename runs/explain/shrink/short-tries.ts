@@ -4,7 +4,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall } from '../../engine/run/recall.ts'
+import { runOrRecall } from '../../engine/runner/recall.ts'
 import { breaks } from './shrink-plan.ts'
 import type { Fails } from './shrink-plan.ts'
 

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall, withRecall } from '../../engine/run/recall.ts'
+import { runOrRecall, withRecall } from '../../engine/runner/recall.ts'
 import type { RunOptions, RunResult } from '../../engine/run/run-plan.ts'
 import { isTimeUp } from '../../engine/run/time-up.ts'
 import { isSame } from '../../engine/plan/defaults.ts'

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import { TOKEN_CHANGES } from '../../explain/answer/compare-answers.ts'
-import type { FoundDifference } from '../../commands/diff/diff-jobs.ts'
+import type { FoundDifference } from '../../commands/diff/diff-tasks.ts'
 import { diffOutcome } from '../../commands/diff/diff-outcome.ts'
 import type { Side } from '../../commands/diff/compare.ts'
 import { newlyAccepted } from '../../engine/run/accepted-limits.ts'

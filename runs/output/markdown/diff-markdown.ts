@@ -1,6 +1,6 @@
 /** A comparison as Markdown: a comment for a pull request, in which GitHub draws the runs as diagrams. */
 
-import type { FoundDifference } from '../../commands/diff/diff-jobs.ts'
+import type { FoundDifference } from '../../commands/diff/diff-tasks.ts'
 import { mermaidOf } from '../../explain/story/mermaid.ts'
 import { printable } from '../../engine/plan/printable.ts'
 import type { Story } from '../../explain/story/story.ts'

@@ -1,7 +1,7 @@
 /** The report of a comparison: the conclusion, the simplest difference with its story, and the others in a line each. */
 
 import { countOf } from '#checkers'
-import type { FoundDifference } from '../../commands/diff/diff-jobs.ts'
+import type { FoundDifference } from '../../commands/diff/diff-tasks.ts'
 import type { DiffResult } from '../../commands/diff/diff-versions.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { listed } from '../../engine/plan/wrap.ts'

@@ -7,7 +7,7 @@ import { statesEviction } from '../../engine/plan/eviction-policy.ts'
 import { entryNamed } from '../../engine/plan/names.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
-import { reactsToStop } from '../../engine/run/reacts-to-stop.ts'
+import { reactsToStop } from '../../engine/runner/reacts-to-stop.ts'
 import type { FaultClass } from './classes/fault-class.ts'
 import { allFaultClasses, faultClasses } from './classes/index.ts'
 

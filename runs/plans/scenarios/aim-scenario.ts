@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { tryTrial } from '../../engine/run/trial.ts'
+import { tryTrial } from '../../engine/runner/trial.ts'
 import { plansOfScenario } from './index.ts'
 import type { planScenario } from './index.ts'
 

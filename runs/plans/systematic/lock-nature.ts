@@ -6,9 +6,9 @@ import type { FactEvent } from '#sim'
 import type { LockNature } from '../../engine/endings/failed-run.ts'
 import type { Plan, PlanInput } from '../../engine/plan/plan.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
-import { reactsToStop } from '../../engine/run/reacts-to-stop.ts'
-import { tryTrial } from '../../engine/run/trial.ts'
-import { measureIntent } from './lock-intent.ts'
+import { reactsToStop } from '../../engine/runner/reacts-to-stop.ts'
+import { tryTrial } from '../../engine/runner/trial.ts'
+import { measureIntent } from '../../engine/runner/measure-lock.ts'
 
 /** The second client only keeps the run going. */
 const RETRY_MS = 20_000

@@ -1,7 +1,7 @@
 /** Measures the profile of a lock, by when a second client gets in. */
 
 import { majorityOf } from '#sim'
-import { LONG_WORK_LEASES, renewalsIn } from './lock-intent.ts'
+import { LONG_WORK_LEASES, renewalsIn } from '../../engine/runner/measure-lock.ts'
 import type { LockNature } from '../../engine/endings/failed-run.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'

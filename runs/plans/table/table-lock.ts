@@ -6,7 +6,7 @@ import type { FactEvent } from '#sim'
 import type { LockWithClients } from '../../engine/plan/lock-setup.ts'
 import type { Plan, PlanInput, Skip } from '../../engine/plan/plan.ts'
 import { lockSetupWith, withClients } from '../../engine/run/resolve-plan.ts'
-import { trialPlan, tryTrial } from '../../engine/run/trial.ts'
+import { trialPlan, tryTrial } from '../../engine/runner/trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 
 /** The client that has the lock first and meets the fault, and the one that asks next. */

@@ -1,7 +1,7 @@
 /** Chooses the lock among the things that `acquire` has left on the servers, or says why that is not possible. */
 
 import { InputError } from '../../engine/plan/errors.ts'
-import { runTrial } from '../../engine/run/trial.ts'
+import { runTrial } from '../../engine/runner/trial.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import { usualBackend } from './backends/endpoints.ts'
 import type { CalmResult } from './calm-run.ts'

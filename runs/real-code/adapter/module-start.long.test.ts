@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { simulate } from '../../../test/support/helpers/program.ts'
 import { keyLock, realModule } from '../../../test/support/helpers/real-module.ts'
 import { loadRealLock } from './load-real-lock.ts'
-import { runTrial } from '../../engine/run/trial.ts'
+import { runTrial } from '../../engine/runner/trial.ts'
 import { inspectModule } from './module.ts'
 
 const LOCK = "\nexport const acquire = () => console.log('acquire'), release = () => {}"

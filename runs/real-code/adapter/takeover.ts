@@ -4,10 +4,10 @@ import { ALMOST_OVER } from '#checkers'
 import type { FactEvent } from '#sim'
 import { withClientCopies } from '../../engine/plan/client-copies.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
-import { runTrial, trialPlan } from '../../engine/run/trial.ts'
+import { runTrial, trialPlan } from '../../engine/runner/trial.ts'
 import { realLock, withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
-import { STEADY_NETWORK } from '../../plans/systematic/lock-intent.ts'
+import { STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
 
 const LEASE_MIN_MS = 100
 const LEASE_MAX_MS = 30 * 86_400_000

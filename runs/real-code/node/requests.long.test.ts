@@ -5,7 +5,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { realModule } from '../../../test/support/helpers/real-module.ts'
 import { loadAlgorithms } from '../../user-code/load/load-locks.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
-import { runTrial } from '../../engine/run/trial.ts'
+import { runTrial } from '../../engine/runner/trial.ts'
 
 /** The notes and requests of one job. */
 const textsOf = async (body: string, faults: PlanInput['faults'] = []) => {

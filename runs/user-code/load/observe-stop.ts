@@ -2,7 +2,7 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { readCode } from '../../files/read-text.ts'
-import { noteIgnoresStop, reactsToStop } from '../../engine/run/reacts-to-stop.ts'
+import { noteIgnoresStop, reactsToStop } from '../../engine/runner/reacts-to-stop.ts'
 import { importsIn } from './source-imports.ts'
 
 /** Part of `me.stopping` and of `me.untilStopping`. */

@@ -15,8 +15,8 @@ import {
   keptOrFresh,
   sharedStateIn,
   withPackages,
-} from '../../engine/run/kept-packages.ts'
-import { withRecall } from '../../engine/run/recall.ts'
+} from '../../engine/runner/kept-packages.ts'
+import { withRecall } from '../../engine/runner/recall.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { causeOf } from '../../explain/shrink/cause.ts'
 import { closestHeld } from '../../explain/shrink/closest.ts'

@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
-import { runTrial } from '../../engine/run/trial.ts'
+import { runTrial } from '../../engine/runner/trial.ts'
 import { outlineLock, standInFor } from './stand-in.ts'
 
 const lock = {

@@ -5,7 +5,7 @@ import '../load/node-host.ts'
 import { StartError } from '../load/start-error.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { heartbeat, useHeartbeat } from '../../engine/run/heartbeat.ts'
-import { SharedStateError } from '../../engine/run/kept-packages.ts'
+import { SharedStateError } from '../../engine/runner/kept-packages.ts'
 
 /** A task as it is sent to a thread. */
 export interface GuardedTask {

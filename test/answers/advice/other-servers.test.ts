@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { chooseRepair } from '../../../runs/explain/answer/limit-repairs.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { adviceText } from '../../../runs/output/text/answer-text.ts'
-import { trialPlan } from '../../../runs/engine/run/trial.ts'
+import { trialPlan } from '../../../runs/engine/runner/trial.ts'
 
 describe('the advice for a model', () => {
   it.each([

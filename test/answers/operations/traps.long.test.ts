@@ -10,7 +10,7 @@ import type { FuzzRequest } from '../../../runs/commands/fuzz/fuzz-request.ts'
 import { evenlyOf } from '../../../runs/plans/systematic/operation/swept-jobs.ts'
 import { fuzzBrief } from '../../../runs/output/text/fuzz-brief.ts'
 import { plainStyle } from '../../../runs/output/text/style.ts'
-import { runTrial } from '../../../runs/engine/run/trial.ts'
+import { runTrial } from '../../../runs/engine/runner/trial.ts'
 import { checkersOf } from '../../../runs/engine/workloads/index.ts'
 
 const load = async (name: string): Promise<AnyAlgorithm> => {

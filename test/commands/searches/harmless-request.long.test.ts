@@ -5,7 +5,7 @@ import type { AnyLock } from '#algorithms'
 import type { Process, ServiceClients, ServiceName } from '#sim'
 import { diffOutcome } from '../../../runs/commands/diff/diff-outcome.ts'
 import { worseHere } from '../../../runs/commands/diff/diff-here.ts'
-import type { FoundDifference } from '../../../runs/commands/diff/diff-jobs.ts'
+import type { FoundDifference } from '../../../runs/commands/diff/diff-tasks.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
 

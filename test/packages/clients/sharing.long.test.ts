@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { drawnPlans } from '../../../bench/real-code/drawn.ts'
-import { withPackages } from '../../../runs/engine/run/kept-packages.ts'
+import { withPackages } from '../../../runs/engine/runner/kept-packages.ts'
 import { loadRealLock } from '../../../runs/real-code/adapter/load-real-lock.ts'
 import { theRealm } from '../../../runs/real-code/adapter/backends/index.ts'
 import { run } from '../../../runs/engine/run/run-plan.ts'

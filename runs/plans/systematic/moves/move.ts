@@ -5,7 +5,7 @@ import type { LockNature } from '../../../engine/endings/failed-run.ts'
 import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
 import type { ScriptTurn } from '../../../engine/plan/plan.ts'
 import type { Scene, SceneTimes } from '../scene.ts'
-import type { FixedRun } from '../search/runner.ts'
+import type { FixedRun } from '../search/fixed-run.ts'
 import type { AttemptSite, HoldSite, Sites } from '../search/sites.ts'
 
 /** An edit must leave the run as it is up to its site, or the move would miss. */

@@ -6,7 +6,7 @@ import { drawPlan } from '../../random/draw.ts'
 import { overridesIn, planScenario, scenarioNamed } from '../../scenarios/index.ts'
 import type { ClassOverrides } from '../../scenarios/index.ts'
 import { fixedEventsOf } from '../scene.ts'
-import type { FixedRun } from '../search/runner.ts'
+import type { FixedRun } from '../search/fixed-run.ts'
 
 const TIMELINES: readonly (readonly [scenario: string, seeks: EndingName])[] = [
   ['gc-pause', 'late'],

@@ -2,7 +2,7 @@
 
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { traceRequests } from '../../../engine/requests/traced-requests.ts'
-import { runOrRecall } from '../../../engine/run/recall.ts'
+import { runOrRecall } from '../../../engine/runner/recall.ts'
 import { endMoves } from '../moves/end-moves.ts'
 import { holdMoves } from '../moves/hold-moves.ts'
 import { inject } from '../moves/move.ts'
@@ -12,7 +12,7 @@ import type { SearchRoot, SiteKind, WorkloadSearch } from '../roots/root.ts'
 import type { Scene } from '../scene.ts'
 import { RANKS_PER_NAME } from './frontier.ts'
 import type { OfferedRun } from './frontier.ts'
-import type { FixedRun, SearchRunner } from './runner.ts'
+import type { FixedRun, SearchRunner } from './fixed-run.ts'
 import { historyOf, namesOfEnd, namesOfHold, namesOfRequest, sitesOf } from './sites.ts'
 import type { AttemptSite, Sites } from './sites.ts'
 

@@ -2,7 +2,7 @@
 
 import type { FactEvent } from '#sim'
 import type { PlanInput } from '../../../engine/plan/plan.ts'
-import { tryTrial } from '../../../engine/run/trial.ts'
+import { tryTrial } from '../../../engine/runner/trial.ts'
 import type { Declared } from '../module-exports.ts'
 import { realLock } from '../real-lock.ts'
 import type { ModuleForm, RealLock } from '../real-lock.ts'

@@ -1,7 +1,7 @@
 /** The form of a lock that calls the work itself: `withLock(name, work)`. */
 
 import type { AnyLock } from '#algorithms'
-import { tryTrial } from '../../../engine/run/trial.ts'
+import { tryTrial } from '../../../engine/runner/trial.ts'
 import { realLock } from '../real-lock.ts'
 import type { ModuleForm, RealLock } from '../real-lock.ts'
 import { lockForm } from './lock-form.ts'

@@ -1,7 +1,7 @@
 /** Measures how many clients real code admits at once. */
 
 import type { FactEvent } from '#sim'
-import { tryTrial } from '../../../engine/run/trial.ts'
+import { tryTrial } from '../../../engine/runner/trial.ts'
 import { PERMITS_MAX } from '../module-exports.ts'
 import { realLock, withoutOwnWork } from '../real-lock.ts'
 import type { RealLock } from '../real-lock.ts'

@@ -5,7 +5,7 @@ import { SimulationError } from '#sim'
 import { relativeReference } from '../../../files/module-path.ts'
 import { loadRealLock } from '../../adapter/load-real-lock.ts'
 import { InputError } from '../../../engine/plan/errors.ts'
-import { runTrial } from '../../../engine/run/trial.ts'
+import { runTrial } from '../../../engine/runner/trial.ts'
 import { checkersFor } from '../../../engine/workloads/index.ts'
 
 export interface CheckedModule extends Pick<InputError, 'code'> {

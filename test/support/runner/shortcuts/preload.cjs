@@ -1,4 +1,4 @@
-/** Node loads this into the long tests, and all that they start. It provides what `runs/engine/run/shortcuts.ts` asks for. */
+/** Node loads this into the long tests, and all that they start. It provides what `runs/engine/runner/shortcuts.ts` asks for. */
 
 const { tmpdir } = require('node:os')
 const { realpathSync } = require('node:fs')

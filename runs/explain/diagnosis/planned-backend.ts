@@ -5,8 +5,8 @@ import { isRealCode } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { optionsInRun } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { tryTrial } from '../../engine/run/trial.ts'
-import { measureNature } from './lock-nature.ts'
+import { tryTrial } from '../../engine/runner/trial.ts'
+import { measureNature } from '../../plans/systematic/lock-nature.ts'
 
 export interface LockSite {
   readonly server: 'redis' | 'upstash' | 'postgres' | 'mysql' | 'other'

@@ -2,7 +2,7 @@
 
 import type { EndingName } from '../../../engine/endings/endings.ts'
 import type { Plan } from '../../../engine/plan/plan.ts'
-import type { RunWithFacts } from '../../../engine/run/recall.ts'
+import type { RunWithFacts } from '../../../engine/runner/recall.ts'
 import type { RunOptions } from '../../../engine/run/run-plan.ts'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Frontier } from './frontier.ts'

@@ -8,7 +8,7 @@ import { InputError } from '../plan/errors.ts'
 import { wordsOfParameter } from '../plan/fencing.ts'
 import { isTrusted } from '../plan/loaded.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
-import { lockSetupWith } from './resolve-plan.ts'
+import { lockSetupWith } from '../run/resolve-plan.ts'
 import { runTrial } from './trial.ts'
 
 const EVENTS_MAX = 5_000

@@ -5,7 +5,7 @@ import { isRealCode } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import { traceRequests } from '../../engine/requests/traced-requests.ts'
-import { trialPlan } from '../../engine/run/trial.ts'
+import { trialPlan } from '../../engine/runner/trial.ts'
 
 /** The fields in which the requests of models name their data. */
 const NAMING = new Set(['key', 'keys', 'path', 'table', 'name'])

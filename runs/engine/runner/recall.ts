@@ -4,11 +4,11 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { FactEvent } from '#sim'
 import type { Plan } from '../plan/plan.ts'
 import { checkersOf } from '../workloads/index.ts'
-import { heartbeat } from './heartbeat.ts'
-import { judge } from './judge.ts'
-import { run } from './run-plan.ts'
-import type { RunOptions, RunResult } from './run-plan.ts'
-import { headerOf } from './setup.ts'
+import { heartbeat } from '../run/heartbeat.ts'
+import { judge } from '../run/judge.ts'
+import { run } from '../run/run-plan.ts'
+import type { RunOptions, RunResult } from '../run/run-plan.ts'
+import { headerOf } from '../run/setup.ts'
 
 /** The result of a run, and its facts. */
 export interface RunWithFacts {

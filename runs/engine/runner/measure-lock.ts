@@ -10,7 +10,7 @@ import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import { isRead, traceRequests } from '../../engine/requests/traced-requests.ts'
 import type { TracedRequest, TracedRun } from '../../engine/requests/traced-requests.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { trialPlan } from '../../engine/run/trial.ts'
+import { trialPlan } from './trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 
 /** The fixed runs have no jitter, so that a fault can be aimed at a request by its time. */

@@ -5,8 +5,8 @@ import { SimulationError } from '#sim'
 import { referenceOf } from '../plan/loaded.ts'
 import { parsePlan, PLAN_FORMAT } from '../plan/plan.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
-import { run } from './run-plan.ts'
-import type { RunOptions } from './run-plan.ts'
+import { run } from '../run/run-plan.ts'
+import type { RunOptions } from '../run/run-plan.ts'
 
 /** The plan with these fields. */
 export const trialPlan = (algorithm: AnyAlgorithm, fields: Partial<PlanInput>): Plan =>

@@ -7,7 +7,7 @@ import type { AnyAlgorithm, LargePackages } from '#algorithms'
 import { SimulationError } from '#sim'
 import { given } from '../plan/defaults.ts'
 import { warn } from '../plan/warn.ts'
-import type { RunOptions, RunResult } from './run-plan.ts'
+import type { RunOptions, RunResult } from '../run/run-plan.ts'
 
 /** A run with kept packages differed from the same run with fresh processes. */
 export class SharedStateError extends Error {}

@@ -4,10 +4,10 @@ import { leaseMsOf } from '#algorithms'
 import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { SimulationError } from '#sim'
 import { roundedDuration } from '../../engine/plan/fault-words.ts'
-import { runTrial } from '../../engine/run/trial.ts'
+import { runTrial } from '../../engine/runner/trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
-import { LONG_WORK_LEASES, STEADY_NETWORK } from './lock-intent.ts'
-import { FIXED_EVENTS_MAX, POLLS } from './scene.ts'
+import { LONG_WORK_LEASES, STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
+import { FIXED_EVENTS_MAX, POLLS } from '../../plans/systematic/scene.ts'
 
 /** What becomes of one second if it is given in milliseconds to a command that counts seconds. */
 const THOUSANDFOLD_MS = 1_000_000

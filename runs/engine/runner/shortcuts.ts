@@ -7,7 +7,7 @@ import { hostGlobals } from '../plan/host.ts'
 import { isTrusted } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { keepsPackages } from './kept-packages.ts'
-import { hasTimeLimit, isTimeUp } from './time-up.ts'
+import { hasTimeLimit, isTimeUp } from '../run/time-up.ts'
 
 /** The runs of one search that are known to show nothing. */
 export interface QuietRuns {
