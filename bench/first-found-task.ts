@@ -3,6 +3,7 @@
 import type { GuaranteeName } from '#checkers'
 import { runCampaign } from '../runs/commands/fuzz/campaign.ts'
 import { algorithmNamed } from '../runs/engine/plan/resolve.ts'
+import { Runner } from '../runs/engine/runner/runner.ts'
 
 /** The violations to find. */
 export interface FirstFoundTask {
@@ -39,7 +40,7 @@ export const findFirst = ({ algorithm, guarantees, seed, runsMax }: FirstFoundTa
   let runs = 0
   while (runs < runsMax && guarantees.some((guarantee) => found[guarantee] === undefined)) {
     const beganStep = elapsed()
-    const sum = runCampaign(lock, { seed }, { from: runs, to: runs + STEP })
+    const sum = runCampaign(new Runner(lock), { seed }, { from: runs, to: runs + STEP })
     const took = elapsed() - beganStep
     for (const guarantee of guarantees) {
       const first = sum.guarantees[guarantee]?.first?.run

@@ -12,6 +12,7 @@ import { numeral } from '#checkers'
 import { fuzz } from '../runs/commands/fuzz/fuzz-campaign.ts'
 import { runCampaign } from '../runs/commands/fuzz/campaign.ts'
 import { algorithmNamed } from '../runs/engine/plan/resolve.ts'
+import { Runner } from '../runs/engine/runner/runner.ts'
 
 const redlock = algorithmNamed('redlock')
 const STEP = 200
@@ -26,7 +27,7 @@ let next = 0
 const part = (): number => {
   const from = next
   next += STEP
-  runCampaign(redlock, { seed: 1 }, { from, to: from + STEP })
+  runCampaign(new Runner(redlock), { seed: 1 }, { from, to: from + STEP })
   return STEP
 }
 

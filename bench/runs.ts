@@ -3,7 +3,7 @@
 import { seedOfRun } from '#sim'
 import { parsePlan } from '../runs/engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../runs/engine/plan/plan.ts'
-import { run } from '../runs/engine/run/run-plan.ts'
+import { run } from '../runs/engine/runner/runner.ts'
 import { withTraps } from '../runs/user-code/traps/traps.ts'
 
 const planOf = (input: Omit<PlanInput, 'format'>): Plan =>

@@ -6,7 +6,7 @@ import { faultClasses } from '../runs/plans/random/classes/index.ts'
 import { drawPlan } from '../runs/plans/random/draw.ts'
 import type { Plan } from '../runs/engine/plan/plan.ts'
 import type { ShrunkCase } from './shrinking-markdown.ts'
-import { run } from '../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../runs/engine/runner/runner.ts'
 import type { RunResult } from '../runs/engine/run/run-plan.ts'
 import { breaks, failsWhere, shrink } from '../runs/explain/shrink/shrink-plan.ts'
 import { sizeOf } from '../runs/explain/shrink/sizes.ts'
@@ -71,13 +71,14 @@ function* failures(firstSeed: number): Generator<Failure, void, void> {
 /** Runs every weaker plan again with all checkers: none may violate the guarantee. */
 const isCertified = (algorithm: AnyAlgorithm, plan: Plan, guarantee: string): boolean => {
   const stillBroken = failsWhere(
-    algorithm,
+    new Runner(algorithm),
     ({ verdicts, plan: weaker, landed }) =>
       verdicts.some((one) => one.guarantee === guarantee && one.verdict === 'violated') &&
       !isUnrecoverable(weaker, landed),
   )
   if (!stillBroken(plan)) return false
-  for (const weaker of weakenings(plan, algorithm)) if (stillBroken(weaker)) return false
+  for (const weaker of weakenings(plan, new Runner(algorithm)))
+    if (stillBroken(weaker)) return false
   return true
 }
 
@@ -86,7 +87,7 @@ export function* shrunkCases(firstSeed = 0): Generator<ShrunkCase, void, void> {
   for (const { guarantee, before } of failures(firstSeed)) {
     const { algorithm, plan } = before
     const began = process.cpuUsage()
-    const shrunk = shrink(algorithm, plan, breaks(algorithm, guarantee))
+    const shrunk = shrink(new Runner(algorithm), plan, breaks(new Runner(algorithm), guarantee))
     const { user, system } = process.cpuUsage(began)
     const tookMs = (user + system) / 1_000
     yield {

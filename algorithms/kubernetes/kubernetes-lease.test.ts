@@ -7,7 +7,7 @@ import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import { leaseOf } from '../../runs/engine/run/resolve-plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 
 type Changes = Partial<PlanInput>
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { planSequence, sequenceNamed } from '../../runs/plans/published/index.ts'
 
 const GRANTED = { node: 'client-1', event: 'granted', nth: 1 } as const

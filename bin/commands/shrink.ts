@@ -13,7 +13,7 @@ import { shrinkJson, shrinkReport } from '../../runs/output/text/shrink-report.t
 import type { ShrinkReportInput } from '../../runs/output/text/shrink-report.ts'
 import { printable } from '../../runs/output/text/style.ts'
 import { EXIT } from '../../runs/engine/run/outcome.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { loadPredicate, guaranteeOf } from '../../runs/user-code/load/question.ts'
 import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
 import { causeOf } from '../../runs/explain/shrink/cause.ts'
@@ -100,8 +100,10 @@ export const command = defineCommand<ShrinkOptions>({
       before,
       after,
       shrunk,
-      necessary: guarantee === undefined ? [] : necessaryFaults(algorithm, smallest, guarantee),
-      cause: guarantee === undefined ? undefined : causeOf(algorithm, smallest, guarantee),
+      necessary:
+        guarantee === undefined ? [] : necessaryFaults(new Runner(algorithm), smallest, guarantee),
+      cause:
+        guarantee === undefined ? undefined : causeOf(new Runner(algorithm), smallest, guarantee),
     }
     if (json === true) {
       const judged = await answerSafely({ ...after, asked }, 'defects')

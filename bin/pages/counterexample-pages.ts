@@ -16,12 +16,12 @@ import { pageDataOf, writeHtmlReport } from '../../runs/api/html-report.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import type { Plan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { showCommand } from '../../runs/output/diff-report.ts'
 import type { DiffReportInput } from '../../runs/output/diff-report.ts'
 import { pageText } from '../../runs/output/html/page-text.ts'
 import type { Pages } from '../../runs/output/text/check-text.ts'
 import type { Picture } from '../../runs/explain/story/picture/picture.ts'
-import { recordRun } from '../../runs/explain/story/rerun.ts'
 
 interface PlanToShow {
   readonly plan: Plan
@@ -37,7 +37,7 @@ const writePage = (
   name: string,
   { plan, algorithm, guarantee, known, repeat }: PlanToShow,
 ): string => {
-  const { result, events } = recordRun(plan, algorithm)
+  const { result, events } = new Runner(algorithm).run(plan, 'trace')
   const options = { events, guarantee, ...(repeat === undefined ? {} : { repeat }) }
   return writeHtmlReport(folder, name, result, options, known)
 }
@@ -51,7 +51,10 @@ export const withPages = (
   const found = result.found.map((one) => {
     const { counterexample, guarantee } = one
     const name = basename(fileNameOf(counterexample, causeNameOf(one, result.found)), '.json')
-    const { result: run, events } = recordRun(parsePlan(counterexample.plan), result.algorithm)
+    const { result: run, events } = new Runner(result.algorithm).run(
+      parsePlan(counterexample.plan),
+      'trace',
+    )
     const page = pageDataOf(run, { events, guarantee }, one)
     const html = join(dirname(index), `${name}.html`)
     writeWhole(html, pageText({ ...page, index: basename(index) }))

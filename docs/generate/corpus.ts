@@ -10,6 +10,7 @@ import type { Cell } from '../../runs/commands/matrix/cells.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { nameFor } from '../../runs/files/record-file.ts'
 import { recordedRow } from '../../runs/commands/matrix/recorded-table.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 import type { Counterexample } from '../../runs/explain/shrink/counterexample.ts'
 import { breaks, shrink } from '../../runs/explain/shrink/shrink-plan.ts'
@@ -23,8 +24,12 @@ const smallestOf = (
 ): Counterexample => {
   const drawn = drawPlan(algorithm, failing?.seed ?? 0, { under: fault })
   if ('skip' in drawn) throw new Error(`${algorithm.name} under ${fault}: ${drawn.skip}`)
-  const { plan, minimal } = shrink(algorithm, drawn, breaks(algorithm, guarantee))
-  return counterexampleOf({ algorithm, guarantee, plan, minimal })
+  const { plan, minimal } = shrink(
+    new Runner(algorithm),
+    drawn,
+    breaks(new Runner(algorithm), guarantee),
+  )
+  return counterexampleOf({ runner: new Runner(algorithm), guarantee, plan, minimal })
 }
 
 /** Two counterexamples are the same if this is equal: everything except the seed and its consequences. */
@@ -61,7 +66,7 @@ const renewTexts = (algorithm: AnyAlgorithm): void =>
       Object.entries(record.counterexamples).map(([name, recorded]) => {
         const { guarantee, minimal, hash } = recorded
         const plan = parsePlan(recorded.plan)
-        const now = counterexampleOf({ algorithm, guarantee, plan, minimal })
+        const now = counterexampleOf({ runner: new Runner(algorithm), guarantee, plan, minimal })
         if (now.hash !== hash) throw new Error(`${algorithm.name}, ${name}: it is another run now`)
         return [name, { ...recorded, sentence: now.sentence, necessary: now.necessary }]
       }),

@@ -6,7 +6,7 @@ import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import { writeHtmlReport } from '../../runs/api/html-report.ts'
 import { dataText } from '../../runs/output/html/page-text.ts'
 import { tableJson } from './table-json.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../runs/plans/scenarios/index.ts'
 import { recordedRows, ROOT } from './records.ts'
 

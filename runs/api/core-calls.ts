@@ -1,15 +1,23 @@
 /** Functions of `locksim/core` that take options, as programs call them: with a warning for unknown ones. */
 
+import type { AnyAlgorithm } from '#algorithms'
 import * as draw from '../plans/random/draw.ts'
 import type { DrawOptions, PlanOptions } from '../plans/random/draw.ts'
 import * as page from '../commands/play/run-page.ts'
 import type { RunPageOptions } from '../commands/play/run-page.ts'
 import { withKnownOptions } from '../engine/plan/unknown-names.ts'
 import type { OptionNames } from '../engine/plan/unknown-names.ts'
-import * as runs from '../engine/run/run-plan.ts'
+import * as runs from '../engine/runner/runner.ts'
 import type { RunOptions } from '../engine/run/run-plan.ts'
+import { Runner } from '../engine/runner/runner.ts'
 import { aimScenario } from '../plans/scenarios/aim-scenario.ts'
 import type { Overrides } from '../plans/scenarios/index.ts'
+
+/** A function of a runner as programs call it: with the lock, for which each call gets a new runner. */
+export const ofLock =
+  <Rest extends readonly unknown[], Result>(call: (runner: Runner, ...rest: Rest) => Result) =>
+  (algorithm: AnyAlgorithm, ...rest: Rest): Result =>
+    call(new Runner(algorithm), ...rest)
 
 export const RUN_OPTIONS: OptionNames<RunOptions> = {
   record: true,
@@ -18,7 +26,6 @@ export const RUN_OPTIONS: OptionNames<RunOptions> = {
   step: true,
   requested: true,
   log: true,
-  beforeRun: true,
   stopNoticed: true,
   deadline: true,
   until: true,

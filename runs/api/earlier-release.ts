@@ -21,6 +21,7 @@ import * as traces from '../files/judge-trace.ts'
 import type { JudgedTrace } from '../files/judge-trace.ts'
 import { upToDate } from '../files/migrations.ts'
 import type { Trace } from '../files/trace-file.ts'
+import { ofLock } from './core-calls.ts'
 import { formatRun } from './format-run.ts'
 import {
   withCheckerNames,
@@ -38,6 +39,7 @@ import type { Claims, EndedRun, Outcome } from '../engine/run/outcome.ts'
 import { resolvePlan } from '../engine/run/resolve-plan.ts'
 import type { RunResult } from '../engine/run/run-plan.ts'
 import { setupOf } from '../engine/run/setup.ts'
+import { Runner } from '../engine/runner/runner.ts'
 import type { ClassOverrides } from '../plans/scenarios/index.ts'
 import { COUNTEREXAMPLE_FORMAT } from '../explain/shrink/counterexample.ts'
 import type { Counterexample } from '../explain/shrink/counterexample.ts'
@@ -107,8 +109,11 @@ export const check = async (request: CheckRequest): Promise<CheckResult> => {
  * @throws InputError if the plan does not violate the guarantee
  */
 export const counterexampleOf = (
-  input: OldOptions<Parameters<typeof explain.counterexampleOf>[0]>,
-): Counterexample => withPromise(explain.counterexampleOf(renamed(input)))
+  input: OldOptions<
+    Omit<explain.CounterexampleInput, 'runner'> & { readonly algorithm: AnyAlgorithm }
+  >,
+): Counterexample =>
+  withPromise(explain.counterexampleOf({ ...renamed(input), runner: new Runner(input.algorithm) }))
 
 /** A counterexample that such a program may have read from a file itself. */
 const counterexampleNow = (counterexample: Counterexample): Counterexample =>
@@ -209,6 +214,8 @@ export interface CampaignResult extends Omit<CampaignSum, 'skip'> {
   readonly firstError: LockError | undefined
 }
 
+const campaignOfSource = ofLock(explore.runCampaign)
+
 const campaignOfClass = (
   algorithm: AnyAlgorithm,
   { name: under }: FaultClass,
@@ -217,7 +224,7 @@ const campaignOfClass = (
   overrides: ClassOverrides = {},
 ): CampaignResult | Skip => {
   const ended: RunResult[] = []
-  const { skip, ...sum } = explore.runCampaign(
+  const { skip, ...sum } = campaignOfSource(
     algorithm,
     { ...overrides, under },
     { from, to },
@@ -232,17 +239,17 @@ const campaignOfClass = (
 type OfClass = Parameters<typeof campaignOfClass>
 
 interface RunCampaign {
-  (...input: Parameters<typeof explore.runCampaign>): CampaignSum
+  (...input: Parameters<typeof campaignOfSource>): CampaignSum
   (...input: OfClass): ReturnType<typeof campaignOfClass>
 }
 
 /** Runs a range of random plans in this thread and adds up the results: plans of one fault class, or those of `fuzz`. */
 export const runCampaign: RunCampaign = (
-  ...input: Parameters<typeof explore.runCampaign> | OfClass
+  ...input: Parameters<typeof campaignOfSource> | OfClass
 ): never =>
   (typeof input[2] === 'number'
     ? campaignOfClass(...(input as OfClass))
-    : explore.runCampaign(...(input as Parameters<typeof explore.runCampaign>))) as never
+    : campaignOfSource(...(input as Parameters<typeof campaignOfSource>))) as never
 
 /** The value that `run --json` prints for a run. `asked` is the guarantee that the user named, if any. */
 export const runJson = (run: json.RunJsonInput, asked?: string): json.RunJson =>

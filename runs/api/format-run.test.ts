@@ -5,7 +5,7 @@ import type { TraceEvent } from '#sim'
 import { randomChoice } from '#sim'
 import { InputError } from '../engine/plan/errors.ts'
 import { parsePlan } from '../engine/plan/plan.ts'
-import { run } from '../engine/run/run-plan.ts'
+import { run } from '../engine/runner/runner.ts'
 import { formatRun } from './format-run.ts'
 
 const plan = parsePlan({

@@ -1,11 +1,13 @@
 /** Further functions of the library that take options, as programs call them: with a warning for unknown ones. */
 
+import type { AnyAlgorithm } from '#algorithms'
 import { CAMPAIGN_OPTION_NAMES } from '../commands/fuzz/campaign-options.ts'
 import * as comparison from '../commands/diff/diff-versions.ts'
 import type { DiffRequest } from '../commands/diff/diff-versions.ts'
 import type { FuzzRequest } from '../commands/fuzz/fuzz-request.ts'
 import type { CheckRequest } from '../commands/check/check-folder.ts'
-import { PLAN_OPTIONS, RUN_OPTIONS } from './core-calls.ts'
+import type { Plan } from '../engine/plan/plan.ts'
+import { ofLock, PLAN_OPTIONS, RUN_OPTIONS } from './core-calls.ts'
 import * as earlier from './earlier-release.ts'
 import * as plans from './plans.ts'
 import * as replays from '../files/replay-file.ts'
@@ -15,10 +17,14 @@ import * as pages from './html-report.ts'
 import type { HtmlReportOptions } from './html-report.ts'
 import { withKnownOptions } from '../engine/plan/unknown-names.ts'
 import type { OptionNames } from '../engine/plan/unknown-names.ts'
+import { Runner } from '../engine/runner/runner.ts'
 import * as audits from '../user-code/threads/audit.ts'
 import type { AuditRequest } from '../user-code/threads/audit.ts'
+import * as cause from '../explain/shrink/cause.ts'
+import * as necessary from '../explain/shrink/necessary.ts'
+import * as weaken from '../explain/shrink/weaken.ts'
 import * as shrinking from '../explain/shrink/shrink-plan.ts'
-import type { ShrinkOptions } from '../explain/shrink/shrink-plan.ts'
+import type { Fails, ShrinkOptions } from '../explain/shrink/shrink-plan.ts'
 
 /** `promise` is the name of `guarantee` in release 7df8c2d. */
 const FUZZ_REQUEST: OptionNames<FuzzRequest & { readonly promise: string }> = {
@@ -121,7 +127,33 @@ export const auditDeterminism = withKnownOptions(
 export const plansFor = withKnownOptions('plansFor', 1, PLAN_OPTIONS, plans.plansFor)
 
 /** Weakens a plan one part at a time while it fails. The same plan and condition give the same smallest plan. */
-export const shrink = withKnownOptions('shrink', 3, SHRINK_OPTIONS, shrinking.shrink)
+export const shrink = withKnownOptions('shrink', 3, SHRINK_OPTIONS, ofLock(shrinking.shrink))
+
+/** A condition on plans may outlive a change of its lock, so it must recall no run. */
+const conditionOf =
+  <Rest extends readonly unknown[]>(make: (runner: Runner, ...rest: Rest) => Fails) =>
+  (algorithm: AnyAlgorithm, ...rest: Rest): Fails =>
+  (plan) =>
+    ofLock(make)(algorithm, ...rest)(plan)
+
+/** Turns a condition on the result of a run into one on its plan. A plan on which the lock's own code fails does not count. */
+export const failsWhere = conditionOf(shrinking.failsWhere)
+
+/** Whether a plan violates this guarantee, and not only because it waits for a promotion that never happens. */
+export const breaks = conditionOf(shrinking.breaks)
+
+/** Plans that are one step weaker, the largest steps first: finitely many, the same for the same plan, and all of them can be run. */
+export const weakenings = (plan: Plan, algorithm: AnyAlgorithm) =>
+  weaken.weakenings(plan, new Runner(algorithm))
+
+/** Every fault of a plan, with the verdict on the guarantee if only this fault is removed. */
+export const necessaryFaults = ofLock(necessary.necessaryFaults)
+
+/**
+ * The cause of this violation in a sentence. If the plan does not violate the guarantee, the sentence says so. It names the faults that are
+ * necessary, or every fault of the plan.
+ */
+export const causeOf = ofLock(cause.causeOf)
 
 /** Runs the plan of a plan file or a trace file again. */
 export const replay = withKnownOptions('replay', 1, RUN_OPTIONS, replays.replay)

@@ -157,11 +157,7 @@ export type { FoundDifference } from '../commands/diff/diff-tasks.ts'
 export type { PlanOptions } from '../plans/random/draw.ts'
 export type { PlanSource, RunRange } from '../commands/fuzz/campaign.ts'
 export type { CampaignSum } from '../commands/fuzz/sum.ts'
-export { breaks, failsWhere } from '../explain/shrink/shrink-plan.ts'
 export type { Fails, ShrinkOptions, Shrunk } from '../explain/shrink/shrink-plan.ts'
-export { weakenings } from '../explain/shrink/weaken.ts'
-export { necessaryFaults } from '../explain/shrink/necessary.ts'
-export { causeOf } from '../explain/shrink/cause.ts'
 export { closestHeld } from '../explain/shrink/closest.ts'
 export type { Closest } from '../explain/shrink/closest.ts'
 export type { AuditRequest, Nondeterminism } from '../user-code/threads/audit.ts'
@@ -204,6 +200,11 @@ export {
   plansFor,
   replay,
   shrink,
+  breaks,
+  failsWhere,
+  weakenings,
+  necessaryFaults,
+  causeOf,
 } from './library-calls.ts'
 
 // Functions that also take and return the names of release 7df8c2d. The last two, and the types, are only for its programs.

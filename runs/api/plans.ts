@@ -9,6 +9,7 @@ import { PLAN_FORMAT } from '../engine/plan/plan.ts'
 import type { Plan } from '../engine/plan/plan.ts'
 import { weakenings } from '../explain/shrink/weaken.ts'
 import { PLAN_SEEDS } from '../commands/fuzz/campaign.ts'
+import { Runner } from '../engine/runner/runner.ts'
 
 /** Not made of fast-check's combinators, so that these plans are drawn and shrunk like all others. */
 class Plans extends fc.Arbitrary<Plan> {
@@ -36,7 +37,8 @@ class Plans extends fc.Arbitrary<Plan> {
   shrink(plan: Plan): fc.Stream<fc.Value<Plan>> {
     const { algorithm } = this
     const weaker = function* (): Generator<fc.Value<Plan>, void, void> {
-      for (const candidate of weakenings(plan, algorithm)) yield new fc.Value(candidate, undefined)
+      for (const candidate of weakenings(plan, new Runner(algorithm)))
+        yield new fc.Value(candidate, undefined)
     }
     return fc.stream(weaker())
   }

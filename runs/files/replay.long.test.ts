@@ -10,7 +10,7 @@ import { parsePlan, PLAN_FORMAT } from '../engine/plan/plan.ts'
 import type { Plan } from '../engine/plan/plan.ts'
 import { algorithmNamed } from '../engine/plan/resolve.ts'
 import { replay } from './replay-file.ts'
-import { run } from '../engine/run/run-plan.ts'
+import { run } from '../engine/runner/runner.ts'
 import { endOf } from '../engine/run/trace.ts'
 import { openTrace, readTrace } from './trace-file.ts'
 

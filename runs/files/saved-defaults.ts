@@ -5,7 +5,7 @@ import { InputError } from '../engine/plan/errors.ts'
 import type { Plan } from '../engine/plan/plan.ts'
 import { statedWords } from '../engine/plan/service-options.ts'
 import { warn } from '../engine/plan/warn.ts'
-import { run } from '../engine/run/run-plan.ts'
+import { run } from '../engine/runner/runner.ts'
 import { splitPath } from './json-file.ts'
 
 type Saved = Pick<Plan, 'algorithm' | 'parameters'>

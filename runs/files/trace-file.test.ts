@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { parsePlan } from '../engine/plan/plan.ts'
-import { run } from '../engine/run/run-plan.ts'
+import { run } from '../engine/runner/runner.ts'
 import { openTrace, readTrace } from './trace-file.ts'
 
 let folder: string

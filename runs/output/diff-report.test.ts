@@ -11,7 +11,7 @@ import type { Side } from '../commands/diff/compare.ts'
 import { addRun, emptySum } from '../commands/fuzz/sum.ts'
 import type { CampaignSum } from '../commands/fuzz/sum.ts'
 import { parsePlan } from '../engine/plan/plan.ts'
-import { run } from '../engine/run/run-plan.ts'
+import { run, Runner } from '../engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../plans/scenarios/index.ts'
 import { counterexampleOf } from '../explain/shrink/explain.ts'
 import { runForStory } from '../explain/story/rerun.ts'
@@ -42,7 +42,12 @@ const planOf = (scenario: string, algorithm: AnyAlgorithm) => {
 const difference = (failing: Side, guarantee: GuaranteeName, scenario: string): FoundDifference => {
   const algorithm = versions[failing]
   const plan = planOf(scenario, algorithm)
-  const counterexample = counterexampleOf({ algorithm, guarantee, plan, minimal: true })
+  const counterexample = counterexampleOf({
+    runner: new Runner(algorithm),
+    guarantee,
+    plan,
+    minimal: true,
+  })
   return { failing, guarantee, counterexample, byName: false, similar: { runs: 300, violated: 90 } }
 }
 

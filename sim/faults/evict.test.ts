@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 
 const EVICT = { kind: 'evict', node: 'redis', at: 50 }
@@ -19,8 +19,10 @@ const planOf = (algorithm: string, eviction: string, faults: readonly object[] =
   })
 
 const endingOf = (...input: Parameters<typeof planOf>) =>
-  diagnose({ algorithm: algorithmNamed(input[0]), guarantee: 'exclusion/effect' }, planOf(...input))
-    ?.ending.name
+  diagnose(
+    { runner: new Runner(algorithmNamed(input[0])), guarantee: 'exclusion/effect' },
+    planOf(...input),
+  )?.ending.name
 
 describe('an eviction', () => {
   it('takes a lock with a TTL under every policy but noeviction', () => {
@@ -49,7 +51,10 @@ describe('an eviction', () => {
     [{ faults: ['evict'] }, true],
     [{ faults: ['evict'], service: { eviction: 'noeviction' } }, false],
   ] as const)('is found by the fixed runs with %j: %s', (options, isFound) => {
-    const { limits } = examine(algorithmNamed('redis-set-px'), { ...options, effort: 0 })
+    const { limits } = examine(new Runner(algorithmNamed('redis-set-px')), {
+      ...options,
+      effort: 0,
+    })
     expect(limits.some(({ ending }) => ending === 'evicted')).toBe(isFound)
   })
 })

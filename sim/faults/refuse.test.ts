@@ -5,7 +5,7 @@ import { diagnose } from '../../runs/explain/diagnosis/diagnose.ts'
 import { drawPlan } from '../../runs/plans/random/draw.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { simulate } from '../../test/support/helpers/program.ts'
 import { realModule } from '../../test/support/helpers/real-module.ts'
 
@@ -76,7 +76,9 @@ describe('a refusal', () => {
       workload: { workMs: 500 },
       faults: [refusal({ node: 'database', error: '57014', at: 50 })],
     })
-    expect(diagnose({ algorithm, guarantee: 'exclusion/effect' }, plan)?.ending.way).toBe('aborted')
+    expect(
+      diagnose({ runner: new Runner(algorithm), guarantee: 'exclusion/effect' }, plan)?.ending.way,
+    ).toBe('aborted')
   })
 
   it('is drawn only with errors that the servers have', () => {

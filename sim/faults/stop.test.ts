@@ -6,7 +6,7 @@ import { changedLock } from '../../runs/engine/plan/changed-lock.ts'
 import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { note, sleep, spawn } from '../kernel/index.ts'
 import type { FactEvent, Process } from '../kernel/index.ts'
 

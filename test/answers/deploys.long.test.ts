@@ -8,7 +8,7 @@ import { runForFailures } from '../../runs/explain/diagnosis/hold-failures.ts'
 import { planOfRun } from '../../runs/commands/fuzz/campaign.ts'
 import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../runs/plans/scenarios/index.ts'
 import { highlightsOf } from '../../runs/explain/story/highlights.ts'
 import { runForStory } from '../../runs/explain/story/rerun.ts'
@@ -34,7 +34,7 @@ const violatedIn = (plan: Plan, algorithm: AnyAlgorithm): readonly string[] =>
 
 const wayOf = (algorithm: AnyAlgorithm, input: Partial<PlanInput>) =>
   diagnose(
-    { algorithm, guarantee: 'exclusion/effect' },
+    { runner: new Runner(algorithm), guarantee: 'exclusion/effect' },
     parsePlan({ format: PLAN_FORMAT, algorithm: algorithm.name, ...input }),
   )?.ending.way
 
@@ -47,7 +47,7 @@ describe.each(WRONG)('%s', (name) => {
   it('shows its defect in 200 plans with the usual faults, even without a fixed run', async () => {
     const lock = await lockNamed(name)
     const shows = (_: unknown, number: number): boolean =>
-      runForFailures(lock, planOfRun(lock, { seed: 0 }, number)).failures.some(
+      runForFailures(new Runner(lock), planOfRun(lock, { seed: 0 }, number)).failures.some(
         ({ ending }) => ending === 'stops-early',
       )
     expect(Array.from({ length: 200 }).some(shows)).toBe(true)

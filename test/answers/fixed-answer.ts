@@ -18,7 +18,8 @@ import { startTimeLimits } from '../../runs/commands/fuzz/time-limits.ts'
 import { currentHost } from '../../runs/engine/plan/host.ts'
 import { isScripted } from '../../runs/engine/plan/work.ts'
 import { keptOrFresh } from '../../runs/engine/runner/kept-packages.ts'
-import { withRecall } from '../../runs/engine/runner/recall.ts'
+import type { Keeping } from '../../runs/engine/runner/kept-packages.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import type { Finding } from '../../runs/explain/answer/answer.ts'
 import type { FailingRun } from '../../runs/explain/diagnosis/failing-run.ts'
 import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
@@ -55,7 +56,7 @@ export const ONLY_DEFECTS: FixedRuns = { repairedLimits: 0, onlyNamesDefects: tr
 /** Explains a violation with its saved smallest plan, which must still fail. An ending that has none is shrunk as usual. */
 const explainedBy = (
   saved: readonly SavedRun[],
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   { failure, ...wanted }: ShrinkTask,
   isTried: boolean,
 ): Finding | Unrepeatable => {
@@ -64,9 +65,9 @@ const explainedBy = (
     saved.find((one) => one.guarantee === guarantee && one.ending === failure.ending) ?? {}
   const isNamed = failure.ending !== undefined
   if (smallest === undefined || isScripted(failure.plan))
-    return explainViolation(algorithm, failure, { ...wanted, asDrawn: !isNamed || !isTried })
-  const target = { algorithm, guarantee }
-  const plan = restoredPlan(smallest, algorithm)
+    return explainViolation(runner, failure, { ...wanted, asDrawn: !isNamed || !isTried })
+  const target = { runner, guarantee }
+  const plan = restoredPlan(smallest, runner.algorithm)
   const counterexample = counterexampleOf({ ...target, plan, minimal: true, everyFault: isNamed })
   const ending = isNamed ? diagnose(target, plan)?.ending : undefined
   if (ending === undefined) return { guarantee, counterexample }
@@ -102,6 +103,7 @@ const answerBySavedRuns = (
   algorithm: AnyAlgorithm,
   request: FuzzRequest,
   fixed: FixedRuns,
+  keeping: Keeping,
 ): Answer => {
   const { saved = [] } = fixed
   // The deeper runs are a search.
@@ -109,16 +111,16 @@ const answerBySavedRuns = (
   const phases = phasesWith({
     runs: { batches: () => [{ tasks: savedParts(state, fixed.saved), isSmall: true }] },
     shrinking: {
-      work(lock, task: ShrinkTask) {
+      work(runner, task: ShrinkTask) {
         const isTried = triesRepair(task.failure, [...state.findings.keys()], fixed)
-        return currentHost().guarded(() => explainedBy(saved, lock, task, isTried))
+        return currentHost().guarded(() => explainedBy(saved, runner, task, isTried))
       },
     },
   })
   const limits = startTimeLimits(request)
-  return answerIn(withRecall(algorithm, () => runPhasesHere(phases, { state, limits })))
+  return answerIn(runPhasesHere(phases, { state, limits }, keeping))
 }
 
 /** The same with large packages kept, as in the command. */
-export const fixedAnswerOf: typeof answerBySavedRuns = (...input) =>
-  keptOrFresh(() => answerBySavedRuns(...input))
+export const fixedAnswerOf = (algorithm: AnyAlgorithm, request: FuzzRequest, fixed: FixedRuns) =>
+  keptOrFresh((keeping) => answerBySavedRuns(algorithm, request, fixed, keeping))

@@ -2,7 +2,8 @@
 
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { SharedStateError, withPackages } from '../../runs/engine/runner/kept-packages.ts'
+import { SharedStateError } from '../../runs/engine/runner/kept-packages.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { runTrial } from '../../runs/engine/runner/trial.ts'
 import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
@@ -119,7 +120,7 @@ describe('a race that state in a large package would hide', () => {
 
 const INCR = "() => redis.incr('count')"
 const twoRuns = (lock: ReturnType<typeof load>) => () =>
-  withPackages('audited', () => [1, 2].map((seed) => runTrial(lock, { seed, clients: 2 }, {})))
+  [1, 2].map((seed) => runTrial(new Runner(lock, { keeping: 'audited' }), { seed, clients: 2 }, {}))
 
 describe('a kept package', () => {
   it('is given up if only the bytes that are sent differ', () => {

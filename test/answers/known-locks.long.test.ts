@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { answerRun } from '../../runs/explain/answer/run-answer.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { lockNamed } from './answer-of.ts'
 import type { Answer } from './answer-of.ts'
 import { fixedAnswerOf } from './fixed-answer.ts'

@@ -1,11 +1,12 @@
 /** The move that pauses a client of a scheduler until the next due time. */
 
 import { expect, it } from 'vitest'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { lockNamed } from './answer-of.ts'
 
 const endingsOf = async (name: string) =>
-  examine(await lockNamed(name), { faults: ['pause'], effort: 0 }).defects.map(
+  examine(new Runner(await lockNamed(name)), { faults: ['pause'], effort: 0 }).defects.map(
     ({ ending }) => ending,
   )
 

@@ -5,6 +5,7 @@ import type { EndingName } from '../../runs/engine/endings/endings.ts'
 import { worseHere } from '../../runs/commands/diff/diff-here.ts'
 import { confirmOwnEnding } from '../../runs/commands/diff/own-ending.ts'
 import { currentHost } from '../../runs/engine/plan/host.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { lockNamed } from './answer-of.ts'
 import { PAIRS, savedRepairs } from './repair-pairs.ts'
 import { FEW_SIMILAR_PLANS } from './saved-differences.ts'
@@ -13,7 +14,11 @@ import { restoredPlan } from './saved-file.ts'
 describe.each(PAIRS)('$published and its repair', ({ published, repaired, defect }) => {
   it('is worse without the repair, by its saved plan', async () => {
     const [before, after] = [await lockNamed(repaired), await lockNamed(published)]
-    const versions = { failing: after, other: before, thorough: FEW_SIMILAR_PLANS }
+    const versions = {
+      failing: new Runner(after),
+      other: new Runner(before),
+      thorough: FEW_SIMILAR_PLANS,
+    }
     const confirmed = savedRepairs.read(published).map(({ guarantee, plan }) => {
       const contrast = { ...versions, guarantee, ending: defect as EndingName }
       return currentHost().guarded(() => confirmOwnEnding(contrast, restoredPlan(plan, after)))

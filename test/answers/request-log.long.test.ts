@@ -1,8 +1,7 @@
 /** The exact log of requests, with real client libraries. */
 
 import { expect, it } from 'vitest'
-import { logRequests } from '../../runs/engine/requests/request-log.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { trialPlan } from '../../runs/engine/runner/trial.ts'
 import type { PlanInput } from '../../runs/engine/plan/plan.ts'
 import { lockNamed } from './answer-of.ts'
@@ -10,7 +9,7 @@ import { lockNamed } from './answer-of.ts'
 const requestsOf = async (name: string, fields: Partial<PlanInput>) => {
   const algorithm = await lockNamed(`../lock-mutants/locks/${name}.sim.mjs`)
   const plan = trialPlan(algorithm, { clients: 1, rounds: 1, ...fields })
-  const { requests, result } = logRequests(plan, { algorithm })
+  const { requests, result } = new Runner(algorithm).run(plan, 'log')
   expect(result.hash).toBe(run(plan, { algorithm }).hash)
   return requests
 }

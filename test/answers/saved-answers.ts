@@ -13,6 +13,7 @@ import { isSame } from '../../runs/engine/plan/defaults.ts'
 import { referenceOf } from '../../runs/engine/plan/loaded.ts'
 import type { Plan } from '../../runs/engine/plan/plan.ts'
 import { isScripted } from '../../runs/engine/plan/work.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { seeds } from '../support/helpers/seeds.ts'
 import { wholeAnswerOf } from './answer-of.ts'
 import type { AnswerOf } from './answer-of.ts'
@@ -32,10 +33,10 @@ const falseAccusations = (
     found.some(({ ending, repair }) => repair !== undefined && ending?.name === name)
   const first = new Map<string, SavedRun>()
   drawn.forEach((plan, run) => {
-    for (const failure of runForFailures(algorithm, plan, asked).failures) {
+    for (const failure of runForFailures(new Runner(algorithm), plan, asked).failures) {
       const { guarantee, ending: looksLike } = failure
       if (looksLike === undefined || !isDefect(looksLike) || isFound(looksLike)) continue
-      const ending = confirmFailure(algorithm, failure)?.ending
+      const ending = confirmFailure(new Runner(algorithm), failure)?.ending
       const way = `${looksLike} ${ending}`
       if (ending === undefined || !isFound(ending) || first.has(way)) continue
       first.set(way, { run, guarantee, looksLike })

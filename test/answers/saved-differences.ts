@@ -6,6 +6,7 @@ import { worseHere } from '../../runs/commands/diff/diff-here.ts'
 import type { Versions } from '../../runs/commands/diff/compare.ts'
 import { confirmDifference } from '../../runs/commands/diff/difference.ts'
 import { currentHost } from '../../runs/engine/plan/host.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import type { Counterexample } from '../../runs/explain/shrink/counterexample.ts'
 import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 import { isSaving, restoredPlan, savedFile, savedPlanOf } from './saved-file.ts'
@@ -36,11 +37,16 @@ const savedRegressions =
   ({ before, after }, guarantee) => {
     const [saved] = savedFile<SavedPlan>(topic).read(`${after.name} ${guarantee}`)
     if (saved === undefined) return undefined
-    const contrast = { failing: after, other: before, guarantee, thorough: FEW_SIMILAR_PLANS }
+    const contrast = {
+      failing: new Runner(after),
+      other: new Runner(before),
+      guarantee,
+      thorough: FEW_SIMILAR_PLANS,
+    }
     const difference = currentHost().guarded(() =>
       confirmDifference(contrast, restoredPlan(saved, after)),
     )
-    return difference && counterexampleOf({ algorithm: after, guarantee, ...difference })
+    return difference && counterexampleOf({ runner: new Runner(after), guarantee, ...difference })
   }
 
 /** Whole comparisons in a search, and their saved plans in CI. */

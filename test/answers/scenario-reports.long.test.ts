@@ -14,10 +14,9 @@ import { runReport } from '../../runs/output/text/run-report.ts'
 import { asciiGlyphs, plainStyle, unicodeGlyphs } from '../../runs/output/text/style.ts'
 import { runTimeline } from '../../runs/output/text/timeline.ts'
 import { mainViolation, outcomeOf } from '../../runs/engine/run/outcome.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { scenarios } from '../../runs/plans/scenarios/index.ts'
 import { highlightsOf } from '../../runs/explain/story/highlights.ts'
-import { recordRun } from '../../runs/explain/story/rerun.ts'
 import { storyOf } from '../../runs/explain/story/story.ts'
 import { describePages } from '../support/helpers/pages.ts'
 import { repairIn, repairLine } from './repair-line.ts'
@@ -50,7 +49,7 @@ const answerAll = (lock: AnyAlgorithm) =>
   scenarios.flatMap(({ name: scenario }) => {
     const plan = planFor(lock, { scenario })
     if ('skip' in plan) return []
-    const { result, events } = recordRun(plan, lock)
+    const { result, events } = new Runner(lock).run(plan, 'trace')
     const story = storyOf({ ...result, events })
     const repeat = repeatLine(plan, { scenario })
     const input = withAnswer({ ...result, events, story, repeat, docs: 'docs/' })

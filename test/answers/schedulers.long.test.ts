@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { runCampaign } from '../../runs/commands/fuzz/campaign.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { adviceText } from '../../runs/output/text/answer-text.ts'
 import { randomRuns } from '../support/runner/search/random-runs.ts'
 import { lockNamed } from './answer-of.ts'
@@ -18,7 +19,7 @@ describe.each(titled(SCHEDULERS))(
     it(`${truth.needsNoFault ? 'violates' : 'holds'} once without any fault`, async () => {
       const lock = await lockNamed(name)
       const { guarantees } = runCampaign(
-        lock,
+        new Runner(lock),
         { under: 'none', parameters },
         { from: 0, to: calmRuns },
       )

@@ -11,7 +11,7 @@ import { observe } from '../../runs/explain/diagnosis/observe-run.ts'
 import { highlightsOf } from '../../runs/explain/story/highlights.ts'
 import { storyOf } from '../../runs/explain/story/story.ts'
 import { parsePlan, PLAN_FORMAT } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { trialPlan } from '../../runs/engine/runner/trial.ts'
 import { drawPlan } from '../../runs/plans/random/draw.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
@@ -27,9 +27,11 @@ it.each(algorithms)('no story of $name shows an effect before its cause', (algor
     expect(misplacedRows(highlightsOf(story).rows)).toEqual([])
     for (const { guarantee } of result.verdicts.filter(({ verdict }) => verdict === 'violated')) {
       expect(misplacedRows(highlightsOf(story, guarantee, 5).rows)).toEqual([])
-      const { ending } = observe({ algorithm, guarantee }, plan)
+      const { ending } = observe({ runner: new Runner(algorithm), guarantee }, plan)
       expect(
-        misplacedSteps(ending && nameAdvice({ algorithm, guarantee }, plan, ending).evidence),
+        misplacedSteps(
+          ending && nameAdvice({ runner: new Runner(algorithm), guarantee }, plan, ending).evidence,
+        ),
       ).toEqual([])
     }
   })
@@ -57,7 +59,7 @@ describe('the limits of redlock', async () => {
 
 it('a single server of etcd that loses its data is not told to use etcd', async () => {
   const lock = await lockNamed('../../examination/ladder/missed-delete.mjs')
-  expect(chooseRepair(lock, trialPlan(lock, {}), 'forgets').brief).toBe('three servers')
+  expect(chooseRepair(new Runner(lock), trialPlan(lock, {}), 'forgets').brief).toBe('three servers')
 })
 
 it('a holder that crashes in the instant of its grant is a dead holder', async () => {
@@ -68,7 +70,7 @@ it('a holder that crashes in the instant of its grant is a dead holder', async (
     seed: 0,
     faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
   })
-  const { ending } = observe({ algorithm, guarantee: 'deadlock-freedom' }, plan)
+  const { ending } = observe({ runner: new Runner(algorithm), guarantee: 'deadlock-freedom' }, plan)
   expect(ending?.rule).toBe('dead-holder')
 })
 

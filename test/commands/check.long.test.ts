@@ -19,6 +19,7 @@ import { locksim } from '../support/helpers/on-a-page.ts'
 import { writeCounterexample } from '../../runs/files/counterexample-file.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 import type { Counterexample } from '../../runs/explain/shrink/counterexample.ts'
 import { noShortcutsInTest } from '../support/runner/shortcuts/shortcuts.ts'
@@ -33,7 +34,7 @@ const FILE = 'redis-set-px.exclusion-effect.json'
 const report = (name: string): string => join(root, name)
 
 const counterexample: Counterexample = counterexampleOf({
-  algorithm: algorithmNamed('redis-set-px'),
+  runner: new Runner(algorithmNamed('redis-set-px')),
   guarantee: 'exclusion/effect',
   plan: parsePlan({
     format: 'locksim-plan/1',

@@ -8,7 +8,7 @@ import { cellsOf } from '../../runs/commands/matrix/cells.ts'
 import { recordedRow } from '../../runs/commands/matrix/recorded-table.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { locksim } from '../support/helpers/on-a-page.ts'
 
 interface JsonCell {

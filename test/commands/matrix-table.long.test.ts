@@ -25,7 +25,7 @@ import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import { matrixJson } from '../../runs/output/json/matrix-json.ts'
 import { describeReport } from '../../runs/output/text/describe-text.ts'
 import { plainStyle } from '../../runs/output/text/style.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import '../../runs/user-code/load/node-host.ts'
 import { noShortcutsInTest } from '../support/runner/shortcuts/shortcuts.ts'
 
@@ -81,7 +81,7 @@ describe('a matrix', () => {
     const [row] = whole
     const parts = [0, 250, 500].map((from) =>
       runCampaign(
-        algorithmNamed('redis-set-px'),
+        new Runner(algorithmNamed('redis-set-px')),
         { under: 'client-pause' },
         { from, to: Math.min(600, from + 250) },
       ),
@@ -97,7 +97,7 @@ describe('a matrix', () => {
   it('gives exactly the same result in whatever order its parts finish', () => {
     const parts = Array.from({ length: 6 }, (_, part) =>
       runCampaign(
-        algorithmNamed('zk-ephemeral'),
+        new Runner(algorithmNamed('zk-ephemeral')),
         { under: 'client-pause' },
         { from: part * 5, to: part * 5 + 5 },
       ),
@@ -164,7 +164,7 @@ describe('the table in the docs', () => {
       const cells = cellsOf(row)
       for (const { fault, result } of row.campaigns) {
         const runs = { from: 0, to: FIRST_RUNS }
-        const first = runCampaign(row.algorithm, { under: fault.name }, runs)
+        const first = runCampaign(new Runner(row.algorithm), { under: fault.name }, runs)
         expect(first.skip === undefined).toBe(result !== undefined)
         if (first.skip !== undefined) continue
         const mine = cells.filter((cell) => cell.fault === fault.name)
@@ -216,7 +216,7 @@ describe('scenarios and published sequences', () => {
     expect(contradictionsIn(held)).toContain(
       'redis-set-px: exclusion/effect under client-pause: npx locksim run redis-set-px --scenario gc-pause',
     )
-    const result = runCampaign(algorithm, { under: fault.name }, { from: 0, to: 200 })
+    const result = runCampaign(new Runner(algorithm), { under: fault.name }, { from: 0, to: 200 })
     expect(
       contradictionsIn({ algorithm, campaigns: [{ fault, result, skip: undefined }] }),
     ).toEqual([])

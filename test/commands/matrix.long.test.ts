@@ -6,7 +6,7 @@ import type { Io } from '../../bin/terminal/io.ts'
 import { locksim } from '../support/helpers/on-a-page.ts'
 import { faultClasses } from '../../runs/plans/random/classes/index.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 
 interface Cell {
   readonly guarantee: string

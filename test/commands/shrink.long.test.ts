@@ -9,6 +9,7 @@ import { locksim } from '../support/helpers/on-a-page.ts'
 import { writeCounterexample } from '../../runs/files/counterexample-file.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import type { ShrinkJson } from '../../runs/output/text/shrink-report.ts'
 import { counterexampleOf } from '../../runs/explain/shrink/explain.ts'
 
@@ -61,7 +62,7 @@ describe('locksim shrink of a counterexample', () => {
     const guarantee = 'exclusion/belief'
     const path = writeCounterexample(
       folder,
-      counterexampleOf({ algorithm, guarantee, plan, minimal: false }),
+      counterexampleOf({ runner: new Runner(algorithm), guarantee, plan, minimal: false }),
     )
     const { out } = await locksim(['shrink', path, '--json'])
     expect((JSON.parse(out) as ShrinkJson).guarantee).toBe(guarantee)

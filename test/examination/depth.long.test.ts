@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { ranksToCatchUp } from '../../runs/commands/diff/compare-profiles.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
-import { runOrRecall } from '../../runs/engine/runner/recall.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { Examiner } from '../../runs/explain/examine/examiner.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { lockNamed, wholeAnswerOf } from '../answers/answer-of.ts'
@@ -69,7 +69,10 @@ describe('a defect in a deeper run', () => {
 
   it('makes diff search the other version as deeply', async () => {
     const lock = await lockNamed(DEEP)
-    const [before, after] = [examine(lock, { effort: 0 }), examine(lock, {})]
+    const [before, after] = [
+      examine(new Runner(lock), { effort: 0 }),
+      examine(new Runner(lock), {}),
+    ]
     expect(ranksToCatchUp({ before, after })).toEqual([['before', after.defects[0]?.rank]])
     expect(ranksToCatchUp({ before: after, after })).toEqual([])
   })
@@ -89,7 +92,7 @@ it('a client that polls has not slept through a release, whatever fault came bef
       { kind: 'message', at: 1_012.5, from: 'redis', to: 'client-1', action: 'delay', byMs: 40 },
     ],
   })
-  const played = new Examiner(lock, {}).play({ plan, testsWakeUp: true }, runOrRecall)
+  const played = new Examiner(new Runner(lock), {}).play({ plan, testsWakeUp: true }, 'facts')
   expect(played?.showsDefect).toBe(false)
 })
 

@@ -1,16 +1,16 @@
 /** The forms `withLock` and leader, and work in a transaction, as their users meet them. */
 
 import { describe, expect, it } from 'vitest'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { FIRST, planScene } from '../../runs/plans/systematic/scene.ts'
 import type { Scene } from '../../runs/plans/systematic/scene.ts'
-import { traceRequests } from '../../runs/engine/requests/traced-requests.ts'
 import { commandIn } from '../support/helpers/command-in.ts'
 import { examinedLock, sourceOfLock } from './examined-locks.ts'
 
 const played = async (name: string, scene: Scene) => {
   const algorithm = await examinedLock(name)
-  const { facts, result } = traceRequests(planScene(algorithm, scene, {}), { algorithm })
+  const { facts, result } = new Runner(algorithm).run(planScene(algorithm, scene, {}), 'requests')
   return {
     writers: facts.flatMap((one) => (one.kind === 'store-written' ? one.hold : [])),
     verdicts: Object.fromEntries(result.verdicts.map((one) => [one.guarantee, one.verdict])),
@@ -63,7 +63,7 @@ describe("work in the lock's transaction", () => {
   })
 
   it('is not safe by its declaration alone', async () => {
-    const { limits } = examine(await examinedLock('transactions#writesElsewhere'), {
+    const { limits } = examine(new Runner(await examinedLock('transactions#writesElsewhere')), {
       faults: ['crash', 'message'],
     })
     expect(limits).toContainEqual(expect.objectContaining({ guarantee: 'exclusion/effect' }))

@@ -6,7 +6,7 @@ import { answerRun } from '../../runs/explain/answer/run-answer.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { loadAlgorithms } from '../../runs/user-code/load/load-locks.ts'
 import type { PlanInput } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { trialPlan } from '../../runs/engine/runner/trial.ts'
 import { realModule } from '../support/helpers/real-module.ts'
 import { examinedLock } from './examined-locks.ts'
@@ -25,9 +25,12 @@ describe('a correct lock', () => {
     'waiting-room',
     ...['swaps', 'namesNext', 'oneTimer', 'watches'].map((name) => `unseen-holders#${name}`),
   ])('such as %s has no defect, and its lease of 10 s is measured', async (name) => {
-    const { defects, limits, profile, whyIncomplete } = examine(await examinedLock(name), {
-      effort: 0,
-    })
+    const { defects, limits, profile, whyIncomplete } = examine(
+      new Runner(await examinedLock(name)),
+      {
+        effort: 0,
+      },
+    )
     expect({ defects, whyIncomplete }).toEqual({ defects: [], whyIncomplete: undefined })
     expect(limits.map(({ ending }) => ending)).toContain('late')
     expect(profile?.firstLeaseMs).toBeCloseTo(10_000, -3)

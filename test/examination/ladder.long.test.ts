@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import type { AnyLock } from '#algorithms'
 import { worseHere } from '../../runs/commands/diff/diff-here.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { keysOf } from '../../runs/explain/examine/examined.ts'
 import { lockNamed, namesOf, unwrapped } from '../answers/answer-of.ts'
@@ -61,7 +62,7 @@ describe.each(faultyLocksIn('ladder'))('%s', (name, path) => {
 
   it('has a twin that is not accused', async () => {
     const shared = name === 'handle-map' ? ['hands-off, release, one process'] : []
-    expect(keysOf(examine(await lockNamed(twinOf(path)), {}))).toEqual(shared)
+    expect(keysOf(examine(new Runner(await lockNamed(twinOf(path))), {}))).toEqual(shared)
   })
 })
 
@@ -84,7 +85,7 @@ describe('the first level alone', () => {
   it.each([{}, { faults: ['clock'] } as const])(
     'has the clock jump of Redlock with %j',
     (options) => {
-      const { limits } = examine(algorithmNamed('redlock'), { ...options, effort: 0 })
+      const { limits } = examine(new Runner(algorithmNamed('redlock')), { ...options, effort: 0 })
       const { plan } = limits.find(({ ending }) => ending === 'clock') ?? {}
       expect(plan?.faults.filter(({ kind }) => kind === 'clock')).toMatchObject([
         { node: 'redis-3' },
@@ -93,7 +94,10 @@ describe('the first level alone', () => {
   )
 
   it('has a draw of the votes, even without faults', () => {
-    const { defects } = examine(algorithmNamed('node-redlock'), { faults: [], effort: 0 })
+    const { defects } = examine(new Runner(algorithmNamed('node-redlock')), {
+      faults: [],
+      effort: 0,
+    })
     expect(defects).toMatchObject([{ ending: 'nobody-gets-it', plan: { servers: 4 } }])
   })
 

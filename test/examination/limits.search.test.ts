@@ -3,6 +3,7 @@
 import { expect, inject, it } from 'vitest'
 import { makeFreshRuns } from '../../runs/commands/check/check-lock.ts'
 import { failingRunsIn } from '../../runs/commands/fuzz/choose-causes.ts'
+import { Runner } from '../../runs/engine/runner/runner.ts'
 import type { FailingRun } from '../../runs/explain/diagnosis/failing-run.ts'
 import { lockNamed } from '../answers/answer-of.ts'
 import { KNOWN_LOCKS } from '../answers/known/index.ts'
@@ -15,7 +16,7 @@ it.each(KNOWN_LOCKS.filter(([, truth]) => truth.limits !== undefined && !isBroke
   '500 random runs of %s show no failure with one fault that the first level lacks',
   async (_title, { lock, parameters = {} }) => {
     const budget = { seed: inject('seed'), runs: 500, effort: 0, parameters, service: {} }
-    const runs = makeFreshRuns(await lockNamed(lock), { budget, files: [] })
+    const runs = makeFreshRuns(new Runner(await lockNamed(lock)), { budget, files: [] })
     const fixed = runs.examined.limits.map(({ ending }) => ending)
     expect(fixed).not.toEqual([])
     expect(fixed).not.toContain(KNOWN_MISSES[lock])

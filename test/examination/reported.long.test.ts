@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { examine } from '../../runs/explain/examine/examine.ts'
 import { lockNamed } from '../answers/answer-of.ts'
 import { faultyLocksIn, twinOf } from './twins.ts'
@@ -14,7 +14,7 @@ const NEEDED_EFFORT: Readonly<Record<string, number>> = { 'watchdog-after-cancel
 const LOCKS = faultyLocksIn('reported')
 
 it.each(LOCKS)('the fixed runs show what is wrong with %s', async (name, path) => {
-  const { defects, profile } = examine(await lockNamed(path), {
+  const { defects, profile } = examine(new Runner(await lockNamed(path)), {
     endsAtDefect: true,
     effort: NEEDED_EFFORT[name],
   })
@@ -24,7 +24,7 @@ it.each(LOCKS)('the fixed runs show what is wrong with %s', async (name, path) =
 })
 
 it.each(LOCKS)('the first level does not accuse the twin of %s', async (_name, path) => {
-  expect(examine(await lockNamed(twinOf(path)), { effort: 0 }).defects).toEqual([])
+  expect(examine(new Runner(await lockNamed(twinOf(path))), { effort: 0 }).defects).toEqual([])
 })
 
 it('a statement that begins to wait for a row is not blamed for a commit in the same instant', async () => {

@@ -8,8 +8,7 @@ import { FIRST, planScene } from '../../runs/plans/systematic/scene.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../runs/engine/plan/resolve.ts'
 import { effectOf } from '../../runs/engine/requests/deciding-requests.ts'
-import { traceRequests } from '../../runs/engine/requests/traced-requests.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../runs/engine/runner/runner.ts'
 import { examinedLock } from './examined-locks.ts'
 
 describe('the examination', () => {
@@ -17,17 +16,20 @@ describe('the examination', () => {
     const algorithm = await examinedLock('renewal-works')
     const lost = { kind: 'message', action: 'lose', from: FIRST, to: 'redis', at: 500 } as const
     const plan = planScene(algorithm, { scripts: [[{ workMs: 1_000 }]], faults: [lost] }, {})
-    const releases = traceRequests(plan, { algorithm }).requests.filter(
-      ({ stage }) => stage === 'release',
-    )
+    const releases = new Runner(algorithm)
+      .run(plan, 'requests')
+      .requests.filter(({ stage }) => stage === 'release')
     expect(releases.map(effectOf)).toEqual(['none', 'frees'])
   })
 
   it('takes a lock that its own timer ends after its lease for one that has expired', async () => {
-    const { defects, limits } = examine(await examinedLock('../../packages/bottleneck.sim.ts'), {
-      faults: [],
-      effort: 0,
-    })
+    const { defects, limits } = examine(
+      new Runner(await examinedLock('../../packages/bottleneck.sim.ts')),
+      {
+        faults: [],
+        effort: 0,
+      },
+    )
     expect(defects).toEqual([])
     expect(limits[0]?.ending).toBe('long-work')
   })
@@ -48,17 +50,19 @@ describe('the examination', () => {
 
   it('stays within the faults and the guarantee that were asked for', async () => {
     const lock = await examinedLock('token-second-request')
-    expect(keysOf(examine(lock, { faults: ['pause'] }))).toEqual(['tokens-grow, acquire, delay'])
-    expect(keysOf(examine(lock, { faults: ['clock'] }))).toEqual([])
-    expect(keysOf(examine(lock, { guarantee: 'ownership' }))).toEqual([])
+    expect(keysOf(examine(new Runner(lock), { faults: ['pause'] }))).toEqual([
+      'tokens-grow, acquire, delay',
+    ])
+    expect(keysOf(examine(new Runner(lock), { faults: ['clock'] }))).toEqual([])
+    expect(keysOf(examine(new Runner(lock), { guarantee: 'ownership' }))).toEqual([])
   })
 
   it('judges a model by the same rules', () => {
-    expect(keysOf(examine(algorithmNamed('redis-setnx-expire'), {}))).toContain(
+    expect(keysOf(examine(new Runner(algorithmNamed('redis-setnx-expire')), {}))).toContain(
       'dead-holder, acquire, crash',
     )
     for (const name of ['redis-set-px', 'redlock', 'zk-sequential', 'etcd-mutex', 'db-version'])
-      expect(examine(algorithmNamed(name), {}).defects).toEqual([])
+      expect(examine(new Runner(algorithmNamed(name)), {}).defects).toEqual([])
   })
 })
 
@@ -73,8 +77,8 @@ describe('the profile', () => {
     ['failed-work#repaired', { firstLeaseMs: 0, afterCrashMs: 0, lostAfterMs: null }],
     ['frozen-now', { afterCrashMs: null }],
   ])('of %s is measured, also if no fault is allowed', async (name, expected) => {
-    expect(examine(await examinedLock(name), { faults: [], effort: 0 }).profile).toMatchObject(
-      expected,
-    )
+    expect(
+      examine(new Runner(await examinedLock(name)), { faults: [], effort: 0 }).profile,
+    ).toMatchObject(expected)
   })
 })

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import '../../runs/user-code/load/node-host.ts'
 import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 

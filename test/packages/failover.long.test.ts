@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '#sim'
 import '../../runs/user-code/load/node-host.ts'
 import { parsePlan } from '../../runs/engine/plan/plan.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { loadRealLock } from '../../runs/real-code/adapter/load-real-lock.ts'
 
 const OVER_MS = 3_000

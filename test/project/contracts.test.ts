@@ -8,7 +8,7 @@ import { checkers } from '#checkers'
 import { FACT_KINDS, faults, services } from '#sim'
 import type { TraceEvent } from '#sim'
 import { drawPlan } from '../../runs/plans/random/draw.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { scenarios } from '../../runs/plans/scenarios/index.ts'
 import { namesVersionOrDate } from '../support/helpers/source-versions.ts'
 

@@ -9,7 +9,7 @@ import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { drawPlan } from '../../runs/plans/random/draw.ts'
 import { sparsePlan } from '../../runs/engine/plan/sparse.ts'
-import { run } from '../../runs/engine/run/run-plan.ts'
+import { run } from '../../runs/engine/runner/runner.ts'
 import { chromium, textOfPage } from '../support/helpers/browser.ts'
 import { seeds } from '../support/helpers/seeds.ts'
 

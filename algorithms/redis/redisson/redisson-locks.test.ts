@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 const outcome = (input: Omit<PlanInput, 'format'>) => {
   const { verdicts, landed, endedAtMs } = run(

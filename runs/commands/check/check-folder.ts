@@ -15,7 +15,7 @@ import { inOrder } from '../fuzz/schedule.ts'
 import { openWorkers, searchKeptOrFresh } from '../fuzz/workers.ts'
 import type { IsolateOption, Workers } from '../fuzz/workers.ts'
 import type { CheckCache } from './check-cache.ts'
-import { checkJob, failedCheck } from './check-lock.ts'
+import { checkTask, failedCheck } from './check-lock.ts'
 import { FRESH_RUNS } from './differences.ts'
 import type { Budget } from './differences.ts'
 import { loadLocks, readFolder } from './folder.ts'
@@ -173,9 +173,9 @@ const runTask = async (
   cache: CheckCache | undefined,
 ): Promise<TaskEnd<LockCheck>> => {
   const algorithm = algorithmNamed(task.algorithm)
-  if (cache === undefined) return crew.run(checkJob, algorithm, task)
-  const { inputsJob } = await import('./inputs-task.ts')
-  const ended = await crew.run(inputsJob, algorithm, {
+  if (cache === undefined) return crew.run(checkTask, algorithm, task)
+  const { inputsTask } = await import('./inputs-task.ts')
+  const ended = await crew.run(inputsTask, algorithm, {
     task,
     files: (await filesOf(algorithm)) ?? [],
   })

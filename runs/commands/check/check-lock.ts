@@ -2,7 +2,7 @@
 
 import { isOperation, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
-import type { Job } from '../fuzz/workers.ts'
+import type { WorkerTask } from '../fuzz/workers.ts'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import { assumedOf } from '../../explain/answer/answer.ts'
@@ -13,8 +13,8 @@ import type { CampaignSum } from '../fuzz/sum.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { jobErrorNotes } from '../../engine/requests/job-errors.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
-import { withPackages } from '../../engine/runner/kept-packages.ts'
 import { decides, isClaimed, isDoubtful } from '../../engine/run/outcome.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { FatalLockError } from '../../user-code/threads/pool.ts'
 import { checkersOf } from '../../engine/workloads/index.ts'
 import { difference, differencesOf } from './differences.ts'
@@ -115,12 +115,13 @@ const luckNote = (
 
 /** What differs from the record: by guarantee, and by the names of defects that no differing guarantee shows. */
 const compared = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   task: LockTask,
   { cases, endings, examined }: LockResults,
 ): Pick<LockCheck, 'differences' | 'notes'> => {
+  const { algorithm } = runner
   const { record, budget, sinceRecord: since } = task
-  const fixed = compareExamination(algorithm, task, examined)
+  const fixed = compareExamination(runner, task, examined)
   const { harmless, tokens, ...names } = compareWithRecord(
     record,
     cases,
@@ -159,31 +160,31 @@ const compared = (
   }
 }
 
-const judgeLock = (algorithm: AnyAlgorithm, task: LockTask, runs: CheckRuns): Judgement => {
+const judgeLock = (runner: Runner, task: LockTask, runs: CheckRuns): Judgement => {
   const { files, examined } = runs
   const { record, update } = task
-  const seen = casesOf(algorithm, task, runs).map((one) =>
-    withFixedViolation(algorithm, task, one, examined),
+  const seen = casesOf(runner.algorithm, task, runs).map((one) =>
+    withFixedViolation(runner, task, one, examined),
   )
-  const cases = withLimitViolations(algorithm, task, seen, examined)
-  const endings = record === undefined && !update ? [] : findEndingCases(algorithm, runs)
+  const cases = withLimitViolations(runner, task, seen, examined)
+  const endings = record === undefined && !update ? [] : findEndingCases(runner, runs)
   const results = { cases, endings, examined }
   return {
     verdicts: Object.fromEntries(cases.map(({ guarantee, now }) => [guarantee, now])),
     ...(lacksDigests(task) && !update && { needsUpdate: true }),
-    compare: () => compared(algorithm, task, results),
-    makeUpdate: () => updateOf(algorithm, task, files, results),
+    compare: () => compared(runner, task, results),
+    makeUpdate: () => updateOf(runner, task, files, results),
   }
 }
 
 /** Compares the runs with their record, or makes a new record of them. */
-export const judgeRuns = (algorithm: AnyAlgorithm, task: LockTask, made: CheckRuns) => {
+export const judgeRuns = (runner: Runner, task: LockTask, made: CheckRuns) => {
   const { budget, update, sinceRecord: since } = task
   const { examined, beyond } = withinRecord(task, made.examined)
   const runs = { ...made, examined }
-  const [judged, noun] = isOperation(algorithm)
-    ? [judgeOperation(algorithm, task, runs), 'code']
-    : [judgeLock(algorithm, task, runs), 'lock']
+  const [judged, noun] = isOperation(runner.algorithm)
+    ? [judgeOperation(runner, task, runs), 'code']
+    : [judgeLock(runner, task, runs), 'lock']
   const { doubts = [], compare, makeUpdate, ...shown } = judged
   const { whyIncomplete } = examined
   // The old fixed runs did not get to the place at which the code fails.
@@ -228,7 +229,7 @@ export const recheckFiles = (algorithm: AnyAlgorithm, { files, budget }: LockTas
 
 /** The random and the fixed runs. The search goes at least as far as that of the record. */
 export const makeFreshRuns = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   {
     files,
     record,
@@ -237,13 +238,13 @@ export const makeFreshRuns = (
 ): Omit<CheckRuns, 'files'> => {
   const begun = (run: number): void => beginRun(files.length + run)
   const source = { seed, parameters, service }
-  const sum = runNaming(algorithm, source, { from: 0, to: runs }, {}, begun)
+  const sum = runNaming(runner, source, { from: 0, to: runs }, {}, begun)
   begun(runs)
   return {
     sum,
-    planOf: (run) => planOfRun(algorithm, source, run),
-    explain: (failing) => explainViolation(algorithm, failing, { source }, begun),
-    examined: examine(algorithm, {
+    planOf: (run) => planOfRun(runner.algorithm, source, run),
+    explain: (failing) => explainViolation(runner, failing, { source }, begun),
+    examined: examine(runner, {
       parameters,
       service,
       effort,
@@ -253,10 +254,11 @@ export const makeFreshRuns = (
   }
 }
 
-const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
+const checkLock = (runner: Runner, task: LockTask): LockCheck => {
+  const { algorithm } = runner
   const { record, budget, edits, recordPath } = task
-  const files = withPackages('fresh', () => recheckFiles(algorithm, task))
-  const made = { files, ...makeFreshRuns(algorithm, task) }
+  const files = recheckFiles(algorithm, task)
+  const made = { files, ...makeFreshRuns(runner, task) }
   const { inputs = [], warnings = [] } = algorithm.realCode?.notes ?? {}
   return {
     algorithm: task.algorithm,
@@ -272,13 +274,13 @@ const checkLock = (algorithm: AnyAlgorithm, task: LockTask): LockCheck => {
     edits,
     recorded: record?.guarantees,
     recordPath,
-    ...judgeRuns(algorithm, task, made),
+    ...judgeRuns(runner, task, made),
   }
 }
 
-/** One job for each lock, not for each part of its runs: its verdicts depend on the counterexamples and the fresh runs together. */
-export const checkJob: Job<LockTask, LockCheck> = {
+/** One task for each lock, not for each part of its runs: its verdicts depend on the counterexamples and the fresh runs together. */
+export const checkTask: WorkerTask<LockTask, LockCheck> = {
   module: import.meta.url,
-  name: 'checkJob',
+  name: 'checkTask',
   work: checkLock,
 }

@@ -15,6 +15,7 @@ import { newlyAccepted } from '../../engine/run/accepted-limits.ts'
 import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { isScripted } from '../../engine/plan/work.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
 import { compareFailures } from '../../explain/answer/compare-answers.ts'
@@ -32,14 +33,11 @@ import { failingRunsIn, firstOfEachName } from '../fuzz/choose-causes.ts'
 
 type SavedFailure = FailingRun & { readonly file: string }
 
-const diagnoseFiles = (
-  algorithm: Operation,
-  files: readonly Rechecked[],
-): readonly SavedFailure[] =>
+const diagnoseFiles = (runner: Runner, files: readonly Rechecked[]): readonly SavedFailure[] =>
   files.flatMap(({ path: file, counterexample, recheck }) => {
     if (recheck.outcome !== 'still broken') return []
     const guarantee = counterexample.guarantee as GuaranteeName
-    const found = currentHost().guarded(() => diagnose({ algorithm, guarantee }, recheck.plan))
+    const found = currentHost().guarded(() => diagnose({ runner, guarantee }, recheck.plan))
     return found ? { guarantee, ending: found.ending.name, plan: found.plan, file } : []
   })
 
@@ -115,14 +113,11 @@ const compared = (results: JobResults): Pick<LockCheck, 'differences' | 'notes'>
   return { differences, notes: record === undefined ? [] : notes }
 }
 
-export const judgeOperation = (
-  operation: Operation,
-  task: LockTask,
-  runs: CheckRuns,
-): Judgement => {
+export const judgeOperation = (runner: Runner, task: LockTask, runs: CheckRuns): Judgement => {
+  const operation = runner.algorithm as Operation
   const { record } = task
   const { sum, examined, files } = runs
-  const saved = diagnoseFiles(operation, files)
+  const saved = diagnoseFiles(runner, files)
   const drawn = failingRunsIn(sum, runs.planOf)
   const failures = firstOfEachName(examined, [...drawn, ...saved]).toSorted(mildestFirst)
   const recorded = (record?.failures ?? []) as readonly NamedFailure[]
@@ -153,7 +148,7 @@ export const judgeOperation = (
       // Shrinking could lead to a failure of another name.
       ...updatedFiles(files, (guarantee, plan) =>
         counterexampleOf({
-          algorithm: operation,
+          runner,
           guarantee,
           plan,
           minimal: false,

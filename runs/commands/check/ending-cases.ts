@@ -1,6 +1,5 @@
 /** The defects and limits that a lock has now, from its recorded counterexamples, its fresh runs and its fixed runs. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { ENDING_NAMES } from '../../engine/endings/endings.ts'
 import { confirmEachEnding } from '../../explain/diagnosis/hold-failures.ts'
@@ -8,32 +7,30 @@ import { observe } from '../../explain/diagnosis/observe-run.ts'
 import { bestRunOf, failingRunsIn } from '../fuzz/choose-causes.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
 import { currentHost } from '../../engine/plan/host.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import type { Rechecked } from './differences.ts'
 import type { CheckRuns } from './lock-task.ts'
 import type { EndingCase } from './named-differences.ts'
 
-const endingsOfFiles = (
-  algorithm: AnyAlgorithm,
-  files: readonly Rechecked[],
-): readonly FailingRun[] =>
+const endingsOfFiles = (runner: Runner, files: readonly Rechecked[]): readonly FailingRun[] =>
   currentHost().guarded(() => {
     const failures = files.flatMap(({ counterexample, recheck }) => {
       const guarantee = counterexample.guarantee as GuaranteeName
       if (recheck.outcome !== 'still broken' || !HARMFUL.includes(guarantee)) return []
       const { plan } = recheck
-      const ending = observe({ algorithm, guarantee }, plan).ending?.name
+      const ending = observe({ runner, guarantee }, plan).ending?.name
       return ending === undefined ? [] : [{ guarantee, ending, plan }]
     })
-    return confirmEachEnding(algorithm, failures)
+    return confirmEachEnding(runner, failures)
   })
 
 /** One case for each name. */
 export const findEndingCases = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   { files, sum, examined, planOf, explain }: CheckRuns,
 ): readonly EndingCase[] => {
-  const inFiles = endingsOfFiles(algorithm, files)
+  const inFiles = endingsOfFiles(runner, files)
   const drawn = failingRunsIn(sum, planOf)
   const met = [...inFiles, ...drawn]
   const limits = examined.limits.filter(({ ending }) => ending !== 'long-work')

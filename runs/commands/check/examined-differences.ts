@@ -9,6 +9,7 @@ import type { Examined } from '../../explain/examine/examined.ts'
 import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import { given } from '../../engine/plan/defaults.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { difference } from './differences.ts'
 import type { Case } from './differences.ts'
 import type { LockCheck, LockTask } from './lock-task.ts'
@@ -31,12 +32,12 @@ export const examinationToRecord = ({ accepts }: AnyAlgorithm, examined: Examine
 const NEEDS_UPDATE =
   'the record has no digests of the code, so a broken rule is only a note until --update'
 
-const explainFixedRun = (algorithm: AnyAlgorithm, failure: FailingRun) =>
-  explainViolation(algorithm, failure, { source: { seed: 0 } }, () => undefined)
+const explainFixedRun = (runner: Runner, failure: FailingRun) =>
+  explainViolation(runner, failure, { source: { seed: 0 } }, () => undefined)
 
 /** A guarantee that only a fixed run violates has not held. An older record cannot know that. */
 export const withFixedViolation = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   task: LockTask,
   one: Case,
   { defects, limits }: Examined,
@@ -52,16 +53,17 @@ export const withFixedViolation = (
   return {
     ...one,
     now: 'violated',
-    smallest: update ? undefined : () => explainFixedRun(algorithm, fixed),
+    smallest: update ? undefined : () => explainFixedRun(runner, fixed),
   }
 }
 
 /** What the fixed runs show and the record does not. */
 export const compareExamination = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   task: LockTask,
   examined: Examined,
 ): Pick<LockCheck, 'differences' | 'notes'> => {
+  const { algorithm } = runner
   const { record } = task
   const { brokenRules, endings = [], profile } = record ?? {}
   // An older record has only the names of its defects.
@@ -74,9 +76,7 @@ export const compareExamination = (
   const added = defectsBeyond(examined, known).filter(
     ({ ending }) => ending !== 'not-renewed' || profile?.afterCrashMs !== null,
   )
-  const defects = added.map((one) =>
-    differenceOfNew(algorithm, one, explainFixedRun(algorithm, one)),
-  )
+  const defects = added.map((one) => differenceOfNew(algorithm, one, explainFixedRun(runner, one)))
   if (lacksDigests(task))
     return { differences: [], notes: [NEEDS_UPDATE, ...defects.map(findsMoreNote)] }
   // Other fixed runs measure another profile.

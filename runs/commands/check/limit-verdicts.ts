@@ -1,15 +1,14 @@
 /** A record must not say "held" of a guarantee that a limit of the lock violates. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { explainedBy, READERS } from '../../engine/endings/hold-readers.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { Case } from './differences.ts'
 import type { LockTask } from './lock-task.ts'
 
 /** Judges the run of each limit by all checkers. These runs are aimed anew at each version of the lock, so none is saved. */
 export const withLimitViolations = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   { update }: LockTask,
   cases: readonly Case[],
   { limits }: Examined,
@@ -23,7 +22,7 @@ export const withLimitViolations = (
   // Random runs have neither long work nor special settings.
   const violated = limits
     .filter(({ ending }) => ending !== 'long-work' && ending !== 'setting')
-    .flatMap(({ plan }) => run(plan, { algorithm }).verdicts)
+    .flatMap(({ plan }) => runner.run(plan, 'result').verdicts)
     .flatMap(({ guarantee, verdict }) => (verdict === 'violated' ? guarantee : []))
   return cases.map((one) =>
     isOpen(one) && violated.includes(one.guarantee) ? { ...one, now: 'violated' } : one,

@@ -1,13 +1,13 @@
 /** What `check --update` records of a lock. */
 
 import { VERSION } from '../../files/version.ts'
-import type { AnyAlgorithm } from '#algorithms'
 import type { VerdictName } from '#checkers'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { Unrepeatable } from '../fuzz/smallest.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
@@ -31,9 +31,9 @@ export interface LockUpdate {
 
 export const isBroken = ({ recheck: { outcome } }: Rechecked): boolean => outcome === 'still broken'
 
-const shrunk = (algorithm: AnyAlgorithm, guarantee: string, plan: Plan): Counterexample => {
-  const smallest = shrink(algorithm, plan, breaks(algorithm, guarantee))
-  return counterexampleOf({ algorithm, guarantee, ...smallest })
+const shrunk = (runner: Runner, guarantee: string, plan: Plan): Counterexample => {
+  const smallest = shrink(runner, plan, breaks(runner, guarantee))
+  return counterexampleOf({ runner, guarantee, ...smallest })
 }
 
 export const counterexampleIn = (
@@ -86,7 +86,7 @@ export const updatedFiles = (
 })
 
 export const updateOf = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   { budget }: { readonly budget: Budget },
   files: readonly Rechecked[],
   { cases, endings, examined }: LockResults,
@@ -100,9 +100,9 @@ export const updateOf = (
       ...budgetToRecord(budget),
       guarantees: Object.fromEntries(cases.map((one) => [one.guarantee, verdictOf(one)])),
       endings: [...namesToRecord(endings)],
-      ...examinationToRecord(algorithm, examined),
+      ...examinationToRecord(runner.algorithm, examined),
     },
-    ...updatedFiles(files, (guarantee, plan) => shrunk(algorithm, guarantee, plan)),
+    ...updatedFiles(files, (guarantee, plan) => shrunk(runner, guarantee, plan)),
     added,
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { InputError } from '../../engine/plan/errors.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import {
   counterexampleWith,

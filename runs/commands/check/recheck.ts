@@ -12,8 +12,8 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { algorithmNamed, parametersOf } from '../../engine/plan/resolve.ts'
 import { statedFor, withStatedText } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
-import { runWithFacts } from '../../engine/runner/recall.ts'
-import type { RunWithFacts } from '../../engine/runner/recall.ts'
+import type { RunWithFacts } from '../../engine/run/run-plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import {
   hasFailover,
   onStatedServers,
@@ -57,7 +57,7 @@ const attempt = (
   guarantee: string,
 ): Attempt | { readonly failure: string } => {
   try {
-    const { result, facts } = runWithFacts(plan, { algorithm })
+    const { result, facts } = new Runner(algorithm).run(plan, 'facts')
     return { result, facts, verdict: result.verdicts.find((one) => one.guarantee === guarantee) }
   } catch (error) {
     // A node or a parameter was removed, or the edit has introduced an error.
@@ -125,7 +125,7 @@ export const recheck = (
     return { outcome: 'still broken', identical, message, plan }
   }
 
-  const isBroken = breaks(algorithm, guarantee)
+  const isBroken = breaks(new Runner(algorithm), guarantee)
   let tried = 0
   for (const near of plansAfterEdit(plan, presentLease(algorithm, plan))) {
     tried++

@@ -20,8 +20,8 @@ import { withoutSettings } from '../../engine/plan/workload-settings.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { isClaimed } from '../../engine/run/outcome.ts'
 import { reactsToStop } from '../../engine/runner/reacts-to-stop.ts'
-import { runWithFacts } from '../../engine/runner/recall.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { signatureOf } from '../../explain/shrink/signature.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
@@ -42,6 +42,12 @@ export interface Versions {
 }
 /** One of them. */
 export type Side = keyof Versions
+
+/** The runner of each version. */
+export type VersionRunners = Readonly<Record<Side, Runner>>
+
+export const versionsOf = (runners: VersionRunners): Versions =>
+  bySide((side) => runners[side].algorithm)
 /** Both, the new one first, because its defects matter more. */
 export const SIDES = ['after', 'before'] as const
 
@@ -186,16 +192,17 @@ const suspectsOf = (
 
 /** Compares both versions in some runs. */
 export const compareRuns = (
-  versions: Versions,
+  runners: VersionRunners,
   options: CampaignOptions,
   { from, to, skip = [] }: RunRange,
 ): Comparison => {
+  const versions = versionsOf(runners)
   const { guarantee: asked, ...source } = options
   const begunOn = (side: Side) => (run: number) => beginRun(beatOf(run, side))
   if (hasOwnPlans(versions)) {
     // Each version makes the runs that `fuzz` would make.
     const sumOf = (side: Side) =>
-      runNaming(versions[side], source, { from, to, skip }, { asked }, begunOn(side))
+      runNaming(runners[side], source, { from, to, skip }, { asked }, begunOn(side))
     return { sums: { after: sumOf('after'), before: sumOf('before') }, suspects: [] }
   }
   const { planOf } = comparedPlans(versions, options)
@@ -211,16 +218,16 @@ export const compareRuns = (
   const failures: Record<Side, (FailingRun & RunEntry)[]> = { before: [], after: [] }
   const suspects: Suspect[] = []
   const runOne = (side: Side, number: number, common: Plan): VersionRun | undefined => {
-    const algorithm = versions[side]
-    const plan = planForVersion(algorithm, common, options)
+    const runner = runners[side]
+    const plan = planForVersion(versions[side], common, options)
     const checkers = plan.drawn ? ofDrawn : ofPrepared
     beginRun(beatOf(number, side))
     try {
-      const { result, facts } = runWithFacts(plan, { algorithm, checkers })
+      const { result, facts } = runner.run(plan, 'facts', { checkers })
       addRun(sums[side], number, plan, result)
       const isNamed =
         asked === undefined && (!plan.workload.nested || result.setup.lock.gives.reentry)
-      const own = (isNamed ? failuresOfRun(number, result, facts, undefined) : []).filter(
+      const own = (isNamed ? failuresOfRun(runner, number, result, facts, undefined) : []).filter(
         ({ guarantee }) => plan.drawn || guarantee !== 'deadlock-freedom',
       )
       failures[side].push(...own)
@@ -242,6 +249,6 @@ export const compareRuns = (
       }
     }
   })
-  for (const side of SIDES) addFailures(sums[side], versions[side], failures[side], begunOn(side))
+  for (const side of SIDES) addFailures(sums[side], runners[side], failures[side], begunOn(side))
   return { sums, suspects }
 }

@@ -1,9 +1,9 @@
 /** What only one of two versions is suspected to show: the violation of a guarantee, or a defect or a limit by its name. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { observe } from '../../explain/diagnosis/observe-run.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { Fails } from '../../explain/shrink/shrink-plan.ts'
 import { disturbed } from './disturbed.ts'
 import type { Disturbed } from './disturbed.ts'
@@ -12,8 +12,8 @@ import type { ForBothVersions } from './version-plan.ts'
 
 /** The versions of a difference, and the guarantee that only one of them violates. */
 export interface Contrast extends ForBothVersions {
-  readonly failing: AnyAlgorithm
-  readonly other: AnyAlgorithm
+  readonly failing: Runner
+  readonly other: Runner
   readonly guarantee: GuaranteeName
   /** If given, only violations count whose ending has this name. */
   readonly ending?: EndingName
@@ -25,7 +25,10 @@ export interface Contrast extends ForBothVersions {
 export const showing =
   (version: Disturbed, { guarantee, ending, ...asked }: Contrast): Fails =>
   (plan) => {
-    const seen = observe({ ...version, guarantee }, planForVersion(version.algorithm, plan, asked))
+    const seen = observe(
+      { ...version, guarantee },
+      planForVersion(version.runner.algorithm, plan, asked),
+    )
     return seen.verdict === 'violated' && (ending === undefined || seen.ending?.name === ending)
   }
 

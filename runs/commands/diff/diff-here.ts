@@ -5,7 +5,7 @@ import { examiningOf, ranksToCatchUp } from './compare-profiles.ts'
 import { bySide, comparedPlans, compareRuns } from './compare.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import type { Side, Versions } from './compare.ts'
-import { explainJob } from './diff-tasks.ts'
+import { explainTask } from './diff-tasks.ts'
 import type { FoundDifference } from './diff-tasks.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
@@ -14,24 +14,30 @@ import type { DiffResult } from './diff-versions.ts'
 import { isRegression } from '../../engine/endings/endings.ts'
 import { refuseMixed } from '../../engine/plan/only-locks.ts'
 import { keptOrFresh } from '../../engine/runner/kept-packages.ts'
+import type { Keeping } from '../../engine/runner/kept-packages.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 
 type CountedOptions = CampaignOptions & { readonly runs: number }
 
 /** Makes the runs of a comparison. The caller chooses which groups to explain, because each takes seconds. */
-export const compareHere = (versions: Versions, { runs, ...options }: CountedOptions) => {
+export const compareHere = (
+  versions: Versions,
+  { runs, ...options }: CountedOptions,
+  keeping?: Keeping,
+) => {
   refuseMixed(versions)
-  const { before, after } = versions
+  const runners = bySide((side) => new Runner(versions[side], { keeping }))
   const examineSide = (side: Side, throughRank?: number) =>
-    examine(versions[side], { ...examiningOf(versions[side], options), throughRank })
+    examine(runners[side], { ...examiningOf(versions[side], options), throughRank })
   const examined = { ...bySide((side) => examineSide(side)) }
   for (const [side, rank] of ranksToCatchUp(examined)) examined[side] = examineSide(side, rank)
-  const comparison = compareRuns(versions, options, { from: 0, to: runs })
+  const comparison = compareRuns(runners, options, { from: 0, to: runs })
   const { sums } = comparison
   const done = { runs, sums, examined, prepared: comparedPlans(versions, options).prepared }
   return {
     groups: suspectGroupsOf(versions, options, { ...comparison, examined }),
     explain: (group: SuspectGroup) =>
-      explainJob.work(after, { ...group, options, timeMs: undefined }, [before]),
+      explainTask.work(runners.after, { ...group, options, timeMs: undefined }, [runners.before]),
     resultWith: (found: readonly FoundDifference[]) => diffResultOf(versions, options, done, found),
   }
 }
@@ -42,8 +48,8 @@ export const mayBeWorse = ({ failing, ending, wasHidden = false }: SuspectGroup)
 
 /** The same as `diff`, but synchronous. It explains only the first thing that got worse. */
 export const worseHere = (versions: Versions, options: CountedOptions): DiffResult =>
-  keptOrFresh(() => {
-    const { groups, explain, resultWith } = compareHere(versions, options)
+  keptOrFresh((keeping) => {
+    const { groups, explain, resultWith } = compareHere(versions, options, keeping)
     for (const group of groups.filter(mayBeWorse)) {
       const difference = explain(group)
       const result = difference && resultWith([difference])

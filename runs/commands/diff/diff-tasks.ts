@@ -1,6 +1,5 @@
 /** The work of threads for `diff`: comparing runs, and explaining what only one version shows. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { advise } from '../../explain/answer/advise.ts'
 import type { OwnFinding } from '../../explain/answer/compare-answers.ts'
@@ -10,7 +9,7 @@ import type { Ending } from '../../engine/endings/endings.ts'
 import { HARMFUL } from '../../engine/endings/hold-readers.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { CampaignOptions, RunRange } from '../fuzz/campaign.ts'
-import { comparedPlans, compareRuns, hasOwnPlans } from './compare.ts'
+import { comparedPlans, compareRuns, hasOwnPlans, versionsOf } from './compare.ts'
 import type { Comparison, Side } from './compare.ts'
 import type { Contrast } from './contrast.ts'
 import { confirmDifference } from './difference.ts'
@@ -18,11 +17,12 @@ import type { VersionDifference } from './difference.ts'
 import { confirmOwnEnding, stopsRenewing } from './own-ending.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
-import type { Job } from '../fuzz/workers.ts'
+import type { WorkerTask } from '../fuzz/workers.ts'
 import { explainOwnFailure } from './operation-differences.ts'
 
 /** A defect, a limit or a violated guarantee of only one version, with the smallest plan that shows it. */
@@ -33,9 +33,9 @@ export interface FoundDifference extends Finding, Pick<OwnFinding, 'byName' | 'w
 }
 
 /** Some runs of both versions. */
-export const compareJob: Job<CampaignOptions & RunRange, Comparison> = {
+export const compareTask: WorkerTask<CampaignOptions & RunRange, Comparison> = {
   module: import.meta.url,
-  name: 'compareJob',
+  name: 'compareTask',
   work: (after, { from, to, skip, ...options }, [before = after]) =>
     compareRuns({ before, after }, options, { from, to, ...(skip === undefined ? {} : { skip }) }),
 }
@@ -53,11 +53,11 @@ const EXAMINED_MIN = 10
 /** A difference with its counterexample, and with its repair if the violation is part of the answer on the lock. */
 const foundDifference = (
   { failing, options }: GroupToExplain,
-  { failing: algorithm, guarantee, ending: name }: Contrast,
+  { failing: runner, guarantee, ending: name }: Contrast,
   { plan, minimal, similar }: VersionDifference,
   known?: Ending,
 ): FoundDifference => {
-  const examined = { algorithm, guarantee }
+  const examined = { runner, guarantee }
   const byName = name !== undefined
   const counterexample = counterexampleOf({ ...examined, plan, minimal, everyFault: byName })
   const found = { failing, guarantee, counterexample, similar, byName }
@@ -68,19 +68,20 @@ const foundDifference = (
 }
 
 const explainGroup = (
-  after: AnyAlgorithm,
+  after: Runner,
   group: GroupToExplain,
-  [before = after]: readonly AnyAlgorithm[],
+  [before = after]: readonly Runner[],
 ): FoundDifference | undefined => {
   const { options, failing, ending, own, suspects, timeMs = Infinity } = group
-  const versions = { before, after }
-  if (hasOwnPlans(versions)) return explainOwnFailure(versions, group, options)
+  const runners = { before, after }
+  const versions = versionsOf(runners)
+  if (hasOwnPlans(versions)) return explainOwnFailure(runners, group, options)
   const nowMs = (): number => withoutTraps(() => performance.now())
   const endsAtMs = nowMs() + timeMs
   const { planOf } = comparedPlans(versions, options)
   const contrastIn = (guarantee: GuaranteeName): Contrast => ({
     guarantee,
-    failing: versions[failing],
+    failing: runners[failing],
     other: failing === 'after' ? before : after,
     fencing: options.fencing,
     service: options.service,
@@ -121,8 +122,8 @@ const explainGroup = (
 }
 
 /** Finds the first suspect of a group that is no coincidence. */
-export const explainJob: Job<GroupToExplain, FoundDifference | undefined> = {
+export const explainTask: WorkerTask<GroupToExplain, FoundDifference | undefined> = {
   module: import.meta.url,
-  name: 'explainJob',
+  name: 'explainTask',
   work: (...given) => currentHost().guarded(() => explainGroup(...given)),
 }

@@ -17,7 +17,7 @@ import { addSum, emptySum } from '../fuzz/sum.ts'
 import type { CampaignSum, LockError } from '../fuzz/sum.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { campaignOptionsOf } from '../fuzz/campaign-options.ts'
-import { compareJob, explainJob } from './diff-tasks.ts'
+import { compareTask, explainTask } from './diff-tasks.ts'
 import type { FoundDifference } from './diff-tasks.ts'
 import { sortedDifferences } from './diff-outcome.ts'
 import { suspectGroupsOf } from './diff-suspects.ts'
@@ -184,7 +184,7 @@ const comparisonOf = async (
   const skip: number[] = []
   const sums = () => bySide((side) => sumOfLost(lost[side]))
   while (skip.length < LOST_MAX) {
-    const ended = await workers.run(compareJob, after, { ...part, skip }, [before])
+    const ended = await workers.run(compareTask, after, { ...part, skip }, [before])
     if ('answer' in ended) {
       const { answer } = ended
       for (const side of SIDES) addSum(answer.sums[side], sums()[side])
@@ -241,7 +241,7 @@ const compareVersions = async (
     await inOrder(
       suspectGroupsOf(versions, options, { sums, suspects, examined }),
       (group) =>
-        workers.run(explainJob, after, { ...group, options, timeMs: state.leftMs }, [before]),
+        workers.run(explainTask, after, { ...group, options, timeMs: state.leftMs }, [before]),
       {
         lanes: workers.lanes,
         isOver: () => signal?.aborted === true,

@@ -3,6 +3,7 @@ import { original, repaired, withRoundTrip } from '../../../test/support/helpers
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { breaks } from '../../explain/shrink/shrink-plan.ts'
 import { confirmDifference } from './difference.ts'
 import { similarPlans } from '../../explain/shrink/similar-plans.ts'
@@ -18,7 +19,11 @@ const guarantee = 'exclusion/effect'
 
 describe('confirmDifference', () => {
   it('is the smallest plan with which only one version violates the guarantee', () => {
-    const contrast = { failing: original, other: repaired, guarantee } as const
+    const contrast = {
+      failing: new Runner(original),
+      other: new Runner(repaired),
+      guarantee,
+    } as const
     const found = confirmDifference(contrast, pausedAt(50))
     expect(found?.plan.faults).toHaveLength(1)
     expect(found?.minimal).toBe(true)
@@ -27,14 +32,17 @@ describe('confirmDifference', () => {
 
   it('shows the defect, and not the failure that both versions have', () => {
     const plan = planWith({ workload: { workMs: 12_000 }, rounds: 2 })
-    const [failing, other] = [algorithmNamed('redis-blind-delete'), original]
+    const [failing, other] = [
+      new Runner(algorithmNamed('redis-blind-delete')),
+      new Runner(original),
+    ]
     const found = confirmDifference({ failing, other, guarantee: 'ownership' }, plan)
     expect(found?.plan.faults).toEqual([])
     expect(found?.plan.workload.workMs).toBeGreaterThan(10_000)
   })
 
   it('is none if only one request less decides what a pause meets', () => {
-    const [failing, other] = [original, withRoundTrip]
+    const [failing, other] = [new Runner(original), new Runner(withRoundTrip)]
     // At one of these moments the reply that grants the lock is on its way to only one of the versions.
     const plans = Array.from({ length: 40 }, (_, index) => pausedAt(index / 8))
     const onlyOne = plans.filter(
@@ -49,7 +57,7 @@ describe('confirmDifference', () => {
 
 describe('similarPlans', () => {
   it('meets the clients at the same action, whatever happened before', () => {
-    const { near } = similarPlans(pausedAt(50), original, { near: 40, far: 0 })
+    const { near } = similarPlans(pausedAt(50), new Runner(original), { near: 40, far: 0 })
     const [first, ...others] = near
     expect(first?.faults[0]?.at).toMatchObject({ node: 'client-1', event: 'read-returned' })
     const events = others.flatMap(({ faults: [fault] }) =>
@@ -67,7 +75,7 @@ describe('similarPlans', () => {
       rounds: 3,
       faults: [{ kind: 'message', action: 'delay', from, to, at, nth: 1, byMs: 20 }],
     })
-    const { near } = similarPlans(plan, original, { near: 1, far: 0 })
+    const { near } = similarPlans(plan, new Runner(original), { near: 1, far: 0 })
     expect(near[0]?.faults).toMatchObject([{ from, to, at, nth: 1 }])
   })
 
@@ -75,14 +83,14 @@ describe('similarPlans', () => {
     const faults = [100, 130].map((at) => ({
       ...{ kind: 'pause', node: 'redis', forMs: 10, at },
     })) as Plan['faults']
-    const { far } = similarPlans(planWith({ faults }), original, { near: 0, far: 40 })
+    const { far } = similarPlans(planWith({ faults }), new Runner(original), { near: 0, far: 40 })
     const starts = far.map((plan) => plan.faults.map(({ at }) => Number(at)))
     expect(new Set(starts.map(([first = 0]) => first)).size).toBeGreaterThan(3)
     for (const [first = 0, second = 0] of starts) expect(second - first).toBe(30)
   })
 
   it('is the same for the same plan', () => {
-    const draw = () => similarPlans(pausedAt(50), original, { near: 10, far: 10 })
+    const draw = () => similarPlans(pausedAt(50), new Runner(original), { near: 10, far: 10 })
     expect(draw()).toEqual(draw())
   })
 })

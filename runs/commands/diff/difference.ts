@@ -42,7 +42,9 @@ export interface VersionDifference extends Pick<Shrunk, 'plan' | 'minimal'> {
 
 /** How many similar plans are tried for these versions. */
 export const effortOf = ({ failing, other, thorough }: Contrast): Effort => ({
-  ...([failing, other].some((one) => isRealCode(one)) ? EFFORT_OF_REAL_CODE : EFFORT),
+  ...([failing, other].some(({ algorithm }) => isRealCode(algorithm))
+    ? EFFORT_OF_REAL_CODE
+    : EFFORT),
   ...(thorough && { thorough }),
 })
 
@@ -73,9 +75,9 @@ export const confirmDifference = (
   drawn: Plan,
 ): VersionDifference | undefined => {
   const { failing } = contrast
-  const plan = planForVersion(failing, drawn, contrast)
+  const plan = planForVersion(failing.algorithm, drawn, contrast)
   const effort = effortOf(contrast)
-  const fails = showing({ algorithm: failing }, contrast)
+  const fails = showing({ runner: failing }, contrast)
   const stillFails = withExtraRequest(failing).map((one) => showing(one, contrast))
   const { shows, showsInTurn: otherFails } = otherVersionOf(contrast)
   const holds = (candidate: Plan, { near }: Similar): boolean =>

@@ -1,11 +1,12 @@
 /** Versions of a lock that take a moment longer, as with one more request. They show what depends on a few ms. */
 
 import { isProtocol, isRealCode } from '#algorithms'
-import type { AnyAlgorithm, AnyLock } from '#algorithms'
+import type { AnyLock } from '#algorithms'
 import { sleep } from '#sim'
 import type { ExtraRequest } from '#sim'
 import { changedLock } from '../../engine/plan/changed-lock.ts'
 import type { RunOptions } from '../../engine/run/run-plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 
 /** About one round trip. */
 const MOMENT_MS = 2
@@ -46,7 +47,7 @@ const again = (lock: AnyLock): AnyLock =>
 
 /** A lock, and the extra request that is sent for it. */
 export interface Disturbed extends Pick<RunOptions, 'extraRequest'> {
-  readonly algorithm: AnyAlgorithm
+  readonly runner: Runner
 }
 
 const EXTRA_REQUESTS: readonly ExtraRequest[] = [
@@ -58,18 +59,19 @@ const EXTRA_REQUESTS: readonly ExtraRequest[] = [
 ]
 
 /** The same with one more request. Real code sends its requests itself, so it does not get any. */
-export const withExtraRequest = (algorithm: AnyAlgorithm): readonly Disturbed[] =>
-  isProtocol(algorithm) || isRealCode(algorithm)
+export const withExtraRequest = (runner: Runner): readonly Disturbed[] =>
+  isProtocol(runner.algorithm) || isRealCode(runner.algorithm)
     ? []
-    : EXTRA_REQUESTS.map((extraRequest) => ({ algorithm, extraRequest }))
+    : EXTRA_REQUESTS.map((extraRequest) => ({ runner, extraRequest }))
 
 /** The lock itself, and the same with one more request or wait. */
-export const disturbed = (algorithm: AnyAlgorithm): readonly Disturbed[] => [
-  { algorithm },
-  ...withExtraRequest(algorithm),
-  ...(isProtocol(algorithm)
-    ? []
-    : [before, afterRelease, afterGrant, again].map((change) => ({
-        algorithm: change(algorithm),
-      }))),
-]
+export const disturbed = (runner: Runner): readonly Disturbed[] => {
+  const { algorithm } = runner
+  const changes = [before, afterRelease, afterGrant, again]
+  const changed = isProtocol(algorithm) ? [] : changes.map((change) => change(algorithm))
+  return [
+    { runner },
+    ...withExtraRequest(runner),
+    ...changed.map((lock) => ({ runner: new Runner(lock, runner) })),
+  ]
+}

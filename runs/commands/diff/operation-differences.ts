@@ -9,11 +9,12 @@ import { InputError } from '../../engine/plan/errors.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { shapeOfText } from '../../engine/requests/job-requests.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { troublesOf } from '../../engine/workloads/operation/job-troubles.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { jittered, withAims } from '../../explain/shrink/similar-plans.ts'
 import { otherSide } from './compare.ts'
-import type { Versions } from './compare.ts'
+import type { VersionRunners } from './compare.ts'
 import type { FoundDifference } from './diff-tasks.ts'
 import type { SuspectGroup } from './diff-suspects.ts'
 import { unaccepted } from './job-failures.ts'
@@ -39,13 +40,14 @@ const matchRequests = (from: Operation, to: Operation) => {
 }
 
 /** Whether a run of the other version shows this failure, or a race that would hide it. */
-const seekInOther = ({ guarantee, ending, plan }: FailingRun, own: Operation, other: Operation) => {
+const seekInOther = ({ guarantee, ending, plan }: FailingRun, own: Operation, runner: Runner) => {
+  const other = runner.algorithm as Operation
   const matched = matchRequests(own, other)
   const same = withAims(plan, (nth, event) => (event === 'job-asks' ? matched(nth) : nth))
   const spreadMs = Math.max(2, Math.abs(own.observed.jobMs - other.observed.jobMs))
   const similar = jittered(same, TRIES[isScripted(plan) ? 'fixed' : 'drawn'], spreadMs)
   return [same, ...similar].some((one) => {
-    const name = diagnose({ algorithm: other, guarantee }, one)?.ending.name
+    const name = diagnose({ runner, guarantee }, one)?.ending.name
     return name === ending || name === 'race'
   })
 }
@@ -56,26 +58,26 @@ const seekInOther = ({ guarantee, ending, plan }: FailingRun, own: Operation, ot
  * @throws InputError if its run cannot be repeated
  */
 export const explainOwnFailure = (
-  versions: Versions,
+  runners: VersionRunners,
   { failing, own, wasHidden = false }: SuspectGroup,
   options: CampaignOptions,
 ): FoundDifference | undefined => {
   if (own?.ending === undefined) return undefined
-  const algorithm = versions[failing] as Operation
-  const other = versions[otherSide(failing)] as Operation
+  const [runner, otherRunner] = [runners[failing], runners[otherSide(failing)]]
+  const [algorithm, other] = [runner.algorithm as Operation, otherRunner.algorithm as Operation]
   const { guarantee, ending } = own
   const isDrawn = own.run !== undefined
-  const { plan } = (isDrawn && diagnose({ algorithm, guarantee }, own.plan)) || own
+  const { plan } = (isDrawn && diagnose({ runner, guarantee }, own.plan)) || own
   // A fault that is not tried for the other version, such as the loss of its data, would prove nothing.
   const limits = { kinds: options.faults, stated: statedFor(other, options.service) }
   const isTried =
     ending === 'race' || troublesOf(other, limits).some((one) => one.ending === ending)
   const failure = { guarantee, ending, plan: planForVersion(other, plan, options) }
-  if (!wasHidden && isTried && seekInOther(failure, algorithm, other)) return undefined
+  if (!wasHidden && isTried && seekInOther(failure, algorithm, otherRunner)) return undefined
   // Only a regression is worth shrinking.
   const isWorse = failing === 'after' && !wasHidden && unaccepted(algorithm, [own]).length > 0
   const wanted = { source: sourceOf(options), asDrawn: isDrawn && !isWorse }
-  const made = explainViolation(algorithm, { ...own, plan }, wanted)
+  const made = explainViolation(runner, { ...own, plan }, wanted)
   if ('unrepeatable' in made) throw new InputError(made.unrepeatable)
   return { ...made, failing, byName: true, wasHidden, similar: { runs: 1, violated: 1 } }
 }

@@ -5,9 +5,10 @@ import { observe } from '../../explain/diagnosis/observe-run.ts'
 import { isRegression } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
-import { measureNature } from '../../plans/systematic/lock-nature.ts'
 import { shrinkEnding } from '../../explain/diagnosis/shrink-ending.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { measureLock } from '../../engine/runner/measure-lock.ts'
 import { reseeded, similarPlans } from '../../explain/shrink/similar-plans.ts'
 import { otherVersionOf, showing } from './contrast.ts'
 import type { Contrast } from './contrast.ts'
@@ -33,11 +34,13 @@ export const stopsRenewing = (
   plans: readonly Plan[],
 ): boolean =>
   plans.some((plan) => {
-    const { leaseMs } = measureNature(
-      measureNature(other, plan.parameters).carrier === 'nothing' ? failing : other,
-      plan.parameters,
+    const { algorithm } =
+      measureLock(other, plan.parameters).carrier === 'nothing' ? failing : other
+    const leaseMs = lockSetupWith(algorithm, plan.parameters).ttlMs
+    const { facts } = observe(
+      { runner: other, guarantee },
+      planForVersion(other.algorithm, plan, asked),
     )
-    const { facts } = observe({ algorithm: other, guarantee }, planForVersion(other, plan, asked))
     return [...holdRecordsAt(facts, Infinity).values()].some(
       ({ releasingMs = 0, renewedMs = Infinity }) => releasingMs - renewedMs > leaseMs,
     )
@@ -45,9 +48,9 @@ export const stopsRenewing = (
 
 /** The smallest plan with this ending; undefined if the other version has it too, with this plan or a similar one. */
 export const confirmOwnEnding = (contrast: Contrast, drawn: Plan): OwnEnding | undefined => {
-  const { failing: algorithm, guarantee } = contrast
-  const target = { algorithm, guarantee }
-  const diagnosis = diagnose(target, planForVersion(algorithm, drawn, contrast))
+  const { failing: runner, guarantee } = contrast
+  const target = { runner, guarantee }
+  const diagnosis = diagnose(target, planForVersion(runner.algorithm, drawn, contrast))
   if (diagnosis === undefined || diagnosis.ending.name !== contrast.ending) return undefined
   // A limit may look like a defect.
   const looks = { ...contrast, ending: diagnosis.looksLike.name }
@@ -60,10 +63,10 @@ export const confirmOwnEnding = (contrast: Contrast, drawn: Plan): OwnEnding | u
     shrinkOptionsOf(contrast),
   )
   const { quick, thorough } = effortOf(contrast)
-  const { near, far } = similarPlans(plan, algorithm, isRegression(ending.name) ? thorough : quick)
+  const { near, far } = similarPlans(plan, runner, isRegression(ending.name) ? thorough : quick)
   const similar = [...reseeded(plan, SEEDS), ...near]
   if (other.shows(plan) || [...similar, ...far].some(other.showsInTurn)) return undefined
-  const failed = similar.filter(showing({ algorithm }, looks))
+  const failed = similar.filter(showing({ runner }, looks))
   if (failed.length < SHOWN_MIN) return undefined
   const wasHidden =
     ending.name === 'not-renewed' && stopsRenewing(contrast, [plan, ...failed.slice(0, SEEDS)])

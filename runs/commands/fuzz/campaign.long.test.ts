@@ -7,7 +7,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { sleep } from '#sim'
 import { planFor } from '../../plans/random/request.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run, Runner } from '../../engine/runner/runner.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { PART_RUNS, partsOf, planOfRun, runCampaign } from './campaign.ts'
 import { runNaming } from './name-failures.ts'
@@ -25,7 +25,7 @@ const sumOf = (parts: readonly CampaignSum[]): CampaignSum => {
 
 /** With its failures named. */
 const naming = (from: number, to: number): CampaignSum =>
-  runNaming(lock, SOURCE, { from, to }, undefined)
+  runNaming(new Runner(lock), SOURCE, { from, to }, undefined)
 
 const clumsy = defineAlgorithm({
   name: 'clumsy',
@@ -50,11 +50,11 @@ const clumsy = defineAlgorithm({
 
 describe('a campaign', () => {
   const parts = Array.from({ length: 8 }, (_, index) =>
-    runCampaign(lock, SOURCE, { from: index * 10, to: index * 10 + 10 }),
+    runCampaign(new Runner(lock), SOURCE, { from: index * 10, to: index * 10 + 10 }),
   )
 
   it('is the sum of its parts, in whatever order they are added', () => {
-    const whole = runCampaign(lock, SOURCE, { from: 0, to: 80 })
+    const whole = runCampaign(new Runner(lock), SOURCE, { from: 0, to: 80 })
     expect(whole.runs).toBe(80)
     expect(Object.keys(whole.guarantees)).toContain('exclusion/effect')
     fc.assert(
@@ -70,9 +70,9 @@ describe('a campaign', () => {
     (name) => {
       const algorithm = algorithmNamed(name)
       const runs = { from: 0, to: 20 }
-      const { guarantees } = runCampaign(algorithm, SOURCE, runs)
+      const { guarantees } = runCampaign(new Runner(algorithm), SOURCE, runs)
       for (const guarantee of Object.keys(guarantees) as GuaranteeName[]) {
-        const alone = runCampaign(algorithm, SOURCE, { ...runs, checked: [guarantee] })
+        const alone = runCampaign(new Runner(algorithm), SOURCE, { ...runs, checked: [guarantee] })
         expect(alone.guarantees).toEqual({ [guarantee]: guarantees[guarantee] })
       }
     },
@@ -132,7 +132,7 @@ describe('a campaign', () => {
   })
 
   it('continues after a run in which the lock’s own code failed, and says which it was', () => {
-    const sum = runCampaign(clumsy, SOURCE, { from: 0, to: 60 })
+    const sum = runCampaign(new Runner(clumsy), SOURCE, { from: 0, to: 60 })
     expect(sum.runs + sum.brokenOff).toBe(60)
     expect(sum.errors).toBe(sum.brokenOff)
     expect(sum.errors).toBeGreaterThan(0)
@@ -158,14 +158,18 @@ describe('a campaign', () => {
   })
 
   it('runs nothing where a fault class cannot affect the lock, and says why', () => {
-    const sum = runCampaign(algorithmNamed('no-lock'), { under: 'failover' }, { from: 0, to: 5 })
+    const sum = runCampaign(
+      new Runner(algorithmNamed('no-lock')),
+      { under: 'failover' },
+      { from: 0, to: 5 },
+    )
     expect(sum).toEqual({ ...emptySum(), skip: expect.any(String) as string })
   })
 
   it('skips the runs that it is asked to skip', () => {
     const begun: number[] = []
     const runs = { from: 0, to: 6, skip: [2, 4] }
-    runCampaign(lock, SOURCE, runs, (number) => void begun.push(number))
+    runCampaign(new Runner(lock), SOURCE, runs, (number) => void begun.push(number))
     expect(begun).toEqual([0, 1, 3, 5])
   })
 })

@@ -13,9 +13,8 @@ import type { Plan, Skip } from '../../engine/plan/plan.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { reportProgress } from '../../engine/runner/task-progress.ts'
 import { keepsPackages, sharedStateIn } from '../../engine/runner/kept-packages.ts'
-import { run } from '../../engine/run/run-plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
-import { isTimeUp } from '../../engine/run/time-up.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { ClassOverrides } from '../../plans/scenarios/index.ts'
 import { checkersOf } from '../../engine/workloads/index.ts'
 import { rerunRemark, rerunsOf } from '../../user-code/threads/rerun-check.ts'
@@ -104,33 +103,36 @@ interface Done {
 }
 
 /** Repeats some of the runs, to detect modules that keep state between runs. */
-const runAgain = (algorithm: AnyAlgorithm, sum: CampaignSum, done: readonly Done[]): void => {
+const runAgain = (runner: Runner, sum: CampaignSum, done: readonly Done[]): void => {
+  const { algorithm } = runner
   for (const { number, plan, hash } of rerunsOf(done)) {
     const { seed } = plan
-    const again = run(plan, { algorithm, checkers: [] })
+    const again = runner.run(plan, 'result', { checkers: [] })
     const message = rerunRemark(algorithm.name, { seed, hash }, again.hash)
     if (message === undefined) continue
-    if (keepsPackages(algorithm)) throw sharedStateIn(algorithm)
+    if (keepsPackages(runner)) throw sharedStateIn(algorithm)
     addError(sum, { run: number, seed, message })
   }
 }
 
-const reportViolated = ({ guarantees }: CampaignSum): void => {
+const reportViolated = (runner: Runner, { guarantees }: CampaignSum): void => {
   const bitOf = (name: GuaranteeName, bit: number) =>
     guarantees[name]?.first === undefined ? 0 : 1 << bit
   reportProgress(
+    runner.progress,
     'violated',
     guaranteeNames.reduce((bits, name, bit) => bits | bitOf(name, bit), 0),
   )
 }
 
 const runPart = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   source: PlanSource,
   part: RunRange,
   begun: (run: number) => void,
   { ended, isOver }: { readonly ended: Ended | undefined; readonly isOver: () => boolean },
 ): CampaignSum => {
+  const { algorithm } = runner
   const sum = emptySum()
   const plans = plansOf(algorithm, source, part)
   if ('skip' in plans) return { ...sum, skip: plans.skip }
@@ -145,18 +147,17 @@ const runPart = (
     for (const [index, plan] of plans.entries()) {
       const number = from + index
       if (skip.includes(number)) continue
-      if (isOver() || (number >= neededUntil && isTimeUp())) break
+      if (isOver() || (number >= neededUntil && runner.deadline.hasPassed())) break
       begun(number)
-      reportProgress('runs', index)
+      reportProgress(runner.progress, 'runs', index)
       try {
         const facts: FactEvent[] = []
-        const result = run(plan, {
-          algorithm,
+        const result = runner.run(plan, 'result', {
           checkers,
           ...(ended && { fact: (event: FactEvent) => facts.push(event) }),
         })
         addRun(sum, number, plan, result)
-        reportViolated(sum)
+        reportViolated(runner, sum)
         ended?.(number, result, facts)
         done.push({ number, plan, hash: result.hash })
       } catch (error) {
@@ -164,7 +165,7 @@ const runPart = (
         addBrokenOff(sum, plan, { run: number, seed: plan.seed, message: error.message })
       }
     }
-    if (!isTrusted(algorithm)) runAgain(algorithm, sum, done)
+    if (!isTrusted(algorithm)) runAgain(runner, sum, done)
     return sum
   })
 }
@@ -177,7 +178,7 @@ type Ended = (run: number, result: RunResult, facts: readonly FactEvent[]) => vo
  * receives the number of each run before it begins. When the time is up or `isOver` says so, the remaining runs are left out.
  */
 export const runCampaign = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   source: PlanSource,
   runs: RunRange,
   begun: (run: number) => void = beginRun,
@@ -186,7 +187,7 @@ export const runCampaign = (
 ): CampaignSum => {
   const sum = emptySum()
   for (const part of partsOf(runs)) {
-    addSum(sum, runPart(algorithm, source, { ...runs, ...part }, begun, { ended, isOver }))
+    addSum(sum, runPart(runner, source, { ...runs, ...part }, begun, { ended, isOver }))
     if (sum.skip !== undefined) break
   }
   return sum

@@ -1,6 +1,6 @@
-/** The time at which jobs end early. It is in shared memory, so that it can be moved while threads are busy. */
+/** The time at which tasks end early. It is in shared memory, so that it can be moved while threads are busy. */
 
-import { untilTimeIsUp } from '../../engine/run/time-up.ts'
+import type { SearchDeadline } from '../../engine/runner/runner.ts'
 import { cpuTimeMs } from '../../user-code/threads/watch.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
 
@@ -23,8 +23,8 @@ export const expire = (deadline: Deadline): void => void deadline.fill(0)
 export const hasPassed = ([atMs = 0, cpuMs = 0]: Deadline): boolean =>
   withoutTraps(() => clockMs() >= atMs && cpuTimeMs() >= cpuMs)
 
-/** Runs work until a deadline, if there is one. */
-export const until = <Result>(deadline: Deadline | undefined, work: () => Result): Result =>
-  deadline === undefined
-    ? work()
-    : untilTimeIsUp(() => hasPassed(deadline), work, !deadline.includes(Infinity))
+/** The same deadline for a runner. */
+export const searchDeadlineOf = (deadline: Deadline): SearchDeadline => ({
+  hasPassed: () => hasPassed(deadline),
+  isFinite: !deadline.includes(Infinity),
+})

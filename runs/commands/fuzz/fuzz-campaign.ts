@@ -28,7 +28,7 @@ import type { FuzzStatus } from './fuzz-status.ts'
 import type { Journal } from './journal.ts'
 import { FIRST_STORY_PHASES, PHASES, phasesWith } from './phases.ts'
 import { runPhases, runPhasesHere } from './run-phases.ts'
-import { isWhole, LOST_MAX, plansJob, sumOfPart } from './schedule.ts'
+import { isWhole, LOST_MAX, plansTask, sumOfPart } from './schedule.ts'
 import { startTimeLimits } from './time-limits.ts'
 import { openWorkers, searchKeptOrFresh, thisThread, workerOf } from './workers.ts'
 import type { Workers } from './workers.ts'
@@ -88,7 +88,7 @@ const nondeterminismOf = async (
     // If a repetition differs, the campaign begins again, and the audit below looks for the cause.
     await guarded
       .within({ keeping: 'audited', interrupt: request.signal })
-      .run(plansJob, algorithm, plans)
+      .run(plansTask, algorithm, plans)
     return []
   }
   const found = await auditDeterminism(
@@ -237,8 +237,9 @@ export const fuzzHere = (algorithm: AnyAlgorithm, request: FuzzRequest): FuzzRes
   check(algorithm, request)
   const limits = startTimeLimits(request)
   try {
-    const search = () => runPhasesHere(PHASES, { state: new FuzzState(algorithm, request), limits })
-    return request.isolate === true ? search() : keptOrFresh(search)
+    const search = (keeping: Keeping) =>
+      runPhasesHere(PHASES, { state: new FuzzState(algorithm, request), limits }, keeping)
+    return request.isolate === true ? search('fresh') : keptOrFresh(search)
   } finally {
     limits.close()
   }

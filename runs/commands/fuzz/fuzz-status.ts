@@ -3,7 +3,7 @@
 import { guaranteeNames } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import { makeProgress, readFailures, readProgress } from '../../engine/runner/task-progress.ts'
-import type { JobProgress } from '../../engine/runner/task-progress.ts'
+import type { TaskProgress } from '../../engine/runner/task-progress.ts'
 import type { AnnouncedFailure } from '../../explain/diagnosis/announce.ts'
 import type { FuzzState } from './fuzz-state.ts'
 import type { Phase } from './phases.ts'
@@ -30,7 +30,7 @@ export class StatusBoard {
   phase: FuzzPhase = 'runs'
   private readonly state: FuzzState
   /** The tasks whose results the campaign has not taken yet, the oldest first. */
-  private readonly open = new Map<unknown, { phase: FuzzPhase; progress: JobProgress }>()
+  private readonly open = new Map<unknown, { phase: FuzzPhase; progress: TaskProgress }>()
   private shrunk = 0
   private defect: AnnouncedFailure | undefined
 
@@ -38,7 +38,7 @@ export class StatusBoard {
     this.state = state
   }
 
-  begin(phase: FuzzPhase, task: unknown): JobProgress {
+  begin(phase: FuzzPhase, task: unknown): TaskProgress {
     const progress = makeProgress()
     this.phase = phase
     this.open.set(task, { phase, progress })
@@ -51,13 +51,13 @@ export class StatusBoard {
     if (this.phase === 'shrinking') this.shrunk++
   }
 
-  private lookForDefect(progress: JobProgress | undefined): void {
+  private lookForDefect(progress: TaskProgress | undefined): void {
     if (this.defect !== undefined || progress === undefined) return
     const failures = readFailures(progress) as readonly AnnouncedFailure[]
     this.defect = failures.find(({ ending }) => this.state.hasDefect([{ ending: ending.name }]))
   }
 
-  private progressIn(wanted: FuzzPhase): readonly JobProgress[] {
+  private progressIn(wanted: FuzzPhase): readonly TaskProgress[] {
     return [...this.open.values()].flatMap(({ phase, progress }) =>
       phase === wanted ? [progress] : [],
     )

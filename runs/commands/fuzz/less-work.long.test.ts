@@ -12,6 +12,7 @@ import { planOfRun } from './campaign.ts'
 import { fuzz, fuzzEach, fuzzHere } from './fuzz-campaign.ts'
 import type { FuzzRequest, FuzzResult } from './fuzz-request.ts'
 import { noShortcutsInTest } from '../../../test/support/runner/shortcuts/shortcuts.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 
 const correct = algorithmNamed('redis-set-px')
 const defective = algorithmNamed('redis-blind-delete')
@@ -45,12 +46,12 @@ describe('a result for a brief report', () => {
 describe('a failure that cannot be shrunk, because the lock hangs with a smaller plan', () => {
   it('keeps its name and gets a repair', () => {
     const source = { seed: 0 }
-    const { endings = [] } = runNaming(defective, source, { from: 0, to: 200 })
+    const { endings = [] } = runNaming(new Runner(defective), source, { from: 0, to: 200 })
     expect(new Set(endings.map(({ ending }) => isDefect(ending))).size).toBe(2)
     for (const { run, guarantee, ending } of endings) {
       expect(
         explainViolation(
-          defective,
+          new Runner(defective),
           { plan: planOfRun(defective, source, run), guarantee, ending },
           { source, asDrawn: true },
         ),
@@ -73,7 +74,7 @@ describe('a campaign until a defect', () => {
     (seed) => {
       const { runs, stopped, found } = fuzzHere(racy, { ...request, seed })
       const hasDefect = (to: number) =>
-        runNaming(racy, { seed, faults }, { from: 0, to }).endings?.some(({ ending }) =>
+        runNaming(new Runner(racy), { seed, faults }, { from: 0, to }).endings?.some(({ ending }) =>
           isDefect(ending),
         ) === true
       expect([stopped, hasDefect(runs - 1), hasDefect(runs)]).toEqual(['found', false, true])

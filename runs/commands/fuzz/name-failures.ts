@@ -1,6 +1,5 @@
 /** Names the failures in a part of a campaign by how the hold ended. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
@@ -12,9 +11,9 @@ import {
 } from '../../explain/diagnosis/hold-failures.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
-import { withRecall } from '../../engine/runner/recall.ts'
 import { remembered } from '../../engine/runner/shortcuts.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { runCampaign } from './campaign.ts'
 import type { PlanSource, RunRange } from './campaign.ts'
@@ -23,24 +22,26 @@ import type { CampaignSum, RunEntry } from './sum.ts'
 
 /** The failures of the run with this number. */
 export const failuresOfRun = (
+  runner: Runner,
   run: number,
   result: RunResult,
   facts: readonly FactEvent[],
   asked: GuaranteeName | undefined,
 ): readonly (FailingRun & RunEntry)[] =>
-  failuresIn(result, facts, asked).map((failure) => ({ ...failure, ...runEntryOf(run, result) }))
+  failuresIn(runner, result, facts, asked).map((failure) => ({
+    ...failure,
+    ...runEntryOf(run, result),
+  }))
 
 /** Adds the smallest failure of each ending to a sum. `begun` receives the number of a run before its plan is reduced. */
 export const addFailures = (
   sum: CampaignSum,
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   failures: readonly (FailingRun & RunEntry)[],
   begun: (run: number) => void,
 ): void => {
   const named = currentHost().guarded(() =>
-    withRecall(algorithm, () =>
-      confirmEachEnding(algorithm, failures.toSorted(bySize), ({ run }) => begun(run)),
-    ),
+    confirmEachEnding(runner, failures.toSorted(bySize), ({ run }) => begun(run)),
   )
   const runs = named.flatMap(({ guarantee, ending, run, seed, hash, size }) =>
     ending ? { guarantee, ending, run, seed, hash, size } : [],
@@ -50,7 +51,7 @@ export const addFailures = (
 
 /** Whether a part that ends with this failure reports it as a defect. `addFailures` examines only the smallest of those that look alike. */
 const showsDefect = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   failure: FailingRun & RunEntry,
   all: readonly (FailingRun & RunEntry)[],
 ): boolean => {
@@ -58,7 +59,7 @@ const showsDefect = (
   if (!isDefect(ending)) return false
   const alike = all.filter((one) => one.guarantee === guarantee && one.ending === ending)
   if (alike.sort(bySize).indexOf(failure) >= EXAMINED_MAX) return false
-  return isDefect(confirmFailure(algorithm, failure)?.ending)
+  return isDefect(confirmFailure(runner, failure)?.ending)
 }
 
 /** How failures are named. */
@@ -71,23 +72,21 @@ export interface Naming {
 
 /** Runs a part of a campaign, and names its failures. */
 export const runNaming = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   source: PlanSource,
   runs: RunRange,
   { asked, endsAtDefect = false }: Naming = {},
   begun: (run: number) => void = beginRun,
 ): CampaignSum =>
-  remembered(algorithm, ['runs', source, runs, asked, endsAtDefect], () =>
-    withRecall(algorithm, () => {
-      const failures: (FailingRun & RunEntry)[] = []
-      let isOver = false
-      const ended = (run: number, result: RunResult, facts: readonly FactEvent[]): void => {
-        const ofRun = failuresOfRun(run, result, facts, asked)
-        failures.push(...ofRun)
-        isOver = endsAtDefect && ofRun.some((one) => showsDefect(algorithm, one, failures))
-      }
-      const sum = runCampaign(algorithm, source, runs, begun, ended, () => isOver)
-      addFailures(sum, algorithm, failures, begun)
-      return sum
-    }),
-  )
+  remembered(runner, ['runs', source, runs, asked, endsAtDefect], () => {
+    const failures: (FailingRun & RunEntry)[] = []
+    let isOver = false
+    const ended = (run: number, result: RunResult, facts: readonly FactEvent[]): void => {
+      const ofRun = failuresOfRun(runner, run, result, facts, asked)
+      failures.push(...ofRun)
+      isOver = endsAtDefect && ofRun.some((one) => showsDefect(runner, one, failures))
+    }
+    const sum = runCampaign(runner, source, runs, begun, ended, () => isOver)
+    addFailures(sum, runner, failures, begun)
+    return sum
+  })

@@ -1,6 +1,7 @@
 /** The phases of a campaign. The command, the library and the tests all run this list. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import type { Runner } from '../../engine/runner/runner.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts'
 import { briefBatches } from './brief-answer.ts'
@@ -11,9 +12,9 @@ import type { FuzzState } from './fuzz-state.ts'
 import {
   counterexampleOfRun,
   examinedBy,
-  examineJob,
-  partJob,
-  smallestJob,
+  examineTask,
+  partTask,
+  smallestTask,
   sumOfPart,
 } from './schedule.ts'
 import type { Part, ShrinkTask } from './schedule.ts'
@@ -50,7 +51,7 @@ export interface Phase<Task = unknown, Result = unknown> {
   /** Whether a task that hangs is still waited for after Ctrl-C. */
   readonly outlastsInterrupt?: boolean
   /** Does a task in this thread. */
-  work(algorithm: AnyAlgorithm, task: Task, others: readonly AnyAlgorithm[]): Result
+  work(runner: Runner, task: Task, others: readonly Runner[]): Result
   /** The same by workers, which the lock may crash or hang. */
   send(workers: Workers, algorithm: AnyAlgorithm, task: Task): Promise<Result>
   /** Results come in the order of their tasks, so the number of threads has no effect. */
@@ -63,7 +64,7 @@ const examination: Phase<ExamineOptions, Examined> = {
   batches: ({ state }) => [{ tasks: [state.examining], isSmall: state.mayEndEarly }],
   mayOverlap: (state) => !state.mayEndEarly,
   deadline: (limits) => limits.examination,
-  work: examineJob.work,
+  work: examineTask.work,
   send: examinedBy,
   take: ({ state }, examined) => state.takeExamined(examined),
 }
@@ -86,7 +87,7 @@ const runs: Phase<Part, CampaignSum> = {
   batches: ({ state }) => [...firstRuns(state), ...laterRuns(state)],
   isOver: (state) => state.isOver(),
   deadline: (limits) => limits.runs,
-  work: partJob.work,
+  work: partTask.work,
   send: sumOfPart,
   take({ state, limits }, sum, part) {
     state.take(sum, part)
@@ -109,7 +110,7 @@ const shrinking: Phase<ShrinkTask, Finding | Unrepeatable> = {
   },
   deadline: (limits) => limits.afterRuns(),
   outlastsInterrupt: true,
-  work: smallestJob.work,
+  work: smallestTask.work,
   send: counterexampleOfRun,
   take: ({ state }, finding, { failure }) => void state.findings.set(failure, finding),
 }

@@ -1,11 +1,12 @@
 /** Runs the phases of a campaign: by workers, or synchronously in this thread. */
 
-import { until } from './deadline.ts'
+import type { Keeping } from '../../engine/runner/kept-packages.ts'
 import type { FuzzResult } from './fuzz-request.ts'
 import type { StatusBoard } from './fuzz-status.ts'
 import type { Phase, PhaseContext } from './phases.ts'
 import { inOrder } from './schedule.ts'
 import type { Workers } from './workers.ts'
+import { workHere } from './workers.ts'
 
 interface Resources {
   readonly workers: Workers
@@ -49,14 +50,18 @@ export const runPhases = async (
   return context.state.result()
 }
 
-export const runPhasesHere = (phases: readonly Phase[], context: PhaseContext): FuzzResult => {
+export const runPhasesHere = (
+  phases: readonly Phase[],
+  context: PhaseContext,
+  keeping: Keeping = 'fresh',
+): FuzzResult => {
   const { state, limits } = context
   for (const phase of phases) {
     const deadline = phase.deadline(limits)
     for (const { tasks } of phase.batches(context)) {
       for (const task of tasks) {
         if (phase.isOver?.(state) === true) break
-        const result = until(deadline, () => phase.work(state.algorithm, task, []))
+        const result = workHere(phase, [state.algorithm], task, { deadline, keeping })
         phase.take(context, result, task)
       }
     }

@@ -1,21 +1,22 @@
 /** The scheduler: answers in the order of the items, an end that loses nothing, and parts without the runs that end their worker. */
 
 import { describe, expect, it } from 'vitest'
-import { checkJob } from '../check/check-lock.ts'
+import { checkTask } from '../check/check-lock.ts'
 import { planOfRun, runCampaign } from './campaign.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import type { TaskEnd } from '../../user-code/threads/pool.ts'
 import {
   counterexampleOfRun,
   inOrder,
   LOST_MAX,
-  partJob,
-  smallestJob,
+  partTask,
+  smallestTask,
   sumOfPart,
 } from './schedule.ts'
 import { thisThread } from './workers.ts'
-import type { Job, Workers } from './workers.ts'
+import type { WorkerTask, Workers } from './workers.ts'
 
 /** The answers to these numbers, in the order in which they are taken. */
 const takenOf = async (
@@ -61,19 +62,19 @@ describe('a part of a campaign', () => {
   const lostIn = (runs: readonly (number | undefined)[]): Workers => ({
     ...thisThread,
     async run<Input, Answer>(
-      { work }: Job<Input, Answer>,
+      { work }: WorkerTask<Input, Answer>,
       algorithm: typeof lock,
       input: Input,
     ): Promise<TaskEnd<Answer>> {
       const { skip = [] } = input as { readonly skip?: readonly number[] }
       const left = runs.filter((run) => run === undefined || !skip.includes(run))
-      if (left.length === 0) return { answer: work(algorithm, input, []) }
+      if (left.length === 0) return { answer: work(new Runner(algorithm), input, []) }
       return { lockError: { kind: 'stalled', beat: left[0], message: 'did not end' } }
     },
   })
 
   it('is run without the runs that take their worker with them, which are errors of the lock', async () => {
-    const others = runCampaign(lock, part.source, { ...part, skip: [7, 9] })
+    const others = runCampaign(new Runner(lock), part.source, { ...part, skip: [7, 9] })
     const sum = await sumOfPart(lostIn([7, 9]), lock, part)
     expect(sum).toEqual({
       ...others,
@@ -114,7 +115,7 @@ describe('a part of a campaign', () => {
 })
 
 describe('a job', () => {
-  it.each([partJob, smallestJob, checkJob])(
+  it.each([partTask, smallestTask, checkTask])(
     'is exported as $name by the module that it names, where other threads look for it',
     async (job) => {
       const module = (await import(job.module)) as Readonly<Record<string, unknown>>

@@ -20,7 +20,7 @@ import { tryTrial } from '../../engine/runner/trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
-import type { Job, Workers } from './workers.ts'
+import type { WorkerTask, Workers } from './workers.ts'
 
 /** The input for the scheduler. */
 interface Orders<Item, Answer> {
@@ -66,30 +66,30 @@ export type Part = RunRange & {
   readonly naming?: Naming
 }
 
-/** Threads import the jobs from here. */
+/** Threads import the tasks from here. */
 const module = import.meta.url
 
 /** Runs a part of a campaign. */
-export const partJob: Job<Part, CampaignSum> = {
+export const partTask: WorkerTask<Part, CampaignSum> = {
   module,
-  name: 'partJob',
-  work: (algorithm, { source, naming, ...runs }) =>
+  name: 'partTask',
+  work: (runner, { source, naming, ...runs }) =>
     naming === undefined
-      ? runCampaign(algorithm, source, runs)
-      : runNaming(algorithm, source, runs, naming),
+      ? runCampaign(runner, source, runs)
+      : runNaming(runner, source, runs, naming),
 }
 
 /** Only runs plans. The campaign reports the errors of the lock. */
-export const plansJob: Job<readonly Plan[], void> = {
+export const plansTask: WorkerTask<readonly Plan[], void> = {
   module,
-  name: 'plansJob',
-  work: (algorithm, plans) => plans.forEach((plan) => tryTrial(algorithm, sparsePlan(plan), {})),
+  name: 'plansTask',
+  work: (runner, plans) => plans.forEach((plan) => tryTrial(runner, sparsePlan(plan), {})),
 }
 
 /** Makes the fixed runs of a lock. */
-export const examineJob: Job<ExamineOptions, Examined> = {
+export const examineTask: WorkerTask<ExamineOptions, Examined> = {
   module,
-  name: 'examineJob',
+  name: 'examineTask',
   work: examine,
 }
 
@@ -100,7 +100,7 @@ export const examinedBy = async (
   options: ExamineOptions,
 ): Promise<Examined> => {
   if (workloadOf(algorithm, options).search === undefined) return NOT_EXAMINED
-  const ended = await workers.run(examineJob, algorithm, options)
+  const ended = await workers.run(examineTask, algorithm, options)
   if ('answer' in ended) return ended.answer
   const { kind, message } = ended.lockError
   return {
@@ -115,10 +115,10 @@ export const examinedBy = async (
 export type ShrinkTask = ExplainOptions & { readonly failure: FailingRun }
 
 /** Turns a failing run into a finding. */
-export const smallestJob: Job<ShrinkTask, Finding | Unrepeatable> = {
+export const smallestTask: WorkerTask<ShrinkTask, Finding | Unrepeatable> = {
   module,
-  name: 'smallestJob',
-  work: (algorithm, task) => explainViolation(algorithm, task.failure, task),
+  name: 'smallestTask',
+  work: (runner, task) => explainViolation(runner, task.failure, task),
 }
 
 /** The number of threads that a lock may crash or hang before it is given up. Each costs time, and the next one would fail too. */
@@ -144,7 +144,7 @@ export const sumOfPart = async (
   const lost: LockError[] = []
   while (lost.length < LOST_MAX) {
     const skip = lost.map(({ run }) => run)
-    const ended = await workers.run(partJob, algorithm, { ...part, skip })
+    const ended = await workers.run(partTask, algorithm, { ...part, skip })
     if ('answer' in ended) {
       const sum = sumOfLost(lost)
       addSum(sum, ended.answer)
@@ -171,7 +171,7 @@ export const counterexampleOfRun = async (
 ): Promise<Finding | Unrepeatable> => {
   // If the lock crashes the worker during shrinking, the drawn plan is used.
   for (const asDrawn of [false, true]) {
-    const ended = await workers.run(smallestJob, algorithm, { ...task, asDrawn })
+    const ended = await workers.run(smallestTask, algorithm, { ...task, asDrawn })
     if ('answer' in ended) return ended.answer
   }
   return {

@@ -22,8 +22,8 @@ import { isScripted } from '../../engine/plan/work.ts'
 import { settingsIn } from '../../engine/plan/workload-settings.ts'
 import { keepsPackages, sharedStateIn } from '../../engine/runner/kept-packages.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { reportProgress } from '../../engine/runner/task-progress.ts'
-import { withRecall } from '../../engine/runner/recall.ts'
 import { remembered } from '../../engine/runner/shortcuts.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
@@ -80,7 +80,7 @@ interface Shrinking extends ExplainOptions {
 type Begun = (run: number) => void
 
 const beginShrinking = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   failure: FailingRun,
   wanted: ExplainOptions,
   begun: Begun,
@@ -89,10 +89,10 @@ const beginShrinking = (
   const { source } = wanted
   begun(run)
   const kinds = ('faults' in source ? source.faults : undefined) ?? [
-    ...usualKindsOf(algorithm),
+    ...usualKindsOf(runner.algorithm),
     ...drawn.faults.map(({ kind }) => kind),
   ]
-  const failsSoon = failsAsSoonAs(algorithm, guarantee, drawn)
+  const failsSoon = failsAsSoonAs(runner, guarantee, drawn)
   const isAllowed: Fails = (plan) => {
     begun(run)
     if (settingsIn(source) && !settingsIn(plan.workload)) return false
@@ -101,30 +101,26 @@ const beginShrinking = (
     return plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
   }
   const options = { keep: askedFor(source) }
-  return { ...wanted, failure, target: { algorithm, guarantee }, isAllowed, options }
+  return { ...wanted, failure, target: { runner, guarantee }, isAllowed, options }
 }
 
 const shrinkFully = ({ failure, target, isAllowed, options }: Shrinking) => {
-  const { algorithm, guarantee } = target
+  const { runner, guarantee } = target
   const diagnosis = failure.ending && diagnose(target, failure.plan)
   if (diagnosis !== undefined) {
     const { ending, ...shrunk } = shrinkEnding(target, diagnosis, isAllowed, options)
     return { ending, counterexample: counterexampleOf({ ...target, ...shrunk, everyFault: true }) }
   }
-  const violates = breaks(algorithm, guarantee)
-  const shrunk = shrink(
-    algorithm,
-    failure.plan,
-    (plan) => isAllowed(plan) && violates(plan),
-    options,
-  )
+  const violates = breaks(runner, guarantee)
+  const shrunk = shrink(runner, failure.plan, (plan) => isAllowed(plan) && violates(plan), options)
   return { counterexample: counterexampleOf({ ...target, ...shrunk }) }
 }
 
-const tryRepair: typeof advise = (...input) => {
-  reportProgress('isTryingFix', 1)
-  const advised = advise(...input)
-  reportProgress('isTryingFix', 0)
+const tryRepair: typeof advise = (target, ...input) => {
+  const { progress } = target.runner
+  reportProgress(progress, 'isTryingFix', 1)
+  const advised = advise(target, ...input)
+  reportProgress(progress, 'isTryingFix', 0)
   return advised
 }
 
@@ -136,7 +132,7 @@ const shrinkLimit = ({ failure, target, isAllowed, options }: Shrinking) => {
   const { ending } = diagnosis
   const looksSame = endsLike(target, ending)
   const fails: Fails = (one) => isAllowed(one) && looksSame(one)
-  return { ending, plan: shrinkRoughly(target.algorithm, diagnosis.plan, fails, options) }
+  return { ending, plan: shrinkRoughly(target.runner, diagnosis.plan, fails, options) }
 }
 
 /** The smallest plan may be too small to test a repair. It is then tried with the rough one as well, as for a brief report. */
@@ -193,7 +189,10 @@ const explainFixed = ({ target, failure }: Shrinking) => {
     failure.ending === undefined || (isDefect(seen?.name) && seen?.name === failure.ending)
   const ending = isNamed ? seen : diagnose(target, failure.plan)?.ending
   const plan =
-    isNamed && seen && failure.rank !== undefined && !workloadOf(target.algorithm).namesByFault
+    isNamed &&
+    seen &&
+    failure.rank !== undefined &&
+    !workloadOf(target.runner.algorithm).namesByFault
       ? withoutIdleJobs(failure.plan, endsLike(target, seen))
       : failure.plan
   const shown = plan === failure.plan ? ending : observe(target, plan).ending
@@ -204,21 +203,20 @@ const explainFixed = ({ target, failure }: Shrinking) => {
 const explainingBy =
   (name: string, explain: (shrinking: Shrinking) => Omit<Finding, 'guarantee'>) =>
   (
-    algorithm: AnyAlgorithm,
+    runner: Runner,
     failure: FailingRun,
     wanted: ExplainOptions,
     begun: Begun = beginRun,
   ): Finding | Unrepeatable => {
+    const { algorithm } = runner
     try {
-      const made = remembered(algorithm, [name, failure, wanted], () =>
-        currentHost().guarded(() =>
-          withRecall(algorithm, () => explain(beginShrinking(algorithm, failure, wanted, begun))),
-        ),
+      const made = remembered(runner, [name, failure, wanted], () =>
+        currentHost().guarded(() => explain(beginShrinking(runner, failure, wanted, begun))),
       )
       return { guarantee: failure.guarantee, ...made }
     } catch (error) {
       if (!(error instanceof InputError || error instanceof SimulationError)) throw error
-      if (keepsPackages(algorithm)) throw sharedStateIn(algorithm)
+      if (keepsPackages(runner)) throw sharedStateIn(algorithm)
       // Both plans violated the guarantee before, so the plan is not the reason.
       const what = `${failingRunText(algorithm, failure)}, but not every time the same plan was run`
       return { unrepeatable: `${what}\n${STATEFUL_CAUSE}` }

@@ -5,8 +5,7 @@ import { planOfRun, runCampaign } from './campaign.ts'
 import { explainViolation } from './smallest.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
-import { run } from '../../engine/run/run-plan.ts'
-import { untilTimeIsUp } from '../../engine/run/time-up.ts'
+import { run, Runner } from '../../engine/runner/runner.ts'
 import { examine } from '../../explain/examine/examine.ts'
 import { hasPassed } from './deadline.ts'
 import type { Deadline } from './deadline.ts'
@@ -15,29 +14,29 @@ import { startTimeLimits } from './time-limits.ts'
 
 const lock = algorithmNamed('redis-set-px')
 const source = { seed: 3 }
-const late = <Result>(work: () => Result): Result => untilTimeIsUp(() => true, work)
+const late = new Runner(lock, { deadline: { hasPassed: () => true, isFinite: true } })
 
 describe('when the time is up', () => {
   it('the first part ends after its first ten runs, and other parts at once', () => {
-    expect(late(() => runCampaign(lock, source, { from: 0, to: 200 }))).toEqual(
-      runCampaign(lock, source, { from: 0, to: 10 }),
+    expect(runCampaign(late, source, { from: 0, to: 200 })).toEqual(
+      runCampaign(new Runner(lock), source, { from: 0, to: 10 }),
     )
-    expect(late(() => runCampaign(lock, source, { from: 200, to: 400 })).runs).toBe(0)
+    expect(runCampaign(late, source, { from: 200, to: 400 }).runs).toBe(0)
   })
 
   it('a part still makes the runs before one that has hung', () => {
-    expect(late(() => runCampaign(lock, source, { from: 200, to: 400, skip: [203] })).runs).toBe(3)
+    expect(runCampaign(late, source, { from: 200, to: 400, skip: [203] }).runs).toBe(3)
   })
 
   it('the runs after a part that ended early do not count, so that --runs repeats the result', () => {
     const state = new FuzzState(lock, { ...source, runs: 40, timeMs: 1 })
-    state.take(runCampaign(lock, source, { from: 0, to: 12 }), { from: 0, to: 20 })
-    state.take(runCampaign(lock, source, { from: 20, to: 25 }), { from: 20, to: 40 })
+    state.take(runCampaign(new Runner(lock), source, { from: 0, to: 12 }), { from: 0, to: 20 })
+    state.take(runCampaign(new Runner(lock), source, { from: 20, to: 25 }), { from: 20, to: 40 })
     expect(state.result()).toMatchObject({ runs: 12, stopped: 'time' })
   })
 
   it('the fixed runs name the limits that they have not looked for', () => {
-    const { defects, unprobed, unfinished } = late(() => examine(lock, {}))
+    const { defects, unprobed, unfinished } = examine(late, {})
     expect([defects, unprobed]).toEqual([[], []])
     expect(unfinished).toEqual(expect.arrayContaining(['late', 'forgets', 'clock']))
   })
@@ -45,11 +44,10 @@ describe('when the time is up', () => {
   it('a counterexample is not shrunk, but violates its guarantee and has a repair that was tried', () => {
     const guarantee = 'exclusion/effect'
     const paused = { ...source, faults: ['pause'] } as const
-    const { first } = runCampaign(lock, paused, { from: 0, to: 30 }).guarantees[guarantee] ?? {}
+    const { first } =
+      runCampaign(new Runner(lock), paused, { from: 0, to: 30 }).guarantees[guarantee] ?? {}
     const plan = planOfRun(lock, paused, first?.run ?? -1)
-    const made = late(() =>
-      explainViolation(lock, { plan, guarantee, ending: 'late' }, { source: paused }),
-    )
+    const made = explainViolation(late, { plan, guarantee, ending: 'late' }, { source: paused })
     if ('unrepeatable' in made) throw new Error(made.unrepeatable)
     expect(made.counterexample.minimal).toBe(false)
     expect(run(parsePlan(made.counterexample.plan)).verdicts).toContainEqual(

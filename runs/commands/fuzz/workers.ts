@@ -1,67 +1,74 @@
-/** Workers run jobs: in this thread, or in threads that may crash. Jobs are plain data, so other machines could run them too. */
+/** Workers run tasks: in this thread, or in threads that may crash. Tasks are plain data, so other machines could run them too. */
 
 import { warn } from '../../engine/plan/warn.ts'
 import { setImmediate } from 'node:timers/promises'
 import type { AnyAlgorithm } from '#algorithms'
 import { isReachable, isTrusted, referenceOf } from '../../engine/plan/loaded.ts'
-import { withProgress } from '../../engine/runner/task-progress.ts'
-import type { JobProgress } from '../../engine/runner/task-progress.ts'
-import { SharedStateError, sharedStateIn, withPackages } from '../../engine/runner/kept-packages.ts'
+import type { TaskProgress } from '../../engine/runner/task-progress.ts'
+import { SharedStateError, sharedStateIn } from '../../engine/runner/kept-packages.ts'
 import type { Keeping } from '../../engine/runner/kept-packages.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { lockOf } from '../../user-code/threads/load-in-thread.ts'
 import { openPool } from '../../user-code/threads/pool.ts'
 import type { TaskEnd, GuardedPool, TaskEntry } from '../../user-code/threads/pool.ts'
 import type { PlansPool } from '../../user-code/threads/plans-pool.ts'
-import { until } from './deadline.ts'
 import type { Deadline } from './deadline.ts'
+import { searchDeadlineOf } from './deadline.ts'
 
 /** Work on one lock, or on several versions of it. Input and result are plain data. */
-export interface Job<Input, Answer> {
-  /** The URL of the module that exports this job, and the name of the export. */
+export interface WorkerTask<Input, Answer> {
+  /** The URL of the module that exports this task, and the name of the export. */
   readonly module: string
   readonly name: string
-  readonly work: (algorithm: AnyAlgorithm, input: Input, others: readonly AnyAlgorithm[]) => Answer
+  readonly work: (runner: Runner, input: Input, others: readonly Runner[]) => Answer
 }
 
-/** What ends jobs early, and where they report their progress. */
-interface JobControls {
+/** What ends tasks early, and where they report their progress. */
+interface TaskControls {
   /** From then on, their searches end with what they have found. */
   readonly deadline?: Deadline
-  /** Once it is aborted, a job that hangs soon ends with a lock error of the kind `closed`. */
+  /** Once it is aborted, a task that hangs soon ends with a lock error of the kind `closed`. */
   readonly interrupt?: AbortSignal | undefined
-  readonly progress?: JobProgress
-  /** Unless it is `fresh`, the default, jobs may throw a `SharedStateError`. */
+  readonly progress?: TaskProgress
+  /** Unless it is `fresh`, the default, tasks may throw a `SharedStateError`. */
   readonly keeping?: Keeping
 }
 
-/** Runs jobs, one after the other or several at once. */
+/** Runs tasks, one after the other or several at once. */
 export interface Workers {
-  /** The number of jobs that should run at a time. */
+  /** The number of tasks that should run at a time. */
   readonly lanes: number
   run<Input, Answer>(
-    job: Job<Input, Answer>,
+    task: WorkerTask<Input, Answer>,
     algorithm: AnyAlgorithm,
     input: Input,
     others?: readonly AnyAlgorithm[],
   ): Promise<TaskEnd<Answer>>
-  /** The same workers, with these further controls for their jobs. */
-  within(controls: JobControls): Workers
-  /** Ends running jobs with an error of the kind `closed`. */
+  /** The same workers, with these further controls for their tasks. */
+  within(controls: TaskControls): Workers
+  /** Ends running tasks with an error of the kind `closed`. */
   close(): Promise<void>
 }
 
-type SentControls = Omit<JobControls, 'interrupt'>
+type SentControls = Omit<TaskControls, 'interrupt'>
 
-const controlled = <Answer>(
-  { deadline, progress, keeping = 'fresh' }: SentControls,
-  work: () => Answer,
-): Answer => until(deadline, () => withProgress(progress, () => withPackages(keeping, work)))
+/** Does a task in this thread, with a runner for each lock. */
+export const workHere = <Input, Answer>(
+  { work }: Pick<WorkerTask<Input, Answer>, 'work'>,
+  locks: readonly AnyAlgorithm[],
+  input: Input,
+  { deadline, ...controls }: SentControls,
+): Answer => {
+  const shared = { ...controls, deadline: deadline && searchDeadlineOf(deadline) }
+  const [runner, ...others] = locks.map((lock) => new Runner(lock, shared))
+  return work(runner as Runner, input, others)
+}
 
-const here = (controls: JobControls): Workers => ({
+const here = (controls: TaskControls): Workers => ({
   lanes: 1,
   within: (more) => here({ ...controls, ...more }),
-  async run({ work }, algorithm, input, others = []) {
-    const answer = controlled(controls, () => work(algorithm, input, others))
+  async run(task, algorithm, input, others = []) {
+    const answer = workHere(task, [algorithm, ...others], input, controls)
     // Lets the event loop run, so that signals can arrive.
     await setImmediate()
     return { answer }
@@ -69,11 +76,11 @@ const here = (controls: JobControls): Workers => ({
   close: () => Promise.resolve(),
 })
 
-/** Runs each job in this thread. */
+/** Runs each task in this thread. */
 export const thisThread: Workers = here({})
 
-/** A job as it is sent to a thread. */
-interface SentJob extends SentControls {
+/** A task as it is sent to a thread. */
+interface SentTask extends SentControls {
   readonly module: string
   readonly name: string
   /** The lock, and the others. */
@@ -81,43 +88,42 @@ interface SentJob extends SentControls {
   readonly input: unknown
 }
 
-/** Runs a job in a thread, which loads the locks again. */
-export const runSentJob = async ({
+/** Runs a task in a thread, which loads the locks again. */
+export const runSentTask = async ({
   module,
   name,
   references,
   input,
   ...controls
-}: SentJob): Promise<unknown> => {
-  const jobs = (await import(module)) as Readonly<Record<string, Job<unknown, unknown>>>
+}: SentTask): Promise<unknown> => {
+  const tasks = (await import(module)) as Readonly<Record<string, WorkerTask<unknown, unknown>>>
   const locks: AnyAlgorithm[] = []
   for (const reference of references) locks.push((await lockOf(reference)).lock)
-  const [lock, ...others] = locks
-  return lock && controlled(controls, () => jobs[name]?.work(lock, input, others))
+  return workHere(tasks[name] as WorkerTask<unknown, unknown>, locks, input, controls)
 }
 
-const ENTRY: TaskEntry = { filename: new URL(import.meta.url), name: 'runSentJob' }
+const ENTRY: TaskEntry = { filename: new URL(import.meta.url), name: 'runSentTask' }
 
 /** The threads behind workers. */
-interface JobThreads {
+interface TaskThreads {
   readonly lanes: number
-  pool(): GuardedPool<SentJob, unknown>
+  pool(): GuardedPool<SentTask, unknown>
   close(): Promise<void>
 }
 
-const inThreads = (threads: JobThreads, controls: JobControls = {}): Workers => ({
+const inThreads = (threads: TaskThreads, controls: TaskControls = {}): Workers => ({
   lanes: threads.lanes,
   within: (more) => inThreads(threads, { ...controls, ...more }),
   async run<Input, Answer>(
-    job: Job<Input, Answer>,
+    task: WorkerTask<Input, Answer>,
     algorithm: AnyAlgorithm,
     input: Input,
     others: readonly AnyAlgorithm[] = [],
   ) {
     const locks = [algorithm, ...others]
     // Other threads cannot load a lock that is in no file.
-    if (!locks.every(isReachable)) return here(controls).run(job, algorithm, input, others)
-    const { module, name } = job
+    if (!locks.every(isReachable)) return here(controls).run(task, algorithm, input, others)
+    const { module, name } = task
     const { interrupt, ...sent } = {
       ...controls,
       module,
@@ -136,17 +142,17 @@ const inThreads = (threads: JobThreads, controls: JobControls = {}): Workers => 
 })
 
 const newThreads = (count: number): Workers => {
-  // Opened with the first job, because a short campaign may have none for it.
-  let pool: GuardedPool<SentJob, unknown> | undefined
+  // Opened with the first task, because a short campaign may have none for it.
+  let pool: GuardedPool<SentTask, unknown> | undefined
   return inThreads({
-    // One more than there are threads, so that no thread waits for its next job.
+    // One more than there are threads, so that no thread waits for its next task.
     lanes: count + 1,
     pool: () => (pool ??= openPool({ ...ENTRY, workers: count })),
     close: async () => pool?.close(),
   })
 }
 
-/** Runs jobs in a thread that has loaded their lock already, and leaves it open. */
+/** Runs tasks in a thread that has loaded their lock already, and leaves it open. */
 export const workerOf = (loaded: PlansPool): Workers =>
   // A second lane would begin a part that a short campaign does not need.
   inThreads({ lanes: 1, pool: () => loaded.withEntry(ENTRY), close: () => Promise.resolve() })

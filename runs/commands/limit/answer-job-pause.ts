@@ -10,6 +10,7 @@ import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { jobsIn } from '../../engine/requests/job-requests.ts'
 import { assumedOf } from '../../explain/answer/answer.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { JobPauseSearch } from './job-pause-search.ts'
 import type { FailedScene } from './job-pause-search.ts'
 import type { BreakingPause, PauseAnswer, PausedJob } from './pause-answer.ts'
@@ -80,9 +81,10 @@ const whyUntested = ({ counts, shortest }: JobPauseSearch, longestMs: number) =>
  * @throws InputError for options that only locks have
  * @throws SimulationError if its own code fails
  */
-export const answerJobPause = (operation: Operation, options: JobPauseOptions): PauseAnswer => {
+export const answerJobPause = (runner: Runner, options: JobPauseOptions): PauseAnswer => {
+  const operation = runner.algorithm as Operation
   refuseLockOptions(operation, options)
-  const search = new JobPauseSearch(operation, options)
+  const search = new JobPauseSearch(runner, options)
   search.run()
   const { counts, shortest, sweep, weakness, isRace } = search
   const { kind = 'pause', longestMs = Math.max(counts.heldMs, shortest?.ms ?? 0) } = options

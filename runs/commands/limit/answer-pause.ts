@@ -1,7 +1,6 @@
 /** Answers the two questions of `limit`: how long may a pause be, and which TTL do pauses of some length need? */
 
 import { givesOf, isRealCode } from '#algorithms'
-import type { AnyAlgorithm } from '#algorithms'
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { priceWarnings } from '../../engine/plan/priced-settings.ts'
 import { referenceOf } from '../../engine/plan/loaded.ts'
@@ -9,6 +8,7 @@ import { parametersOf } from '../../engine/plan/resolve.ts'
 import { ttlOf } from '../../engine/plan/ttl-parameter.ts'
 import { assumedOf } from '../../explain/answer/answer.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { calculatedTtl } from './calculated-ttl.ts'
 import { neededTtl } from './needed-ttl.ts'
 import type { SearchWith } from './needed-ttl.ts'
@@ -56,15 +56,15 @@ const carefulWarnings = ({ lock, parameters, careful }: PauseSetup): readonly st
  * @throws InputError for a commit protocol, and for options that do not fit the lock
  * @throws SimulationError if the lock's own code fails
  */
-export const answerPause = (algorithm: AnyAlgorithm, question: PauseQuestion): PauseAnswer => {
-  const setup = pauseSetupOf(algorithm, question)
+export const answerPause = (runner: Runner, question: PauseQuestion): PauseAnswer => {
+  const setup = pauseSetupOf(runner, question)
   const { lock, kind, careful, parameters, fencing } = setup
   const runs = new PauseRuns(setup)
   const finding = findingOf(runs, shortestPause(runs, 'full'))
   let otherRuns = 0
   const search: SearchWith = (settings, effort) => {
     const changed = { ...question, parameters: { ...parameters, ...settings } }
-    const others = new PauseRuns(pauseSetupOf(lock, changed))
+    const others = new PauseRuns(pauseSetupOf(setup.runner, changed))
     const found = findingOf(others, shortestPause(others, effort))
     otherRuns += others.count
     return found

@@ -6,7 +6,7 @@ import { randomChoice } from '#sim'
 import { seeds } from '../../../test/support/helpers/seeds.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { untilDecided } from './decided-run.ts'
 
 const checkers = lockCheckers.filter(({ guarantee }) => guarantee === 'exclusion/effect')

@@ -11,6 +11,7 @@ import { statedFor } from '../../engine/plan/service-options.ts'
 import { jobsIn } from '../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../engine/requests/job-requests.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import { troublesOf } from '../../engine/workloads/operation/job-troubles.ts'
 import { challengersOf, jobPauseIn, resized, sceneOf, shortened } from './job-pause.ts'
@@ -41,18 +42,21 @@ export class JobPauseSearch {
   weakness: string | undefined
   private best: JobPause | undefined
   private readonly played = new Map<string, PlayedScene>()
+  private readonly runner: Runner
   private readonly operation: Operation
   private readonly options: PauseOptions
   private readonly planOf: (scene: ScenarioPlan) => Plan
   private readonly weaknessIn: ReturnType<typeof watchWeakness>
 
-  constructor(operation: Operation, options: PauseOptions) {
+  constructor(runner: Runner, options: PauseOptions) {
+    const operation = runner.algorithm as Operation
     const stated = statedFor(operation, options.service)
+    this.runner = runner
     this.operation = operation
     this.options = options
     this.planOf = (scene) => planJobScene(operation, scene, stated)
     this.sweep = new JobSweep(operation, troublesOf(operation, { kinds: ['pause'], stated }), false)
-    this.weaknessIn = watchWeakness(operation, this.planOf)
+    this.weaknessIn = watchWeakness(runner, this.planOf)
   }
 
   /** Whether the pause is so short that any process or network has such delays. No shorter one is looked for then. */
@@ -106,7 +110,7 @@ export class JobPauseSearch {
     const keep = (one: TraceEvent) => events.push(one)
     const isWatched = plan.clients === 2 && (this.shortest ?? this.weakness) === undefined
     beginRun(counts.runs++)
-    const { verdicts, landed } = runOfSearch(operation, plan, {
+    const { verdicts, landed } = runOfSearch(this.runner, plan, {
       checkers: checkersFor(operation, 'invariant'),
       lines: 'none',
       ...(isWatched ? { record: keep } : { fact: keep }),

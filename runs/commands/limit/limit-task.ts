@@ -10,6 +10,7 @@ import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { keptOrFresh } from '../../engine/runner/kept-packages.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { lockOf } from '../../user-code/threads/load-in-thread.ts'
 
 /** The question, with the parameters as the user wrote them. */
@@ -23,9 +24,10 @@ export const answerLimit = async (task: LimitTask): Promise<PauseAnswer> => {
   const { lock } = await lockOf(task.reference)
   checkStated('--service', [lock], task.service)
   beginRun(0)
-  return keptOrFresh(() =>
-    isOperation(lock)
-      ? answerJobPause(lock, task)
-      : answerPause(lock, { ...task, parameters: parametersFor(lock, task) }),
-  )
+  return keptOrFresh((keeping) => {
+    const runner = new Runner(lock, { keeping })
+    return isOperation(lock)
+      ? answerJobPause(runner, task)
+      : answerPause(runner, { ...task, parameters: parametersFor(lock, task) })
+  })
 }

@@ -165,7 +165,7 @@ export class PauseRuns {
 
   private run(plan: Plan, options: RunOptions): RunResult {
     this.count++
-    const result = runOfSearch(this.setup.lock, plan, options)
+    const result = runOfSearch(this.setup.runner, plan, options)
     this.latestEvents = result.events
     this.events += result.events
     this.isCutOff ||= result.why === 'event-budget' || this.events > EVENTS_MAX

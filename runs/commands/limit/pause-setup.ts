@@ -9,6 +9,7 @@ import type { Parameters } from '../../engine/plan/fencing.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { PauseKind } from './pause-answer.ts'
 import { planWith, runOfSearch } from './search-plan.ts'
@@ -55,7 +56,7 @@ const isRenewed = (basis: PlanBasis, leaseMs: number): boolean => {
   const workMs = Math.ceil(2 * leaseMs)
   const workload = { startMs: [0, Math.ceil(leaseMs / 2)], workMs, retryMs: leaseMs / 10 }
   const order: string[] = []
-  runOfSearch(lock, planWith(basis, { clients: 2, workload }, 3 * workMs), {
+  runOfSearch(basis.runner, planWith(basis, { clients: 2, workload }, 3 * workMs), {
     fact({ kind }) {
       if (kind === 'granted' || kind === 'releasing') order.push(kind)
     },
@@ -65,10 +66,9 @@ const isRenewed = (basis: PlanBasis, leaseMs: number): boolean => {
 
 /** How long the own work of a lock takes; undefined if it has none, or if it does not end. */
 const ownWorkMs = (basis: PlanBasis): number | undefined => {
-  const { lock } = basis
-  if (lock.work === undefined) return undefined
+  if (basis.lock.work === undefined) return undefined
   const times = new Map<FactKind, number>()
-  runOfSearch(lock, planWith(basis, { clients: 1 }, OWN_WORK_MAX_MS), {
+  runOfSearch(basis.runner, planWith(basis, { clients: 1 }, OWN_WORK_MAX_MS), {
     fact: ({ kind, atMs }) => times.set(kind, atMs),
   })
   const endMs = times.get('releasing')
@@ -88,14 +88,15 @@ const refuseForOwnWork = (lock: AnyAlgorithm, { workMs, careful }: PauseOptions)
  *
  * @throws InputError for a commit protocol, and for options that do not fit the lock
  */
-export const pauseSetupOf = (lock: AnyAlgorithm, options: PauseOptions): PauseSetup => {
+export const pauseSetupOf = (runner: Runner, options: PauseOptions): PauseSetup => {
+  const { algorithm: lock } = runner
   const { whyNoLimit } = workloadOf(lock)
   if (whyNoLimit !== undefined) throw new InputError(`${lock.name} ${whyNoLimit}`)
   refuseForOwnWork(lock, options)
   const { kind = 'pause', careful = false, parameters = {}, fencing, service } = options
   const values = parametersOf(lock, parameters)
   fencingOf(lock, values, fencing)
-  const basis = { lock, careful, parameters, fencing, stated: statedFor(lock, service) }
+  const basis = { runner, lock, careful, parameters, fencing, stated: statedFor(lock, service) }
   // A lock without servers declares a lease only as a scale for scenarios.
   const leaseMs = Object.keys(lock.needs).length === 0 ? Infinity : leaseMsOf(lock, values)
   const leasesMs = leaseMs === Infinity ? 0 : Math.ceil(2 * leaseMs)

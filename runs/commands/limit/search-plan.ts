@@ -9,14 +9,17 @@ import { PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../../engine/plan/plan.ts'
 import { planCommand } from '../../engine/plan/repeat.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
-import { run } from '../../engine/run/run-plan.ts'
-import type { RunOptions, RunResult } from '../../engine/run/run-plan.ts'
+import type { RunResult } from '../../engine/run/run-plan.ts'
+import type { DetailOptions } from '../../engine/runner/details.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { withStated } from '../../plans/scenarios/stated-servers.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { LATENCY_MS } from './pause-answer.ts'
 
 /** What all runs of a search have in common. */
 export interface PlanBasis {
+  readonly runner: Runner
+  /** The lock of that runner. */
   readonly lock: AnyAlgorithm
   readonly careful: boolean
   /** Those that the user has set. */
@@ -57,9 +60,9 @@ export const planWith = (
  *
  * @throws SimulationError with the command that repeats it, if the lock's own code fails
  */
-export const runOfSearch = (lock: AnyAlgorithm, plan: Plan, options: RunOptions): RunResult => {
+export const runOfSearch = (runner: Runner, plan: Plan, options: DetailOptions): RunResult => {
   try {
-    return run(plan, { algorithm: lock, checkers: [], ...options })
+    return runner.run(plan, 'result', { checkers: [], ...options })
   } catch (error) {
     if (error instanceof SimulationError) error.message += `\nthis run: ${planCommand(plan)}`
     throw error

@@ -3,13 +3,14 @@ import type { AnyAlgorithm, AnyLock } from '#algorithms'
 import { breaksAt, pausedStep, range, stepsIn } from '../../../test/support/helpers/pause-grid.ts'
 import { changedLock } from '../../engine/plan/changed-lock.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { answerPause } from './answer-pause.ts'
 import type { PauseQuestion } from './answer-pause.ts'
 import { pauseExitCode } from './pause-answer.ts'
 import type { BreakingPause } from './pause-answer.ts'
 
 const findingOf = (name: string, question: PauseQuestion = {}) =>
-  answerPause(algorithmNamed(name), question).finding
+  answerPause(new Runner(algorithmNamed(name)), question).finding
 
 const shortestOf = (name: string, question: PauseQuestion = {}) =>
   findingOf(name, question).shortest as BreakingPause
@@ -85,7 +86,7 @@ describe('a lock that only its first client gets', () => {
   })
 
   it.each([[{}], [{ wantsTtl: true, longestMs: 20_000 }]])('is untested with %j', (question) => {
-    const answer = answerPause(lock, question)
+    const answer = answerPause(new Runner(lock), question)
     expect(answer.finding.untested).toBe('no second client got the lock')
     expect(pauseExitCode(answer)).toBe(4)
   })
@@ -103,7 +104,7 @@ describe('the TTL of a lock in which no parameter sets it', () => {
     return { ...lock, ...Object.fromEntries(methods), parameters: {}, ttlParameter: undefined }
   }
   const ttlOf = (lock: AnyAlgorithm, question: PauseQuestion) =>
-    answerPause(lock, { wantsTtl: true, longestMs: 20_000, ...question }).ttl
+    answerPause(new Runner(lock), { wantsTtl: true, longestMs: 20_000, ...question }).ttl
 
   it.each([
     ['redis-set-px', { workMs: 5_000 }],

@@ -6,6 +6,7 @@ import type { PlanInput } from '../../engine/plan/plan.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
 import type { RunOptions, RunResult } from '../../engine/run/run-plan.ts'
 import { groupsOf } from '../../engine/plan/lock-setup.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { runTrial } from '../../engine/runner/trial.ts'
 import { checkersOf, workloadOf } from '../../engine/workloads/index.ts'
 import { dueEndMs, OTHERS_LATE_MS } from '../../engine/workloads/scheduler/due-plans.ts'
@@ -56,7 +57,11 @@ const NETWORK = { latencyMs: { minMs: 1, maxMs: 1 } }
 
 const runOf = (algorithm: AnyAlgorithm, input: Input, fact?: RunOptions['fact']): RunResult => {
   const options = { checkers: checkersOf(algorithm), ...given({ fact }) }
-  return runTrial(algorithm, { network: NETWORK, ...onceEach(algorithm, input) }, options)
+  return runTrial(
+    new Runner(algorithm),
+    { network: NETWORK, ...onceEach(algorithm, input) },
+    options,
+  )
 }
 
 const per = (amount: number, count: number): number =>

@@ -1,12 +1,12 @@
 /** The closest run that did not fail, as it is shown below the run that did. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { Runner } from '../../engine/runner/runner.ts'
 import { withAnswer } from '../../explain/answer/run-answer.ts'
 import { closestHeld } from '../../explain/shrink/closest.ts'
 import type { Closest } from '../../explain/shrink/closest.ts'
 import { firstDifferenceMs } from '../../explain/story/first-difference.ts'
 import type { PictureInput } from '../../explain/story/picture/picture.ts'
-import { recordRun } from '../../explain/story/rerun.ts'
 import { pictureOf } from './run-page.ts'
 import type { ClosestRun } from './run-page.ts'
 
@@ -16,7 +16,7 @@ export const closestRunFrom = (
   { plan, difference }: Closest,
   algorithm: AnyAlgorithm,
 ): ClosestRun => {
-  const other = recordRun(plan, algorithm)
+  const other = new Runner(algorithm).run(plan, 'trace')
   const differsFromMs = firstDifferenceMs(events, other.events)
   // Without the lock, the picture needs no further runs. They would only improve its headline, which is not shown.
   const { algorithm: _lock, ...result } = other.result

@@ -5,6 +5,7 @@ import { parsePlan } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { decides, NEEDED_BY_ALL } from '../../engine/run/outcome.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { overridesIn } from '../../plans/scenarios/index.ts'
 import { guaranteesOf } from '../../engine/workloads/index.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
@@ -67,7 +68,7 @@ const smallestPlan = (
   tried: (tries: number) => void,
 ): Pick<Found, 'counterexample' | 'error'> => {
   let tries = 0
-  const smallest = shrinkViolation(algorithm, failure, { source }, () => {
+  const smallest = shrinkViolation(new Runner(algorithm), failure, { source }, () => {
     if (tries++ % STEP_TRIES === 0) tried(tries)
   })
   if ('unrepeatable' in smallest) return { error: smallest.unrepeatable }
@@ -95,7 +96,7 @@ export const findCounterexample = (
   let error: string | undefined
   for (let runs = from; runs < of; runs += STEP_RUNS) {
     report({ runs, of })
-    const sum = runCampaign(algorithm, source, { from: runs, to: runs + STEP_RUNS })
+    const sum = runCampaign(new Runner(algorithm), source, { from: runs, to: runs + STEP_RUNS })
     error ??= sum.firstErrors[0]?.message
     const worst = worstIn(algorithm, sum)
     if (worst === undefined) continue

@@ -9,7 +9,7 @@ import { repeatLine, situationIn } from '../../engine/plan/repeat.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
-import { recordRun } from '../../explain/story/rerun.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { runPageOf } from './run-page.ts'
 import type { RunPage } from './run-page.ts'
 import { controlsOf } from './controls.ts'
@@ -54,7 +54,7 @@ export const playRun = (played: Played, isDraft = false): PlayedRun => {
   refuseLargePlan(plan)
   const algorithm = algorithmNamed(plan.algorithm)
   const eventsMax = Math.min(plan.eventsMax, EVENTS_MAX)
-  const { result, events } = recordRun({ ...plan, eventsMax }, algorithm)
+  const { result, events } = new Runner(algorithm).run({ ...plan, eventsMax }, 'trace')
   refuseCutRun(plan, result.why)
   const { setup, hash, landed } = result
   // A repair takes some twenty runs. Small drafts get it too, so that the page does not jump.

@@ -13,7 +13,7 @@ import { longWaitOf } from './kept-grant.ts'
 import { endingBy } from './limit-ways.ts'
 import { lostGrantOf } from './lost-grant.ts'
 import { firstBreach } from './rules/index.ts'
-import { STORE } from '../plan/lock-setup.ts'
+import { isPlainLock, STORE } from '../plan/lock-setup.ts'
 import { limitInstead } from './unseen-expiry.ts'
 
 type Reader = (run: FailedRun, witness: Witness, guarantee: GuaranteeName) => Ending | undefined
@@ -84,7 +84,7 @@ const foreignRequest: Reader = (run, { events }) => {
   const last = events.at(-1)
   if (last?.kind !== 'service-revoked' && last?.kind !== 'service-prolonged') return undefined
   const defect = firstBreach((rule) => rule.foreignRequest?.(run, last))
-  if (defect === undefined || run.nature.holderBy !== 'writer') return defect
+  if (defect === undefined || run.measured.holderBy !== 'writer') return defect
   return limitInstead(run, defect, holdsIn(run, [last], last.atMs), last.atMs) ?? defect
 }
 
@@ -106,7 +106,7 @@ const longWait: Reader = (run, witness) => {
 const wrongTokens: Reader = (run) => {
   const way = serverFailure(run, Infinity)
   if (way === run.forgetting || way === 'failover') return endingBy(way)
-  return run.nature.intent && firstBreach((rule) => rule.wrongTokens?.(run))
+  return isPlainLock(run.measured) ? firstBreach((rule) => rule.wrongTokens?.(run)) : undefined
 }
 
 /** The guarantees whose violations are about a hold. */

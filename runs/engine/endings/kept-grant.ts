@@ -1,9 +1,9 @@
 /** A client that waited for too long: which grant the servers kept, and which limit excuses that. */
 
 import type { Witness } from '#checkers'
-import type { Plan } from '../plan/plan.ts'
+import { isPlainLock } from '../plan/lock-setup.ts'
 import { isScripted } from '../plan/work.ts'
-import type { FailedRun, LockNature } from './failed-run.ts'
+import type { FailedRun } from './failed-run.ts'
 import { hindrancesOf, leavesNoDeadConnection, RACE_MS } from './hindrances.ts'
 import { holdRecordsAt, isGranted, isWorking, withOwnGrant } from './hold-records.ts'
 import type { HoldRecord } from './hold-records.ts'
@@ -47,7 +47,7 @@ export const wasHindered = (run: FailedRun, { client, askedMs, left }: HoldRecor
   hindrancesOf(run, client, askedMs, left?.atMs ?? Infinity).length > 0
 
 const excuseOf = (run: FailedRun, { blocker, endMs }: LongWait): WayName | undefined => {
-  const { carrier } = run.nature
+  const { carrier } = run.measured
   if (isDelayedOnly(run, endMs ?? run.plan.horizonMs)) return 'slow-takeover'
   if (blocker === undefined) {
     // No worker has the job between the end of its lease and the check for stalled jobs.
@@ -60,19 +60,24 @@ const excuseOf = (run: FailedRun, { blocker, endMs }: LongWait): WayName | undef
   if (carrier !== 'connection') return undefined
   if (isCrashed) return 'dead-connection'
   const areAllAlive =
-    run.nature.intent !== undefined && run.spans.every(({ fault }) => leavesNoDeadConnection(fault))
+    isPlainLock(run.measured) && run.spans.every(({ fault }) => leavesNoDeadConnection(fault))
   return wasHindered(run, blocker) && !areAllAlive ? 'half-open' : undefined
 }
 
 /** Whether a plan demands the lock within less than a lease, so that a TTL hides nothing. */
-export const demandsHandOver = ({ intent }: LockNature, plan: Plan): boolean =>
-  isScripted(plan) && plan.progressWithinMs < (intent?.scaleMs ?? 0)
+export const demandsHandOver = ({
+  setup,
+  measured,
+  plan,
+}: Pick<FailedRun, 'setup' | 'measured' | 'plan'>): boolean =>
+  isScripted(plan) && isPlainLock(measured) && plan.progressWithinMs < setup.leaseMs
 
 /** Whether a grant outlived its release or its failed attempt, until it ended by itself. */
 const isLeftBehind = (run: FailedRun, hold: HoldRecord): boolean => {
   const { left, revoked, grantedMs, isCrashed = false } = hold
   if (left === undefined || grantedMs === undefined || isCrashed) return false
-  if (left.kind === 'released' && run.nature.intent?.staysAfterRelease === true) return false
+  const stays = isPlainLock(run.measured) && run.setup.algorithm.staysAfterRelease === true
+  if (left.kind === 'released' && stays) return false
   const endMs = (revoked ?? run.facts.at(-1))?.atMs ?? 0
   // A release that shortens the lease is a cool-down.
   const hasEndedAlone =
@@ -111,7 +116,7 @@ const handOverOf = (run: FailedRun, wait: LongWait): LongWait => {
 
 /** The wait that violated `deadlock-freedom`. */
 export const longWaitOf = (run: FailedRun, { events }: Witness): LongWait => {
-  const { facts, nature, plan } = run
+  const { facts } = run
   const waitingMs = Math.max(...events.map(({ atMs }) => atMs))
   // A holder may crash or release in the instant of its grant, which begins the wait.
   const leftMs = events.findLast(({ kind }) => kind === 'crashed' || kind === 'releasing')?.atMs
@@ -122,7 +127,5 @@ export const longWaitOf = (run: FailedRun, { events }: Witness): LongWait => {
   const asking = events.find((event) => event.kind === 'acquiring') ?? next
   const waiter = asking && holdRecordsAt(facts, Infinity).get(asking.hold)
   const wait = { waiter, endMs, blocker: blockerOf(run, endMs ?? Infinity) }
-  return demandsHandOver(nature, plan)
-    ? handOverOf(run, wait)
-    : { ...wait, excuse: excuseOf(run, wait) }
+  return demandsHandOver(run) ? handOverOf(run, wait) : { ...wait, excuse: excuseOf(run, wait) }
 }

@@ -1,7 +1,7 @@
 /** A client that worked without the lock: what had ended its grant, and which limit excuses that. */
 
 import { ALMOST_OVER } from '#checkers'
-import { isClient } from '../plan/lock-setup.ts'
+import { isClient, isPlainLock, workMaxMsOf } from '../plan/lock-setup.ts'
 import { hasFailedOver, hasWrongClock, isStoppingAt, serverFailure } from './failed-run.ts'
 import type { FailedRun, Revoked } from './failed-run.ts'
 import { HINDRANCES, hindrancesOf, RACE_MS } from './hindrances.ts'
@@ -42,7 +42,7 @@ export const isTakeover = ({ facts }: FailedRun, { by, atMs }: Revoked): boolean
 
 /** Whether a driver sent a request of this client twice. A lock that belongs to a connection has no owner value to compare. */
 export const isUnlockRepeated = (run: FailedRun, { client, atMs }: Revoked): boolean =>
-  run.nature.carrier === 'connection' &&
+  run.measured.carrier === 'connection' &&
   hindrancesOf(run, client, 0, atMs).some(
     ({ fault }) => fault.kind === 'message' && fault.action === 'duplicate',
   )
@@ -54,40 +54,44 @@ export const isWriteLate = (run: FailedRun, hold: HoldRecord, atMs: number): boo
 
 /** Whether a grant ended after SIGTERM, to which the lock reacts. */
 export const followsSignal = (run: FailedRun, { client, atMs }: Revoked): boolean =>
-  run.nature.reactsToStop && isStoppingAt(run, client, atMs)
+  run.measured.reactsToStop && isStoppingAt(run, client, atMs)
 
 /** Whether a grant ended before its lease was over. */
 export const isYoung = (
   run: FailedRun,
   { renewedMs = 0 }: HoldRecord,
   { atMs }: Revoked,
-): boolean => atMs - renewedMs < ALMOST_OVER * (run.nature.intent?.workMaxMs ?? run.nature.leaseMs)
+): boolean =>
+  atMs - renewedMs <
+  ALMOST_OVER * (isPlainLock(run.measured) ? workMaxMsOf(run.setup) : run.setup.ttlMs)
 
 const isForeign = (run: FailedRun, hold: HoldRecord, revoked: Revoked, usedMs: number): boolean => {
   const { cause, by } = revoked
   if (cause !== 'request' || by === undefined || by.hold === hold.name) return false
-  const { expiresOnServer, leaseMs } = run.nature
+  const { expiresOnServer = false } = run.measured
+  const leaseMs = run.setup.ttlMs
   const isValid = expiresOnServer
     ? revoked.atMs - (hold.renewedMs ?? 0) < leaseMs
     : isYoung(run, hold, revoked)
   if (isValid) return !isTakeover(run, revoked) || !hasWrongClock(run, usedMs)
   // Any attempt or timer may remove a lease that is over, whoever had it. In real code, the request
   // of a timer can look like one of a release.
-  const isSwept = by.activity !== 'releasing' || run.nature.holderBy !== undefined
+  const isSwept = by.activity !== 'releasing' || run.measured.holderBy !== undefined
   return !(isSwept || isTakeover(run, revoked))
 }
 
-const isToldBy = ({ nature, facts }: FailedRun, hold: HoldRecord, atMs: number): boolean =>
-  nature.intent?.takesLost === true &&
+const isToldBy = ({ measured, facts }: FailedRun, hold: HoldRecord, atMs: number): boolean =>
+  isPlainLock(measured) &&
+  measured.takesLost === true &&
   (finalRecordOf(facts, hold).toldMs ?? Infinity) <= atMs + RACE_MS
 
 /** A client may end its lease during the work: if the holder is told, or the lease is over. */
 const endsOwnLease = (run: FailedRun, hold: HoldRecord, revoked: Revoked): boolean =>
-  run.nature.carrier === 'lease' &&
+  run.measured.carrier === 'lease' &&
   revoked.by?.client === hold.client &&
   revoked.atMs < (hold.releasingMs ?? Infinity) &&
   (isToldBy(run, hold, revoked.atMs) ||
-    (run.nature.intent?.renewal === 'none' &&
+    (run.measured.renewal === 'none' &&
       revoked.by.hold === hold.name &&
       !isYoung(run, hold, revoked)))
 
@@ -108,13 +112,13 @@ const endOf = (run: FailedRun, hold: HoldRecord, usedMs: number): GrantEnd => {
   const { cause, by } = revoked
   if (cause === 'lost') return { end: 'lost', revoked }
   if (cause === 'request' && (by?.hold ?? name) === name) return { end: 'own', revoked }
-  const isSession = cause === 'session-ended' && run.nature.leaseMs === Infinity
+  const isSession = cause === 'session-ended' && run.setup.ttlMs === Infinity
   return { end: isSession ? 'session' : 'expired', revoked }
 }
 
 /** The faults that may have kept a holder from renewing, or from finishing within its lease. */
 export const hindrancesOfLease = (run: FailedRun, { hold, usedMs, revoked }: LostGrant) => {
-  const { leaseMs, renews } = run.nature
+  const { ttlMs: leaseMs, renews } = run.setup
   const atMs = revoked?.atMs ?? usedMs
   const fromMs = renews ? Math.max(hold.renewedMs ?? 0, atMs - LEASES_BACK * leaseMs) : hold.askedMs
   // One server may renew its vote just after the others have refused to.
@@ -128,19 +132,19 @@ const CAPPED_LEASES = 1.2
 
 /** Whether the work took longer than the lock is meant to allow. */
 export const isLongWork = (
-  { nature, facts }: FailedRun,
+  { setup, measured, facts }: FailedRun,
   hold: HoldRecord,
   endMs: number,
 ): boolean => {
-  const { intent, leaseMs } = nature
-  if (intent === undefined) return false
+  if (!isPlainLock(measured)) return false
+  const [leaseMs, workMaxMs] = [setup.ttlMs, workMaxMsOf(setup)]
   const { grantedMs = 0, toldMs = Infinity } = hold
-  if (intent.renewal !== 'none')
+  if (measured.renewal !== 'none')
     return toldMs <= endMs && toldMs - grantedMs > CAPPED_LEASES * leaseMs
   const { enteredMs = 0, releasingMs = Infinity } = finalRecordOf(facts, hold)
-  const allowedMs = ALMOST_OVER * intent.workMaxMs
-  const hasLasted = endMs - grantedMs >= intent.workMaxMs / 2
-  return hasLasted && releasingMs - enteredMs >= allowedMs && intent.ownWorkMs < allowedMs
+  const allowedMs = ALMOST_OVER * workMaxMs
+  const hasLasted = endMs - grantedMs >= workMaxMs / 2
+  return hasLasted && releasingMs - enteredMs >= allowedMs && (measured.work?.ms ?? 0) < allowedMs
 }
 
 /**
@@ -149,7 +153,7 @@ export const isLongWork = (
  */
 const wasHeldUp = (run: FailedRun, { askedMs, enteredMs = 0 }: HoldRecord, forMs: number) =>
   run.hasOneServer &&
-  !run.nature.expiresOnServer &&
+  !run.measured.expiresOnServer &&
   run.isHandedOut !== true &&
   run.spans.some(
     ({ fromMs, toMs }) =>
@@ -157,8 +161,8 @@ const wasHeldUp = (run: FailedRun, { askedMs, enteredMs = 0 }: HoldRecord, forMs
   )
 
 /** A statement that fails ends its transaction, with the locks of that transaction. */
-const hasWorkFailed = ({ nature, facts }: FailedRun, hold: HoldRecord): boolean =>
-  nature.carrier === 'connection' && finalRecordOf(facts, hold).hasFailed === true
+const hasWorkFailed = ({ measured, facts }: FailedRun, hold: HoldRecord): boolean =>
+  measured.carrier === 'connection' && finalRecordOf(facts, hold).hasFailed === true
 
 /** The same for a statement that the server refused during the work. An acquire has to notice such an error. */
 const wasAborted = (
@@ -166,17 +170,17 @@ const wasAborted = (
   { client, enteredMs = Infinity }: HoldRecord,
   { atMs }: Revoked,
 ) =>
-  run.nature.carrier === 'connection' &&
+  run.measured.carrier === 'connection' &&
   enteredMs <= atMs &&
   hindrancesOf(run, client, atMs, atMs).some(({ fault }) => fault.kind === 'refuse')
 
 /** Whether a lease ended early by as much as the clocks of servers have jumped. Other faults then only made that matter. */
 const endsByJump = (
-  { nature, spans }: FailedRun,
+  { setup, spans }: FailedRun,
   { askedMs, renewedMs = 0 }: HoldRecord,
   atMs: number,
 ): boolean => {
-  const missingMs = ALMOST_OVER * nature.leaseMs - (atMs - renewedMs)
+  const missingMs = ALMOST_OVER * setup.ttlMs - (atMs - renewedMs)
   return (
     missingMs > 0 &&
     spans.some(
@@ -191,7 +195,7 @@ const endsByJump = (
 }
 
 const excuseOfExpiry = (run: FailedRun, lost: LostGrant, atMs: number): WayName | undefined => {
-  const { leaseMs, renews } = run.nature
+  const { ttlMs: leaseMs, renews } = run.setup
   const { hold, usedMs } = lost
   if (endsByJump(run, hold, atMs)) return 'clock'
   const hindered = hindrancesOfLease(run, lost)
@@ -213,7 +217,7 @@ const excuseOf = (run: FailedRun, lost: LostGrant): WayName | undefined => {
     case 'never-granted':
       // A leader that was replaced may have granted it.
       if (hasFailedOver(run, usedMs)) return 'failover'
-      return wasHeldUp(run, hold, run.nature.leaseMs)
+      return wasHeldUp(run, hold, run.setup.ttlMs)
         ? lateBy(hindrancesOfLease(run, lost))
         : undefined
     case 'crashed':

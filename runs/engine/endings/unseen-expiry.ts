@@ -1,6 +1,7 @@
 /** Two clients worked at once, and the data do not show whose lock it was. Then only faults and times can explain it. */
 
 import { ALMOST_OVER } from '#checkers'
+import { isPlainLock } from '../plan/lock-setup.ts'
 import type { Ending } from './endings.ts'
 import { serverFailure } from './failed-run.ts'
 import type { FailedRun } from './failed-run.ts'
@@ -26,23 +27,23 @@ const contradictsWriter = (run: FailedRun, hold: HoldRecord): boolean => {
   // A client that overwrote the lock and went on waiting has not taken it.
   const writer = holdRecordsAt(run.facts, revoked.atMs).get(revoked.by.hold)
   const takenMs = (writer && finalRecordOf(run.facts, writer).enteredMs) ?? Infinity
-  return takenMs - revoked.atMs > MAY_BE_OVER * run.nature.leaseMs
+  return takenMs - revoked.atMs > MAY_BE_OVER * run.setup.ttlMs
 }
 
 /** Whether the lease may count from a date that its client had read before a fault held up the write. */
 const mayHaveOldDate = (run: FailedRun, { client, askedMs, renewedMs, revoked }: HoldRecord) =>
-  !run.nature.expiresOnServer &&
+  !run.measured.expiresOnServer &&
   revoked !== undefined &&
   revoked.by?.activity !== 'releasing' &&
   hindrancesOf(run, client, askedMs, renewedMs ?? askedMs).some(
     ({ how, fromMs }) =>
-      how !== 'clock' &&
-      revoked.atMs - Math.max(fromMs, askedMs) >= ALMOST_OVER * run.nature.leaseMs,
+      how !== 'clock' && revoked.atMs - Math.max(fromMs, askedMs) >= ALMOST_OVER * run.setup.ttlMs,
   )
 
 /** The limit by which the lock of this hold may have ended before it was used. */
 const possibleEnd = (run: FailedRun, hold: HoldRecord, usedMs: number): WayName | undefined => {
-  const { leaseMs, renews, carrier } = run.nature
+  const { ttlMs: leaseMs, renews } = run.setup
+  const { carrier } = run.measured
   const { client, askedMs, enteredMs = usedMs, isCrashed = false } = hold
   if (isCrashed || isWriteLate(run, hold, usedMs)) return 'delayed'
   const hindered = hindrancesOf(run, client, askedMs, usedMs).filter(({ how }) => how !== 'clock')
@@ -66,8 +67,9 @@ export const limitInstead = (
   holds: readonly HoldRecord[],
   usedMs: number,
 ): Ending | undefined => {
-  const { holderBy, intent } = run.nature
-  if (holderBy === undefined || intent === undefined || run.hasPermits === true) return undefined
+  const { holderBy } = run.measured
+  if (holderBy === undefined || !isPlainLock(run.measured) || run.hasPermits === true)
+    return undefined
   if (!BY_HOLDER.includes(rule)) return undefined
   // Data that name two holders may show only that both were there.
   const isUnclear =

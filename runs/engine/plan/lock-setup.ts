@@ -1,6 +1,6 @@
-/** Who takes part in a run: a lock with its parameters, its nodes, and the times that follow from them. */
+/** The two descriptions of a lock: what it declares, with the nodes and times that follow from that, and what was measured. */
 
-import type { AnyAlgorithm } from '#algorithms'
+import type { AnyAlgorithm, ObservedCode } from '#algorithms'
 import { serverNames, services } from '#sim'
 import type { AnyService, FaultTargets } from '#sim'
 import { InputError } from './errors.ts'
@@ -30,6 +30,10 @@ export interface LockSetup {
    * job queue, how long it takes until another worker gets the job. For a commit protocol, how long a participant waits before it acts on its own.
    */
   readonly leaseMs: number
+  /** The lease that it declares; Infinity if it has none. */
+  readonly ttlMs: number
+  /** Whether it declares that it renews that lease. */
+  readonly renews: boolean
   /** How long a holder can work without faults; Infinity if the lock renews its lease, or has none. */
   readonly holdMaxMs: number
   /** How long a client waits for one reply before it tries again; 0 if at most a few seconds. */
@@ -39,7 +43,25 @@ export interface LockSetup {
   readonly servers: readonly string[]
 }
 
-/** The same with the other nodes of a run. A scenario gets only the lock, because it chooses the number of clients. */
+/** What trial runs have shown of a lock with its parameters. For real code, that includes those made while it was loaded. */
+export interface MeasuredLock extends ObservedCode {
+  /** What ends the lock of a client that has crashed. */
+  readonly carrier: 'lease' | 'connection' | 'nothing'
+  readonly reactsToStop: boolean
+  /**
+   * Whether a hold is meant to outlast its lease. `tries`: a holder keeps sending requests. Undefined
+   * for schedulers and job queues, and for work that never ends.
+   */
+  readonly renewal: 'renews' | 'tries' | 'none' | undefined
+}
+
+/** Whether its clients take it, work and release it at their own pace. Only then can rules tell what it is meant to do. */
+export const isPlainLock = ({ renewal }: MeasuredLock): boolean => renewal !== undefined
+
+/** How long a job may take without a renewal. */
+export const workMaxMsOf = ({ ttlMs, holdMaxMs }: LockSetup): number => Math.min(ttlMs, holdMaxMs)
+
+/** A setup with the other nodes of a run. A scenario gets only the lock, because it chooses the number of clients. */
 export interface LockWithClients extends LockSetup, Omit<FaultTargets, keyof LockSetup> {
   /** Nodes of the lock's own jobs. */
   readonly jobs: readonly string[]

@@ -7,12 +7,12 @@ import { CONNECTION_BREAKS } from '#sim'
 import { RACE_MS } from '../endings/hindrances.ts'
 import type { Plan } from '../plan/plan.ts'
 import { maskedData } from '../run/masked-events.ts'
-import type { RunOptions } from '../run/run-plan.ts'
+import type { RunOptions, RunRecorder } from '../run/run-plan.ts'
 import { answersOf, asIntegers, readableReply } from './message-rows.ts'
 import type { RequestMeaning } from './request-meaning.ts'
 import { meaningOfRequest } from './request-result.ts'
-import { traceRequests } from './traced-requests.ts'
-import type { LockState, TracedRequest, TracedRun } from './traced-requests.ts'
+import type { LockState, RecorderOptions, TracedRequest, TracedRun } from './traced-requests.ts'
+import { requestRecorder } from './traced-requests.ts'
 
 /** When something happened. The index in the trace orders the events of one instant. */
 export interface TracePosition {
@@ -127,20 +127,14 @@ const asSeen = (text: string, { body }: TracedRequest, { reply }: Notes, lock: A
     : text
 }
 
-/** Runs a plan with that log. */
-export const logRequests = (
-  plan: Plan,
-  options: Parameters<typeof traceRequests>[1],
+/** Joins the traced requests of a run with the notes on them. */
+const logOf = (
+  traced: TracedRun,
+  { events, all, poolWaits }: ReturnType<typeof collectNotes>,
+  indices: ReadonlyMap<FactEvent, number>,
 ): RequestLog => {
-  const { events, all, poolWaits, record, log } = collectNotes()
-  const indices = new Map<FactEvent, number>()
-  const traced = traceRequests(plan, {
-    ...options,
-    record,
-    log,
-    fact: (fact) => void indices.set(fact, events.length),
-  })
-  const mask = options.algorithm.realCode?.hooks.mask ?? ((text: string) => text)
+  const { algorithm } = traced.result
+  const mask = algorithm.realCode?.hooks.mask ?? ((text: string) => text)
   const replies = answersOf(events, readableReply)
   const requests = traced.requests
     // The end of the run has cut off the last replies.
@@ -159,7 +153,7 @@ export const logRequests = (
         ...request,
         ...meaningOfRequest(request.body, notes.reply, accesses),
         ...ownEffect(events, request, notes),
-        ...(reply !== undefined && { reply: asSeen(reply, request, notes, options.algorithm) }),
+        ...(reply !== undefined && { reply: asSeen(reply, request, notes, algorithm) }),
         connection,
         accesses,
         blockers,
@@ -173,4 +167,17 @@ export const logRequests = (
     poolWaits: [...poolWaits.values()],
     indexOf: (fact) => indices.get(fact) ?? 0,
   }
+}
+
+export const logRecorder = (
+  options: RecorderOptions,
+  algorithm: AnyAlgorithm,
+  plan: Plan,
+): RunRecorder<RequestLog> => {
+  const notes = collectNotes()
+  const { events, record, log } = notes
+  const indices = new Map<FactEvent, number>()
+  const fact = (one: FactEvent): void => void indices.set(one, events.length)
+  const { listeners, finish } = requestRecorder({ ...options, record, log, fact }, algorithm, plan)
+  return { listeners, finish: (result) => logOf(finish(result), notes, indices) }
 }

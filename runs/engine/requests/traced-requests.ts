@@ -1,14 +1,12 @@
-/** Runs a plan, and follows each request to the lock's servers: its hold, its reply and its effect. */
+/** Follows each request of a run to the lock's servers: its hold, its reply and its effect. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { FactEvent, FactKind, Origin, StallPoints, TraceEvent } from '#sim'
 import type { HoldStage } from '../endings/endings.ts'
 import { STORE } from '../plan/lock-setup.ts'
 import type { Plan } from '../plan/plan.ts'
-import type { RunWithFacts } from '../runner/recall.ts'
 import { leaseOf } from '../run/resolve-plan.ts'
-import { run } from '../run/run-plan.ts'
-import type { RunOptions } from '../run/run-plan.ts'
+import type { RunOptions, RunRecorder, RunResult, RunWithFacts } from '../run/run-plan.ts'
 import { answersOf, isUpkeep } from './message-rows.ts'
 import { followPermits } from './permit-effects.ts'
 import { sqlReplyOf } from './sql-text.ts'
@@ -126,27 +124,27 @@ const followEffects = (requests: ReadonlyMap<number, TracedRequest>) => {
   }
 }
 
-/** Runs a plan with a full trace. */
-export const traceRequests = (
+export interface RecorderOptions extends RunOptions {
+  /** Whether each request gets the number of the step that sends it. */
+  readonly countsSteps?: boolean
+}
+
+/** Follows the requests in the full trace of a run. */
+export const requestRecorder = (
+  { countsSteps = false, ...options }: RecorderOptions,
+  algorithm: AnyAlgorithm,
   plan: Plan,
-  {
-    countsSteps = false,
-    ...options
-  }: Pick<RunOptions, 'checkers' | 'lines' | 'log' | 'record' | 'fact'> & {
-    readonly algorithm: AnyAlgorithm
-    readonly countsSteps?: boolean
-  },
-): TracedRun => {
+): RunRecorder<TracedRun> => {
   const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
   const requests = new Map<number, TracedRequest>()
   const stages = followStages()
-  const seeEffect = options.algorithm.realCode?.observed.semaphore
-    ? followPermits(requests, leaseOf(options.algorithm, plan.parameters))
+  const seeEffect = algorithm.realCode?.observed.semaphore
+    ? followPermits(requests, leaseOf(algorithm, plan.parameters))
     : followEffects(requests)
   let origin: Origin | undefined
   let deadlineMs = 0
   const steps = new Map<string, number>()
-  const result = run(plan, {
+  const listeners: RunOptions = {
     ...options,
     ...(countsSteps && { step: (node: string, step: number) => void steps.set(node, step) }),
     requested: (by) => void (origin = by),
@@ -177,10 +175,13 @@ export const traceRequests = (
         ...stages.of(origin),
       })
     },
-  })
-  for (const [message, reply] of answersOf(events))
-    Object.assign(requests.get(message) ?? {}, { reply })
-  return { result, facts, requests: [...requests.values()], deadlineMs }
+  }
+  const finish = (result: RunResult): TracedRun => {
+    for (const [message, reply] of answersOf(events))
+      Object.assign(requests.get(message) ?? {}, { reply })
+    return { result, facts, requests: [...requests.values()], deadlineMs }
+  }
+  return { listeners, finish }
 }
 
 /** Whether its client got an answer from the server. */

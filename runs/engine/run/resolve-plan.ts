@@ -28,11 +28,15 @@ export const lockSetupOf = (
 ): LockSetup => {
   const leaseMs = workloadOf(algorithm).timeScaleMs(parameters)
   const groups = groupsOf(algorithm, servers)
+  const ttlMs = leaseMsOf(algorithm, parameters)
+  const holdMaxMs = algorithm.holdMaxMs?.(parameters as never) ?? ttlMs
   return {
     algorithm,
     parameters,
     leaseMs: Number.isFinite(leaseMs) ? leaseMs : LEASE_FOR_EVER_MS,
-    holdMaxMs: algorithm.holdMaxMs?.(parameters as never) ?? leaseMsOf(algorithm, parameters),
+    ttlMs,
+    renews: ttlMs !== Infinity && holdMaxMs === Infinity,
+    holdMaxMs,
     answerTimeoutMs: algorithm.answerTimeoutMs?.(parameters as never) ?? 0,
     groups,
     servers: groups.flatMap(({ nodes }) => nodes),

@@ -11,7 +11,7 @@ import { InputError } from '../plan/errors.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
-import { run } from './run-plan.ts'
+import { run } from '../runner/runner.ts'
 import type { RunOptions } from './run-plan.ts'
 
 const ran = (

@@ -43,7 +43,6 @@ import type { RunContext } from '../workloads/run-context.ts'
 import { headerOf, setupOf } from './setup.ts'
 import type { RunSetup } from './setup.ts'
 import { optionsInRun } from '../plan/service-options.ts'
-import { keepsPackages, runKept } from '../runner/kept-packages.ts'
 import { masking } from './masked-events.ts'
 
 /** Options of a run besides its plan. Only the last three affect what happens in it. */
@@ -60,8 +59,6 @@ export interface RunOptions<Guarantee extends string = GuaranteeName> {
   readonly requested?: (origin: Origin) => void
   /** @internal Receives what the trace does not have about each request. `sends` comes right before its event. */
   readonly log?: ServerLog & { sends(connection: Connection, caller: Caller | undefined): void }
-  /** @internal */
-  readonly beforeRun?: () => void
   /** Called when the lock's code looks for SIGTERM, or handles it. */
   readonly stopNoticed?: () => void
   /** Called when a server sets a timeout that no heartbeat can put off. */
@@ -102,40 +99,26 @@ export interface RunResult<Guarantee extends string = GuaranteeName> extends Jud
   readonly caveats?: readonly Caveat[]
 }
 
-const EXACT: ClockConfig = { offsetMs: 0, driftPpm: 0 }
-
-/** The checkers if the caller names none. Their guarantees are then the type parameter. */
-const defaultCheckers = <Guarantee extends string>(algorithm: AnyAlgorithm) =>
-  checkersOf(algorithm) as readonly Checker<string>[] as readonly Checker<Guarantee>[]
-
-/**
- * Runs a plan.
- *
- * @throws InputError for a plan with unknown names
- * @throws SimulationError if the lock's own code broke the rules of the simulation
- * @throws LocksimBug for a bug in locksim
- */
-export const run = <Guarantee extends string = GuaranteeName>(
-  plan: Plan,
-  options: RunOptions<Guarantee> = {},
-): RunResult<Guarantee> => {
-  const resolved = resolvePlan(plan, options.algorithm)
-  const { algorithm } = resolved
-  // A run with choices from elsewhere cannot be repeated.
-  return keepsPackages(algorithm) && options.choice === undefined
-    ? runKept(algorithm, options, (given) => simulate(plan, resolved, given))
-    : simulate(plan, resolved, options)
+/** The result of a run, and its facts. */
+export interface RunWithFacts {
+  readonly result: RunResult
+  readonly facts: readonly FactEvent[]
 }
 
-const simulate = <Guarantee extends string>(
-  plan: Plan,
-  resolved: RunContext['resolved'],
-  options: RunOptions<Guarantee>,
-): RunResult<Guarantee> => {
+/** Collects more of one run than its result. */
+export interface RunRecorder<Done> {
+  readonly listeners: RunOptions
+  readonly finish: (result: RunResult) => Done
+}
+
+const EXACT: ClockConfig = { offsetMs: 0, driftPpm: 0 }
+
+/** Simulates a plan. Only a `Runner` calls this. */
+export const simulate = (plan: Plan, lock: AnyAlgorithm, options: RunOptions): RunResult => {
+  const resolved = resolvePlan(plan, lock)
   heartbeat()
   const { algorithm, clients, groups } = resolved
   algorithm.realCode?.hooks.load?.()
-  options.beforeRun?.()
   const { mask, watchReplies } = algorithm.realCode?.hooks ?? {}
   const setup = setupOf(resolved)
   const choice = options.choice ?? randomChoice(plan.seed)
@@ -252,12 +235,7 @@ const simulate = <Guarantee extends string>(
     remarks: remarksOf(plan, facts, { ...end, endedAtMs: end.atMs, faultsOverAtMs }),
     landed: [...injection.tookEffect].sort((one, other) => one - other),
     costs: world.costs,
-    ...judge(
-      options.checkers ?? defaultCheckers<Guarantee>(algorithm),
-      headerOf(plan, setup),
-      facts,
-      end,
-    ),
+    ...judge(options.checkers ?? checkersOf(algorithm), headerOf(plan, setup), facts, end),
     ...(caveats.length > 0 && { caveats }),
   }
 }

@@ -10,7 +10,7 @@ import { drawPlan } from '../../plans/random/draw.ts'
 import { parsePlan } from '../plan/plan.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { endedText } from '../../output/text/fuzz-text.ts'
-import { run } from './run-plan.ts'
+import { run } from '../runner/runner.ts'
 import { remarksOf } from './warnings.ts'
 import { algorithmNamed } from '../plan/resolve.ts'
 

@@ -27,31 +27,24 @@ const SAMPLE_RUNS = 32
 /** Whether runs have fresh processes, or else which of them are repeated with those. */
 export type Keeping = 'fresh' | 'sampled' | 'audited'
 
-let keeping: Keeping = 'fresh'
-
-/** @throws SharedStateError unless the processes are fresh */
-export const withPackages = <Result>(wanted: Keeping, work: () => Result): Result => {
-  const outer = keeping
-  keeping = wanted
-  try {
-    return work()
-  } finally {
-    keeping = outer
-  }
+/** A runner, as far as this file needs it. */
+interface Keeper {
+  readonly algorithm: AnyAlgorithm
+  readonly keeping: Keeping
 }
 
-/** Whether runs of this lock keep packages now. */
-export const keepsPackages = ({ realCode }: AnyAlgorithm): boolean =>
-  keeping !== 'fresh' && realCode?.hooks.largePackages !== undefined
+/** Whether the runs of this runner keep packages. */
+export const keepsPackages = ({ algorithm, keeping }: Keeper): boolean =>
+  keeping !== 'fresh' && algorithm.realCode?.hooks.largePackages !== undefined
 
 /** Makes a search in this thread: with kept packages, and if they affect it, again with fresh processes. */
-export const keptOrFresh = <Result>(search: () => Result): Result => {
+export const keptOrFresh = <Result>(search: (keeping: Keeping) => Result): Result => {
   try {
-    return withPackages('sampled', search)
+    return search('sampled')
   } catch (error) {
     if (!(error instanceof SharedStateError)) throw error
     warn(error.message)
-    return withPackages('fresh', search)
+    return search('fresh')
   }
 }
 
@@ -72,14 +65,14 @@ const traitsOf = ({ plan, landed, verdicts, why }: RunResult<string>): readonly 
  *
  * @throws SharedStateError if a repetition has another hash, or sends other bytes
  */
-export const runKept = <Guarantee extends string>(
-  algorithm: AnyAlgorithm,
-  options: RunOptions<Guarantee>,
-  simulate: (options: RunOptions<Guarantee>) => RunResult<Guarantee>,
-): RunResult<Guarantee> => {
+export const runKept = (
+  { algorithm, keeping }: Keeper,
+  options: RunOptions,
+  simulate: (options: RunOptions) => RunResult,
+): RunResult => {
   const packages = algorithm.realCode?.hooks.largePackages as LargePackages
-  const attempt = (copies: 'kept' | 'fresh', asked: RunOptions<Guarantee>) => {
-    let end!: RunResult<Guarantee> | SimulationError
+  const attempt = (copies: 'kept' | 'fresh', asked: RunOptions) => {
+    let end!: RunResult | SimulationError
     const { sent, steps, isSuspect } = packages.watch(copies, () => {
       try {
         end = simulate(asked)
@@ -91,7 +84,7 @@ export const runKept = <Guarantee extends string>(
     })
     return { end, steps, isSuspect, digest: `${sent} ${'hash' in end ? end.hash : end.message}` }
   }
-  const { until, extraRequest, beforeRun } = options
+  const { until, extraRequest } = options
   const halts: boolean[] = []
   const noting: RunOptions['until'] = until && ((event) => (halts[halts.length] = until(event)))
   const { end, steps, isSuspect, digest } = attempt('kept', {
@@ -100,8 +93,8 @@ export const runKept = <Guarantee extends string>(
   })
   const isRepeatedBy = (copies: 'kept' | 'fresh'): boolean => {
     let facts = 0
-    const again = { algorithm, checkers: [], until: () => halts[facts++] === true }
-    return attempt(copies, { ...again, ...given({ extraRequest, beforeRun }) }).digest === digest
+    const again = { checkers: [], until: () => halts[facts++] === true }
+    return attempt(copies, { ...again, ...given({ extraRequest }) }).digest === digest
   }
 
   const sample = samples.get(packages) ?? { seen: new Set(), since: 0 }

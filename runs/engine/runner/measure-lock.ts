@@ -1,17 +1,21 @@
-/** What a lock is meant to do. A renewal that never works is still meant to renew. */
+/** Measures by trial runs what a lock does not declare: what ends the lock of a dead client, and whether a holder tries to renew. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
-import type { LockIntent, LockNature } from '../../engine/endings/failed-run.ts'
+import type { FactEvent } from '#sim'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
-import { isRead, traceRequests } from '../../engine/requests/traced-requests.ts'
+import { isRead } from '../../engine/requests/traced-requests.ts'
 import type { TracedRequest, TracedRun } from '../../engine/requests/traced-requests.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { trialPlan } from './trial.ts'
+import { trialPlan, tryTrial } from './trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
+import type { LockSetup, MeasuredLock } from '../plan/lock-setup.ts'
+import type { PlanInput } from '../plan/plan.ts'
+import { reactsToStop } from './reacts-to-stop.ts'
+import type { Runner } from './runner.ts'
 
 /** The fixed runs have no jitter, so that a fault can be aimed at a request by its time. */
 export const STEADY_NETWORK = { latencyMs: { minMs: 1, maxMs: 1 } } as const
@@ -38,13 +42,9 @@ export const renewalsIn = (traced: TracedRun) =>
   whileWorking(traced).filter((one) => !isRead(one) && effectOf(one) !== 'frees')
 
 /** Whether a holder sends requests that it does not send without the lock. */
-const triesToRenew = (
-  algorithm: AnyAlgorithm,
-  parameters: Plan['parameters'],
-  leaseMs: number,
-): boolean => {
+const triesToRenew = (runner: Runner, parameters: Plan['parameters'], leaseMs: number): boolean => {
   const workMs = LONG_WORK_LEASES * leaseMs
-  const plan = trialPlan(algorithm, {
+  const plan = trialPlan(runner.algorithm, {
     parameters,
     clients: 1,
     network: STEADY_NETWORK,
@@ -53,7 +53,7 @@ const triesToRenew = (
     eventsMax: EVENTS_MAX,
   })
   try {
-    const traced = traceRequests(plan, { algorithm, checkers: [], lines: 'none' })
+    const traced = runner.run(plan, 'requests', { checkers: [], lines: 'none' })
     const idle = traced.requests.filter(
       ({ stage, atMs }) => stage === 'idle' && atMs > workMs + leaseMs,
     )
@@ -69,26 +69,49 @@ const triesToRenew = (
   }
 }
 
-/** The intent of a lock; undefined for other workloads, and if its work never ends. */
-export const measureIntent = (
-  lock: AnyAlgorithm,
-  parameters: Plan['parameters'],
-  { leaseMs, renews }: Pick<LockNature, 'leaseMs' | 'renews'>,
-): LockIntent | undefined => {
+/** A renewal that never works is still meant to renew. */
+const measureRenewal = (runner: Runner, setup: LockSetup, given: Plan['parameters']) => {
+  const { algorithm: lock, ttlMs, renews } = setup
   if (workloadOf(lock).search !== 'lock' || lock.realCode?.observed.work?.ms === Infinity)
     return undefined
-  const { leaseMs: scaleMs, holdMaxMs } = lockSetupWith(lock, parameters)
-  const isSettled = leaseMs === Infinity || lock.holdMaxMs !== undefined
-  const tries = !isSettled && triesToRenew(lock, parameters, leaseMs)
-  return {
-    renewal: renews ? 'renews' : tries ? 'tries' : 'none',
-    workMaxMs: Math.min(leaseMs, holdMaxMs),
-    ownWorkMs: lock.realCode?.observed.work?.ms ?? 0,
-    scaleMs,
-    takesLost: lock.realCode?.observed.takesLost === true,
-    tellsBy: lock.realCode?.notes.lossReport?.by,
-    callsWork: lock.realCode?.hooks.workControl?.fail !== undefined,
-    worksInTransaction: lock.realCode?.hooks.transaction !== undefined,
-    staysAfterRelease: lock.staysAfterRelease === true,
+  if (renews) return 'renews'
+  const isSettled = ttlMs === Infinity || lock.holdMaxMs !== undefined
+  return !isSettled && triesToRenew(runner, given, ttlMs) ? 'tries' : 'none'
+}
+
+/** The second client only keeps the run going. */
+const RETRY_MS = 20_000
+
+/** What ends the hold of a dead client if there is no lease, seen in one run in which the holder crashes. */
+const measureCarrier = (runner: Runner, parameters: Plan['parameters']) => {
+  const plan: Partial<PlanInput> = {
+    parameters,
+    workload: { startMs: [0, RETRY_MS], retryMs: RETRY_MS },
+    faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
   }
+  let isEnded = false
+  const fact = (event: FactEvent): void => {
+    isEnded ||= event.kind === 'service-revoked' && event.cause === 'session-ended'
+  }
+  tryTrial(runner, plan, { fact })
+  return isEnded ? 'connection' : 'nothing'
+}
+
+/** By lock and parameters. Each part of a campaign has its own runner, and would measure the same. */
+const known = new WeakMap<AnyAlgorithm, Map<string, MeasuredLock>>()
+
+/** What trial runs show of the runner's lock with these parameters. They are made once. */
+export const measureLock = (runner: Runner, parameters: Plan['parameters']): MeasuredLock => {
+  const { algorithm } = runner
+  const ofLock = known.get(algorithm) ?? new Map<string, MeasuredLock>()
+  const key = JSON.stringify(parameters)
+  const measure = (setup: LockSetup): MeasuredLock => ({
+    ...algorithm.realCode?.observed,
+    carrier: setup.ttlMs === Infinity ? measureCarrier(runner, parameters) : 'lease',
+    reactsToStop: reactsToStop(algorithm),
+    renewal: measureRenewal(runner, setup, parameters),
+  })
+  const measured = ofLock.get(key) ?? measure(lockSetupWith(algorithm, parameters))
+  known.set(algorithm, ofLock.set(key, measured))
+  return measured
 }

@@ -9,6 +9,7 @@ import { wordsOfParameter } from '../plan/fencing.ts'
 import { isTrusted } from '../plan/loaded.ts'
 import type { Plan, PlanInput } from '../plan/plan.ts'
 import { lockSetupWith } from '../run/resolve-plan.ts'
+import { Runner } from './runner.ts'
 import { runTrial } from './trial.ts'
 
 const EVENTS_MAX = 5_000
@@ -32,7 +33,7 @@ const notices = (lock: AnyAlgorithm, parameters: Plan['parameters']): boolean =>
       horizonMs: DEFAULTS.horizonMs + leaseMs * 4,
       eventsMax: EVENTS_MAX,
     }
-    runTrial(lock, plan, {
+    runTrial(new Runner(lock), plan, {
       stopNoticed: () => (isNoticed = true),
       until: ({ kind }) => isNoticed || kind === 'crashed',
     })

@@ -7,7 +7,7 @@ import { hostGlobals } from '../plan/host.ts'
 import { isTrusted } from '../plan/loaded.ts'
 import type { Plan } from '../plan/plan.ts'
 import { keepsPackages } from './kept-packages.ts'
-import { hasTimeLimit, isTimeUp } from '../run/time-up.ts'
+import type { Runner } from './runner.ts'
 
 /** The runs of one search that are known to show nothing. */
 export interface QuietRuns {
@@ -37,15 +37,16 @@ export const shortcuts = (): Shortcuts | undefined =>
  * @param input begins with the name of the work
  */
 export const remembered = <Result>(
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   input: readonly unknown[],
   work: () => Result,
 ): Result => {
+  const { algorithm, deadline } = runner
   const tests = shortcuts()
-  if (tests === undefined || hasTimeLimit() || isTimeUp()) return work()
+  if (tests === undefined || deadline.isFinite || deadline.hasPassed()) return work()
   return tests.remember(
     { algorithm, isBuiltIn: isTrusted(algorithm) },
-    [...input, keepsPackages(algorithm)],
-    () => ({ result: work(), isWhole: !isTimeUp() }),
+    [...input, keepsPackages(runner)],
+    () => ({ result: work(), isWhole: !deadline.hasPassed() }),
   )
 }

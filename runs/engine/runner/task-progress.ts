@@ -1,4 +1,4 @@
-/** How far a job of a campaign is. It is in shared memory, so that the main thread can read it while the job's thread is busy. */
+/** How far a task of a campaign is. It is in shared memory, so that the main thread can read it while the task's thread is busy. */
 
 const FIELDS = ['runs', 'violated', 'isTryingFix', 'written'] as const
 
@@ -8,52 +8,40 @@ const FIELDS = ['runs', 'violated', 'isTryingFix', 'written'] as const
  */
 type ProgressField = (typeof FIELDS)[number]
 
-/** The progress of one job. */
-export type JobProgress = Int32Array
+/** The progress of one task. */
+export type TaskProgress = Int32Array
 
 /** Enough for the first few failures. */
 const CHARACTERS = 2_000
 
-/** The progress of a job that has not begun. */
-export const makeProgress = (): JobProgress =>
+/** The progress of a task that has not begun. */
+export const makeProgress = (): TaskProgress =>
   new Int32Array(new SharedArrayBuffer((FIELDS.length + CHARACTERS) * Int32Array.BYTES_PER_ELEMENT))
 
-/** What a job has reported last. */
-export const readProgress = (progress: JobProgress, field: ProgressField): number =>
+/** What a task has reported last. */
+export const readProgress = (progress: TaskProgress, field: ProgressField): number =>
   Atomics.load(progress, FIELDS.indexOf(field))
 
-let current: JobProgress | undefined
-
-/** Does work that reports its progress there. */
-export const withProgress = <Result>(
-  progress: JobProgress | undefined,
-  work: () => Result,
-): Result => {
-  const outer = current
-  current = progress
-  try {
-    return work()
-  } finally {
-    current = outer
-  }
+/** Reports how far a task is. Does nothing if it is not watched. */
+export const reportProgress = (
+  progress: TaskProgress | undefined,
+  field: ProgressField,
+  value: number,
+): void => {
+  if (progress !== undefined) Atomics.store(progress, FIELDS.indexOf(field), value)
 }
 
-/** Reports how far the current job is. Does nothing if it is not watched. */
-export const reportProgress = (field: ProgressField, value: number): void => {
-  if (current !== undefined) Atomics.store(current, FIELDS.indexOf(field), value)
-}
-
-/** Reports a failure that the current job has confirmed, as plain data. */
-export const reportFailure = (failure: object): void => {
-  if (current === undefined) return
-  const [text, from] = [`${JSON.stringify(failure)}\n`, readProgress(current, 'written')]
+/** Reports a failure that a task has confirmed, as plain data. */
+export const reportFailure = (progress: TaskProgress | undefined, failure: object): void => {
+  if (progress === undefined) return
+  const [text, from] = [`${JSON.stringify(failure)}\n`, readProgress(progress, 'written')]
   if (from + text.length > CHARACTERS) return
-  for (let at = 0; at < text.length; at++) current[FIELDS.length + from + at] = text.charCodeAt(at)
-  reportProgress('written', from + text.length)
+  for (let at = 0; at < text.length; at++) progress[FIELDS.length + from + at] = text.charCodeAt(at)
+  reportProgress(progress, 'written', from + text.length)
 }
 
-/** Those that a job has reported so far. */
-export const readFailures = (progress: JobProgress): readonly unknown[] =>
+/** Those that a task has reported so far. */
+export const readFailures = (progress: TaskProgress): readonly unknown[] =>
   String.fromCharCode(
     ...progress.subarray(FIELDS.length, FIELDS.length + readProgress(progress, 'written')),
   )

@@ -3,13 +3,14 @@ import { commandIn } from '../../../test/support/helpers/command-in.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
 import { examine } from '../examine/examine.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { advise } from './advise.ts'
 
 /** The repair for the first fixed run that shows a defect. */
 const repairFor = (lock: string, defect: string) => {
   const algorithm = algorithmNamed(lock)
-  const failure = examine(algorithm, {}).defects.find(({ ending }) => ending === defect)
-  const target = failure && { algorithm, guarantee: failure.guarantee }
+  const failure = examine(new Runner(algorithm), {}).defects.find(({ ending }) => ending === defect)
+  const target = failure && { runner: new Runner(algorithm), guarantee: failure.guarantee }
   const found = target && diagnose(target, failure.plan)
   if (target === undefined || found === undefined) throw new Error(`${lock} lacks ${defect}`)
   return advise(target, found.plan, found.ending).repair

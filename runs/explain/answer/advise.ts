@@ -16,10 +16,11 @@ import { adviseOperation } from './operation-advice.ts'
 
 /** The evidence of a defect with its repair, or the usual repair of a limit. It tries no repair. */
 export const nameAdvice = (target: CheckTarget, plan: Plan, ending: Ending): Advised => {
-  const { algorithm, guarantee } = target
-  if (isOperation(algorithm)) return { repair: adviseOperation(algorithm, guarantee, plan, ending) }
+  const { runner, guarantee } = target
+  if (isOperation(runner.algorithm))
+    return { repair: adviseOperation(runner, guarantee, plan, ending) }
   return ending.breach === undefined
-    ? { repair: chooseRepair(algorithm, plan, ending.way as WayName) }
+    ? { repair: chooseRepair(runner, plan, ending.way as WayName) }
     : adviseDefect(target, plan, ending, ending.breach)
 }
 
@@ -35,9 +36,9 @@ export const advise = (
 ): Advised => {
   const named = nameAdvice(target, plan, ending)
   const { cause, frames } = named.repair
-  const { algorithm, ...checked } = target
+  const { runner, ...checked } = target
   const input = ['repair', checked, plan, ending, named.repair, options]
-  const repair = remembered(algorithm, input, () =>
+  const repair = remembered(runner, input, () =>
     findRepair(target, plan, ending, named.repair, options),
   )
   return { ...named, repair: { ...repair, ...given({ cause, frames }) } }

@@ -3,7 +3,7 @@
 import { givesOf, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { isLiveness } from '#checkers'
-import { findSite } from '../diagnosis/planned-backend.ts'
+import { findBackend } from '../diagnosis/planned-backend.ts'
 import type { Breach, Ending } from '../../engine/endings/endings.ts'
 import { repairOfBreach } from '../../engine/endings/endings.ts'
 import { HINTS, UNTESTED_HINTS } from '../../engine/endings/hints.ts'
@@ -23,8 +23,7 @@ import {
 import { evidenceOf } from '../../engine/requests/evidence-steps.ts'
 import type { Evidence } from '../../engine/requests/evidence.ts'
 import type { LoggedRequest } from '../../engine/requests/request-log.ts'
-import { logRequests } from '../../engine/requests/request-log.ts'
-import { traceRequests } from '../../engine/requests/traced-requests.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { trialPlan } from '../../engine/runner/trial.ts'
 import { clockWords } from '../shrink/cause.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
@@ -52,11 +51,12 @@ const settingOf = (lock: AnyAlgorithm, plan: Plan): Evidence =>
 
 /** The lines that send the requests of the broken stage. If it has sent none, those of a client that runs alone. */
 const linesOfStage = (
-  lock: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   { hold, stage }: Breach,
   deciding: readonly LoggedRequest[],
 ) => {
+  const { algorithm: lock } = runner
   const own = deciding.filter(
     (one) =>
       one.hold === hold &&
@@ -66,14 +66,15 @@ const linesOfStage = (
   if (stage !== 'release' || own.some((one) => one.stage === stage) || !isLoaded(lock))
     return (own.length > 0 ? own : deciding.slice(-1)).map(({ line }) => line)
   const alone = trialPlan(lock, { clients: 1, rounds: 1, parameters: plan.parameters })
-  const { requests } = traceRequests(alone, { algorithm: lock, checkers: [] })
+  const { requests } = runner.run(alone, 'requests', { checkers: [] })
   return [...own, requests.findLast((one) => one.stage === stage)].map((one) => one?.line)
 }
 
 export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, breach: Breach) => {
-  const { algorithm, guarantee } = target
+  const { runner, guarantee } = target
+  const { algorithm } = runner
   const checkers = checkersFor(algorithm, explainedBy(guarantee))
-  const log = logRequests(plan, { algorithm, checkers })
+  const log = runner.run(plan, 'log', { checkers })
   const { result, facts, requests } = log
   const { events = [] } = result.verdicts[0]?.witness ?? {}
   const isWait = isLiveness(guarantee)
@@ -81,9 +82,9 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
     events.find(({ kind }) => kind === 'acquiring') ??
     facts.findLast(({ kind, atMs }) => kind === 'acquiring' && atMs <= (breach.atMs ?? Infinity))
   const groups = decidingRequests(requests, ending, breach, isWait ? asking?.node : undefined)
-  const site = findSite(algorithm, plan)
+  const backend = findBackend(runner, plan)
   const deciding = groups.map(({ volley }) => volley[0])
-  const ofServer = findServerHint({ target, plan, ending, site, requests })
+  const ofServer = findServerHint({ target, plan, ending, backend, requests })
   // A pooler explains any reply. Otherwise the deciding requests say more than the server.
   const isPooled = ofServer === HINTS.avoidPooler
   const suspect = suspectIn(log, ending, breach, isWait)
@@ -96,7 +97,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
     reentry && one === HINTS.newValue ? UNTESTED_HINTS.newOuterValue : one,
   )
   const isTested =
-    isTestable(site) &&
+    isTestable(backend) &&
     hints.length > 0 &&
     !hints.some((one) => Object.values<string>(UNTESTED_HINTS).includes(one))
   const blamed = cause?.requests.filter(({ hold }) => hold === breach.hold || isWait)
@@ -124,7 +125,7 @@ export const adviseDefect = (target: CheckTarget, plan: Plan, ending: Ending, br
       }),
       frames: framesOf(
         algorithm,
-        blamed?.map(({ line }) => line) ?? linesOfStage(algorithm, plan, breach, deciding),
+        blamed?.map(({ line }) => line) ?? linesOfStage(runner, plan, breach, deciding),
       ),
     },
     evidence: [

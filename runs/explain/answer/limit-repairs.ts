@@ -2,8 +2,8 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
-import { findSite, poolerRefusalIn } from '../diagnosis/planned-backend.ts'
-import type { LockSite } from '../diagnosis/planned-backend.ts'
+import { findBackend, poolerRefusalIn } from '../diagnosis/planned-backend.ts'
+import type { PlannedBackend } from '../diagnosis/planned-backend.ts'
 import type { Repair } from '../../engine/endings/endings.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
 import { settingsForFencing, storeChecks } from '../../engine/plan/fencing.ts'
@@ -11,6 +11,7 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { priceWarnings } from '../../engine/plan/priced-settings.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { ttlOf } from '../../engine/plan/ttl-parameter.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import {
   ALREADY_FENCED,
   checkTokens,
@@ -20,7 +21,7 @@ import {
   useOtherLock,
 } from './repairs.ts'
 
-type Choice = (site: LockSite, lock: AnyAlgorithm, plan: Plan) => Repair
+type Choice = (backend: PlannedBackend, runner: Runner, plan: Plan) => Repair
 
 /** Whether the store checks all that it can. */
 export const isFenced = (lock: AnyAlgorithm, plan: Plan): boolean =>
@@ -35,27 +36,27 @@ export const ownTokens = (lock: AnyAlgorithm, plan: Plan) => {
   return { repair, settings, needsSetting: words.length > 0 }
 }
 
-const hasIndependentServers = (site: LockSite): boolean =>
-  site.hasManyPrimaries && !site.electsLeader
+const hasIndependentServers = (backend: PlannedBackend): boolean =>
+  backend.hasManyPrimaries && !backend.electsLeader
 
 /** The repair for a lock that has no tokens. */
-export const newTokens = ({ name }: AnyAlgorithm, site: LockSite): Repair => {
-  if (site.isOfSession) return REPAIRS.ownConnection
-  return hasIndependentServers(site) ? useOtherLock(name) : REPAIRS.tokens
+export const newTokens = ({ name }: AnyAlgorithm, backend: PlannedBackend): Repair => {
+  if (backend.isOfSession) return REPAIRS.ownConnection
+  return hasIndependentServers(backend) ? useOtherLock(name) : REPAIRS.tokens
 }
 
 /** Tokens would make the store refuse holders of a semaphore that have a permit. */
-const againstOldHolder: Choice = (site, lock, plan) => {
+const againstOldHolder: Choice = (backend, { algorithm: lock }, plan) => {
   if (lock.realCode?.observed.semaphore !== undefined) return UNTESTED.spareCapacity
   if (isFenced(lock, plan)) return ALREADY_FENCED
   const own = ownTokens(lock, plan)
   // A counter on one of several independent servers may fail alone, so it is never advised without a trial.
-  const isDoubtful = own?.needsSetting === true && hasIndependentServers(site)
-  return own === undefined || isDoubtful ? newTokens(lock, site) : own.repair
+  const isDoubtful = own?.needsSetting === true && hasIndependentServers(backend)
+  return own === undefined || isDoubtful ? newTokens(lock, backend) : own.repair
 }
 
 /** Tokens from the same servers are lost with the lock, so they are no repair for lost data. */
-const replication = ({ server, hasManyPrimaries, electsLeader }: LockSite): Repair =>
+const replication = ({ server, hasManyPrimaries, electsLeader }: PlannedBackend): Repair =>
   ({
     redis: REPAIRS.durableRedis,
     upstash: REPAIRS.leaveUpstash,
@@ -64,18 +65,19 @@ const replication = ({ server, hasManyPrimaries, electsLeader }: LockSite): Repa
     other: electsLeader ? UNTESTED.threeServers : UNTESTED.consensus,
   })[hasManyPrimaries ? 'other' : server]
 
-const againstLoss: Choice = (site, _lock, { faults }) => {
+const againstLoss: Choice = (backend, _runner, { faults }) => {
   const losesDisk = faults.some((one) => one.kind === 'crash' && one.losesDisk === true)
-  if (site.server === 'redis' && !losesDisk) return REPAIRS.appendAlways
-  const repair = replication(site)
+  if (backend.server === 'redis' && !losesDisk) return REPAIRS.appendAlways
+  const repair = replication(backend)
   return repair === REPAIRS.standby ? REPAIRS.standbyForDisk : repair
 }
 
-const againstFailover: Choice = (site, lock, plan) => {
+const againstFailover: Choice = (backend, runner, plan) => {
   // Then no data were lost, so tokens keep their order.
-  if (site.isSynchronous) return againstOldHolder(site, lock, plan)
-  if (!site.isOfSession || lock.realCode?.hooks.transaction !== undefined) return replication(site)
-  return site.server === 'postgres' ? REPAIRS.leaveSession : UNTESTED.leaveMysqlSession
+  if (backend.isSynchronous) return againstOldHolder(backend, runner, plan)
+  if (!backend.isOfSession || runner.algorithm.realCode?.hooks.transaction !== undefined)
+    return replication(backend)
+  return backend.server === 'postgres' ? REPAIRS.leaveSession : UNTESTED.leaveMysqlSession
 }
 
 const againstDeadClient: Choice = ({ server, isPooled }) => {
@@ -84,14 +86,14 @@ const againstDeadClient: Choice = ({ server, isPooled }) => {
 }
 
 /** A model does not use the client libraries of Node. */
-const againstDeadServer: Choice = ({ server }, lock) => {
+const againstDeadServer: Choice = ({ server }, { algorithm: lock }) => {
   if (!isRealCode(lock)) return UNTESTED.requestTimeout
   if (server === 'postgres') return REPAIRS.queryTimeout
   return server === 'upstash' ? REPAIRS.upstashTimeout : REPAIRS.socketTimeout
 }
 
 /** No run can catch up while the lock of a dead leader lasts. */
-const againstMiss: Choice = (_site, lock, { parameters, workload }) => {
+const againstMiss: Choice = (_backend, { algorithm: lock }, { parameters, workload }) => {
   const [due, ttl] = [workload.due ?? lock.due, ttlOf(lock, parameters)]
   if (due?.asks !== 'always' || ttl === undefined || ttl.ms < due.everyMs) return UNTESTED.catchUp
   const text = `lower ${ttl.name} well below the period, and renew more often; then ${UNTESTED.catchUp.text}`
@@ -117,7 +119,8 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
   evicted: ({ server }) => (server === 'upstash' ? REPAIRS.noUpstashEviction : REPAIRS.noEviction),
   failover: againstFailover,
   // An old primary cannot commit without its synchronous standby.
-  'two-primaries': (site) => (site.isSynchronous ? UNTESTED.stopOldPrimary : replication(site)),
+  'two-primaries': (backend) =>
+    backend.isSynchronous ? UNTESTED.stopOldPrimary : replication(backend),
   'waits-for-old-leader': againstDeadServer,
   clock: UNTESTED.steadyClocks,
   'dead-connection': againstDeadClient,
@@ -126,8 +129,8 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
   'waits-for-dead-database': REPAIRS.clientKeepalive,
   'tcp-backoff': againstDeadServer,
   pooler: REPAIRS.avoidPooler,
-  'pooler-refuses': (_site, lock, plan) => {
-    const [error, name] = poolerRefusalIn(lock, plan) ?? []
+  'pooler-refuses': (_backend, runner, plan) => {
+    const [error, name] = poolerRefusalIn(runner, plan) ?? []
     return {
       text: `PgBouncer refuses the connection with "${error}"; use SET LOCAL ${name} in the transaction instead; if you have no pooler, state --service pooler=none`,
       brief: `SET LOCAL ${name}`,
@@ -137,21 +140,24 @@ const CHOICES: Readonly<Record<WayName, Choice | Repair>> = {
 }
 
 /** Whether real code runs on such servers, so that advice for them can be tested. */
-export const isTestable = ({ server }: LockSite): boolean =>
+export const isTestable = ({ server }: PlannedBackend): boolean =>
   server !== 'mysql' && server !== 'other'
 
 /** Marks a repair that the tests apply to real code on such a server. */
-export const withTested = (repair: Repair, site: LockSite): Repair =>
-  isTestable(site) && Object.values<Repair>(REPAIRS).includes(repair)
+export const withTested = (repair: Repair, backend: PlannedBackend): Repair =>
+  isTestable(backend) && Object.values<Repair>(REPAIRS).includes(repair)
     ? { ...repair, isTested: true }
     : repair
 
 /** The repair that can be named without trying it. */
-export const chooseRepair = (lock: AnyAlgorithm, plan: Plan, way: WayName): Repair => {
-  const site = findSite(lock, plan)
+export const chooseRepair = (runner: Runner, plan: Plan, way: WayName): Repair => {
+  const backend = findBackend(runner, plan)
   const choice = CHOICES[way]
-  const repair = withTested(typeof choice === 'function' ? choice(site, lock, plan) : choice, site)
+  const repair = withTested(
+    typeof choice === 'function' ? choice(backend, runner, plan) : choice,
+    backend,
+  )
   const hasVersions =
-    repair.text === REPAIRS.durableRedis.text && storeChecks(lock, plan) === 'compare'
+    repair.text === REPAIRS.durableRedis.text && storeChecks(runner.algorithm, plan) === 'compare'
   return hasVersions ? { ...repair, text: `use ${DURABLE_REDIS}` } : repair
 }

@@ -2,29 +2,24 @@
 
 import type { Operation } from '#algorithms'
 import { isLiveness } from '#checkers'
-import type { TraceEvent } from '#sim'
 import type { Ending, Repair } from '../../engine/endings/endings.ts'
 import { jobScene, planJobScene } from '../../plans/systematic/operation/job-scenes.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { jobsIn } from '../../engine/requests/job-requests.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 
 /** Work that a job has not awaited ends before the next job begins, so that its requests count as its own. */
 const APART_MS = 1_000
 
-const runTraced = (algorithm: Operation, plan: Plan): readonly TraceEvent[] => {
-  const events: TraceEvent[] = []
-  run(plan, { algorithm, lines: 'none', record: (event) => events.push(event) })
-  return events
-}
-
 export const adviseOperation = (
-  operation: Operation,
+  runner: Runner,
   guarantee: string,
   plan: Plan,
   { name, forgetsUnknown }: Ending,
 ): Repair => {
-  const events = runTraced(operation, plan)
+  const operation = runner.algorithm as Operation
+  const eventsOf = (one: Plan) => runner.run(one, 'trace', { lines: 'none' }).events
+  const events = eventsOf(plan)
   const scene = jobScene(Math.max(1, jobsIn(events).length), [])
   const calm = { ...scene, workload: { ...scene.workload, thinkMs: APART_MS } }
   return operation.repairOf({
@@ -32,6 +27,6 @@ export const adviseOperation = (
     isStuck: isLiveness(guarantee),
     forgetsUnknown: forgetsUnknown === true,
     events,
-    calmEvents: runTraced(operation, planJobScene(operation, calm, plan.statedOptions ?? {})),
+    calmEvents: eventsOf(planJobScene(operation, calm, plan.statedOptions ?? {})),
   })
 }

@@ -1,10 +1,10 @@
 /** The repairs that the simulator can apply to a plan or a lock. */
 
-import type { AnyAlgorithm, AnyGrant, AnyLock, Client, Needs } from '#algorithms'
+import type { AnyGrant, AnyLock, Client, Needs } from '#algorithms'
 import { checkers } from '#checkers'
 import type { GuaranteeName } from '#checkers'
 import type { Process } from '#sim'
-import { findSite } from '../diagnosis/planned-backend.ts'
+import { findBackend } from '../diagnosis/planned-backend.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending, EndingName, Repair } from '../../engine/endings/endings.ts'
 import { changedLock } from '../../engine/plan/changed-lock.ts'
@@ -15,6 +15,7 @@ import { priceOfSetting } from '../../engine/plan/priced-settings.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { ttlOf } from '../../engine/plan/ttl-parameter.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { onStatedServers } from '../../plans/scenarios/stated-servers.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { ParameterRepair } from '../../engine/workloads/workload.ts'
@@ -25,9 +26,8 @@ import { REPAIRS } from './repairs.ts'
 /** A change that the simulator can apply. */
 export interface RepairCandidate extends Repair {
   readonly plan: (plan: Plan) => Plan
-  /** The changed lock. */
-  readonly lock?: AnyAlgorithm
-  readonly beforeRun?: () => void
+  /** The runner of the changed lock. */
+  readonly runner?: Runner
   /** Whether it is dropped if it has a price. */
   readonly mustBeFree?: boolean
 }
@@ -35,6 +35,8 @@ export interface RepairCandidate extends Repair {
 /** A plan that violates a guarantee, and how its hold ends. */
 export interface FailingPlan {
   readonly guarantee: GuaranteeName
+  readonly runner: Runner
+  /** The lock of that runner. */
   readonly lock: AnyLock
   readonly plan: Plan
   readonly ending: Ending
@@ -65,14 +67,14 @@ class Counter {
   }
 }
 
-const numbered = (lock: AnyLock) => {
+const numbered = (lock: AnyLock, runner: Runner): Runner => {
   const counter = new Counter(lock)
   const changed = changedLock(lock, {
     gives: (parameters) => ({ ...lock.gives(parameters), token: true }),
     acquire: (me, parameters) => counter.acquire(me, parameters as never),
     release: (me, held, parameters) => lock.release(me, (held as Numbered).inner, parameters),
   })
-  return { lock: changed, beforeRun: () => void (counter.last = 0) }
+  return new Runner(changed, runner, () => (counter.last = 0))
 }
 
 const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined): Plan => ({
@@ -80,7 +82,7 @@ const withParameters = (plan: Plan, parameters: Plan['parameters'] | undefined):
   parameters: { ...plan.parameters, ...parameters },
 })
 
-const tokens: Candidates = ({ lock, plan, guarantee }) => {
+const tokens: Candidates = ({ runner, lock, plan, guarantee }) => {
   // A token counter moves the requests of a lock, so a guarantee that tokens cannot protect may hold by luck.
   const canHelp = checkers.some((one) => one.guarantee === guarantee && one.fencingHelps === true)
   // Work of the lock's own sends no token.
@@ -88,8 +90,12 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
   if (!canHelp || (lock.work ?? hooks?.transaction ?? observed?.semaphore) !== undefined) return []
   if (isFenced(lock, plan)) return []
   const checked = (one: Plan): Plan => ({ ...one, store: { fencing: 'all' } })
-  const site = findSite(lock, plan)
-  const added = { ...withTested(newTokens(lock, site), site), plan: checked, ...numbered(lock) }
+  const backend = findBackend(runner, plan)
+  const added = {
+    ...withTested(newTokens(lock, backend), backend),
+    plan: checked,
+    runner: numbered(lock, runner),
+  }
   const own = ownTokens(lock, plan)
   if (own === undefined) return [added]
   const candidate = {
@@ -101,8 +107,8 @@ const tokens: Candidates = ({ lock, plan, guarantee }) => {
 }
 
 /** Only if the lock is in a Redis that can choose that: a cache beside its servers does not count. */
-const disk: Candidates = ({ lock, plan: failing }) =>
-  findSite(lock, failing).server === 'redis'
+const disk: Candidates = ({ runner, lock, plan: failing }) =>
+  findBackend(runner, failing).server === 'redis'
     ? [{ ...REPAIRS.appendAlways, isTested: true, plan: (plan) => withDurableServers(lock, plan) }]
     : []
 

@@ -12,7 +12,7 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import { settingsIn } from '../../engine/plan/workload-settings.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { trialPlan } from '../../engine/runner/trial.ts'
 import { planScenario, scenarioNamed } from '../../plans/scenarios/index.ts'
 import { sampleOfColumn } from '../../plans/table/column.ts'
@@ -39,9 +39,9 @@ const namesOf = (harms: Partial<Record<HarmName, boolean>>): readonly HarmName[]
 
 const checksTokens = (lock: AnyAlgorithm, plan: Plan): boolean => storeChecks(lock, plan) !== 'off'
 
-const harmsInTable = (lock: AnyAlgorithm, plan: Plan): readonly HarmName[] => {
-  const { isDamaged, isUnwarned, isStuck, violated } = observeHarm(lock, plan)
-  const isFenced = checksTokens(lock, plan)
+const harmsInTable = (runner: Runner, plan: Plan): readonly HarmName[] => {
+  const { isDamaged, isUnwarned, isStuck, violated } = observeHarm(runner, plan)
+  const isFenced = checksTokens(runner.algorithm, plan)
   return namesOf({
     unsafe: isDamaged || (isUnwarned && !isFenced),
     tokens: isFenced && violated.includes('fencing'),
@@ -49,13 +49,13 @@ const harmsInTable = (lock: AnyAlgorithm, plan: Plan): readonly HarmName[] => {
   })
 }
 
-const harmsInScenario = (algorithm: AnyAlgorithm, plan: Plan): readonly HarmName[] => {
-  const violated = run(plan, { algorithm }).verdicts.filter((one) => one.verdict === 'violated')
+const harmsInScenario = (runner: Runner, plan: Plan): readonly HarmName[] => {
+  const violated = runner.run(plan, 'result').verdicts.filter((one) => one.verdict === 'violated')
   const has = (guarantee: string): boolean => violated.some((one) => one.guarantee === guarantee)
   const { twice = 0, missed = 0 } = violated.find((one) => one.guarantee === 'once')?.measures ?? {}
   return namesOf({
     unsafe: has('exclusion/effect'),
-    tokens: has('fencing') && checksTokens(algorithm, plan),
+    tokens: has('fencing') && checksTokens(runner.algorithm, plan),
     twice: twice > 0,
     missed: missed > 0,
     stuck: violated.some(({ guarantee }) => isLiveness(guarantee) && guarantee !== 'availability'),
@@ -63,9 +63,10 @@ const harmsInScenario = (algorithm: AnyAlgorithm, plan: Plan): readonly HarmName
 }
 
 /** For each column, some plans with the settings as they are, but scaled to the lease that the repair gives the lock. */
-const otherFaults = (lock: AnyAlgorithm, failing: Plan, before: Plan, after: Plan) => {
+const otherFaults = (runner: Runner, failing: Plan, before: Plan, after: Plan) => {
+  const { algorithm: lock } = runner
   const due = settingsIn(failing.workload)
-  const scaled = measureForTable(lock, after, { outlastsKeepalive: false })
+  const scaled = measureForTable(runner, after, { outlastsKeepalive: false })
   if (!('skip' in scaled) && due === undefined) {
     const families = columns.map((column) => sampleOfColumn({ ...scaled, base: before }, column))
     return { families, harmsIn: harmsInTable }
@@ -86,12 +87,13 @@ const known = new WeakMap<AnyAlgorithm, Map<string, readonly HarmName[]>>()
 
 const remembering =
   (harmsIn: typeof harmsInTable) =>
-  (lock: AnyAlgorithm, plan: Plan): readonly HarmName[] => {
+  (runner: Runner, plan: Plan): readonly HarmName[] => {
+    const { algorithm: lock } = runner
     const ofLock = known.get(lock) ?? new Map<string, readonly HarmName[]>()
     const key = JSON.stringify(plan)
     let harms = ofLock.get(key)
     try {
-      harms ??= harmsIn(lock, plan)
+      harms ??= harmsIn(runner, plan)
     } catch (error) {
       if (!(error instanceof SimulationError || error instanceof InputError)) throw error
       // An input error means that this fault cannot happen to such servers.
@@ -115,22 +117,23 @@ const waitClauses = (lock: AnyAlgorithm, before: Plan, after: Plan): readonly st
  * plan of its column had it before, because a setting also shifts the luck of single runs.
  */
 export const findPrice = (
-  lock: AnyAlgorithm,
+  runner: Runner,
   failing: Plan,
-  { plan: apply, lock: changed }: Pick<RepairCandidate, 'plan' | 'lock'>,
+  { plan: apply, runner: changed }: Pick<RepairCandidate, 'plan' | 'runner'>,
 ): string | undefined => {
   // The only changed lock has a counter that never fails and sends no request, so no fault can find anything new in it.
   if (changed !== undefined) return undefined
   const { parameters, statedOptions, store, network } = failing
   const { keepaliveMs } = network
+  const { algorithm: lock } = runner
   const before = trialPlan(lock, { parameters, statedOptions, store, network: { keepaliveMs } })
   const after = apply(before)
-  const { families, harmsIn } = otherFaults(lock, failing, before, after)
+  const { families, harmsIn } = otherFaults(runner, failing, before, after)
   const harmsOf = remembering(harmsIn)
   const found = families.flatMap((family) =>
     family.flatMap(({ plan, when }) =>
-      harmsOf(lock, apply(plan))
-        .filter((harm) => !family.some((one) => harmsOf(lock, one.plan).includes(harm)))
+      harmsOf(runner, apply(plan))
+        .filter((harm) => !family.some((one) => harmsOf(runner, one.plan).includes(harm)))
         .map((harm) => ({ harm, when })),
     ),
   )

@@ -3,8 +3,6 @@
 import { isLock } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { withoutSettings } from '../../engine/plan/workload-settings.ts'
-import { given } from '../../engine/plan/defaults.ts'
-import { isTimeUp } from '../../engine/run/time-up.ts'
 import { reseeded, similarPlans } from '../shrink/similar-plans.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { endsLike, observe } from '../diagnosis/observe-run.ts'
@@ -19,14 +17,16 @@ import { HINTS } from '../../engine/endings/hints.ts'
 
 /** Whether a repair is only named, although the simulator can apply some to this plan. */
 export const isUntried = (
-  { algorithm: lock, guarantee }: CheckTarget,
+  { runner, guarantee }: CheckTarget,
   plan: Plan,
   ending: Ending,
   named: Repair,
-): boolean =>
-  named.triedIn === undefined &&
-  isLock(lock) &&
-  sourcesFor(ending).some((source) => source({ lock, plan, ending, guarantee, named }).length > 0)
+): boolean => {
+  const { algorithm: lock } = runner
+  if (named.triedIn !== undefined || !isLock(lock)) return false
+  const failing = { runner, lock, plan, ending, guarantee, named }
+  return sourcesFor(ending).some((source) => source(failing).length > 0)
+}
 
 /** Similar plans for a change of the surroundings. */
 const SIMILAR = { near: 7, far: 0 }
@@ -48,7 +48,7 @@ const failingLike = (target: CheckTarget, plan: Plan, counts: typeof SIMILAR): r
   const { ending } = observe(target, plan)
   if (ending === undefined) return []
   const fails = endsLike(target, ending)
-  const { near, far } = similarPlans(plan, target.algorithm, counts)
+  const { near, far } = similarPlans(plan, target.runner, counts)
   const failing = [plan, ...[...near, ...far].map(bounded).filter(fails)]
   if (failing.length >= TRIED_MIN) return failing
   return [...failing, ...reseeded(plan, SEEDS, plan.seed + 1).filter(fails)]
@@ -65,11 +65,8 @@ const heldIn = (
 ): number => {
   let held = 0
   for (const plan of plans) {
-    const algorithm = candidate.lock ?? target.algorithm
-    const { verdict = 'violated' } = observe(
-      { ...target, algorithm, ...given({ beforeRun: candidate.beforeRun }) },
-      bounded(candidate.plan(plan)),
-    )
+    const { runner = target.runner } = candidate
+    const { verdict = 'violated' } = observe({ ...target, runner }, bounded(candidate.plan(plan)))
     if (verdict === 'held') held++
     if (verdict === 'violated' || held === 0) return 0
   }
@@ -79,20 +76,23 @@ const heldIn = (
 const SECOND_ASKS_DURING_WORK = { startMs: [0, 100], workMs: 500 }
 
 /** Whether two clients interfere with a setting, and not without it, if the plan has no faults. The lock may have that defect already. */
-const breaksCalmRun = ({ lock, plan }: FailingPlan, candidate: RepairCandidate): boolean => {
+const breaksCalmRun = ({ runner, plan }: FailingPlan, candidate: RepairCandidate): boolean => {
   const workload = { ...plan.workload, ...SECOND_ASKS_DURING_WORK }
   const calm = bounded({ ...plan, clients: 2, workload, faults: [], clocks: {} })
   const isBroken = (one: Plan): boolean =>
-    observe({ algorithm: lock, guarantee: 'exclusion/effect' }, one).verdict === 'violated'
+    observe({ runner, guarantee: 'exclusion/effect' }, one).verdict === 'violated'
   return isBroken(candidate.plan(calm)) && !isBroken(calm)
 }
 
 /** Whether a setting only takes away this way to the defect, or brings a defect that the lock did not have. */
-const leavesDefect = ({ lock, plan, ending }: FailingPlan, candidate: RepairCandidate): boolean => {
+const leavesDefect = (
+  { runner, plan, ending }: FailingPlan,
+  candidate: RepairCandidate,
+): boolean => {
   let known: readonly unknown[] | undefined
-  for (const name of searchDefects(lock, candidate.plan(plan))) {
+  for (const name of searchDefects(runner, candidate.plan(plan))) {
     if (name === ending.name) return true
-    known ??= [...searchDefects(lock, plan)]
+    known ??= [...searchDefects(runner, plan)]
     if (!known.includes(name)) return true
   }
   return false
@@ -128,16 +128,17 @@ export const findRepair = (
   plan: Plan,
   ending: Ending,
   named: Repair,
-  { isQuick = isTimeUp(), alsoIn = [] }: RepairOptions = {},
+  { isQuick = target.runner.deadline.hasPassed(), alsoIn = [] }: RepairOptions = {},
 ): Repair => {
-  const { algorithm: lock } = target
+  const { runner } = target
+  const { algorithm: lock } = runner
   if (!isLock(lock)) return named
   const namesState = ABOUT_SHARED_STATE.some((hint) => named.text.includes(hint))
   const ofSharing = namesState
     ? undefined
     : findSharingRepair(target, plan, ending, () => failingLike(target, plan, SIMILAR))
   if (ofSharing !== undefined) return ofSharing
-  const failed = { lock, plan, ending, guarantee: target.guarantee, named }
+  const failed = { runner, lock, plan, ending, guarantee: target.guarantee, named }
   const similar = isQuick ? FEW_SIMILAR : SIMILAR
   let fallback = named
   for (const source of sourcesFor(ending)) {
@@ -149,12 +150,12 @@ export const findRepair = (
       source === otherSettings ? SIMILAR_FOR_SETTINGS : similar,
     )
     for (const candidate of candidates) {
-      if (source === otherSettings && isTimeUp()) break
+      if (source === otherSettings && runner.deadline.hasPassed()) break
       const triedIn = heldIn(target, candidate, [...failing, ...alsoIn])
       if (triedIn < TRIED_MIN) continue
       if (source === otherSettings && isNoRepair(failed, candidate)) continue
-      const { plan: _plan, lock: _lock, beforeRun: _reset, mustBeFree, ...repair } = candidate
-      const price = findPrice(lock, plan, candidate)
+      const { plan: _plan, runner: _runner, mustBeFree, ...repair } = candidate
+      const price = findPrice(runner, plan, candidate)
       if (price === undefined) return { ...repair, triedIn }
       if (mustBeFree !== true) return { ...repair, triedIn, price }
       // The named repair may be this one.

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../plans/scenarios/index.ts'
 import { answerRun } from './run-answer.ts'
 

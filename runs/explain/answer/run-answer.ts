@@ -15,6 +15,7 @@ import { mainViolation, outcomeOf } from '../../engine/run/outcome.ts'
 import type { EndedRun, Outcome } from '../../engine/run/outcome.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import {
   causeAndHarmOf,
@@ -68,12 +69,12 @@ const isQuickToDiagnose = ({ clients, rounds, faults, workload }: Plan): boolean
   clients * rounds <= HOLDS_MAX && (faults.length <= FAULTS_MAX || isScripted({ workload }))
 
 /** The guarantees that a defect of the lock violates with this plan. One that the store has made harmless counts only in a fixed run. */
-const findDefective = (algorithm: AnyAlgorithm, plan: Plan): readonly GuaranteeName[] =>
-  runForFailures(algorithm, plan)
+const findDefective = (runner: Runner, plan: Plan): readonly GuaranteeName[] =>
+  runForFailures(runner, plan)
     .failures.filter(
       (one) =>
         (one.isDefectOnly !== true || isScripted(plan)) &&
-        isDefect(confirmFailure(algorithm, one)?.ending),
+        isDefect(confirmFailure(runner, one)?.ending),
     )
     .map(({ guarantee }) => guarantee)
 
@@ -84,18 +85,14 @@ export const mayHideDefect = ({ broken, undocumented }: Outcome, plan: Plan): bo
     : broken.length === 0 &&
       undocumented.some((one) => HARMFUL.some((name) => name === one.guarantee))
 
-const explainFinding = (
-  algorithm: AnyAlgorithm,
-  plan: Plan,
-  guarantee: GuaranteeName,
-): Explanation => {
-  const found = diagnose({ algorithm, guarantee }, plan)
-  if (found === undefined) return withRemedy({ guarantee }, algorithm)
+const explainFinding = (runner: Runner, plan: Plan, guarantee: GuaranteeName): Explanation => {
+  const found = diagnose({ runner, guarantee }, plan)
+  if (found === undefined) return withRemedy({ guarantee }, runner.algorithm)
   const { ending } = found
   return {
     guarantee,
     ending,
-    ...advise({ algorithm, guarantee }, found.plan, ending, { isQuick: true }),
+    ...advise({ runner, guarantee }, found.plan, ending, { isQuick: true }),
   }
 }
 
@@ -105,10 +102,10 @@ const flawWarnings = (algorithm: AnyAlgorithm | undefined): readonly string[] =>
   return flaw === undefined ? [] : [`\`fuzz\` tells whether this is a defect: ${flaw.hint}`]
 }
 
-const findJobFacts = (run: RunToAnswer, effort: AnswerOptions['effort']): readonly TraceEvent[] => {
+const findJobFacts = (run: RunToAnswer, runner: Runner | undefined): readonly TraceEvent[] => {
   if (!KIND_WORDS[run.setup.lock.kind].namesRequests) return []
   if ('events' in run && Array.isArray(run.events)) return run.events
-  return run.algorithm && effort !== 'none' ? runForJobFacts(run.algorithm, run.plan) : []
+  return runner ? runForJobFacts(runner, run.plan) : []
 }
 
 const isSavedByFencing = (findings: RunAnswer['findings'], { broken }: Outcome): boolean =>
@@ -124,30 +121,31 @@ export const answerRun = (
   { effort = 'repair', known }: AnswerOptions = {},
 ): RunAnswer => {
   const { plan, setup, verdicts, algorithm, asked, explained = asked } = run
-  const lock = effort !== 'none' && isQuickToDiagnose(plan) ? algorithm : undefined
-  const isSuspect = lock !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked), plan)
-  const defective = isSuspect ? findDefective(lock, plan) : run.defective
+  const runner = algorithm && effort !== 'none' ? new Runner(algorithm) : undefined
+  const quick = isQuickToDiagnose(plan) ? runner : undefined
+  const isSuspect = quick !== undefined && mayHideDefect(outcomeOf(setup.lock, run, asked), plan)
+  const defective = isSuspect ? findDefective(quick, plan) : run.defective
   const outcome = outcomeOf(setup.lock, { ...run, defective }, asked)
   const main = mainViolation(outcome, explained ?? (isScripted(plan) ? defective?.[0] : undefined))
   const others = [...outcome.broken, ...outcome.undocumented].filter((one) => one !== main)
   const findings = (main === undefined ? [] : [main, ...others]).map((verdict) => {
     const guarantee = verdict.guarantee as GuaranteeName
     const isDeep = verdict === main && effort === 'repair'
-    const needed = algorithm && isDeep ? findNeededFaults(algorithm, plan, guarantee) : undefined
+    const needed = runner && isDeep ? findNeededFaults(runner, plan, guarantee) : undefined
     const clocks =
-      algorithm && isDeep ? findNeededClocks(algorithm, plan, guarantee, needed) : plan.clocks
+      runner && isDeep ? findNeededClocks(runner, plan, guarantee, needed) : plan.clocks
     const cause = causeAndHarmOf(
       { ...run, plan: { ...plan, clocks } },
       verdict,
       needed,
-      findJobFacts(run, effort),
+      findJobFacts(run, runner),
     )
     const found = { guarantee, cause, sentence: causeSentence(cause) }
     if (isDeep && known?.repair)
       return { ...found, repair: known.repair, ...given({ evidence: known.evidence }) }
-    const needsRepair = isDeep && lock !== undefined && outcome.broken.length > 0
+    const needsRepair = isDeep && quick !== undefined && outcome.broken.length > 0
     if (!needsRepair) return found
-    const full = { ...found, ...explainFinding(lock, plan, guarantee) }
+    const full = { ...found, ...explainFinding(quick, plan, guarantee) }
     // Against a limit, nothing does more than the fencing that has just worked.
     const isSolved = cause.isFenced === true && !isDefect(full.ending?.name)
     return isSolved ? omitted(full, 'repair') : full
@@ -159,7 +157,7 @@ export const answerRun = (
     ...assumedOf(algorithm),
   }
   const warnings = [
-    ...((algorithm && workloadOf(algorithm).errorNotesOf?.(findJobFacts(run, effort))) ?? []),
+    ...((algorithm && workloadOf(algorithm).errorNotesOf?.(findJobFacts(run, runner))) ?? []),
     ...(run.caveats ?? []).map(({ text }) => text),
     ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
     ...priceWarnings(algorithm, plan.parameters),

@@ -2,7 +2,7 @@
 
 import { isRealCode } from '#algorithms'
 import { commitsUnsafely } from '../diagnosis/planned-backend.ts'
-import type { LockSite } from '../diagnosis/planned-backend.ts'
+import type { PlannedBackend } from '../diagnosis/planned-backend.ts'
 import { observe } from '../diagnosis/observe-run.ts'
 import type { CheckTarget } from '../diagnosis/observe-run.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
@@ -16,36 +16,36 @@ interface Defect {
   readonly target: CheckTarget
   readonly plan: Plan
   readonly ending: Ending
-  readonly site: LockSite
+  readonly backend: PlannedBackend
   readonly requests: readonly TracedRequest[]
 }
 
 const sends = ({ requests }: Defect, pattern: RegExp): boolean =>
   requests.some(({ shape }) => pattern.test(shape))
 
-const needsPooler = ({ target, plan, site }: Defect): boolean => {
+const needsPooler = ({ target, plan, backend }: Defect): boolean => {
   const services = { ...plan.services, sql: { ...plan.services['sql'], pooler: 'none' } }
-  return site.isPooled && observe(target, { ...plan, services }).verdict === 'held'
+  return backend.isPooled && observe(target, { ...plan, services }).verdict === 'held'
 }
 
 const hasSequenceCache = ({ target }: Defect): boolean =>
-  isRealCode(target.algorithm) &&
-  /\bcache +(?!1\b)\d/i.test(JSON.stringify(target.algorithm.services?.({}) ?? {}))
+  isRealCode(target.runner.algorithm) &&
+  /\bcache +(?!1\b)\d/i.test(JSON.stringify(target.runner.algorithm.services?.({}) ?? {}))
 
 const onPostgres = (defect: Defect): Hint | undefined => {
-  const { target, plan, ending, site } = defect
+  const { target, plan, ending, backend } = defect
   if (sends(defect, /advisory.lock/i) && needsPooler(defect)) return HINTS.avoidPooler
   switch (ending.rule) {
     case 'tokens-grow':
-      if (commitsUnsafely(target.algorithm, plan)) return HINTS.waitForCommit
+      if (commitsUnsafely(target.runner, plan)) return HINTS.waitForCommit
       if (ending.way === 'token-order' && hasSequenceCache(defect)) return HINTS.noSequenceCache
-      return site.isOfSession && sends(defect, /begin|start transaction|nextval/i)
+      return backend.isOfSession && sends(defect, /begin|start transaction|nextval/i)
         ? HINTS.commitToken
         : undefined
     case 'server-clock':
       return HINTS.postgresClock
     case 'leaves-nothing':
-      return site.isOfSession && ending.breach?.hint !== undefined
+      return backend.isOfSession && ending.breach?.hint !== undefined
         ? HINTS.closeAfterError
         : undefined
     default:
@@ -54,14 +54,14 @@ const onPostgres = (defect: Defect): Hint | undefined => {
 }
 
 const onRedis = (defect: Defect): Hint | undefined => {
-  const { ending, site } = defect
+  const { ending, backend } = defect
   if (ending.rule === 'server-clock') return HINTS.redisClock
   const countsApart = ending.way === 'token-order' && sends(defect, /^incr/)
-  return countsApart && !site.hasManyPrimaries ? HINTS.countInScript : undefined
+  return countsApart && !backend.hasManyPrimaries ? HINTS.countInScript : undefined
 }
 
 export const findServerHint = (defect: Defect): Hint | undefined => {
-  const { server } = defect.site
+  const { server } = defect.backend
   if (server === 'postgres') return onPostgres(defect)
   return server === 'redis' || server === 'upstash' ? onRedis(defect) : undefined
 }

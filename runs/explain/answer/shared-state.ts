@@ -8,7 +8,8 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { isProcessShared } from '../../engine/plan/shared-process.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending, Repair } from '../../engine/endings/endings.ts'
-import { findSite } from '../diagnosis/planned-backend.ts'
+import { Runner } from '../../engine/runner/runner.ts'
+import { findBackend } from '../diagnosis/planned-backend.ts'
 import { observe } from '../diagnosis/observe-run.ts'
 import type { CheckTarget } from '../diagnosis/observe-run.ts'
 import { isTestable } from './limit-repairs.ts'
@@ -33,12 +34,14 @@ export const findSharingRepair = (
   ending: Ending,
   failing: () => readonly Plan[],
 ): Repair | undefined => {
-  const { algorithm: lock } = target
+  const { runner } = target
+  const { algorithm: lock } = runner
   if (!isLock(lock) || !isDefect(ending.name) || !isProcessShared(plan, lock)) return undefined
   // Jobs are meant to share a pool. The rule says what the work waits for.
   if (ending.name === 'work-hangs' || !arePartiesTogether(plan, ending)) return undefined
   // Its clients stay on one machine, so that a fault still affects all of them.
-  const apart = { ...target, algorithm: changedLock(lock, { sharesProcess: false }) }
+  const separate = changedLock(lock, { sharesProcess: false })
+  const apart = { ...target, runner: new Runner(separate, runner) }
   const isGone = (one: Plan): boolean => {
     const seen = observe(apart, one)
     return seen.verdict !== undefined && seen.ending?.name !== ending.name
@@ -47,7 +50,7 @@ export const findSharingRepair = (
     isGone(one) && isGone({ ...one, workload: { ...one.workload, clientsPerProcess: 1 } })
   const needsSharing = isGoneBothWays(plan) && failing().every(isGoneBothWays)
   if (!needsSharing) return undefined
-  const site = findSite(lock, plan)
-  const repair = site.isOfSession ? REPAIRS.connectionPerHold : repairFor(lock)
-  return { ...repair, isTested: isTestable(site) }
+  const backend = findBackend(runner, plan)
+  const repair = backend.isOfSession ? REPAIRS.connectionPerHold : repairFor(lock)
+  return { ...repair, isTested: isTestable(backend) }
 }

@@ -3,8 +3,8 @@
 import type { GuaranteeName } from '#checkers'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { reportFailure } from '../../engine/runner/task-progress.ts'
-import { keepsPackages, sharedStateIn, withPackages } from '../../engine/runner/kept-packages.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { keepsPackages, sharedStateIn } from '../../engine/runner/kept-packages.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import type { Diagnosis } from './diagnose.ts'
 import type { CheckTarget } from './observe-run.ts'
@@ -16,13 +16,14 @@ export interface AnnouncedFailure {
 
 /** @throws SharedStateError if it needs kept packages */
 export const announceFailure = (
-  { algorithm, guarantee }: CheckTarget,
+  { runner, guarantee }: CheckTarget,
   { plan, ending }: Diagnosis,
 ): void => {
-  if (keepsPackages(algorithm)) {
+  const { algorithm } = runner
+  if (keepsPackages(runner)) {
     const checkers = checkersFor(algorithm, guarantee)
-    const { verdicts } = withPackages('fresh', () => run(plan, { algorithm, checkers }))
+    const { verdicts } = new Runner(algorithm).run(plan, 'result', { checkers })
     if (verdicts[0]?.verdict !== 'violated') throw sharedStateIn(algorithm)
   }
-  reportFailure({ guarantee, ending } satisfies AnnouncedFailure)
+  reportFailure(runner.progress, { guarantee, ending } satisfies AnnouncedFailure)
 }

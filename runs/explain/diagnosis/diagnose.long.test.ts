@@ -10,6 +10,7 @@ import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../../plans/scenarios/index.ts'
 import { diagnose } from './diagnose.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { advise } from '../answer/advise.ts'
 
 type Written = string | Partial<PlanInput>
@@ -27,7 +28,7 @@ const answerOf = (
   guarantee: GuaranteeName = 'exclusion/effect',
 ) => {
   const algorithm = typeof lock === 'string' ? algorithmNamed(lock) : lock
-  const target = { algorithm, guarantee }
+  const target = { runner: new Runner(algorithm), guarantee }
   const found = diagnose(target, planOf(algorithm, written))
   if (found === undefined) return undefined
   const repair = () => advise(target, found.plan, found.ending, { isQuick: true }).repair
@@ -189,7 +190,7 @@ describe('the repair', () => {
 
   it('is no setting that ends a deadlock by letting everybody in', () => {
     const algorithm = algorithmNamed('db-insert-reentrant')
-    const target = { algorithm, guarantee: 'deadlock-freedom' } as const
+    const target = { runner: new Runner(algorithm), guarantee: 'deadlock-freedom' } as const
     const at = { node: 'client-1', event: 'releasing' } as const
     const plan = planOf(algorithm, { seed: 1, faults: [{ kind: 'crash', node: 'client-1', at }] })
     const ending = diagnose(target, plan)?.ending

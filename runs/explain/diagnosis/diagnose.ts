@@ -23,8 +23,9 @@ import { workloadOf } from '../../engine/workloads/index.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
-import { measureNature } from '../../plans/systematic/lock-nature.ts'
-import { commitsUnsafely, findSite, poolerRefusalIn } from './planned-backend.ts'
+import { measureLock } from '../../engine/runner/measure-lock.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
+import { commitsUnsafely, findBackend, poolerRefusalIn } from './planned-backend.ts'
 import { endsLike, observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 import {
@@ -87,7 +88,7 @@ const needsLongOutage = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boo
 const hitsClient = (fault: AnyFaultPlan): boolean => 'node' in fault && isClient(fault.node)
 
 /** The limit that a reduced plan still needs, by its parts alone. */
-const limitIn = (algorithm: AnyAlgorithm, plan: Plan, { rule }: Ending): WayName | undefined => {
+const limitIn = (runner: Runner, plan: Plan, { rule }: Ending): WayName | undefined => {
   const kinds = plan.faults.map(({ kind }) => kind)
   if (kinds.includes('evict')) return 'evicted'
   const mayIgnoreClocks =
@@ -96,8 +97,8 @@ const limitIn = (algorithm: AnyAlgorithm, plan: Plan, { rule }: Ending): WayName
     return 'clock'
   if (kinds.includes('failover')) return 'failover'
   if (plan.services['sql']?.['pooler'] !== undefined)
-    return poolerRefusalIn(algorithm, plan) ? 'pooler-refuses' : 'pooler'
-  const usual = durableOptions(algorithm, plan)
+    return poolerRefusalIn(runner, plan) ? 'pooler-refuses' : 'pooler'
+  const usual = durableOptions(runner.algorithm, plan)
   return Object.keys(plan.services).every((name) => name in usual) ? undefined : 'setting'
 }
 
@@ -116,9 +117,11 @@ const limitOfWait = (
   { rule }: Ending,
   fails: Fails,
 ): WayName | undefined => {
-  const { algorithm, guarantee } = target
+  const { runner, guarantee } = target
+  const { algorithm } = runner
   if (guarantee !== 'deadlock-freedom') return undefined
-  if (demandsHandOver(measureNature(algorithm, plan.parameters), plan)) {
+  const measured = measureLock(runner, plan.parameters)
+  if (demandsHandOver({ setup: lockSetupWith(algorithm, plan.parameters), measured, plan })) {
     // A semaphore that refuses a client beside a free permit has not missed a release.
     if (plan.faults.length === 0 && algorithm.realCode?.observed.semaphore !== undefined)
       return undefined
@@ -130,8 +133,7 @@ const limitOfWait = (
   }
   if (plan.faults.length === 0) return undefined
   if (!fails(withKeepalive(plan, KEEPALIVE_MS))) {
-    const hasLease = measureNature(algorithm, plan.parameters).carrier === 'lease'
-    return hasLease ? 'slow-takeover' : 'half-open'
+    return measured.carrier === 'lease' ? 'slow-takeover' : 'half-open'
   }
   const { ending } = observe(target, {
     ...plan,
@@ -155,7 +157,7 @@ const withNoticedCrashes = (plan: Plan): Plan => ({
 
 /** Whether real code waits for a free lock only until TCP repeats a request to a server that had lost power. */
 const needsTcpBackoff = (target: CheckTarget, plan: Plan, { way }: Ending, fails: Fails): boolean =>
-  isRealCode(target.algorithm) &&
+  isRealCode(target.runner.algorithm) &&
   way === 'nobody-gets-it' &&
   plan.faults.some((one) => one.kind === 'crash' && one.silent === true && isServerCrash(one)) &&
   !fails(withNoticedCrashes(plan)) &&
@@ -166,20 +168,20 @@ const needsTcpBackoff = (target: CheckTarget, plan: Plan, { way }: Ending, fails
   }).verdict === 'held'
 
 /** Whether a plan fails only because a fault makes commits wait for a standby. */
-const needsSlowStandby = (algorithm: AnyAlgorithm, plan: Plan, fails: Fails): boolean => {
-  const setup = lockSetupWith(algorithm, plan.parameters, plan.servers)
+const needsSlowStandby = (runner: Runner, plan: Plan, fails: Fails): boolean => {
+  const setup = lockSetupWith(runner.algorithm, plan.parameters, plan.servers)
   const standbys = nodesOf(setup, 'sql').slice(1)
   const hit = plan.faults.flatMap((fault) => faultKinds[fault.kind].nodes(fault))
   return (
     hit.some((node) => standbys.includes(node)) &&
-    findSite(algorithm, plan).isSynchronous &&
+    findBackend(runner, plan).isSynchronous &&
     !fails(withStated(plan, { replication: 'asynchronous' }))
   )
 }
 
 /** Whether a plan fails only because a crash or a promotion undoes a commit that the lock did not wait for. */
 const needsUnsafeCommit = (target: CheckTarget, plan: Plan): boolean => {
-  if (findSite(target.algorithm, plan).isOfSession || !commitsUnsafely(target.algorithm, plan))
+  if (findBackend(target.runner, plan).isOfSession || !commitsUnsafely(target.runner, plan))
     return false
   const faults = plan.faults.filter((one) => one.kind !== 'failover' && !isServerCrash(one))
   return observe(target, { ...plan, faults }).verdict !== 'violated'
@@ -187,11 +189,11 @@ const needsUnsafeCommit = (target: CheckTarget, plan: Plan): boolean => {
 
 /** Whether a plan fails only because a crash or a promotion resets an unlogged table or sequence. */
 const needsUnlogged = (target: CheckTarget, plan: Plan): boolean =>
-  isRealCode(target.algorithm) &&
+  isRealCode(target.runner.algorithm) &&
   plan.faults.some(
     (one) => one.kind === 'failover' || (one.kind === 'crash' && isServerCrash(one)),
   ) &&
-  findSite(target.algorithm, plan).server === 'postgres' &&
+  findBackend(target.runner, plan).server === 'postgres' &&
   (observe(target, withStated(plan, { logsEverything: true })).verdict ?? 'violated') !== 'violated'
 
 /** A defect counts only if it needs no wrong clock, promotion, special setting, lost data, long outage, dead connection or short run. */
@@ -201,17 +203,18 @@ const confirmed = (
   landed: readonly number[],
   looksLike: Ending,
 ): Diagnosis => {
-  const { algorithm } = target
+  const { runner } = target
+  const { algorithm } = runner
   const fails = endsLike(target, looksLike)
   let plan = reduced(drawn, landed, fails)
   const own = workloadOf(algorithm, drawn.workload).limitOf?.(looksLike.name, target.guarantee)
   const limit = (way: WayName): Diagnosis => ({ ending: endingBy(own ?? way), plan, looksLike })
-  const needed = limitIn(algorithm, plan, looksLike)
+  const needed = limitIn(runner, plan, looksLike)
   // No data were lost: the new leader would grant the lock, if anybody asked it.
   if (needed === 'failover' && looksLike.name === 'nobody-gets-it')
     return limit('waits-for-old-leader')
   if (needed !== undefined) return limit(needed)
-  if (needsSlowStandby(algorithm, plan, fails))
+  if (needsSlowStandby(runner, plan, fails))
     return limit(target.guarantee === 'deadlock-freedom' ? 'slow-takeover' : 'waits-for-standby')
   // After one restart without its data, a correct lock still leaves the next hold alone.
   const isBeyondLoss = isScripted(plan) && looksLike.rule === 'hands-off'
@@ -257,7 +260,8 @@ const nameByFault = (
 export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined => {
   const { ending, landed } = observe(target, plan)
   if (ending === undefined) return undefined
-  if (workloadOf(target.algorithm).namesByFault) return nameByFault(target, plan, landed, ending)
+  if (workloadOf(target.runner.algorithm).namesByFault)
+    return nameByFault(target, plan, landed, ending)
   if (needsUnlogged(target, plan)) return { ending: endingBy('unlogged'), plan, looksLike: ending }
   if (ending.name === 'stops-early') {
     // The signal is not to blame if the lock gives up its grant without it, too.

@@ -6,14 +6,14 @@ import type { FactEvent } from '#sim'
 import { explainedBy, HARMFUL } from '../../engine/endings/hold-readers.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
-import { runOrRecall } from '../../engine/runner/recall.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
 import { diagnose } from './diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
+import { measureLock } from '../../engine/runner/measure-lock.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { endingOf } from './how-it-ended.ts'
-import { measureNature } from '../../plans/systematic/lock-nature.ts'
 import { announceFailure } from './announce.ts'
 import type { FailingRun } from './failing-run.ts'
 
@@ -36,22 +36,23 @@ export const answeringCheckers = (...asked: Parameters<typeof answeringGuarantee
   checkersFor(asked[0], ...answeringGuarantees(...asked).flatMap((one) => [one, explainedBy(one)]))
 
 /** Work in the transaction that has the lock cannot write once it has lost the lock. */
-const endsWithItsLock = ({ algorithm, plan }: RunResult): boolean =>
-  algorithm.realCode?.hooks.transaction !== undefined &&
-  measureNature(algorithm, plan.parameters).carrier === 'connection'
+const endsWithItsLock = (runner: Runner, plan: Plan): boolean =>
+  runner.algorithm.realCode?.hooks.transaction !== undefined &&
+  measureLock(runner, plan.parameters).carrier === 'connection'
 
 /** A store that checks tokens hides defects. One that compares and sets needs no exclusion. */
-const countsHarmless = (result: RunResult): boolean => {
+const countsHarmless = (runner: Runner, result: RunResult): boolean => {
   const { fencing } = result.setup
   return (
     fencing !== 'compare' &&
     (fencing !== 'off' || isScripted(result.plan)) &&
-    !endsWithItsLock(result)
+    !endsWithItsLock(runner, result.plan)
   )
 }
 
 /** The failures of a run. `asked` is the guarantee that the user named, if any. */
 export const failuresIn = (
+  runner: Runner,
   result: RunResult,
   facts: readonly FactEvent[],
   asked?: GuaranteeName,
@@ -60,8 +61,8 @@ export const failuresIn = (
   if (isUnrecoverable(plan, landed)) return []
   return answeringGuarantees(algorithm, asked, plan).flatMap((guarantee) => {
     const isHarmful = guarantee === asked || HARMFUL.includes(guarantee)
-    if (!isHarmful && !countsHarmless(result)) return []
-    const ending = endingOf(result, facts, guarantee)?.name
+    if (!isHarmful && !countsHarmless(runner, result)) return []
+    const ending = endingOf(runner, result, facts, guarantee)?.name
     if (ending === undefined || !(isHarmful || isDefect(ending))) return []
     return [{ guarantee, ending, plan, isDefectOnly: !isHarmful }]
   })
@@ -72,21 +73,21 @@ export const failuresIn = (
  *
  * @throws SimulationError if the lock's own code fails
  */
-export const runForFailures = (algorithm: AnyAlgorithm, plan: Plan, asked?: GuaranteeName) => {
-  const checkers = answeringCheckers(algorithm, asked, plan)
-  const { result, facts } = runOrRecall(plan, { algorithm, checkers })
-  return { failures: failuresIn(result, facts, asked), events: result.events }
+export const runForFailures = (runner: Runner, plan: Plan, asked?: GuaranteeName) => {
+  const checkers = answeringCheckers(runner.algorithm, asked, plan)
+  const { result, facts } = runner.run(plan, 'facts', { checkers })
+  return { failures: failuresIn(runner, result, facts, asked), events: result.events }
 }
 
 /** A failure with the name that it has after its plan was reduced; undefined if it does not count then. */
 export const confirmFailure = <One extends FailingRun>(
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   failure: One,
 ): One | undefined => {
   const { guarantee, plan, isDefectOnly = false } = failure
-  const found = diagnose({ algorithm, guarantee }, plan)
+  const found = diagnose({ runner, guarantee }, plan)
   if (found === undefined || (isDefectOnly && !isDefect(found.ending.name))) return undefined
-  announceFailure({ algorithm, guarantee }, found)
+  announceFailure({ runner, guarantee }, found)
   return { ...failure, ending: found.ending.name }
 }
 
@@ -95,7 +96,7 @@ export const EXAMINED_MAX = 6
 
 /** The first of these failures for each guarantee and ending, with the name that it has after reducing its plan. */
 export const confirmEachEnding = <One extends FailingRun>(
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   failures: Iterable<One>,
   begun: (failure: One) => void = () => undefined,
 ): readonly One[] => {
@@ -108,9 +109,9 @@ export const confirmEachEnding = <One extends FailingRun>(
     if (first.has(key) || tries === EXAMINED_MAX) continue
     examined.set(key, tries + 1)
     // The limit of a lock is confirmed when its plan is shrunk.
-    const isUnsure = isDefect(failure.ending) || workloadOf(algorithm).namesByFault
+    const isUnsure = isDefect(failure.ending) || workloadOf(runner.algorithm).namesByFault
     if (isUnsure) begun(failure)
-    const named = isUnsure ? confirmFailure(algorithm, failure) : failure
+    const named = isUnsure ? confirmFailure(runner, failure) : failure
     if (named !== undefined && !first.has(keyOf(named))) first.set(keyOf(named), named)
   }
   return [...first.values()]

@@ -5,15 +5,16 @@ import type { FactEvent } from '#sim'
 import { explainedBy, holdNames } from '../../engine/endings/hold-readers.ts'
 import { sameToken } from '../../engine/endings/rules/tokens-grow.ts'
 import { optionsInRun } from '../../engine/plan/service-options.ts'
-import { lockSetupOf } from '../../engine/run/resolve-plan.ts'
+import { lockSetupOf, lockSetupWith } from '../../engine/run/resolve-plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { durable } from '../../plans/scenarios/scenario.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { faultSpansOf } from '../../engine/endings/hindrances.ts'
 import { hasOwnReplicas } from '../../engine/plan/awaited-replicas.ts'
+import { measureLock } from '../../engine/runner/measure-lock.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
-import { measureNature } from '../../plans/systematic/lock-nature.ts'
 import { forgettingOf } from '../../plans/systematic/sturdier-plans.ts'
 
 /** The parts of a finished run that are read here. */
@@ -40,6 +41,7 @@ const isTokenBlamed = (ending: Ending): boolean =>
  * often has two causes, so a defect is certain only after `diagnose`.
  */
 export const endingOf = (
+  runner: Runner,
   result: JudgedRun,
   facts: readonly FactEvent[],
   violated: GuaranteeName,
@@ -49,9 +51,10 @@ export const endingOf = (
   const witness = verdicts.find((one) => one.guarantee === guarantee)?.witness
   const { readEnding, search } = workloadOf(algorithm, plan.workload)
   if (witness === undefined || readEnding === undefined) return undefined
-  const nature = measureNature(algorithm, plan.parameters)
+  const measured = measureLock(runner, plan.parameters)
   const run = {
-    nature: search === 'lock' ? nature : { ...nature, intent: undefined },
+    setup: lockSetupWith(algorithm, plan.parameters),
+    measured: search === 'lock' ? measured : { ...measured, renewal: undefined },
     plan,
     facts,
     spans: faultSpansOf(plan, facts),

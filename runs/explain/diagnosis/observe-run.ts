@@ -1,24 +1,23 @@
 /** Runs a plan to see how its hold ends. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName, VerdictName } from '#checkers'
 import { SimulationError } from '#sim'
 import type { FactEvent } from '#sim'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall } from '../../engine/runner/recall.ts'
 import type { RunOptions } from '../../engine/run/run-plan.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import { endingOf } from './how-it-ended.ts'
 
-/** A lock, and the guarantee to look at. */
-export interface CheckTarget extends Pick<RunOptions, 'extraRequest' | 'beforeRun'> {
-  readonly algorithm: AnyAlgorithm
+/** The runner of a lock, and the guarantee to look at. */
+export interface CheckTarget extends Pick<RunOptions, 'extraRequest'> {
+  readonly runner: Runner
   readonly guarantee: GuaranteeName
 }
 
@@ -32,14 +31,14 @@ interface Observed {
 }
 
 /** Runs a plan with the checkers that are needed for its ending. */
-export const observe = ({ guarantee, ...options }: CheckTarget, plan: Plan): Observed => {
-  const checkers = checkersFor(options.algorithm, guarantee, explainedBy(guarantee))
+export const observe = ({ runner, guarantee, ...options }: CheckTarget, plan: Plan): Observed => {
+  const checkers = checkersFor(runner.algorithm, guarantee, explainedBy(guarantee))
   try {
-    const { result, facts } = runOrRecall(plan, { ...options, checkers })
+    const { result, facts } = runner.run(plan, 'facts', { ...options, checkers })
     const { landed, verdicts } = result
     if (isUnrecoverable(plan, landed)) return { landed, facts }
     const verdict = verdicts.find((one) => one.guarantee === guarantee)?.verdict
-    const ending = verdict === 'violated' ? endingOf(result, facts, guarantee) : undefined
+    const ending = verdict === 'violated' ? endingOf(runner, result, facts, guarantee) : undefined
     return { verdict, ending, landed, facts }
   } catch (error) {
     if (error instanceof SimulationError || error instanceof InputError)

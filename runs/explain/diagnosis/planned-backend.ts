@@ -1,14 +1,15 @@
-/** Where a lock is kept in a plan: on which kind of server, with which settings, and what carries it. */
+/** The backend that a plan gives its lock: the kind of server, and the settings that matter for a diagnosis or a repair. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { optionsInRun } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { measureLock } from '../../engine/runner/measure-lock.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { tryTrial } from '../../engine/runner/trial.ts'
-import { measureNature } from '../../plans/systematic/lock-nature.ts'
 
-export interface LockSite {
+export interface PlannedBackend {
   readonly server: 'redis' | 'upstash' | 'postgres' | 'mysql' | 'other'
   /** Whether a session or its transaction has it, as with advisory locks and FOR UPDATE. Such a lock is on no disk and no replica. */
   readonly isOfSession: boolean
@@ -20,13 +21,18 @@ export interface LockSite {
   readonly electsLeader: boolean
 }
 
-const serverOf = (lock: AnyAlgorithm, service: unknown, flavour: unknown): LockSite['server'] => {
+const serverOf = (
+  lock: AnyAlgorithm,
+  service: unknown,
+  flavour: unknown,
+): PlannedBackend['server'] => {
   if (service === 'redis') return lock.realCode?.notes.provider ?? 'redis'
   if (service !== 'sql') return 'other'
   return flavour === 'innodb' ? 'mysql' : 'postgres'
 }
 
-export const findSite = (lock: AnyAlgorithm, plan: Plan): LockSite => {
+export const findBackend = (runner: Runner, plan: Plan): PlannedBackend => {
+  const { algorithm: lock } = runner
   // Not the servers of the plan: after shrinking, a replica may be a server that never gets any data.
   const setup = lockSetupWith(lock, plan.parameters)
   const group = setup.groups.find(({ service }) => service === lock.scales) ?? setup.groups[0]
@@ -38,7 +44,7 @@ export const findSite = (lock: AnyAlgorithm, plan: Plan): LockSite => {
   return {
     server: serverOf(lock, group?.service, flavour),
     isOfSession:
-      group?.service === 'sql' && measureNature(lock, plan.parameters).carrier === 'connection',
+      group?.service === 'sql' && measureLock(runner, plan.parameters).carrier === 'connection',
     hasManyPrimaries:
       replication === 'two-way' || (replication === 'none' && (group?.nodes.length ?? 0) > 1),
     isSynchronous: replication === 'synchronous',
@@ -50,8 +56,9 @@ export const findSite = (lock: AnyAlgorithm, plan: Plan): LockSite => {
 const COMMIT_LEVEL = /synchronous_commit(?:\W|to)+(off|false|no|0|local)\b/i
 
 /** Whether real code on PostgreSQL asks for commits that a fault of this plan can undo. */
-export const commitsUnsafely = (lock: AnyAlgorithm, plan: Plan): boolean => {
-  const { server, isSynchronous } = findSite(lock, plan)
+export const commitsUnsafely = (runner: Runner, plan: Plan): boolean => {
+  const { algorithm: lock } = runner
+  const { server, isSynchronous } = findBackend(runner, plan)
   if (server !== 'postgres' || !isRealCode(lock)) return false
   const { servers } = lockSetupWith(lock, plan.parameters, plan.servers)
   const promotes = plan.faults.some(({ kind }) => kind === 'failover')
@@ -60,7 +67,7 @@ export const commitsUnsafely = (lock: AnyAlgorithm, plan: Plan): boolean => {
   )
   if (promotes ? !isSynchronous : !crashes) return false
   let level: string | undefined
-  tryTrial(lock, plan, {
+  tryTrial(runner, plan, {
     record(event) {
       if (event.kind === 'request-sent')
         level ??= COMMIT_LEVEL.exec(JSON.stringify(event.body))?.[1]
@@ -70,9 +77,9 @@ export const commitsUnsafely = (lock: AnyAlgorithm, plan: Plan): boolean => {
 }
 
 /** The error with which a pooler refuses the connections of a lock, and the parameter that it names. */
-export const poolerRefusalIn = (lock: AnyAlgorithm, plan: Plan) => {
+export const poolerRefusalIn = (runner: Runner, plan: Plan) => {
   let found: RegExpExecArray | undefined
-  tryTrial(lock, plan, {
+  tryTrial(runner, plan, {
     lines: 'none',
     until: ({ kind }) => found !== undefined || kind === 'granted',
     record(event) {

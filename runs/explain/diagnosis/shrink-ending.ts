@@ -23,7 +23,7 @@ export const shrinkEnding = (
 ): ShrunkEnding => {
   const looksSame = endsLike(target, looksLike)
   const shrunkWhile = (fails: Fails): Shrunk =>
-    shrink(target.algorithm, plan, (one) => isAllowed(one) && fails(one), options)
+    shrink(target.runner, plan, (one) => isAllowed(one) && fails(one), options)
   const shrunk = shrunkWhile(looksSame)
   // No time was left, and the plan has its name already.
   if (shrunk.tries === 0 && !shrunk.minimal) return { ending, plan, minimal: false }

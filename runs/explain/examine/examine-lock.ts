@@ -1,15 +1,14 @@
 /** The fixed runs of a lock, a scheduler or a queue. Browsers load them without those of operations. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
 import { given } from '../../engine/plan/defaults.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { withRecall } from '../../engine/runner/recall.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
+import { measureLock } from '../../engine/runner/measure-lock.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { remembered } from '../../engine/runner/shortcuts.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
-import { measureNature } from '../../plans/systematic/lock-nature.ts'
 import { findPlace } from './lock-place.ts'
 import { measureProfile } from '../../plans/systematic/measure-profile.ts'
 import { lockRoots } from '../../plans/systematic/roots/lock-roots.ts'
@@ -24,42 +23,47 @@ import { NOT_EXAMINED } from './examined.ts'
 import type { Examined, ExamineOptions } from './examined.ts'
 import { DEEPER_RUNS, Examiner } from './examiner.ts'
 
-const searchLock = (lock: AnyAlgorithm, options: ExamineOptions): Examined => {
+const searchLock = (runner: Runner, options: ExamineOptions): Examined => {
+  const { algorithm: lock } = runner
   const { parameters = {}, due = lock.due } = options
-  const examiner = new Examiner(lock, options)
-  const [setup, nature] = [lockSetupWith(lock, parameters), measureNature(lock, parameters)]
+  const examiner = new Examiner(runner, options)
+  const [setup, measured] = [lockSetupWith(lock, parameters), measureLock(runner, parameters)]
   const { search: kind } = workloadOf(lock, options)
   const planOf = (scene: Scene): Plan => planScene(lock, scene, options)
-  const measured =
+  const profiled =
     kind === 'lock'
       ? examiner.attempt(() =>
-          measureProfile((scene) => examiner.measure(planOf(scene)), setup, nature),
+          measureProfile((scene) => examiner.measure(planOf(scene)), setup, measured),
         )
       : undefined
   const chooseSearch = (): WorkloadSearch => {
-    if (kind === 'queue') return queueSearch(setup, nature, options)
-    if (kind === 'scheduler' && due) return schedulerSearch(setup, nature, due, options)
-    const searched = { setup, nature, times: measured?.times ?? declaredTimes(setup, nature, 0, 0) }
+    if (kind === 'queue') return queueSearch(setup, measured, options)
+    if (kind === 'scheduler' && due) return schedulerSearch(setup, measured, due, options)
+    const searched = {
+      setup,
+      measured,
+      times: profiled?.times ?? declaredTimes(setup, measured, 0, 0),
+    }
     // A lock that no client gets, or whose work never ends, has no sites.
-    return { ...searched, planOf, roots: measured ? [...lockRoots(searched, measured.voters)] : [] }
+    return { ...searched, planOf, roots: profiled ? [...lockRoots(searched, profiled.voters)] : [] }
   }
   new SearchTree(chooseSearch(), examiner).plant(timelineRuns(lock, options))
   const examined = examiner.search(DEEPER_RUNS[isRealCode(lock) ? 'realCode' : 'model'])
-  const profile = measured && { ...measured.profile, endsProcess: examiner.endsProcess }
+  const profile = profiled && { ...profiled.profile, endsProcess: examiner.endsProcess }
   return {
     ...examined,
-    ...given({ profile, place: examiner.attempt(() => findPlace(lock, parameters)) }),
+    ...given({ profile, place: examiner.attempt(() => findPlace(runner, parameters)) }),
   }
 }
 
 /** Makes a search with the guards that code from users needs. A commit protocol has none. */
 export const examineWith =
-  <One extends AnyAlgorithm>(search: (algorithm: One, options: ExamineOptions) => Examined) =>
-  (algorithm: One, options: ExamineOptions): Examined =>
-    workloadOf(algorithm, options).search === undefined
+  (search: (runner: Runner, options: ExamineOptions) => Examined) =>
+  (runner: Runner, options: ExamineOptions): Examined =>
+    workloadOf(runner.algorithm, options).search === undefined
       ? NOT_EXAMINED
-      : remembered(algorithm, ['search', options], () =>
-          currentHost().guarded(() => withRecall(algorithm, () => search(algorithm, options))),
+      : remembered(runner, ['search', options], () =>
+          currentHost().guarded(() => search(runner, options)),
         )
 
 export const examineLock = examineWith(searchLock)

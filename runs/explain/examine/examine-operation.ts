@@ -1,7 +1,7 @@
 /** The examination of an operation: its sweep from the mildest fault on, and then the paths that only a fault leads to. */
 
 import type { Operation } from '#algorithms'
-import type { FactEvent, TraceEvent } from '#sim'
+import type { FactEvent } from '#sim'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { JOB_ENDINGS } from '../../engine/endings/job-endings.ts'
@@ -12,7 +12,7 @@ import { statedFor } from '../../engine/plan/service-options.ts'
 import { JobErrors } from '../../engine/requests/job-errors.ts'
 import { jobsIn } from '../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../engine/requests/job-requests.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { troublesOf } from '../../engine/workloads/operation/job-troubles.ts'
 import type { PossibleTrouble } from '../../engine/workloads/operation/job-troubles.ts'
 import { errorPathMoves, usualKindsOfJobs } from '../../plans/systematic/operation/error-paths.ts'
@@ -26,23 +26,26 @@ import { watchWeakness } from './weak-invariant.ts'
 
 const DEPTH_MAX = 3
 
-/** Gives the runs of an operation to the runner, and counts their jobs. */
+/** Gives the runs of an operation to the examiner, and counts their jobs. */
 class OperationSearch {
   readonly counts = { jobs: 0, returned: 0, unjudged: 0, longestPauseMs: 0 }
   readonly examiner: Examiner
   readonly troubles: readonly PossibleTrouble[]
   readonly errors: JobErrors
   weakness: string | undefined
+  private readonly runner: Runner
   private readonly operation: Operation
   private readonly options: ExamineOptions
   private readonly planOf: (scene: ScenarioPlan) => Plan
   private weaknessIn: ReturnType<typeof watchWeakness> | undefined
 
-  constructor(operation: Operation, options: ExamineOptions) {
+  constructor(runner: Runner, options: ExamineOptions) {
+    const operation = runner.algorithm as Operation
     const stated = statedFor(operation, options.service)
+    this.runner = runner
     this.operation = operation
     this.options = options
-    this.examiner = new Examiner(operation, options)
+    this.examiner = new Examiner(runner, options)
     this.errors = new JobErrors(operation.observed.jobs)
     this.troubles = troublesOf(operation, { kinds: options.faults, stated })
     this.planOf = (scene) => planJobScene(operation, scene, stated)
@@ -90,19 +93,12 @@ class OperationSearch {
     fixed: Omit<FixedRun, 'plan'>,
     mayWarn = false,
   ): readonly JobOfRun[] | undefined {
-    const { operation, counts, planOf } = this
+    const { runner, counts, planOf } = this
     const plan = planOf(scene)
-    const [facts, events]: [FactEvent[], TraceEvent[]] = [[], []]
     const isWatched = mayWarn && plan.clients === 2 && this.weakness === undefined
-    const listeners = {
-      fact: (one: FactEvent) => facts.push(one),
-      ...(isWatched && { record: (one: TraceEvent) => events.push(one) }),
-    }
-    const done = this.examiner.play({ ...fixed, plan }, (_plan, options) => ({
-      result: run(plan, { ...options, ...listeners }),
-      facts,
-    }))
+    const done = this.examiner.play({ ...fixed, plan }, isWatched ? 'trace' : 'facts')
     if (done === undefined) return undefined
+    const { facts } = done
     const verdict = done.result.verdicts.find(({ guarantee }) => guarantee === 'invariant')?.verdict
     const jobs = jobsIn(facts)
     if (name === 'race') this.errors.add(facts, true)
@@ -112,8 +108,8 @@ class OperationSearch {
     for (const fault of verdict === 'inconclusive' ? [] : plan.faults)
       if (fault.kind === 'pause')
         counts.longestPauseMs = Math.max(counts.longestPauseMs, fault.forMs)
-    if (verdict === 'held' && isWatched)
-      this.weakness = (this.weaknessIn ??= watchWeakness(operation, planOf))(events)
+    if (verdict === 'held' && 'events' in done)
+      this.weakness = (this.weaknessIn ??= watchWeakness(runner, planOf))(done.events)
     if (verdict !== 'held' || (isWatched && this.weakness !== undefined))
       this.examiner.quietRuns?.note(plan, false)
     if (verdict === 'held' && fixed.only === undefined)
@@ -147,8 +143,9 @@ class OperationSearch {
   }
 }
 
-export const examineOperation = (operation: Operation, options: ExamineOptions): Examined => {
-  const search = new OperationSearch(operation, options)
+export const examineOperation = (runner: Runner, options: ExamineOptions): Examined => {
+  const operation = runner.algorithm as Operation
+  const search = new OperationSearch(runner, options)
   const { troubles, examiner, counts } = search
   const sweep = new JobSweep(operation, troubles, options.faults?.includes('disk') ?? true)
   for (const name of JOB_ENDINGS) search.sweep(name, sweep.scenesFor(name))

@@ -1,4 +1,4 @@
-/** The runner of all fixed runs: it judges each, collects the failures, and keeps the search within its budget. */
+/** Makes all fixed runs: it judges each, collects the failures, and keeps the search within its budget. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
@@ -11,20 +11,22 @@ import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
-import { traceRequests } from '../../engine/requests/traced-requests.ts'
 import type { TracedRun } from '../../engine/requests/traced-requests.ts'
 import { acceptedBy } from '../../engine/run/accepted-limits.ts'
 import { reportProgress } from '../../engine/runner/task-progress.ts'
-import type { RunWithFacts } from '../../engine/runner/recall.ts'
-import { run as runPlan } from '../../engine/run/run-plan.ts'
-import type { RunResult } from '../../engine/run/run-plan.ts'
+import type { RunResult, RunWithFacts } from '../../engine/run/run-plan.ts'
+import type { DetailOptions } from '../../engine/runner/details.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { shortcuts } from '../../engine/runner/shortcuts.ts'
 import type { QuietRuns } from '../../engine/runner/shortcuts.ts'
-import { isTimeUp } from '../../engine/run/time-up.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Workload } from '../../engine/workloads/workload.ts'
 import { Frontier } from '../../plans/systematic/search/frontier.ts'
-import type { FixedRun, MakeRun, SearchRunner } from '../../plans/systematic/search/fixed-run.ts'
+import type {
+  FixedRun,
+  JudgedDetail,
+  RunExaminer,
+} from '../../plans/systematic/search/fixed-run.ts'
 import { usualKindsOf } from '../../plans/random/kinds.ts'
 import { announceFailure } from '../diagnosis/announce.ts'
 import { diagnose } from '../diagnosis/diagnose.ts'
@@ -58,7 +60,7 @@ const CAVEATS_MAX = 8
 const isJitter = (fault: AnyFaultPlan): boolean =>
   fault.kind === 'message' && fault.action === 'delay' && (fault.byMs ?? 0) <= RACE_MS
 
-export class Examiner implements SearchRunner {
+export class Examiner implements RunExaminer {
   readonly frontier = new Frontier()
   readonly kinds = new Map<string, boolean>()
   readonly failures: FailingRun[] = []
@@ -71,11 +73,14 @@ export class Examiner implements SearchRunner {
   private readonly lookalikes = new Map<string, number>()
   private readonly caveats = new Map<string, string>()
   private whyIncomplete: string | undefined
+  private readonly runner: Runner
   private readonly algorithm: AnyAlgorithm
   private readonly options: ExamineOptions
   private readonly workload: Workload
 
-  constructor(algorithm: AnyAlgorithm, options: ExamineOptions) {
+  constructor(runner: Runner, options: ExamineOptions) {
+    const { algorithm } = runner
+    this.runner = runner
     this.algorithm = algorithm
     this.options = options
     this.workload = workloadOf(algorithm, options)
@@ -118,11 +123,11 @@ export class Examiner implements SearchRunner {
     )
   }
 
-  play<Done extends RunWithFacts>(run: FixedRun, make: MakeRun<Done>) {
+  play<Wanted extends JudgedDetail>(run: FixedRun, detail: Wanted, options?: DetailOptions) {
     const { seeks, rank = 0 } = run
     if (this.isOver || (seeks !== undefined && this.isShown(seeks, this.rivalsOf(run.plan))))
       return undefined
-    if (isTimeUp()) {
+    if (this.runner.deadline.hasPassed()) {
       if (rank === 0) this.whyIncomplete ??= ENDED_EARLY
       if (rank === 0 && seeks !== undefined) this.missed.unfinished.add(seeks)
       return undefined
@@ -132,7 +137,7 @@ export class Examiner implements SearchRunner {
       return undefined
     }
     const played = this.attempt(() => {
-      const done = make(run.plan, this.runOptions(run.plan))
+      const done = this.runner.run(run.plan, detail, { ...this.runOptions(run.plan), ...options })
       return { ...done, showsDefect: this.take(done, run) }
     })
     if (played === undefined && seeks !== undefined) this.missed.unprobed.add(seeks)
@@ -141,7 +146,7 @@ export class Examiner implements SearchRunner {
 
   /** A run that measures is also made if its faults are ruled out, but is not judged then. */
   measure(plan: Plan): TracedRun {
-    const traced = traceRequests(plan, this.runOptions(plan))
+    const traced = this.runner.run(plan, 'requests', this.runOptions(plan))
     if (this.allows(plan)) this.take(traced, { plan })
     return traced
   }
@@ -166,7 +171,9 @@ export class Examiner implements SearchRunner {
       const budgets = rank <= throughRank ? BUDGETS_TO_COMPARE : rank === begun ? BUDGETS_MAX : 1
       return (
         rank === 0 ||
-        (this.goesDeeper && counts.spent < budgets * effort * usualRuns && !isTimeUp())
+        (this.goesDeeper &&
+          counts.spent < budgets * effort * usualRuns &&
+          !this.runner.deadline.hasPassed())
       )
     }
     let rank = frontier.nextRank
@@ -208,17 +215,13 @@ export class Examiner implements SearchRunner {
     const { algorithm, options, workload } = this
     // The search of an operation counts the verdicts of its invariant.
     const asked = workload.namesByFault ? undefined : options.guarantee
-    return {
-      algorithm,
-      checkers: answeringCheckers(algorithm, asked, plan),
-      lines: 'none',
-    } as const
+    return { checkers: answeringCheckers(algorithm, asked, plan), lines: 'none' } as const
   }
 
   private count({ rank = 0, depth = 0 }: FixedRun, events = 0): void {
     const { counts } = this
     if (rank > 0) counts.spent += Math.max(1, events / EVENTS_PER_RUN)
-    reportProgress('runs', ++counts.runs)
+    reportProgress(this.runner.progress, 'runs', ++counts.runs)
     counts.depth = Math.max(counts.depth, depth)
   }
 
@@ -245,11 +248,11 @@ export class Examiner implements SearchRunner {
   private take(done: RunWithFacts, run: FixedRun): boolean {
     const { rank = 0, only, isLeaf = false } = run
     const hasNews = this.observe(done.result, run)
-    const failures = failuresIn(done.result, done.facts, this.options.guarantee)
+    const failures = failuresIn(this.runner, done.result, done.facts, this.options.guarantee)
     const isStuck = failures.some(({ guarantee }) => isLiveness(guarantee))
     const all = [
       ...failures.map((failure) => ({ failure, done })),
-      ...(isStuck ? [] : slowHandOvers(done, run, this.runOptions(run.plan))),
+      ...(isStuck ? [] : slowHandOvers(this.runner, done, run, this.runOptions(run.plan))),
     ]
     const isViolated = done.result.verdicts.some(({ verdict }) => verdict === 'violated')
     if (isLeaf) this.quietRuns?.note(run.plan, !hasNews && !isViolated && all.length === 0)
@@ -265,9 +268,9 @@ export class Examiner implements SearchRunner {
 
   /** Repeats a run with a new caveat, because only a full trace has its line. */
   private keepCaveats({ plan, caveats = [] }: RunResult): void {
-    const { algorithm, caveats: known } = this
+    const known = this.caveats
     if (known.size >= CAVEATS_MAX || caveats.every(({ key }) => known.has(key))) return
-    const traced = runPlan(plan, { algorithm, checkers: [], record: () => undefined })
+    const traced = this.runner.run(plan, 'trace', { checkers: [] }).result
     for (const { key, text } of traced.caveats ?? caveats) if (!known.has(key)) known.set(key, text)
   }
 
@@ -299,7 +302,7 @@ export class Examiner implements SearchRunner {
   /** Keeps a new failure under the name that it has after its plan is reduced. Returns whether it is a defect. */
   private confirm(failure: FailingRun, { result, facts }: RunWithFacts): boolean {
     const { guarantee, plan, rank, isDefectOnly = false } = failure
-    const seen = endingOf(result, facts, guarantee)
+    const seen = endingOf(this.runner, result, facts, guarantee)
     if (this.isOver || seen === undefined) return false
     if (this.isKnown(this.named(failure, seen, plan))) return isDefect(seen.name)
     if (rank !== undefined) {
@@ -308,7 +311,7 @@ export class Examiner implements SearchRunner {
       if (tries === LOOKALIKES_MAX) return false
       this.lookalikes.set(look, tries + 1)
     }
-    const target = { algorithm: this.algorithm, guarantee }
+    const target = { runner: this.runner, guarantee }
     const found = diagnose(target, plan)
     if (found === undefined || (isDefectOnly && !isDefect(found.ending.name))) return false
     const named = this.named(failure, found.ending, found.plan)

@@ -8,8 +8,9 @@ import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { STORE } from '../../engine/plan/lock-setup.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { judgeAgain } from '../../engine/runner/recall.ts'
-import type { RunWithFacts } from '../../engine/runner/recall.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
+import type { RunWithFacts } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { FixedRun } from '../../plans/systematic/search/fixed-run.ts'
 import { failuresIn } from '../diagnosis/hold-failures.ts'
@@ -35,6 +36,7 @@ const isErrorOfWork = ({ result, facts }: RunWithFacts): boolean => {
 
 /** What looks like a defect under the stricter bounds, each with the run as it is judged then. */
 export const slowHandOvers = (
+  runner: Runner,
   done: RunWithFacts,
   { testsWakeUp }: FixedRun,
   options: Parameters<typeof judgeAgain>[2],
@@ -46,7 +48,7 @@ export const slowHandOvers = (
     return []
   const within = (progressWithinMs: number) => {
     const strict = judgeAgain(done, { ...plan, progressWithinMs }, options)
-    return failuresIn(strict.result, strict.facts, 'deadlock-freedom')
+    return failuresIn(runner, strict.result, strict.facts, 'deadlock-freedom')
       .filter(({ ending }) => isDefect(ending))
       .map((failure) => ({ failure: { ...failure, isDefectOnly: true }, done: strict }))
   }

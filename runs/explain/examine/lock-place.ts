@@ -1,10 +1,9 @@
 /** Where a lock is kept. Two versions that keep it in different places do not exclude each other during a deploy. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
-import { traceRequests } from '../../engine/requests/traced-requests.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { trialPlan } from '../../engine/runner/trial.ts'
 
 /** The fields in which the requests of models name their data. */
@@ -23,13 +22,11 @@ const namesIn = (body: unknown): readonly string[] =>
 const EVENTS_MAX = 5_000
 
 /** In words; undefined if no request names it. For a model, it is what the request that takes the lock names first. */
-export const findPlace = (
-  algorithm: AnyAlgorithm,
-  parameters: Plan['parameters'],
-): string | undefined => {
+export const findPlace = (runner: Runner, parameters: Plan['parameters']): string | undefined => {
+  const { algorithm } = runner
   if (isRealCode(algorithm)) return algorithm.realCode?.notes.place
   const plan = trialPlan(algorithm, { parameters, clients: 1, eventsMax: EVENTS_MAX })
-  const { requests } = traceRequests(plan, { algorithm, checkers: [], lines: 'none' })
+  const { requests } = runner.run(plan, 'requests', { checkers: [], lines: 'none' })
   const taking = requests.find((one) => effectOf(one) === 'takes')
   const [name] = namesIn(taking?.body)
   return name && `"${name.replaceAll(VALUES, '*')}" on ${taking?.to.replace(/-\d+$/, '')}`

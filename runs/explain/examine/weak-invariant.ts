@@ -6,7 +6,7 @@ import { INVARIANT_NODE } from '../../engine/plan/lock-setup.ts'
 import type { Plan, ScenarioPlan } from '../../engine/plan/plan.ts'
 import { jobRequestsIn, jobsIn } from '../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../engine/requests/job-requests.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { renumbered } from '../../engine/workloads/operation/renumbered.ts'
 import { jobScene } from '../../plans/systematic/operation/job-scenes.ts'
 import { shapesOfJob } from '../../plans/systematic/operation/swept-jobs.ts'
@@ -46,15 +46,15 @@ const surplusText = (values: readonly string[], others: readonly string[]): stri
 }
 
 /** Returns a function that gives the warning for the full trace of a run in which the invariant held. */
-export const watchWeakness = (operation: Operation, planOf: (scene: ScenarioPlan) => Plan) => {
+export const watchWeakness = (runner: Runner, planOf: (scene: ScenarioPlan) => Plan) => {
+  const operation = runner.algorithm as Operation
   const serial = (order: readonly number[], seed = 0) => {
-    const events: TraceEvent[] = []
     const plan = {
       ...planOf(jobScene(1, [2 * operation.observed.jobMs + 1_000 * (1 + seed)])),
       seed,
     }
-    const algorithm = renumbered(operation, order)
-    run(plan, { algorithm, checkers: [], lines: 'none', record: (one) => events.push(one) })
+    const inOrder = new Runner(renumbered(operation, order), runner)
+    const { events } = inOrder.run(plan, 'trace', { checkers: [], lines: 'none' })
     const jobs = jobsIn(events).map((job) => ({ ...job, n: order[job.n - 1] }))
     return { read: readIn(events), jobs }
   }

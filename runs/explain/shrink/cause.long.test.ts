@@ -7,7 +7,7 @@ import { drawPlan } from '../../plans/random/draw.ts'
 import { cellsOf } from '../../commands/matrix/cells.ts'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run, Runner } from '../../engine/runner/runner.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../../plans/scenarios/index.ts'
 import { causeOf } from './cause.ts'
@@ -48,7 +48,7 @@ describe('the cause of a violation', () => {
   it('says which harm was done, for every guarantee that is known to be violated', () => {
     expect(new Set(cells.map(({ guarantee }) => guarantee)).size).toBeGreaterThan(12)
     const wrong = cells.flatMap(({ name, guarantee, plan }) => {
-      const cause = causeOf(algorithmNamed(plan.algorithm), plan, guarantee)
+      const cause = causeOf(new Runner(algorithmNamed(plan.algorithm)), plan, guarantee)
       const { verdicts } = run(plan)
       const proof =
         verdicts.find((one) => one.guarantee === guarantee)?.witness?.proof.at(-1) ?? '?'
@@ -68,7 +68,7 @@ describe('the cause of a violation', () => {
   it('does not repeat what happened to several nodes', () => {
     const lock = algorithmNamed('node-redlock')
     const plan = planScenario(scenarioNamed('late-reply'), lock, 0, { servers: 5 }) as Plan
-    expect(causeOf(lock, plan, 'exclusion/effect')).toBe(
+    expect(causeOf(new Runner(lock), plan, 'exclusion/effect')).toBe(
       'the first message from redis-1 to client-1 after client-1 asked for the lock was delayed by 12 s; ' +
         'the same happened with redis-2 and redis-3; then client-1 overwrote the value that client-2 had written',
     )
@@ -80,7 +80,7 @@ describe('the cause of a violation', () => {
       ['client-1', 'client-2'].map((node) => ({ ...crash, at: { node, event: 'granted' } })),
     )
     const slow = { ...plan, workload: { ...plan.workload, workMs: 20_000 } }
-    const cause = causeOf(redlock, slow, 'exclusion/effect', true)
+    const cause = causeOf(new Runner(redlock), slow, 'exclusion/effect', true)
     expect(cause.match(/redis-1 crashed/g)).toHaveLength(2)
     expect(cause).not.toContain('the same happened')
   })
@@ -103,8 +103,8 @@ describe('the cause of a violation', () => {
 
     for (const { guarantee, plan } of several) {
       const algorithm = algorithmNamed(plan.algorithm)
-      const cause = causeOf(algorithm, plan, guarantee)
-      const weighed = weighFaults(algorithm, plan, guarantee)
+      const cause = causeOf(new Runner(algorithm), plan, guarantee)
+      const weighed = weighFaults(new Runner(algorithm), plan, guarantee)
       for (const { fault, necessary } of weighed) {
         // A cause also says that a client was away for longer than its lease.
         const plain = (text: string): string => text.replace(/, longer than its lease|,/g, '')
@@ -116,7 +116,7 @@ describe('the cause of a violation', () => {
   })
 
   it('is one sentence', () => {
-    expect(causeOf(redlock, planWith([junk, pause]), 'exclusion/effect')).toBe(
+    expect(causeOf(new Runner(redlock), planWith([junk, pause]), 'exclusion/effect')).toBe(
       'client-1 was paused for 15 s, longer than its lease, right after it sent its write; then it overwrote the value that client-2 had written',
     )
   })
@@ -124,28 +124,27 @@ describe('the cause of a violation', () => {
   it('is the order of events where nothing went wrong, and says so of clocks that are off', () => {
     const lock = algorithmNamed('no-lock')
     const plan = parsePlan({ format: PLAN_FORMAT, algorithm: 'no-lock' })
-    expect(causeOf(lock, plan, 'lost-update')).toMatch(
+    expect(causeOf(new Runner(lock), plan, 'lost-update')).toMatch(
       /^without any fault, client-\d overwrote the increment of client-\d$/,
     )
     const skewed = { ...plan, clocks: { 'client-2': { offsetMs: -1_500, driftPpm: 20 } } }
-    expect(causeOf(lock, skewed, 'exclusion/belief')).toMatch(
+    expect(causeOf(new Runner(lock), skewed, 'exclusion/belief')).toMatch(
       /^the wall clock of client-2 was 1,500 ms behind; the clocks of client-2 ran fast by 20 ppm; then client-1 and client-2 both believed that they held the lock$/,
     )
   })
 
   it('is not made up for a plan that violates nothing', () => {
-    expect(causeOf(redlock, planWith([]), 'exclusion/effect')).toBe(
+    expect(causeOf(new Runner(redlock), planWith([]), 'exclusion/effect')).toBe(
       'this plan does not violate exclusion/effect',
     )
   })
 
   it('names all faults where each of them would do', () => {
     const twice = planWith([pause, { ...pause, forMs: 16_000 }])
-    expect(weighFaults(redlock, twice, 'exclusion/effect').map((one) => one.necessary)).toEqual([
-      false,
-      false,
-    ])
-    expect(causeOf(redlock, twice, 'exclusion/effect')).toContain(
+    expect(
+      weighFaults(new Runner(redlock), twice, 'exclusion/effect').map((one) => one.necessary),
+    ).toEqual([false, false])
+    expect(causeOf(new Runner(redlock), twice, 'exclusion/effect')).toContain(
       'client-1 was paused for 15 s, longer than its lease, right after it sent its write; client-1 was paused for 16 s',
     )
   })
@@ -153,7 +152,9 @@ describe('the cause of a violation', () => {
 
 describe('the faults of a counterexample', () => {
   it('are weighed one by one, all else being equal', () => {
-    expect(necessaryFaults(redlock, planWith([junk, pause]), 'exclusion/effect')).toEqual([
+    expect(
+      necessaryFaults(new Runner(redlock), planWith([junk, pause]), 'exclusion/effect'),
+    ).toEqual([
       {
         fault: 'the wall clock of redis-5 was set forward by 3 ms at the start',
         without: expect.stringMatching(/^exclusion\/effect is still violated: /),
@@ -241,6 +242,8 @@ describe('the cause after a fault of two clients', () => {
         { kind: 'partition', groups: [['client-1', 'client-2'], ['redis']], at: 50, forMs: 10 },
       ],
     })
-    expect(causeOf(algorithm, plan, 'ownership', true)).toMatch(/; then client-1 released the lock/)
+    expect(causeOf(new Runner(algorithm), plan, 'ownership', true)).toMatch(
+      /; then client-1 released the lock/,
+    )
   })
 })

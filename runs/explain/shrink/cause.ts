@@ -16,7 +16,7 @@ import { jobFaultWords } from '../../engine/plan/job-words.ts'
 import type { RunKind } from '../../engine/plan/run-kinds.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { storeChecks } from '../../engine/plan/fencing.ts'
-import { runOrRecall } from '../../engine/runner/recall.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
 import { fencedHarm, OF_DATA } from './fenced-harm.ts'
 import { runForJobFacts, runForVerdict, weighFaults } from './necessary.ts'
@@ -71,15 +71,11 @@ export const harmOf = ({ witness }: Verdict<string>): string =>
     .replace(/\.$/, '')
 
 /** The faults that a violation needs: those without which the guarantee holds. If any of several would be enough, all. */
-const faultsNeeded = (
-  algorithm: AnyAlgorithm,
-  plan: Plan,
-  guarantee: string,
-): readonly AnyFaultPlan[] => {
-  const weighed = weighFaults(algorithm, plan, guarantee)
+const faultsNeeded = (runner: Runner, plan: Plan, guarantee: string): readonly AnyFaultPlan[] => {
+  const weighed = weighFaults(runner, plan, guarantee)
   const needed = plan.faults.filter((_fault, index) => weighed[index]?.necessary === true)
   if (needed.length === plan.faults.length) return needed
-  const verdict = runForVerdict(algorithm, { ...plan, faults: needed }, guarantee)
+  const verdict = runForVerdict(runner, { ...plan, faults: needed }, guarantee)
   const suffice = !('message' in verdict) && verdict.verdict === 'violated'
   return suffice ? needed : plan.faults
 }
@@ -188,10 +184,11 @@ const withFencing = (
   return harm === undefined ? cause : { ...cause, harm, isFenced: true }
 }
 
-const runForDataVerdicts = (algorithm: AnyAlgorithm, plan: Plan): readonly Verdict[] =>
-  storeChecks(algorithm, plan) === 'off'
+const runForDataVerdicts = (runner: Runner, plan: Plan): readonly Verdict[] =>
+  storeChecks(runner.algorithm, plan) === 'off'
     ? []
-    : runOrRecall(plan, { algorithm, checkers: checkersFor(algorithm, ...OF_DATA) }).result.verdicts
+    : runner.run(plan, 'facts', { checkers: checkersFor(runner.algorithm, ...OF_DATA) }).result
+        .verdicts
 
 /** Adds that clients are jobs of one process: a fault then affects all of them, and they share objects. */
 const withSharing = (
@@ -225,23 +222,24 @@ export const causeSentence = (cause: CauseAndHarm): string => {
  * necessary, or every fault of the plan.
  */
 export const causeOf = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   guarantee: string,
   everyFault = false,
 ): string => {
-  const verdict = runForVerdict(algorithm, plan, guarantee)
+  const { algorithm } = runner
+  const verdict = runForVerdict(runner, plan, guarantee)
   if ('message' in verdict) return `the run fails: ${verdict.message}`
   if (verdict.verdict !== 'violated') return `this plan does not violate ${guarantee}`
-  const faults = everyFault ? plan.faults : faultsNeeded(algorithm, plan, guarantee)
+  const faults = everyFault ? plan.faults : faultsNeeded(runner, plan, guarantee)
   const clauses = clausesOf(
     plan,
     limitsOf(algorithm, plan),
     faults,
     verdict,
-    runForJobFacts(algorithm, plan),
+    runForJobFacts(runner, plan),
   )
-  const cause = withFencing(clauses, verdict, runForDataVerdicts(algorithm, plan))
+  const cause = withFencing(clauses, verdict, runForDataVerdicts(runner, plan))
   return causeSentence(withSharing(cause, plan, algorithm, workloadOf(algorithm).kind))
 }
 
@@ -256,21 +254,21 @@ const rankOfEffect = ({ kind }: AnyFaultPlan): number =>
 
 /** The faults that a violation needs, found by running similar plans; undefined if there are too many faults for that. */
 export const findNeededFaults = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   guarantee: string,
 ): readonly AnyFaultPlan[] | undefined =>
-  plan.faults.length <= WEIGHED_MAX ? faultsNeeded(algorithm, plan, guarantee) : undefined
+  plan.faults.length <= WEIGHED_MAX ? faultsNeeded(runner, plan, guarantee) : undefined
 
 /** The wrong clocks of a plan; none if these faults violate the guarantee without them. */
 export const findNeededClocks = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   guarantee: string,
   faults: readonly AnyFaultPlan[] = plan.faults,
 ): Plan['clocks'] => {
   if (Object.keys(plan.clocks).length === 0) return plan.clocks
-  const verdict = runForVerdict(algorithm, { ...plan, faults: [...faults], clocks: {} }, guarantee)
+  const verdict = runForVerdict(runner, { ...plan, faults: [...faults], clocks: {} }, guarantee)
   return !('message' in verdict) && verdict.verdict === 'violated' ? {} : plan.clocks
 }
 

@@ -7,7 +7,7 @@ import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { outcomeOf } from '../../engine/run/outcome.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { planScenario, scenarioNamed, scenarios } from '../../plans/scenarios/index.ts'
 import { closestHeld } from './closest.ts'
 

@@ -5,7 +5,7 @@ import type { Verdict } from '#checkers'
 import { SimulationError } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { weigh } from '../../engine/run/outcome.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import {
   amountsOfClocks,

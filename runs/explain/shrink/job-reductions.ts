@@ -12,7 +12,7 @@ import { simplerNumbers } from './simpler-numbers.ts'
 import { scriptsToShrink, startsOf, withScripts, withStarts } from './starts.ts'
 
 /** No scripts, the time of each first job as the start of its client, a job less, or a rounder time. */
-export const plainerScripts: Reduction = function* (plan, algorithm) {
+export const plainerScripts: Reduction = function* (plan, { algorithm }) {
   const scripts = scriptsToShrink(plan, algorithm)
   if (scripts === undefined) return
   const starts = startsOf(plan).map((ms, client) => Math.max(ms, scripts[client]?.[0]?.atMs ?? 0))
@@ -34,7 +34,7 @@ export const plainerScripts: Reduction = function* (plan, algorithm) {
 }
 
 /** A rival comes just before a long fault ends, so the fault can only be shorter if the rival is earlier by as much. */
-export const shorterWithRivals: Reduction = function* (plan, algorithm) {
+export const shorterWithRivals: Reduction = function* (plan, { algorithm }) {
   if (!workloadOf(algorithm).shrinksScripts) return
   for (const lengthMs of new Set(plan.faults.map(lengthOfFault))) {
     for (const shorterMs of simplerNumbers(lengthMs, { least: 1 })) {

@@ -10,7 +10,7 @@ import { clientIndexesOf, withClientsAt } from './starts.ts'
 const NAMES_MAX = 8
 
 /** Gives the lowest numbers to the clients that faults affect. */
-export const lowerNames: Reduction = function* (plan, algorithm) {
+export const lowerNames: Reduction = function* (plan, { algorithm }) {
   const clients = Math.min(plan.clients, NAMES_MAX)
   for (let other = 1; other < clients; other++) {
     for (let one = 0; one < other; one++)

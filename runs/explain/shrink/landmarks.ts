@@ -1,11 +1,10 @@
 /** The facts of a run at which a fault could begin. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { FactEvent, FactKind } from '#sim'
 import { isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall } from '../../engine/runner/recall.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 
 /** Facts that describe a moment clearly. */
 const TELLING: readonly FactKind[] = [
@@ -60,23 +59,15 @@ const landmarksIn = (events: readonly FactEvent[]): Landmarks => {
   return { facts, beganAtMs, readyMs }
 }
 
-const factsOf = (plan: Plan, algorithm: AnyAlgorithm): readonly FactEvent[] => {
+const factsOf = (plan: Plan, runner: Runner): readonly FactEvent[] => {
   try {
-    return runOrRecall(plan, { algorithm, checkers: [] }).facts
+    return runner.run(plan, 'facts', { checkers: [] }).facts
   } catch (error) {
     if (error instanceof SimulationError) return []
     throw error
   }
 }
 
-/** Only for the last plan: the weaker versions of one plan are requested one after the other. */
-let known:
-  | { readonly plan: Plan; readonly algorithm: AnyAlgorithm; readonly landmarks: Landmarks }
-  | undefined
-
 /** The landmarks of a plan; none if the lock's own code fails on it. */
-export const landmarksOf = (plan: Plan, algorithm: AnyAlgorithm): Landmarks => {
-  if (known?.plan !== plan || known.algorithm !== algorithm)
-    known = { plan, algorithm, landmarks: landmarksIn(factsOf(plan, algorithm)) }
-  return known.landmarks
-}
+export const landmarksOf = (plan: Plan, runner: Runner): Landmarks =>
+  landmarksIn(factsOf(plan, runner))

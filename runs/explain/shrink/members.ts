@@ -39,7 +39,8 @@ const namedFirst = (plan: Plan): readonly number[] => {
 }
 
 /** Fewer clients: only a few, or one less, without the faults that affect it or are aimed at it. */
-export const fewerClients: Reduction = function* (plan, algorithm) {
+export const fewerClients: Reduction = function* (plan, runner) {
+  const { algorithm } = runner
   const { clients } = plan
   if (clients > CLIENTS_FEW) {
     for (const fewer of simplerNumbers(clients, { least: 1 }))
@@ -50,7 +51,7 @@ export const fewerClients: Reduction = function* (plan, algorithm) {
   for (let index = clients - 1; index >= Math.max(0, clients - CLIENTS_FEW * 2); index--) {
     const others = without(clientIndexesOf(plan), index)
     yield withClientsAt(plan, algorithm, others)
-    const spelledOut = momentsSpelledOut(plan, algorithm, `client-${index + 1}`)
+    const spelledOut = momentsSpelledOut(plan, runner, `client-${index + 1}`)
     if (spelledOut !== undefined) yield withClientsAt(spelledOut, algorithm, others)
   }
 }
@@ -91,6 +92,6 @@ const withServers = (plan: Plan, algorithm: AnyAlgorithm, servers: number | unde
 }
 
 /** Fewer servers, if the lock allows different numbers. Those with the highest numbers are removed. */
-export const fewerServers: Reduction = function* (plan, algorithm) {
+export const fewerServers: Reduction = function* (plan, { algorithm }) {
   for (const servers of serverCounts(plan, algorithm)) yield withServers(plan, algorithm, servers)
 }

@@ -1,26 +1,25 @@
 /** Finds out which faults of a plan a violation needs: each is removed alone, with everything else unchanged. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { Verdict } from '#checkers'
 import { SimulationError } from '#sim'
 import type { AnyFaultPlan, FactEvent } from '#sim'
 import { checkersFor, wordsFor } from '../../engine/workloads/index.ts'
 import type { NecessaryFault } from './counterexample.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall } from '../../engine/runner/recall.ts'
 import { faultWords } from '../../engine/plan/fault-words.ts'
 import { jobFaultWords } from '../../engine/plan/job-words.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { without } from './reduction.ts'
 
 /** The verdict on one guarantee in a run of this plan; a message if the lock's own code fails. */
 export const runForVerdict = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   guarantee: string,
 ): Verdict | { readonly message: string } => {
-  const checkers = checkersFor(algorithm, guarantee)
+  const checkers = checkersFor(runner.algorithm, guarantee)
   try {
-    const [verdict] = runOrRecall(plan, { algorithm, checkers }).result.verdicts
+    const [verdict] = runner.run(plan, 'facts', { checkers }).result.verdicts
     return verdict ?? { message: `no checker covers ${guarantee}` }
   } catch (error) {
     if (error instanceof SimulationError) return { message: error.message }
@@ -48,13 +47,13 @@ export interface WeighedFault extends NecessaryFault {
 
 /** Every fault of a plan, with the result of removing it. */
 export const weighFaults = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   guarantee: string,
 ): readonly WeighedFault[] =>
   plan.faults.map((fault, index) => {
     const verdict = runForVerdict(
-      algorithm,
+      runner,
       { ...plan, faults: without(plan.faults, index) },
       guarantee,
     )
@@ -66,17 +65,17 @@ export const weighFaults = (
   })
 
 /** The facts by which the faults of an operation are put into words; none for a lock. */
-export const runForJobFacts = (algorithm: AnyAlgorithm, plan: Plan): readonly FactEvent[] =>
-  wordsFor(algorithm).namesRequests ? runOrRecall(plan, { algorithm }).facts : []
+export const runForJobFacts = (runner: Runner, plan: Plan): readonly FactEvent[] =>
+  wordsFor(runner.algorithm).namesRequests ? runner.run(plan, 'facts').facts : []
 
 /** Every fault of a plan, with the verdict on the guarantee if only this fault is removed. */
 export const necessaryFaults = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   guarantee: string,
 ): readonly NecessaryFault[] => {
-  const facts = runForJobFacts(algorithm, plan)
-  return weighFaults(algorithm, plan, guarantee).map(({ fault, without: words }, index) => ({
+  const facts = runForJobFacts(runner, plan)
+  return weighFaults(runner, plan, guarantee).map(({ fault, without: words }, index) => ({
     fault: jobFaultWords(fault, plan.faults[index] as AnyFaultPlan, index, facts),
     without: words,
   }))

@@ -1,12 +1,11 @@
 /** Aims the faults of a plan at what its clients were doing, so that they hit the same action in similar plans. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { CLIENT_AIMS, faults as faultKinds } from '#sim'
 import type { AnyFaultPlan, FactKind, Moment, TraceEvent } from '#sim'
 import { DEFAULTS } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isClient } from '../../engine/plan/lock-setup.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { startsOf, withStarts } from './starts.ts'
 
 /** Time before the first client starts, so that a fault can begin before it. */
@@ -31,16 +30,14 @@ const clientOf = (fault: AnyFaultPlan): string | undefined => {
 
 /** The events of a run, to find out what a client was doing when a fault took effect. */
 class Course {
-  private readonly events: TraceEvent[] = []
+  private readonly events: readonly TraceEvent[]
   /** The position of the event at which each fault took effect. */
   private readonly effects = new Map<number, number>()
 
-  constructor(plan: Plan, algorithm: AnyAlgorithm) {
-    const record = (event: TraceEvent): void => {
-      if (event.kind === 'fault-began') this.effects.set(event.fault, this.events.length)
-      this.events.push(event)
-    }
-    run(plan, { algorithm, checkers: [], record, lines: 'none' })
+  constructor(plan: Plan, runner: Runner) {
+    this.events = runner.run(plan, 'trace', { checkers: [], lines: 'none' }).events
+    for (const [position, event] of this.events.entries())
+      if (event.kind === 'fault-began') this.effects.set(event.fault, position)
   }
 
   /** The fault, aimed at what its client was doing; unchanged if no client was involved. */
@@ -102,9 +99,9 @@ const later = (plan: Plan, byMs: number): Plan => ({
 })
 
 /** The plan with its faults aimed at what clients do, and the same a little earlier and later. */
-export const retimed = (plan: Plan, algorithm: AnyAlgorithm): readonly Plan[] => {
+export const retimed = (plan: Plan, runner: Runner): readonly Plan[] => {
   const delayed = later(plan, LEAD_MS)
-  const course = new Course(delayed, algorithm)
+  const course = new Course(delayed, runner)
   const change = (one: (fault: AnyFaultPlan, index: number) => AnyFaultPlan): Plan => ({
     ...delayed,
     faults: delayed.faults.map(one),

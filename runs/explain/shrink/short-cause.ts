@@ -1,11 +1,11 @@
 /** The cause of a violation in a few words, for a list of locks: "client pause", "clock jump". */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds } from '#sim'
 import type { AnyFaultPlan, FaultPlan } from '#sim'
 import { isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { clockWords, findNeededClocks, findNeededFaults, limitsOf, workWords } from './cause.ts'
 import { nounOf } from './changes.ts'
 import { runForVerdict } from './necessary.ts'
@@ -31,16 +31,12 @@ export const faultNames = (ran: Ran, faults = landedIn(ran)): readonly string[] 
 ]
 
 /** What has taken effect in a run and is needed to violate the guarantee, found by running the plan without it. */
-export const findShortCause = (
-  lock: AnyAlgorithm,
-  ran: Ran,
-  guarantee: string,
-): readonly string[] => {
+export const findShortCause = (runner: Runner, ran: Ran, guarantee: string): readonly string[] => {
   const violates = (plan: Plan): boolean => {
-    const verdict = runForVerdict(lock, plan, guarantee)
+    const verdict = runForVerdict(runner, plan, guarantee)
     return 'verdict' in verdict && verdict.verdict === 'violated'
   }
-  const needed = findNeededFaults(lock, ran.plan, guarantee)
+  const needed = findNeededFaults(runner, ran.plan, guarantee)
   if (needed === undefined) return faultNames(ran)
   let plan: Plan = { ...ran.plan, faults: landedIn(ran).filter((one) => needed.includes(one)) }
   // If either of two faults is enough, all are still there.
@@ -49,9 +45,9 @@ export const findShortCause = (
     if (violates(smaller)) plan = smaller
   }
   const needsClocks =
-    clockWords({ ...plan, clocks: findNeededClocks(lock, plan, guarantee) }).length > 0
+    clockWords({ ...plan, clocks: findNeededClocks(runner, plan, guarantee) }).length > 0
   const names = [...faultNames(ran, plan.faults), ...(needsClocks ? ['wrong clock'] : [])]
   if (names.length > 0) return names
-  if (workWords(plan, limitsOf(lock, plan)).length > 0) return ['work outlasts lease']
+  if (workWords(plan, limitsOf(runner.algorithm, plan)).length > 0) return ['work outlasts lease']
   return violates({ ...plan, services: {} }) ? [] : ['server settings']
 }

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
 import { lockNamed } from '../../../test/answers/answer-of.ts'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { failsAsSoonAs } from './short-tries.ts'
 import { breaks } from './shrink-plan.ts'
 
@@ -29,19 +30,18 @@ describe('a try that fails only after many times the events of the drawn run', (
   it('is given up for real code, unless the violation is a wait', async () => {
     const lock = await lockNamed('pg-rows.sim.mjs#lease')
     const [drawn, long] = [pollingEvery(2_000, lock), pollingEvery(2, lock)]
-    expect(breaks(lock, guarantee)(long)).toBe(true)
-    expect([pollingEvery(500, lock), long].map(failsAsSoonAs(lock, guarantee, drawn))).toEqual([
-      true,
-      false,
-    ])
-    expect(failsAsSoonAs(lock, guarantee, long)(long)).toBe(true)
-    expect(failsAsSoonAs(lock, 'deadlock-freedom', drawn)(long)).toBe(true)
+    expect(breaks(new Runner(lock), guarantee)(long)).toBe(true)
+    expect(
+      [pollingEvery(500, lock), long].map(failsAsSoonAs(new Runner(lock), guarantee, drawn)),
+    ).toEqual([true, false])
+    expect(failsAsSoonAs(new Runner(lock), guarantee, long)(long)).toBe(true)
+    expect(failsAsSoonAs(new Runner(lock), 'deadlock-freedom', drawn)(long)).toBe(true)
   })
 
   it('is made for a model', async () => {
     const lock = await lockNamed('redis-set-px')
-    expect(failsAsSoonAs(lock, guarantee, pollingEvery(2_000, lock))(pollingEvery(2, lock))).toBe(
-      true,
-    )
+    expect(
+      failsAsSoonAs(new Runner(lock), guarantee, pollingEvery(2_000, lock))(pollingEvery(2, lock)),
+    ).toBe(true)
   })
 })

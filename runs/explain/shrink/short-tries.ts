@@ -1,10 +1,9 @@
 /** Gives up long tries: with a weaker plan, real code may stall and poll for hundreds of times as long as the run that is shrunk. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall } from '../../engine/runner/recall.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { breaks } from './shrink-plan.ts'
 import type { Fails } from './shrink-plan.ts'
 
@@ -16,10 +15,10 @@ const EVENTS_MIN = 3_000
  * Whether a weaker plan is worth a whole run: it violates the guarantee about as soon as the drawn one. A wait shows only at its end, and
  * models are fast, so those always get one. A try that ends within the limit is recalled afterwards.
  */
-export const failsAsSoonAs = (algorithm: AnyAlgorithm, guarantee: string, drawn: Plan): Fails => {
-  if (!isRealCode(algorithm) || isLiveness(guarantee)) return () => true
-  const violates = breaks(algorithm, guarantee)
-  const { events } = runOrRecall(drawn, { algorithm, checkers: [] }).result
+export const failsAsSoonAs = (runner: Runner, guarantee: string, drawn: Plan): Fails => {
+  if (!isRealCode(runner.algorithm) || isLiveness(guarantee)) return () => true
+  const violates = breaks(runner, guarantee)
+  const { events } = runner.run(drawn, 'facts', { checkers: [] }).result
   const eventsMax = Math.max(EVENTS_MIN, TIMES * events)
   return (plan) => plan.eventsMax <= eventsMax || violates({ ...plan, eventsMax })
 }

@@ -10,7 +10,7 @@ import { faultClasses } from '../../plans/random/classes/index.ts'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { resolvePlan } from '../../engine/run/resolve-plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run, Runner } from '../../engine/runner/runner.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { checkersOf } from '../../engine/workloads/index.ts'
 import { isLess } from './simpler-numbers.ts'
@@ -55,7 +55,7 @@ describe('weakening a plan', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const algorithm = algorithmNamed(plan.algorithm)
-        const wrong = [...weakenings(plan, algorithm)].filter((weaker) => {
+        const wrong = [...weakenings(plan, new Runner(algorithm))].filter((weaker) => {
           const written = JSON.parse(JSON.stringify(weaker)) as unknown
           resolvePlan(weaker, algorithm)
           return (
@@ -74,7 +74,7 @@ describe('weakening a plan', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const { format, algorithm, progressWithinMs, eventsMax } = plan
-        const changed = [...weakenings(plan, algorithmNamed(algorithm))].filter(
+        const changed = [...weakenings(plan, new Runner(algorithmNamed(algorithm)))].filter(
           (weaker) =>
             weaker.format !== format ||
             weaker.algorithm !== algorithm ||
@@ -101,7 +101,9 @@ describe('weakening a plan', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const algorithm = algorithmNamed(plan.algorithm)
-        expect([...weakenings(plan, algorithm)]).toEqual([...weakenings({ ...plan }, algorithm)])
+        expect([...weakenings(plan, new Runner(algorithm))]).toEqual([
+          ...weakenings({ ...plan }, new Runner(algorithm)),
+        ])
       }),
       { numRuns: 10 },
     )
@@ -114,11 +116,11 @@ describe('shrinking', () => {
       fc.property(plans, questions, (plan, fails) => {
         fc.pre(fails(plan))
         const algorithm = algorithmNamed(plan.algorithm)
-        const shrunk = shrink(algorithm, plan, fails)
+        const shrunk = shrink(new Runner(algorithm), plan, fails)
         expect(shrunk.minimal).toBe(true)
         expect(fails(shrunk.plan)).toBe(true)
-        expect([...weakenings(shrunk.plan, algorithm)].filter(fails)).toEqual([])
-        expect(shrink(algorithm, plan, fails)).toEqual(shrunk)
+        expect([...weakenings(shrunk.plan, new Runner(algorithm))].filter(fails)).toEqual([])
+        expect(shrink(new Runner(algorithm), plan, fails)).toEqual(shrunk)
       }),
       { numRuns: 15 },
     )
@@ -131,8 +133,8 @@ describe('shrinking', () => {
         const algorithm = algorithmNamed(plan.algorithm)
         const broken = run(plan).verdicts.find(({ verdict }) => verdict === 'violated')
         if (broken === undefined) return
-        const fails = breaks(algorithm, broken.guarantee)
-        const shrunk = shrink(algorithm, plan, fails)
+        const fails = breaks(new Runner(algorithm), broken.guarantee)
+        const shrunk = shrink(new Runner(algorithm), plan, fails)
         expect(shrunk.minimal).toBe(true)
         const result = run(shrunk.plan)
         expect(result.verdicts).toContainEqual(
@@ -141,7 +143,7 @@ describe('shrinking', () => {
         // A fault that never took effect could have been left out.
         expect(result.landed).toHaveLength(shrunk.plan.faults.length)
         expect(shrunk.plan.drawn).toBe(false)
-        expect([...weakenings(shrunk.plan, algorithm)].filter(fails)).toEqual([])
+        expect([...weakenings(shrunk.plan, new Runner(algorithm))].filter(fails)).toEqual([])
         shrunkCount++
       }),
       { numRuns: 60 },
@@ -152,7 +154,7 @@ describe('shrinking', () => {
   it('stops when its tries are used up, and does not call that minimal', () => {
     const redlock = algorithmNamed('redlock')
     const plan = drawPlan(redlock, 1)
-    const shrunk = shrink(redlock, plan, () => true, { triesMax: 3 })
+    const shrunk = shrink(new Runner(redlock), plan, () => true, { triesMax: 3 })
     expect(shrunk).toMatchObject({ tries: 3, minimal: false })
     expect(isSimpler(shrunk.plan, plan, redlock)).toBe(true)
   })
@@ -160,7 +162,7 @@ describe('shrinking', () => {
   it('takes everything away from a plan of which nothing matters', () => {
     const lock = algorithmNamed('redis-set-px')
     for (const seed of [1, 2, 3]) {
-      const { plan } = shrink(lock, drawPlan(lock, seed), () => true)
+      const { plan } = shrink(new Runner(lock), drawPlan(lock, seed), () => true)
       expect(sparsePlan(plan)).toEqual({
         format: PLAN_FORMAT,
         algorithm: 'redis-set-px',
@@ -177,7 +179,9 @@ describe('shrinking', () => {
       parameters: { ttlMs: 5_000 },
       store: { fencing: 'compare' },
     })
-    const { plan: kept } = shrink(lock, plan, () => true, { keep: ['parameters', 'store'] })
+    const { plan: kept } = shrink(new Runner(lock), plan, () => true, {
+      keep: ['parameters', 'store'],
+    })
     expect(sparsePlan(kept)).toMatchObject({
       parameters: { ttlMs: 5_000 },
       store: { fencing: 'compare' },
@@ -193,8 +197,8 @@ describe('shrinking', () => {
       },
     } as unknown as typeof lock
     const plan = parsePlan({ format: PLAN_FORMAT, algorithm: 'no-lock' })
-    expect(failsWhere(careless, () => true)(plan)).toBe(false)
-    expect(failsWhere(lock, () => true)(plan)).toBe(true)
+    expect(failsWhere(new Runner(careless), () => true)(plan)).toBe(false)
+    expect(failsWhere(new Runner(lock), () => true)(plan)).toBe(true)
   })
 })
 
@@ -224,7 +228,11 @@ describe('a plan whose smallest form is known', () => {
     ],
     horizonMs: 500_000,
   })
-  const { plan, minimal } = shrink(lock, story, breaks(lock, 'exclusion/effect'))
+  const { plan, minimal } = shrink(
+    new Runner(lock),
+    story,
+    breaks(new Runner(lock), 'exclusion/effect'),
+  )
 
   it('is found among everything that does not matter', () => {
     expect(minimal).toBe(true)
@@ -245,8 +253,8 @@ describe('a plan whose smallest form is known', () => {
   })
 
   it('is found for any question about a run', () => {
-    const wanted = failsWhere(lock, ({ tally }) => tally.grants >= 2)
-    expect(sparsePlan(shrink(lock, story, wanted).plan)).toEqual({
+    const wanted = failsWhere(new Runner(lock), ({ tally }) => tally.grants >= 2)
+    expect(sparsePlan(shrink(new Runner(lock), story, wanted).plan)).toEqual({
       format: PLAN_FORMAT,
       algorithm: 'redlock',
       seed: 0,
@@ -280,7 +288,9 @@ describe('the question whether a plan violates a guarantee', () => {
         const algorithm = algorithmNamed(plan.algorithm)
         const { verdicts } = run(plan)
         expect(
-          checkersOf(algorithm).map(({ guarantee }) => breaks(algorithm, guarantee)(plan)),
+          checkersOf(algorithm).map(({ guarantee }) =>
+            breaks(new Runner(algorithm), guarantee)(plan),
+          ),
         ).toEqual(verdicts.map(({ verdict }) => verdict === 'violated'))
       }),
       { numRuns: 15 },

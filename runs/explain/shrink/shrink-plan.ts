@@ -1,12 +1,10 @@
 /** Shrinking: reduces a plan that fails to a smallest one that still fails. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { runOrRecall, withRecall } from '../../engine/runner/recall.ts'
 import type { RunOptions, RunResult } from '../../engine/run/run-plan.ts'
-import { isTimeUp } from '../../engine/run/time-up.ts'
 import { isSame } from '../../engine/plan/defaults.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import type { Reduction } from './reduction.ts'
 import { isUnrecoverable } from './unrecoverable.ts'
@@ -29,13 +27,13 @@ export interface Shrunk {
 /** Turns a condition on the result of a run into one on its plan. A plan on which the lock's own code fails does not count. */
 export const failsWhere =
   (
-    algorithm: AnyAlgorithm,
+    runner: Runner,
     wanted: (result: RunResult) => boolean,
     options: Pick<RunOptions, 'checkers' | 'extraRequest'> = {},
   ): Fails =>
   (plan) => {
     try {
-      return wanted(runOrRecall(plan, { ...options, algorithm }).result)
+      return wanted(runner.run(plan, 'facts', options).result)
     } catch (error) {
       if (error instanceof SimulationError) return false
       throw error
@@ -47,15 +45,15 @@ export const failsWhere =
  * other checker, which would take half of the time.
  */
 export const breaks = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   guarantee: string,
   options: Pick<RunOptions, 'extraRequest'> = {},
 ): Fails =>
   failsWhere(
-    algorithm,
+    runner,
     ({ verdicts, plan, landed }) =>
       verdicts[0]?.verdict === 'violated' && !isUnrecoverable(plan, landed),
-    { ...options, checkers: checkersFor(algorithm, guarantee) },
+    { ...options, checkers: checkersFor(runner.algorithm, guarantee) },
   )
 
 /** The limits of shrinking. */
@@ -69,9 +67,9 @@ export interface ShrinkOptions {
 const keeps = (candidate: Plan, plan: Plan, fields: readonly (keyof Plan)[]): boolean =>
   fields.every((field) => isSame(candidate[field], plan[field]))
 
-const weakerThan = (plan: Plan, algorithm: AnyAlgorithm, fields: readonly (keyof Plan)[]): number =>
+const weakerThan = (plan: Plan, runner: Runner, fields: readonly (keyof Plan)[]): number =>
   new Set(
-    [...weakenings(plan, algorithm)]
+    [...weakenings(plan, runner)]
       .filter((weaker) => keeps(weaker, plan, fields))
       .map((weaker) => JSON.stringify(weaker)),
   ).size
@@ -85,7 +83,7 @@ const TRIES_MAX = 20_000
  */
 const weakenBy = (
   parts: readonly Reduction[],
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   fails: Fails,
   { triesMax = TRIES_MAX, keep = [] }: ShrinkOptions,
@@ -112,9 +110,10 @@ const weakenBy = (
     for (let goOn = true; goOn;) {
       goOn = false
       let index = 0
-      for (const candidate of weaken(smallest, algorithm)) {
+      for (const candidate of weaken(smallest, runner)) {
         if (index++ < from) continue
-        if (tries === triesMax || isTimeUp()) return { plan: smallest, tries, minimal: false }
+        if (tries === triesMax || runner.deadline.hasPassed())
+          return { plan: smallest, tries, minimal: false }
         if (!stillFails(candidate)) continue
         smallest = candidate
         from = index - 1
@@ -130,20 +129,19 @@ const weakenBy = (
 
 /** Weakens a plan one part at a time while it fails. The same plan and condition give the same smallest plan. */
 export const shrink = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   fails: Fails,
   options: ShrinkOptions = {},
-): Shrunk =>
-  withRecall(algorithm, () => {
-    const shrunk = weakenBy(weakeningsByPart, algorithm, plan, fails, options)
-    return { ...shrunk, weaker: weakerThan(shrunk.plan, algorithm, options.keep ?? []) }
-  })
+): Shrunk => {
+  const shrunk = weakenBy(weakeningsByPart, runner, plan, fails, options)
+  return { ...shrunk, weaker: weakerThan(shrunk.plan, runner, options.keep ?? []) }
+}
 
 /** Takes only the largest steps, in about a tenth of the tries. The result has one cause, but odd times and names. */
 export const shrinkRoughly = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   plan: Plan,
   fails: Fails,
   options: ShrinkOptions,
-): Plan => weakenBy(roughWeakenings, algorithm, plan, fails, options).plan
+): Plan => weakenBy(roughWeakenings, runner, plan, fails, options).plan

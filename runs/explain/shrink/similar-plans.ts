@@ -1,12 +1,12 @@
 /** The source of plans that are similar to a failing one. With them, `check`, `diff` and repairs tell a real change from a coincidence. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds, numberedNames, pickMs, pickOne, randomChoice } from '#sim'
 import type { AnyFaultPlan, FactKind, FaultPlan, Moment, Stream } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isClient, numberOfNode } from '../../engine/plan/lock-setup.ts'
 import { longestWorkMs, withEachWork } from '../../engine/plan/work.ts'
 import { leaseOf } from '../../engine/run/resolve-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { startsOf, withStarts } from './starts.ts'
 import { withLengths } from './simpler-faults.ts'
 import { renamed } from './node-names.ts'
@@ -119,11 +119,11 @@ export interface Similar {
 /** Draws similar plans. Their number does not affect the first ones. */
 export const similarPlans = (
   plan: Plan,
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   counts: { readonly near: number; readonly far: number },
 ): Similar => {
-  const leaseMs = leaseOf(algorithm, plan.parameters)
-  const times = retimed(plan, algorithm)
+  const leaseMs = leaseOf(runner.algorithm, plan.parameters)
+  const times = retimed(plan, runner)
   const timed = (number: number): Plan => times[number % times.length] as Plan
   const near = Array.from({ length: counts.near }, (_, number) =>
     // The first ones differ only in the moments.

@@ -1,9 +1,9 @@
 /** Simpler moments: says when a fault begins by what a client does, not by a number. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { AnyFaultPlan, FaultPlan, Moment } from '#sim'
 import { omitted } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { landmarksOf } from './landmarks.ts'
 import type { Landmark, Landmarks } from './landmarks.ts'
 import { simplerNumbers } from './simpler-numbers.ts'
@@ -85,11 +85,12 @@ const withMoment = (plan: Plan, index: number, at: Moment): Plan => ({
 })
 
 /** Simpler moments: the very beginning, an action of a client, a rounder delay after it, a rounder time. */
-export const simplerMoments: Reduction = function* (plan, algorithm) {
+export const simplerMoments: Reduction = function* (plan, runner) {
   const faults: readonly FaultPlan[] = plan.faults
+  let landmarks: Landmarks | undefined
   for (const [index, { at: now, node }] of faults.entries()) {
     if (now === 0) continue
-    const landmarks = landmarksOf(plan, algorithm)
+    landmarks ??= landmarksOf(plan, runner)
     for (const at of otherMoments(now, index, node, landmarks)) {
       if (typeof at !== 'number' || at > landmarks.readyMs) yield withMoment(plan, index, at)
     }
@@ -100,15 +101,12 @@ export const simplerMoments: Reduction = function* (plan, algorithm) {
  * The plan with times instead of moments at this node, so that its faults remain when the node is removed; undefined if
  * no fault of another node uses such a moment.
  */
-export const momentsSpelledOut = (
-  plan: Plan,
-  algorithm: AnyAlgorithm,
-  node: string,
-): Plan | undefined => {
+export const momentsSpelledOut = (plan: Plan, runner: Runner, node: string): Plan | undefined => {
   let spelledOut: Plan | undefined
+  let landmarks: Landmarks | undefined
   for (const [index, { at }] of plan.faults.entries()) {
     if (typeof at !== 'object' || at.node !== node) continue
-    const atMs = timeOf(at, index, landmarksOf(plan, algorithm))
+    const atMs = timeOf(at, index, (landmarks ??= landmarksOf(plan, runner)))
     if (atMs !== undefined) spelledOut = withMoment(spelledOut ?? plan, index, atMs)
   }
   return spelledOut

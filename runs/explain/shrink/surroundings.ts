@@ -27,7 +27,7 @@ export const exacterClocks: Reduction = function* (plan) {
 }
 
 /** Resets settings of the lock, its services and the store to their defaults. */
-export const fewerSettings: Reduction = function* (plan, algorithm) {
+export const fewerSettings: Reduction = function* (plan, { algorithm }) {
   const { parameters, services, store } = plan
   const names = Object.keys(parameters)
   const fewer = [

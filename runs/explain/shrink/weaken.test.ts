@@ -6,6 +6,7 @@ import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { breaks } from './shrink-plan.ts'
 import { weakenings } from './weaken.ts'
 
@@ -14,7 +15,7 @@ const planOf = (input: Partial<PlanInput>): Plan =>
 
 /** What differs from the defaults in each weaker plan. */
 const weakerThan = (plan: Plan): readonly PlanInput[] =>
-  [...weakenings(plan, algorithmNamed(plan.algorithm))].map(sparsePlan)
+  [...weakenings(plan, new Runner(algorithmNamed(plan.algorithm)))].map(sparsePlan)
 
 /** The only fault of each weaker plan that has one. */
 const faultsOf = (plan: Plan): readonly AnyFaultPlan[] =>
@@ -199,7 +200,7 @@ describe('a server that is dead for good', () => {
         { kind: 'failover', to: 'redis-2', at: 200 },
       ],
     })
-    const alone = [...weakenings(plan, algorithmNamed('redis-set-px'))].filter(
+    const alone = [...weakenings(plan, new Runner(algorithmNamed('redis-set-px')))].filter(
       ({ faults }) => faults.length === 1 && faults[0]?.kind === 'crash',
     )
     expect(alone).toEqual([])
@@ -216,7 +217,7 @@ describe('a server that is dead for good', () => {
           { kind: 'failover', to: 'redis-2', at: { node: 'client-1', event: at } },
         ],
       })
-    const isBroken = breaks(algorithmNamed('redis-set-px'), 'deadlock-freedom')
+    const isBroken = breaks(new Runner(algorithmNamed('redis-set-px')), 'deadlock-freedom')
     expect([isBroken(withPromotion('granted')), isBroken(withPromotion('acquiring'))]).toEqual([
       false,
       false,

@@ -3,6 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { settingsIn } from '../../engine/plan/workload-settings.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { leavesNobody } from './unrecoverable.ts'
 import { calmerKinds, fewerFields, smallerAmounts, smallerGroups } from './simpler-faults.ts'
@@ -24,8 +25,8 @@ import {
 
 const withUsualTimes =
   (part: Reduction): Reduction =>
-  (plan, algorithm) =>
-    workloadOf(algorithm).hasOwnTimes ? [] : part(plan, algorithm)
+  (plan, runner) =>
+    workloadOf(runner.algorithm).hasOwnTimes ? [] : part(plan, runner)
 
 /** The parts of a plan that may add a second cause to its failure. */
 const roughParts: readonly Reduction[] = [
@@ -45,8 +46,8 @@ const parts: readonly Reduction[] = [
   ...roughParts,
   shorterWithRivals,
   calmerNetwork,
-  (plan, algorithm) =>
-    [...plainerWork(plan, algorithm)].filter((one) => !hastensRival(one, plan, algorithm)),
+  (plan, runner) =>
+    [...plainerWork(plan, runner)].filter((one) => !hastensRival(one, plan, runner.algorithm)),
   // The length of a pause tells the owner of an operation which lease has expired.
   withUsualTimes(usualForLonger),
   calmerKinds,
@@ -72,9 +73,10 @@ const keepsSettings = (weaker: Plan, { workload }: Plan, algorithm: AnyAlgorithm
 /** These reductions, without plans that are not simpler than the original. So repeated weakening ends. */
 export const weakeningsByPart: readonly Reduction[] = parts.map(
   (part) =>
-    function* (plan, algorithm) {
+    function* (plan, runner) {
+      const { algorithm } = runner
       const isSimpler = simplerThan(plan, algorithm)
-      for (const weaker of part(plan, algorithm)) {
+      for (const weaker of part(plan, runner)) {
         if (
           isSimpler(weaker) &&
           !leavesNobody(weaker, plan) &&
@@ -92,6 +94,6 @@ export const roughWeakenings = weakeningsByPart.slice(0, roughParts.length)
  * Plans that are one step weaker, the largest steps first: finitely many, the same for the same plan, and all of them
  * can be run. The requirements on a run (`progressWithinMs`) do not change, and its time limit is never lowered.
  */
-export function* weakenings(plan: Plan, algorithm: AnyAlgorithm): Generator<Plan, void, void> {
-  for (const part of weakeningsByPart) yield* part(plan, algorithm)
+export function* weakenings(plan: Plan, runner: Runner): Generator<Plan, void, void> {
+  for (const part of weakeningsByPart) yield* part(plan, runner)
 }

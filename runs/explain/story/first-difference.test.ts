@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '#sim'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { firstDifferenceMs } from './first-difference.ts'
 
 const note = (atMs: number, text = 'here', node = 'client-1'): TraceEvent => ({

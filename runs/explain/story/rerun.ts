@@ -4,18 +4,11 @@ import type { AnyAlgorithm } from '#algorithms'
 import type { TraceEvent } from '#sim'
 import { isTrusted } from '../../engine/plan/loaded.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import type { PictureInput } from './picture/picture.ts'
 import { storyOf } from './story.ts'
 import type { Story } from './story.ts'
-
-/** A run of this plan with all its events. */
-export const recordRun = (plan: Plan, algorithm: AnyAlgorithm, lines = false) => {
-  const events: TraceEvent[] = []
-  const result = run(plan, { algorithm, lines, record: (event) => events.push(event) })
-  return { result, events }
-}
 
 /** Runs with more events than this are not repeated to find lines. */
 const LINES_MAX_EVENTS = 100_000
@@ -26,7 +19,7 @@ export const withLines = <Run extends PictureInput>(run: Run): Run => {
   if (algorithm === undefined || !isTrusted(algorithm) || events.length > LINES_MAX_EVENTS) {
     return run
   }
-  const again = recordRun(plan, algorithm, true)
+  const again = new Runner(algorithm).run(plan, 'trace', { lines: true })
   return again.result.hash === hash ? { ...run, events: again.events } : run
 }
 
@@ -36,13 +29,13 @@ export const runForEvents = ({
   algorithm,
   hash,
 }: RunResult<string>): readonly TraceEvent[] | undefined => {
-  const { result, events } = recordRun(plan, algorithm)
+  const { result, events } = new Runner(algorithm).run(plan, 'trace')
   return result.hash === hash ? events : undefined
 }
 
 /** The story of a plan, with the clashes of one guarantee, or of all that it violates. */
 export const runForStory = (plan: Plan, algorithm: AnyAlgorithm, guarantee?: string): Story => {
-  const { result, events } = recordRun(plan, algorithm)
+  const { result, events } = new Runner(algorithm).run(plan, 'trace')
   const verdicts = result.verdicts.filter(
     (verdict) => guarantee === undefined || verdict.guarantee === guarantee,
   )

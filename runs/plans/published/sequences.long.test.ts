@@ -1,7 +1,7 @@
 /** Sequences: each gives the verdicts of its row with every seed, and so does its repaired form. */
 
 import { describe, expect, it } from 'vitest'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { planSequence, sections, sequences } from './index.ts'
 import type { Sequence, Shows } from './index.ts'
 

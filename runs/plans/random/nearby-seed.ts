@@ -6,7 +6,7 @@ import { SimulationError } from '#sim'
 import { InputError } from '../../engine/plan/errors.ts'
 import type { RunRequest } from '../../engine/plan/repeat.ts'
 import { outcomeOf } from '../../engine/run/outcome.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { planFor } from './request.ts'
 
 const SEEDS_MAX = 30

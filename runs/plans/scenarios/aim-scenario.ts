@@ -2,13 +2,14 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { tryTrial } from '../../engine/runner/trial.ts'
 import { plansOfScenario } from './index.ts'
 import type { planScenario } from './index.ts'
 
 const failsInvariant = (algorithm: AnyAlgorithm, plan: Plan): boolean => {
   let isWrong = false
-  tryTrial(algorithm, plan, {
+  tryTrial(new Runner(algorithm), plan, {
     fact(one) {
       if (one.kind === 'data-checked') isWrong = one.why !== undefined
     },

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import '../../user-code/load/node-host.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { loadRealLock } from '../../real-code/adapter/load-real-lock.ts'
 import { planScenario, scenarioNamed } from './index.ts'
 

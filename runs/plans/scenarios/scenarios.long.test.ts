@@ -5,7 +5,7 @@ import { algorithms, isProtocol } from '#algorithms'
 import { InputError } from '../../engine/plan/errors.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { planScenario, scenarioNamed, scenarios } from './index.ts'
 

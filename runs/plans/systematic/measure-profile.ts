@@ -2,12 +2,12 @@
 
 import { majorityOf } from '#sim'
 import { LONG_WORK_LEASES, renewalsIn } from '../../engine/runner/measure-lock.ts'
-import type { LockNature } from '../../engine/endings/failed-run.ts'
 import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { holdRecordsAt } from '../../engine/endings/hold-records.ts'
 import type { HoldRecord } from '../../engine/endings/hold-records.ts'
 import { given } from '../../engine/plan/defaults.ts'
-import type { LockSetup } from '../../engine/plan/lock-setup.ts'
+import type { LockSetup, MeasuredLock } from '../../engine/plan/lock-setup.ts'
+import { isPlainLock } from '../../engine/plan/lock-setup.ts'
 import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import type { TracedRun } from '../../engine/requests/traced-requests.ts'
 import type { LockProfile } from './profile.ts'
@@ -112,11 +112,10 @@ const survivesMinority = (
 export const measureProfile = (
   trace: TraceScene,
   setup: LockSetup,
-  nature: LockNature,
+  measured: MeasuredLock,
 ): Measured | undefined => {
-  const { intent } = nature
-  if (intent === undefined) return undefined
-  const declared = declaredTimes(setup, nature, 0, 0)
+  if (!isPlainLock(measured)) return undefined
+  const declared = declaredTimes(setup, measured, 0, 0)
   const { leaseMs, shortMs } = declared
   // Some locks refuse until they are connected.
   const start = trace({ scripts: [[{ workMs: shortMs }]], polls: POLLS })
@@ -126,7 +125,7 @@ export const measureProfile = (
   const { enteredMs, releasingMs = 0, left } = holdOf(alone, FIRST) ?? {}
   const hangs = releasingMs === 0 && alone.facts.some(({ kind }) => kind === 'work-blocked')
   if (enteredMs === undefined || hangs) return undefined
-  const longWorkMs = Math.max(LONG_WORK_LEASES * leaseMs, intent.ownWorkMs)
+  const longWorkMs = Math.max(LONG_WORK_LEASES * leaseMs, measured.work?.ms ?? 0)
   // In a semaphore, the copies of the first client take the other permits.
   const filled = alone.facts.findLast(({ kind, atMs }) => kind === 'granted' && atMs < releasingMs)
   const heldMs = (filled?.atMs ?? enteredMs) + RACE_MS / 2
@@ -141,15 +140,15 @@ export const measureProfile = (
     polls: POLLS / 2,
   })
   const killed = killedAt(trace, times, heldMs)
-  const renewals = intent.renewal === 'none' ? [] : renewalsIn(long)
+  const renewals = measured.renewal === 'none' ? [] : renewalsIn(long)
   const first =
-    renewals.find((one) => effectOf(one) !== 'none') ?? (nature.renews ? renewals[0] : undefined)
+    renewals.find((one) => effectOf(one) !== 'none') ?? (setup.renews ? renewals[0] : undefined)
   const { realCode } = alone.result.algorithm
   const profile = given({
     firstLeaseMs:
       realCode?.observed.whyOutlastsRuns === undefined
         ? (realCode?.observed.measuredLeaseMs ?? killed.leaseMs)
-        : nature.leaseMs,
+        : setup.ttlMs,
     renewedLeaseMs: first && killedAt(trace, times, first.atMs + RACE_MS / 2).leaseMs,
     renewsAfterMs: first && rounded(first.atMs - enteredMs),
     lostAfterMs: lossIn(long),

@@ -2,13 +2,13 @@
 
 import type { AnyAlgorithm } from '#algorithms'
 import type { AnyFaultPlan } from '#sim'
-import type { LockNature } from '../../engine/endings/failed-run.ts'
 import { LONG_WORK_LEASES, STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
 import { withDurableServers } from './sturdier-plans.ts'
 import { progressOf } from '../random/draw.ts'
 import { withClientCopies } from '../../engine/plan/client-copies.ts'
 import { given } from '../../engine/plan/defaults.ts'
-import type { LockSetup } from '../../engine/plan/lock-setup.ts'
+import type { LockSetup, MeasuredLock } from '../../engine/plan/lock-setup.ts'
+import { workMaxMsOf } from '../../engine/plan/lock-setup.ts'
 import type { Plan, PlanInput, ScriptTurn } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
@@ -64,16 +64,16 @@ const SHORT_MAX_MS = 1_000
 /** The times of a lock as far as they follow from its lease. */
 export const declaredTimes = (
   setup: LockSetup,
-  { intent, ...nature }: LockNature,
+  { renewal, carrier, work }: MeasuredLock,
   readyMs: number,
   settleMs: number,
 ): SceneTimes => {
   const { leaseMs } = setup
-  const workMaxMs = Math.min(nature.leaseMs, setup.holdMaxMs)
-  const lasts = nature.renews || intent?.renewal === 'tries' || nature.carrier !== 'lease'
+  const workMaxMs = workMaxMsOf(setup)
+  const lasts = setup.renews || renewal === 'tries' || carrier !== 'lease'
   const usualMs = 0.7 * Math.min(leaseMs, workMaxMs)
   const fullMs = lasts
-    ? Math.max(LONG_WORK_LEASES * leaseMs, intent?.ownWorkMs ?? 0)
+    ? Math.max(LONG_WORK_LEASES * leaseMs, (renewal && work?.ms) ?? 0)
     : 1.2 * usualMs
   return {
     leaseMs,

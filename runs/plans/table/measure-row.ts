@@ -6,6 +6,7 @@ import { SimulationError } from '#sim'
 import { given } from '../../engine/plan/defaults.ts'
 import type { Plan, Skip } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { plansOfColumn, plansWithoutFault } from './column.ts'
 import type { TableColumn } from './column.ts'
 import { columns } from './columns.ts'
@@ -29,7 +30,7 @@ const isHarmful = ({ isDamaged, isUnwarned }: Harm): boolean => isDamaged || isU
 type Remedies = Pick<TableColumn, 'defeatsWarnings'>
 
 const judgeRuns = ({ algorithm, hasTokens }: TableLock, column: Remedies, plain: Plan): Judged => {
-  const observed = (plan: Plan) => ({ plan, harm: observeHarm(algorithm, plan) })
+  const observed = (plan: Plan) => ({ plan, harm: observeHarm(new Runner(algorithm), plan) })
   let last = observed(plain)
   if (!isHarmful(last.harm)) {
     const { isStuck, isTested } = last.harm
@@ -101,7 +102,7 @@ const measureCell = (lock: TableLock, column: TableColumn, floor: Judged): Table
 /** A lock with the settings of the table: a store that checks nothing, and the servers that its module states. */
 export const tableLockOf = (algorithm: AnyAlgorithm, settings: TableSettings = {}) => {
   const stated = statedFor(algorithm, settings.statedOptions)
-  return measureForTable(algorithm, {
+  return measureForTable(new Runner(algorithm), {
     ...settings,
     store: { fencing: 'off' },
     statedOptions: Object.keys(stated).length === 0 ? undefined : stated,

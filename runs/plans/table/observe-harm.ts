@@ -1,11 +1,10 @@
 /** What one run of a plan of the table does to the data, and to the clients that wait. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { numberedNames } from '#sim'
 import type { FactEvent, FactKind } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { HOLDER } from './table-lock.ts'
 
 export interface Harm {
@@ -29,7 +28,7 @@ export interface Harm {
 const END_OF_TRUST: readonly FactKind[] = ['lost', 'validity-ended', 'releasing', 'crashed']
 
 /** @throws SimulationError if the code of the lock fails */
-export const observeHarm = (algorithm: AnyAlgorithm, plan: Plan): Harm => {
+export const observeHarm = (runner: Runner, plan: Plan): Harm => {
   const waiting = new Set(numberedNames('client', plan.clients).filter((name) => name !== HOLDER))
   const unwarned = new Set<string>()
   let hasOverlap = false
@@ -46,7 +45,7 @@ export const observeHarm = (algorithm: AnyAlgorithm, plan: Plan): Harm => {
     if (kind === 'crashed' || (kind === 'releasing' && unusedSinceMs !== undefined))
       unusedSinceMs = atMs
   }
-  const { verdicts, landed, why } = run(plan, { algorithm, fact })
+  const { verdicts, landed, why } = runner.run(plan, 'result', { fact })
   const violated = verdicts.flatMap((one) => (one.verdict === 'violated' ? one.guarantee : []))
   const isCutOff = why === 'event-budget'
   return {

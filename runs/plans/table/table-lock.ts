@@ -6,6 +6,7 @@ import type { FactEvent } from '#sim'
 import type { LockWithClients } from '../../engine/plan/lock-setup.ts'
 import type { Plan, PlanInput, Skip } from '../../engine/plan/plan.ts'
 import { lockSetupWith, withClients } from '../../engine/run/resolve-plan.ts'
+import type { Runner } from '../../engine/runner/runner.ts'
 import { trialPlan, tryTrial } from '../../engine/runner/trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 
@@ -19,6 +20,7 @@ export type TableSettings = Partial<
 >
 
 export interface TableLock extends LockWithClients {
+  readonly runner: Runner
   /** How long the lock outlives a holder that has lost power. If it belongs to a connection, that is the TCP keepalive. */
   readonly leaseMs: number
   /** How long a client takes to get a free lock and read the store. */
@@ -47,19 +49,19 @@ export const whyNotInTable = (algorithm: AnyAlgorithm, given: Plan['parameters']
 
 const TRIAL_EVENTS = 20_000
 
-const measureReadMs = (algorithm: AnyAlgorithm, base: Plan): number => {
+const measureReadMs = (runner: Runner, base: Plan): number => {
   let readMs: number | undefined
   const until = ({ kind, atMs }: FactEvent): boolean => {
     if (kind === 'read-returned') readMs = Math.ceil(atMs)
     return readMs !== undefined
   }
-  tryTrial(algorithm, { ...base, clients: 1, eventsMax: TRIAL_EVENTS }, { until })
+  tryTrial(runner, { ...base, clients: 1, eventsMax: TRIAL_EVENTS }, { until })
   return readMs ?? 0
 }
 
 /** When the rival gets the lock after the holder has lost power, in whole seconds; undefined if not within `horizonMs`. */
 const measureTakeoverMs = (
-  { algorithm, base, readMs }: TableLock,
+  { runner, base, readMs }: TableLock,
   horizonMs: number,
   retryMs: number,
 ): number | undefined => {
@@ -75,7 +77,7 @@ const measureTakeoverMs = (
     horizonMs,
     eventsMax: TRIAL_EVENTS,
   }
-  tryTrial(algorithm, plan, { until })
+  tryTrial(runner, plan, { until })
   return grantedMs && Math.round(grantedMs / 1_000) * 1_000
 }
 
@@ -110,17 +112,19 @@ const withKeepaliveAsLease = (lock: TableLock): TableLock | undefined => {
 
 /** Measures a lock in up to four runs. Without `outlastsKeepalive`, the faults of a lock on a connection stay short, which is cheaper. */
 export const measureForTable = (
-  algorithm: AnyAlgorithm,
+  runner: Runner,
   settings: TableSettings,
   { outlastsKeepalive = true } = {},
 ): TableLock | Skip => {
+  const { algorithm } = runner
   const skip = whyNotInTable(algorithm, settings.parameters)
   if (skip !== undefined) return { skip }
   const base = trialPlan(algorithm, settings)
   const setup = withClients(lockSetupWith(algorithm, base.parameters), 2)
   const declared: TableLock = {
     ...setup,
-    readMs: measureReadMs(algorithm, base),
+    runner,
+    readMs: measureReadMs(runner, base),
     hasTokens: givesOf(algorithm, setup.parameters).token,
     base,
   }

@@ -11,6 +11,7 @@ import type { RealLock } from './real-lock.ts'
 import { EndpointSearch, usualBackend } from './backends/endpoints.ts'
 import type { Endpoints, BackendViews, BackendWatch } from './backends/backend.ts'
 import { isClient } from '../../engine/plan/lock-setup.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 
 /** More servers than any lock uses. */
 const SERVERS_MAX = 9
@@ -80,7 +81,7 @@ export const runCalm = <Watches extends readonly BackendWatch[]>(
     workload: { workMs, retryMs: RETRY_MS, startMs, ...(skipsFirst && WARM_UP) },
     horizonMs: HORIZON_MS + workMs + (startMs?.at(-1) ?? 0),
   }
-  runTrial(watched, workload.plan ?? plan, {
+  runTrial(new Runner(watched), workload.plan ?? plan, {
     ...(workload.plan && { lines: 'none' }),
     until: () => search.isOutdated || workload.until?.(events) === true,
     record(event) {

@@ -1,6 +1,7 @@
 /** Chooses the lock among the things that `acquire` has left on the servers, or says why that is not possible. */
 
 import { InputError } from '../../engine/plan/errors.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { runTrial } from '../../engine/runner/trial.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
 import { usualBackend } from './backends/endpoints.ts'
@@ -45,8 +46,8 @@ const letsTwoIn = (lock: RealLock): boolean => {
   const checkers = checkersFor(algorithm, 'exclusion/belief')
   const workload = { startMs: [0, 100], workMs: 500 }
   return (
-    runTrial(algorithm, { workload, horizonMs: 5_000 }, { checkers }).verdicts[0]?.verdict ===
-    'violated'
+    runTrial(new Runner(algorithm), { workload, horizonMs: 5_000 }, { checkers }).verdicts[0]
+      ?.verdict === 'violated'
   )
 }
 

@@ -7,6 +7,7 @@ import { roundedDuration } from '../../engine/plan/fault-words.ts'
 import { runTrial } from '../../engine/runner/trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { LONG_WORK_LEASES, STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { FIXED_EVENTS_MAX, POLLS } from '../../plans/systematic/scene.ts'
 
 /** What becomes of one second if it is given in milliseconds to a command that counts seconds. */
@@ -35,7 +36,7 @@ const whyOutlastsRuns = (lock: AnyAlgorithm): string | undefined => {
     eventsMax: FIXED_EVENTS_MAX / POLLS,
   }
   try {
-    if (runTrial(lock, plan, {}).why !== 'event-budget') return undefined
+    if (runTrial(new Runner(lock), plan, {}).why !== 'event-budget') return undefined
   } catch (error) {
     // The runs that follow report it.
     if (error instanceof SimulationError) return undefined

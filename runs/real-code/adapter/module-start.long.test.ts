@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { simulate } from '../../../test/support/helpers/program.ts'
 import { keyLock, realModule } from '../../../test/support/helpers/real-module.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { loadRealLock } from './load-real-lock.ts'
 import { runTrial } from '../../engine/runner/trial.ts'
 import { inspectModule } from './module.ts'
@@ -43,10 +44,12 @@ export const locksim = { mocks: { built: () => require('./b.js') } }`
     const { lock } = loadRealLock('./a', realModule({ 'a.ts': keyLock(start) }))
     const kinds: string[] = []
     const plan = { clients: 4, rounds: 1, workload: { clientsPerProcess: 2 } }
-    const { hash } = runTrial(lock, plan, { record: ({ kind }) => void kinds.push(kind) })
+    const { hash } = runTrial(new Runner(lock), plan, {
+      record: ({ kind }) => void kinds.push(kind),
+    })
     expect(kinds.filter((kind) => kind === 'granted')).toHaveLength(4)
     expect(kinds).not.toContain('crashed')
-    expect(runTrial(lock, plan, {}).hash).toBe(hash)
+    expect(runTrial(new Runner(lock), plan, {}).hash).toBe(hash)
   })
 
   it('finds the tables of the module', () => {

@@ -2,6 +2,7 @@
 
 import type { FactEvent } from '#sim'
 import { STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { tryTrial } from '../../engine/runner/trial.ts'
 import { realLock, withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
@@ -30,7 +31,7 @@ const compete = (lock: RealLock, see: (fact: FactEvent) => void): void => {
     horizonMs: 3 * TURN_MS + lastMs,
     eventsMax: EVENTS_MAX,
   }
-  tryTrial(realLock(withoutOwnWork(lock)), plan, { fact: see })
+  tryTrial(new Runner(realLock(withoutOwnWork(lock))), plan, { fact: see })
 }
 
 /** The guess is refuted if the clients exclude each other, although it does not name the one that works. */

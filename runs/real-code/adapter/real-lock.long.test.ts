@@ -11,7 +11,7 @@ import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { faultClasses } from '../../plans/random/classes/index.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import '../../user-code/load/node-host.ts'
 import { loadRealLock } from './load-real-lock.ts'
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { realModule } from '../../../test/support/helpers/real-module.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import '../../user-code/load/node-host.ts'
 import { loadRealLock } from './load-real-lock.ts'
 

@@ -8,6 +8,7 @@ import { runTrial, trialPlan } from '../../engine/runner/trial.ts'
 import { realLock, withoutOwnWork } from './real-lock.ts'
 import type { RealLock } from './real-lock.ts'
 import { STEADY_NETWORK } from '../../engine/runner/measure-lock.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 
 const LEASE_MIN_MS = 100
 const LEASE_MAX_MS = 30 * 86_400_000
@@ -37,7 +38,7 @@ const takeOver = (lock: RealLock, fields: Partial<PlanInput>) => {
     ...fields,
     faults: [{ kind: 'crash', node: 'client-1', at: { node: 'client-1', event: 'granted' } }],
   })
-  runTrial(algorithm, withClientCopies(plan, algorithm), { until })
+  runTrial(new Runner(algorithm), withClientCopies(plan, algorithm), { until })
   return seen
 }
 

@@ -15,7 +15,7 @@ import { lockSource } from '../../../test/support/helpers/lock-source.ts'
 import { INSTALLED, projectWith } from '../../../test/support/helpers/project-with.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { newModule } from '../../../test/support/helpers/new-module.ts'
 import type { NewModule } from '../../../test/support/helpers/new-module.ts'
 

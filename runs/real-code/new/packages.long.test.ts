@@ -11,7 +11,7 @@ import {
   testedVersions,
 } from '../../../test/support/helpers/supported-page.ts'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { newModule } from '../../../test/support/helpers/new-module.ts'
 
 const top = mkdtempSync(join(tmpdir(), 'locksim-packages-'))

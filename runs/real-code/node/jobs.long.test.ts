@@ -8,7 +8,7 @@ import { realModule } from '../../../test/support/helpers/real-module.ts'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import '../../user-code/load/node-host.ts'
 import { loadRealLock } from '../adapter/load-real-lock.ts'
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { keyLock, realModule } from '../../../test/support/helpers/real-module.ts'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import '../../user-code/load/node-host.ts'
 import { loadRealLock } from '../adapter/load-real-lock.ts'
 

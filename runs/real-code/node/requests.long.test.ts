@@ -5,6 +5,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { realModule } from '../../../test/support/helpers/real-module.ts'
 import { loadAlgorithms } from '../../user-code/load/load-locks.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { runTrial } from '../../engine/runner/trial.ts'
 
 /** The notes and requests of one job. */
@@ -12,6 +13,7 @@ const textsOf = async (body: string, faults: PlanInput['faults'] = []) => {
   const source = `import { AsyncLocalStorage } from 'node:async_hooks'
 import { Redis } from 'ioredis'
 import pg from 'pg'
+import { Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner } from '../../engine/runner/runner.ts'
 const redis = new Redis('redis://redis')
 export const services = { pay: () => ({}) }
 export const job = async () => { await redis.incr('n'); ${body} }
@@ -19,7 +21,7 @@ export const invariant = async () => (await redis.get('n')) !== 'x'`
   const [lock] = (await loadAlgorithms([realModule({ 'a.sim.mjs': source })])) as [AnyAlgorithm]
   const texts: string[] = []
   runTrial(
-    lock,
+    new Runner(lock),
     { clients: 1, rounds: 1, horizonMs: 900_000, faults },
     { fact: (fact) => void ('text' in fact && texts.push(fact.text)) },
   )

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { simulate } from '../../../test/support/helpers/program.ts'
 import { keyLock, realModule } from '../../../test/support/helpers/real-module.ts'
 import { parsePlan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { loadRealLock } from '../adapter/load-real-lock.ts'
 
 /** `get` resolves to the status or the code of the error. */

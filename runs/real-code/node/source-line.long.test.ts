@@ -5,11 +5,12 @@ import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { realModule } from '../../../test/support/helpers/real-module.ts'
 import { parsePlan, PLAN_FORMAT } from '../../engine/plan/plan.ts'
-import { recordRun } from '../../explain/story/rerun.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { loadAlgorithms } from '../../user-code/load/load-locks.ts'
 
 const MODULE = `import { Redis } from 'ioredis'
 import { set } from 'wrapper'
+import { Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner } from '../../engine/runner/runner.ts'
 const redis = new Redis('redis://redis')
 export const acquire = async (name) => (await set(redis, [name, 'mine', 'PX', 10_000, 'NX'])) && name
 export const release = (name) => redis.del(name)
@@ -19,7 +20,7 @@ const requestLines = async (module: string) => {
   const locks = await loadAlgorithms([module])
   const plan = parsePlan({ format: PLAN_FORMAT, algorithm: 'mine', clients: 1, rounds: 2 })
   return locks
-    .flatMap((lock) => recordRun(plan, lock).events)
+    .flatMap((lock) => new Runner(lock).run(plan, 'trace').events)
     .flatMap((event) => (event.kind === 'request-sent' ? (event.source ?? []) : []))
 }
 

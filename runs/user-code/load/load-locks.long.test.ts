@@ -9,10 +9,10 @@ import { drawPlan } from '../../plans/random/draw.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { faultClasses } from '../../plans/random/classes/index.ts'
 import { runMatrix } from '../../commands/matrix/matrix-campaigns.ts'
-import { partJob } from '../../commands/fuzz/schedule.ts'
-import { runSentJob } from '../../commands/fuzz/workers.ts'
+import { partTask } from '../../commands/fuzz/schedule.ts'
+import { runSentTask } from '../../commands/fuzz/workers.ts'
 import { planFor } from '../../plans/random/request.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../plans/scenarios/index.ts'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
 import { importModule } from './import.ts'
@@ -275,9 +275,9 @@ describe('a lock that was loaded', () => {
       firstSeed: 0,
       workers: 1,
     })
-    const { module, name } = partJob
+    const { module, name } = partTask
     const input = { source: { under: 'none' }, from: 0, to: 5 }
-    const answer = await runSentJob({
+    const answer = await runSentTask({
       module,
       name,
       references: [referenceOf(algorithm)],

@@ -10,13 +10,8 @@ import { findNearbySeed } from '../../plans/random/nearby-seed.ts'
 import { planFor } from '../../plans/random/request.ts'
 import { measureRow } from '../../plans/table/measure-row.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
-import {
-  keepsPackages,
-  keptOrFresh,
-  sharedStateIn,
-  withPackages,
-} from '../../engine/runner/kept-packages.ts'
-import { withRecall } from '../../engine/runner/recall.ts'
+import { keepsPackages, keptOrFresh, sharedStateIn } from '../../engine/runner/kept-packages.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import { causeOf } from '../../explain/shrink/cause.ts'
 import { closestHeld } from '../../explain/shrink/closest.ts'
@@ -32,32 +27,35 @@ export type ShrinkGoal = { readonly guarantee: string } | { readonly predicate: 
 /** The searches, by name. Their arguments and results are plain data. */
 export const SEARCHES = {
   answer: (algorithm: AnyAlgorithm, run: RunToAnswer, options: AnswerOptions) =>
-    withRecall(algorithm, () => answerRun({ ...run, algorithm }, options)),
+    answerRun({ ...run, algorithm }, options),
   closest: closestHeld,
   nearbySeed: findNearbySeed,
   plan: planFor,
   row: (algorithm: AnyAlgorithm) => measureRow(algorithm),
-  shortCause: findShortCause,
+  shortCause: (
+    algorithm: AnyAlgorithm,
+    ran: Parameters<typeof findShortCause>[1],
+    guarantee: string,
+  ) => findShortCause(new Runner(algorithm), ran, guarantee),
   story: (algorithm: AnyAlgorithm, plan: Plan) => runForStory(plan, algorithm),
   async smallest(algorithm: AnyAlgorithm, plan: Plan, goal: ShrinkGoal, options: ShrinkOptions) {
+    const fresh = new Runner(algorithm)
     if ('predicate' in goal)
-      return shrink(
-        algorithm,
-        plan,
-        failsWhere(algorithm, await loadPredicate(goal.predicate)),
-        options,
-      )
-    const target = { algorithm, guarantee: goal.guarantee as GuaranteeName }
-    const named = workloadOf(algorithm).namesByFault ? diagnose(target, plan) : undefined
-    const fails = named ? endsLike(target, named.ending) : breaks(algorithm, goal.guarantee)
-    const smallest = keptOrFresh(() => {
-      const shrunk = shrink(algorithm, named?.plan ?? plan, fails, options)
-      if (keepsPackages(algorithm) && !withPackages('fresh', () => fails(shrunk.plan)))
-        throw sharedStateIn(algorithm)
+      return shrink(fresh, plan, failsWhere(fresh, await loadPredicate(goal.predicate)), options)
+    const guarantee = goal.guarantee as GuaranteeName
+    const named = workloadOf(algorithm).namesByFault
+      ? diagnose({ runner: fresh, guarantee }, plan)
+      : undefined
+    const failsBy = (runner: Runner) =>
+      named ? endsLike({ runner, guarantee }, named.ending) : breaks(runner, guarantee)
+    const smallest = keptOrFresh((keeping) => {
+      const runner = new Runner(algorithm, { keeping })
+      const shrunk = shrink(runner, named?.plan ?? plan, failsBy(runner), options)
+      if (keepsPackages(runner) && !failsBy(fresh)(shrunk.plan)) throw sharedStateIn(algorithm)
       return shrunk
     })
     // The report on the smallest plan runs it again without each fault.
-    causeOf(algorithm, smallest.plan, goal.guarantee)
+    causeOf(fresh, smallest.plan, guarantee)
     return smallest
   },
 }

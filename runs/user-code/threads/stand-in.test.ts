@@ -3,6 +3,7 @@
 import { expect, it, vi } from 'vitest'
 import type { AnyLock } from '#algorithms'
 import { algorithmNamed } from '../../engine/plan/resolve.ts'
+import { Runner } from '../../engine/runner/runner.ts'
 import { runTrial } from '../../engine/runner/trial.ts'
 import { outlineLock, standInFor } from './stand-in.ts'
 
@@ -32,7 +33,7 @@ it('loads it for a call of its code', () => {
 
 it('has the runs of its lock', () => {
   const { load, standIn } = standingIn()
-  const hashes = [standIn, standIn, lock].map((one) => runTrial(one, {}, {}).hash)
+  const hashes = [standIn, standIn, lock].map((one) => runTrial(new Runner(one), {}, {}).hash)
   expect(new Set(hashes).size).toBe(1)
   expect(load).toHaveBeenCalledOnce()
 })

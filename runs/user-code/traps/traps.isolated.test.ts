@@ -9,7 +9,7 @@ import { defineAlgorithm } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { SimulationError } from '#sim'
 import { parsePlan } from '../../engine/plan/plan.ts'
-import { run } from '../../engine/run/run-plan.ts'
+import { run } from '../../engine/runner/runner.ts'
 import '../load/node-host.ts'
 import { armLastingTraps, whileLoading, withoutTraps, withTraps } from './traps.ts'
 

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { confirmFailure, runForFailures } from '../../../runs/explain/diagnosis/hold-failures.ts'
 import { observe } from '../../../runs/explain/diagnosis/observe-run.ts'
 import { isDefect } from '../../../runs/engine/endings/endings.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { ADVICE_CASES, follow, KINDS, load, planFor } from './follow-advice.ts'
 
 it.each(KINDS)('each %s has a case', (_kind, texts, cases) => {
@@ -18,11 +19,14 @@ describe.each(ADVICE_CASES)('%s:', (_title, { words, one, failingRun }) => {
     expect(repair.isTested).toBe(true)
     const algorithm = await load(version)
     const again = planFor(algorithm, version, one.replan?.(plan, advice) ?? plan)
-    const endings = runForFailures(algorithm, again).failures.map(
-      (failure) => confirmFailure(algorithm, failure)?.ending,
+    const endings = runForFailures(new Runner(algorithm), again).failures.map(
+      (failure) => confirmFailure(new Runner(algorithm), failure)?.ending,
     )
     expect(endings.filter((name) => isDefect(name) || name === ending.name)).toEqual([])
-    const { verdict, facts } = observe({ algorithm, guarantee: run.guarantee }, again)
+    const { verdict, facts } = observe(
+      { runner: new Runner(algorithm), guarantee: run.guarantee },
+      again,
+    )
     // The fault that shows a defect, such as a long pause, may also show a limit.
     expect(isDefect(ending.name) ? 'held' : verdict).toBe('held')
     expect(facts.some(({ kind }) => kind === 'granted' || kind === 'denied')).toBe(true)

@@ -10,6 +10,7 @@ import { isDefect } from '../../../runs/engine/endings/endings.ts'
 import { examine } from '../../../runs/explain/examine/examine.ts'
 import { given } from '../../../runs/engine/plan/defaults.ts'
 import { referenceOf } from '../../../runs/engine/plan/loaded.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import type { FailingRun } from '../../../runs/explain/diagnosis/failing-run.ts'
 import type { Examined } from '../../../runs/explain/examine/examined.ts'
 import { wholeAnswerOf } from '../answer-of.ts'
@@ -33,10 +34,11 @@ const fixedFailures = ({ defects, limits }: Examined) => [...defects, ...limits]
 const searchFailures = (lock: AnyAlgorithm, version: Version): readonly FailingRun[] => {
   const options = optionsOf(version)
   const key = JSON.stringify([referenceOf(lock), options])
-  const failuresOf = (seed: number) => runForFailures(lock, drawPlan(lock, seed, options)).failures
+  const failuresOf = (seed: number) =>
+    runForFailures(new Runner(lock), drawPlan(lock, seed, options)).failures
   const failures = searched.get(key) ?? [
-    ...fixedFailures(examine(lock, options)),
-    ...confirmEachEnding(lock, seeds(RUNS).flatMap(failuresOf)),
+    ...fixedFailures(examine(new Runner(lock), options)),
+    ...confirmEachEnding(new Runner(lock), seeds(RUNS).flatMap(failuresOf)),
   ]
   searched.set(key, failures)
   return failures
@@ -67,13 +69,19 @@ describe.each(ADVICE_CASES)('%s:', (_title, { words, one, failingRun }) => {
     const left = searchFailures(algorithm, version).flatMap(({ guarantee, ending, plan }) => {
       // Drawn plans know nothing of what `replan` changes.
       const isSuspect = isDefect(ending) || (ending === repaired.name && one.replan === undefined)
-      const found = isSuspect ? diagnose({ algorithm, guarantee }, plan) : undefined
+      const found = isSuspect
+        ? diagnose({ runner: new Runner(algorithm), guarantee }, plan)
+        : undefined
       if (found === undefined) return []
       // The repair of a limit need not remove a defect that the same run shows without it.
       const hadIt = () =>
-        diagnose({ algorithm: former, guarantee }, plan)?.ending.way === found.ending.way
+        diagnose({ runner: new Runner(former), guarantee }, plan)?.ending.way === found.ending.way
       if (!isDefect(repaired.name) && isDefect(found.ending.name) && hadIt()) return []
-      const { text } = nameAdvice({ algorithm, guarantee }, found.plan, found.ending).repair
+      const { text } = nameAdvice(
+        { runner: new Runner(algorithm), guarantee },
+        found.plan,
+        found.ending,
+      ).repair
       return isDefect(found.ending.name) || text.includes(words)
         ? `${found.ending.way}: ${text}: ${JSON.stringify(found.plan.faults)}`
         : []

@@ -13,6 +13,7 @@ import { omitted } from '../../../runs/engine/plan/defaults.ts'
 import { PLAN_FORMAT } from '../../../runs/engine/plan/plan.ts'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
 import { statedFor } from '../../../runs/engine/plan/service-options.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { backends } from '../../../runs/real-code/adapter/backends/index.ts'
 import { adviceText } from '../../../runs/output/text/answer-text.ts'
 import { onStatedServers } from '../../../runs/plans/scenarios/stated-servers.ts'
@@ -74,7 +75,10 @@ export const follow = async (
   { guarantee, plan: fields }: CaseRun,
 ) => {
   const algorithm = await load(before)
-  const [target, plan] = [{ algorithm, guarantee }, planFor(algorithm, before, fields)]
+  const [target, plan] = [
+    { runner: new Runner(algorithm), guarantee },
+    planFor(algorithm, before, fields),
+  ]
   const found = diagnose(target, plan)
   if (found === undefined) throw new Error(`the run does not violate ${guarantee}`)
   const { ending } = found

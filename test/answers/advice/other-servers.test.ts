@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { chooseRepair } from '../../../runs/explain/answer/limit-repairs.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { adviceText } from '../../../runs/output/text/answer-text.ts'
 import { trialPlan } from '../../../runs/engine/runner/trial.ts'
 
@@ -24,6 +25,8 @@ describe('the advice for a model', () => {
     ['etcd-mutex', 'paused', /idempotency key.* \(not tried\)$/],
   ] as const)('fits the servers of %s: %s', (name, way, expected) => {
     const lock = algorithmNamed(name)
-    expect(adviceText(chooseRepair(lock, trialPlan(lock, {}), way), '')).toMatch(expected)
+    expect(adviceText(chooseRepair(new Runner(lock), trialPlan(lock, {}), way), '')).toMatch(
+      expected,
+    )
   })
 })

@@ -5,7 +5,7 @@ import { algorithms, flag } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../../runs/engine/runner/runner.ts'
 import { trialPlan } from '../../../runs/engine/runner/trial.ts'
 import { findPrice } from '../../../runs/explain/answer/repair-price.ts'
 import { answerRun } from '../../../runs/explain/answer/run-answer.ts'
@@ -34,7 +34,7 @@ const CHECKED = { fencing: 'all' } as const
 describe('the price of a repair', () => {
   const priceOf = (name: string, plan: (one: Plan) => Plan) => {
     const lock = algorithmNamed(name)
-    return findPrice(lock, trialPlan(lock, {}), { plan })
+    return findPrice(new Runner(lock), trialPlan(lock, {}), { plan })
   }
 
   it.each([

@@ -9,7 +9,7 @@ import { drawPlan } from '../../../runs/plans/random/draw.ts'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 import type { Plan, PlanInput } from '../../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../../runs/engine/runner/runner.ts'
 import { trialPlan } from '../../../runs/engine/runner/trial.ts'
 import { planScenario, scenarioNamed } from '../../../runs/plans/scenarios/index.ts'
 import { realModule } from '../../support/helpers/real-module.ts'
@@ -21,7 +21,10 @@ const load = async (path: string) => (await loadAlgorithms([path]))[0] as AnyAlg
 const play = (algorithm: AnyAlgorithm, fields: Partial<PlanInput>) => {
   const statedOptions = { replication: 'synchronous' }
   const plan = trialPlan(algorithm, { servers: 2, workload: OVERLAP, statedOptions, ...fields })
-  const { verdict, landed, facts } = observe({ algorithm, guarantee: 'exclusion/effect' }, plan)
+  const { verdict, landed, facts } = observe(
+    { runner: new Runner(algorithm), guarantee: 'exclusion/effect' },
+    plan,
+  )
   return { plan, verdict, landed, grants: facts.filter((one) => one.kind === 'granted') }
 }
 
@@ -87,7 +90,8 @@ describe('a Redis with synchronous durability', () => {
           service: { replication },
         }) as Plan
         return (
-          observe({ algorithm, guarantee: 'exclusion/belief' }, plan).ending?.name === 'failover'
+          observe({ runner: new Runner(algorithm), guarantee: 'exclusion/belief' }, plan).ending
+            ?.name === 'failover'
         )
       })
     expect(['asynchronous', 'synchronous'].map(breaks)).toEqual([true, false])
@@ -118,7 +122,7 @@ describe('a lock that waits for a replica', () => {
   }
   const inFailover = (algorithm: AnyAlgorithm) =>
     observe(
-      { algorithm, guarantee: 'exclusion/effect' },
+      { runner: new Runner(algorithm), guarantee: 'exclusion/effect' },
       planScenario(scenarioNamed('failover'), algorithm, 0) as Plan,
     )
 

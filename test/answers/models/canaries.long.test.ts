@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { algorithms, isProtocol } from '#algorithms'
 import { drawPlan } from '../../../runs/plans/random/draw.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 import { seeds } from '../../support/helpers/seeds.ts'
 
 const BUDGET = 100

@@ -7,7 +7,7 @@ import { drawPlan } from '../../../runs/plans/random/draw.ts'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../../runs/plans/scenarios/index.ts'
 
 const verdictsOf = (plan: Plan): Readonly<Record<string, string>> =>

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { algorithms } from '#algorithms'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 /** Holds of a second, so that events right after a grant happen within it; client-1 begins. */
 const base = {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 describe.each(['postgres-advisory', 'mysql-get-lock'])('%s', (algorithm) => {
   it('is revoked with the session of a client that crashed, not by the next client that asks', () => {

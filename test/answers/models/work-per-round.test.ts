@@ -5,7 +5,7 @@ import { stop } from '#sim'
 import type { FactEvent } from '#sim'
 import { renewingLock } from '../../examples/renewing-lock.ts'
 import { drawPlan } from '../../../runs/plans/random/draw.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../../runs/engine/runner/runner.ts'
 import { breaks, shrink } from '../../../runs/explain/shrink/shrink-plan.ts'
 import { withMoreWork } from '../../../runs/engine/plan/defaults.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../runs/engine/plan/plan.ts'
@@ -83,7 +83,11 @@ describe('roundsWorkMs', () => {
   it('is shrunk to a plain workMs if that is enough', () => {
     const lock = algorithmNamed('redis-set-px')
     const long = planWith({ rounds: 3, workload: { roundsWorkMs: [10, 10, 45_000] } })
-    const { plan: small } = shrink(lock, long, breaks(lock, 'exclusion/effect'))
+    const { plan: small } = shrink(
+      new Runner(lock),
+      long,
+      breaks(new Runner(lock), 'exclusion/effect'),
+    )
     expect(small.rounds).toBe(1)
     expect(small.workload).not.toHaveProperty('roundsWorkMs')
   })
@@ -91,7 +95,7 @@ describe('roundsWorkMs', () => {
   it('is drawn, so that a renewal that stops after the first hold is found without a fault', () => {
     const found = (lock: typeof renewingLock): number =>
       Array.from({ length: 200 }, (_, seed) => drawPlan(lock, seed, { faults: [] })).filter(
-        breaks(lock, 'exclusion/effect'),
+        breaks(new Runner(lock), 'exclusion/effect'),
       ).length
     expect(found(renewedOnce)).toBeGreaterThan(2)
     expect(found(renewingLock)).toBe(0)

@@ -6,7 +6,7 @@ import { algorithms } from '#algorithms'
 import { drawPlan } from '../../../runs/plans/random/draw.ts'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 import { seeds } from '../../support/helpers/seeds.ts'
 
 const base = {

@@ -79,7 +79,7 @@ const smallestFor = (
   guarantee: GuaranteeName,
 ) =>
   original.shrink(
-    algorithm,
+    new original.Runner(algorithm),
     plan,
     (candidate) =>
       brokenOn(mutated, candidate)?.has(guarantee) === true &&

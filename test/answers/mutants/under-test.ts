@@ -2,7 +2,7 @@
 
 export { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 export { parsePlan, PLAN_FORMAT } from '../../../runs/engine/plan/plan.ts'
-export { run } from '../../../runs/engine/run/run-plan.ts'
+export { run, Runner } from '../../../runs/engine/runner/runner.ts'
 export { planScenario, scenarioNamed } from '../../../runs/plans/scenarios/index.ts'
 export { planSequence, sequenceNamed } from '../../../runs/plans/published/index.ts'
 export { drawPlan } from '../../../runs/plans/random/draw.ts'

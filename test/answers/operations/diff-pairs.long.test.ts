@@ -4,12 +4,13 @@ import { join } from 'node:path'
 import { loadAlgorithms } from 'locksim'
 import { expect, it } from 'vitest'
 import { examiningOf } from '../../../runs/commands/diff/compare-profiles.ts'
-import { explainJob } from '../../../runs/commands/diff/diff-tasks.ts'
+import { explainTask } from '../../../runs/commands/diff/diff-tasks.ts'
 import { diffOutcome } from '../../../runs/commands/diff/diff-outcome.ts'
 import { suspectGroupsOf } from '../../../runs/commands/diff/diff-suspects.ts'
 import { diffResultOf } from '../../../runs/commands/diff/diff-versions.ts'
 import { examine } from '../../../runs/explain/examine/examine.ts'
 import { runNaming } from '../../../runs/commands/fuzz/name-failures.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 
 const RUNS = 10
 const options = { seed: 0 }
@@ -32,8 +33,8 @@ it.each(Object.entries(WORSE))('diff tells which versions of %s are worse', asyn
   const all = loaded.map((operation, index) => ({
     name: names[index] as string,
     operation,
-    examined: examine(operation, examiningOf(operation, options)),
-    sum: runNaming(operation, options, { from: 0, to: RUNS }),
+    examined: examine(new Runner(operation), examiningOf(operation, options)),
+    sum: runNaming(new Runner(operation), options, { from: 0, to: RUNS }),
   }))
   for (const old of all) {
     for (const now of all.filter((one) => one !== old)) {
@@ -49,8 +50,8 @@ it.each(Object.entries(WORSE))('diff tells which versions of %s are worse', asyn
         .filter(({ failing }) => failing === 'after')
         .flatMap(
           (group) =>
-            explainJob.work(now.operation, { ...group, options, timeMs: undefined }, [
-              old.operation,
+            explainTask.work(new Runner(now.operation), { ...group, options, timeMs: undefined }, [
+              new Runner(old.operation),
             ]) ?? [],
         )
       const { exitCode } = diffOutcome(diffResultOf(versions, options, done, found))

@@ -4,7 +4,7 @@ import { drawPlan } from '../../../runs/plans/random/draw.ts'
 import { planFor } from '../../../runs/plans/random/request.ts'
 import type { Plan, ScenarioPlan } from '../../../runs/engine/plan/plan.ts'
 import type { RunRequest } from '../../../runs/engine/plan/repeat.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../../runs/engine/runner/runner.ts'
 import { trialPlan } from '../../../runs/engine/runner/trial.ts'
 import { weakenings } from '../../../runs/explain/shrink/weaken.ts'
 import { lockOf } from '../../../runs/user-code/threads/load-in-thread.ts'
@@ -64,7 +64,7 @@ describe('a scenario for an operation', () => {
 describe('shrinking a plan of an operation', () => {
   const shrunk = async (name: string, fields: ScenarioPlan) => {
     const algorithm = await load(name)
-    const target = { algorithm, guarantee: 'invariant' } as const
+    const target = { runner: new Runner(algorithm), guarantee: 'invariant' } as const
     const { plan } = await SEARCHES.smallest(algorithm, trialPlan(algorithm, fields), target, {})
     return { plan, ending: diagnose(target, plan)?.ending.name }
   }
@@ -94,7 +94,7 @@ describe('shrinking a plan of an operation', () => {
     const plan = trialPlan(algorithm, {
       faults: [pauseAt({ client: 'client-1', nth: 1, forMs: 9 })],
     })
-    const weaker = [...weakenings(plan, algorithm)]
+    const weaker = [...weakenings(plan, new Runner(algorithm))]
     const aims = weaker.flatMap(({ faults }) =>
       faults.map(({ at }) => (typeof at === 'number' ? at : at.node)),
     )

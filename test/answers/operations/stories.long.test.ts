@@ -7,13 +7,13 @@ import { withAnswer } from '../../../runs/explain/answer/run-answer.ts'
 import { FORGETS_UNKNOWN } from '../../../runs/engine/endings/job-endings.ts'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../runs/engine/plan/plan.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { runBrief } from '../../../runs/output/text/run-brief.ts'
 import { fitsScreen, plainStyle } from '../../../runs/output/text/style.ts'
 import { runTimeline } from '../../../runs/output/text/timeline.ts'
 import { counterexampleOf } from '../../../runs/explain/shrink/explain.ts'
 import { mermaidOf } from '../../../runs/explain/story/mermaid.ts'
 import { drawPicture } from '../../../runs/explain/story/picture/picture.ts'
-import { recordRun } from '../../../runs/explain/story/rerun.ts'
 import { storyOf } from '../../../runs/explain/story/story.ts'
 import { commandIn } from '../../support/helpers/command-in.ts'
 
@@ -46,7 +46,7 @@ const planOf = (
 const tell = async (...given: Parameters<typeof planOf>) => {
   const plan = parsePlan(planOf(...given))
   const [algorithm] = await loadAlgorithms([plan.algorithm])
-  const { result, events } = recordRun(plan, algorithm as AnyAlgorithm)
+  const { result, events } = new Runner(algorithm as AnyAlgorithm).run(plan, 'trace')
   const run = withAnswer({ ...result, events }, { effort: 'none' })
   const input = { ...run, story: storyOf(run), repeat: 'again', docs: '' }
   const page = runBrief(input, plainStyle)
@@ -138,7 +138,12 @@ describe('the story of an operation', () => {
 
   it('names jobs and requests in a counterexample, a timeline, a diagram and a picture', async () => {
     const run = await tell('apps/charge.sim.mjs#faulty', [crash(4)])
-    const saved = counterexampleOf({ ...run, guarantee: 'invariant', minimal: false })
+    const saved = counterexampleOf({
+      runner: new Runner(run.algorithm),
+      plan: run.plan,
+      guarantee: 'invariant',
+      minimal: false,
+    })
     expect(saved.hash).toBe(run.hash)
     expect(saved.sentence).toContain('job 1 crashed before "UPDATE invoice SET paid = true"; then')
     expect(saved.story.filter((line) => line.includes('crashed'))).toEqual(['client-1 crashed'])

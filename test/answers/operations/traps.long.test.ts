@@ -7,6 +7,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { prepareReport } from '../../../bin/results/fuzz-input.ts'
 import { answered } from '../../../runs/commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../../runs/commands/fuzz/fuzz-request.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { evenlyOf } from '../../../runs/plans/systematic/operation/swept-jobs.ts'
 import { fuzzBrief } from '../../../runs/output/text/fuzz-brief.ts'
 import { plainStyle } from '../../../runs/output/text/style.ts'
@@ -43,7 +44,7 @@ describe('correct code is not accused', () => {
     const lost = { kind: 'message', action: 'lose', from: 'database', to: 'client-1', at } as const
     const outcomes: string[] = []
     const { verdicts } = runTrial(
-      operation,
+      new Runner(operation),
       { faults: [lost] },
       {
         checkers: checkersOf(operation),
@@ -58,7 +59,7 @@ describe('correct code is not accused', () => {
     const operation = await load('atomic')
     const down = { kind: 'crash', node: 'database', at: 100 } as const
     const { verdicts } = runTrial(
-      operation,
+      new Runner(operation),
       { faults: [down] },
       { checkers: checkersOf(operation) },
     )

@@ -11,6 +11,7 @@ import type { Operation } from '#algorithms'
 import { worseHere } from '../../../runs/commands/diff/diff-here.ts'
 import { explainOwnFailure } from '../../../runs/commands/diff/operation-differences.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { changeTexts, diffSummary } from '../../../runs/output/diff-report.ts'
 import { checkJsonSchema } from '../../../runs/output/json/check-json.ts'
 import { diffJsonSchema } from '../../../runs/output/json/diff-json.ts'
@@ -74,7 +75,7 @@ describe('diff of operations', () => {
       found && ({ guarantee: 'invariant', ending: 'interrupted', plan: found.plan } as const)
     const against = async (job: string) =>
       explainOwnFailure(
-        { before: await load(job), after },
+        { before: new Runner(await load(job)), after: new Runner(after) },
         { failing: 'after', about: '', own, suspects: [] },
         FEW,
       )

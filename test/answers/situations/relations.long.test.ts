@@ -5,7 +5,7 @@ import { algorithms, isLock } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { FactEvent } from '#sim'
 import { drawPlan } from '../../../runs/plans/random/draw.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 import { seeds } from '../../support/helpers/seeds.ts'
 
 /** Whether the holds are not serializable, by the textbook definition: the graph of conflicts has a cycle. */

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
 import { outcomeOf } from '../../../runs/engine/run/outcome.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 import { backgroundTasks, clients, order, takenTwice } from './clients.ts'
 import { crashes } from './crashes.ts'
 import { messages, partitions } from './network.ts'

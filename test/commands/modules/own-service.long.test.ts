@@ -10,7 +10,7 @@ import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
 import { servicesOf } from '../../../runs/engine/plan/lock-setup.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 import { lockd, lockdLease } from '../../examples/lockd.ts'
 
 const planned = (algorithm: AnyAlgorithm, changes: Partial<PlanInput> = {}) =>

@@ -5,7 +5,7 @@ import { algorithms } from '#algorithms'
 import { recordedRows } from '../../../docs/generate/records.ts'
 import { drawPlan } from '../../../runs/plans/random/draw.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 import { tableJson } from '../../../docs/generate/table-json.ts'
 
 const table = tableJson(recordedRows())

@@ -4,7 +4,7 @@ import type { AnyLock } from '#algorithms'
 import type { VerdictName } from '#checkers'
 import type { FactEvent, TraceEvent } from '#sim'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 /** The compared results. */
 export interface Observed {

@@ -3,10 +3,9 @@
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { drawnPlans } from '../../../bench/real-code/drawn.ts'
-import { withPackages } from '../../../runs/engine/runner/kept-packages.ts'
 import { loadRealLock } from '../../../runs/real-code/adapter/load-real-lock.ts'
 import { theRealm } from '../../../runs/real-code/adapter/backends/index.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { randomRuns } from '../../support/runner/search/random-runs.ts'
 import { moduleOf } from './client-modules.ts'
 import { noShortcutsInFile } from '../../support/runner/shortcuts/shortcuts.ts'
@@ -29,11 +28,12 @@ describe('a lock on unmodified packages', () => {
         : loadRealLock(name, moduleOf(name), 'correct')
     expect(algorithm.realCode?.hooks.largePackages?.names).toEqual(kept)
     const plans = [...drawnPlans(algorithm, randomRuns({ ci: 2, search: 40 }))]
-    const hashes = (): string[] => plans.map((plan) => run(plan, { algorithm, checkers: [] }).hash)
-    const shared = withPackages('sampled', hashes)
+    const hashes = (runner: Runner) =>
+      plans.map((plan) => runner.run(plan, 'result', { checkers: [] }).hash)
+    const shared = hashes(new Runner(algorithm, { keeping: 'sampled' }))
     const { modules } = theRealm()
     modules.sharesClients = false
     onTestFinished(() => void (modules.sharesClients = true))
-    expect(hashes()).toEqual(shared)
+    expect(hashes(new Runner(algorithm))).toEqual(shared)
   })
 })

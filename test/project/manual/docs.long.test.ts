@@ -35,7 +35,7 @@ import type { AnyAlgorithm } from '#algorithms'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { installCommands } from '../../../runs/commands/new/install.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const UPDATE = process.env['UPDATE'] === '1'

@@ -9,7 +9,7 @@ import { diagnose } from '../../../runs/explain/diagnosis/diagnose.ts'
 import { answerRun } from '../../../runs/explain/answer/run-answer.ts'
 import { readPlan } from '../../../runs/files/plan-file.ts'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../../runs/engine/runner/runner.ts'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 import { planScenario, scenarioNamed } from '../../../runs/plans/scenarios/index.ts'
 import { findingsOnPage } from '../../support/helpers/findings-page.ts'
@@ -74,7 +74,9 @@ it('does not call it a defect that bottleneck removes a job whose expiration is 
   const [lock] = await loadAlgorithms([join(ROOT, 'test/packages/bottleneck.sim.ts')])
   const algorithm = lock as AnyLock
   const plan = planScenario(scenarioNamed('gc-pause'), algorithm, 0) as Plan
-  expect(diagnose({ algorithm, guarantee: 'exclusion/effect' }, plan)?.ending.way).toBe('paused')
+  expect(
+    diagnose({ runner: new Runner(algorithm), guarantee: 'exclusion/effect' }, plan)?.ending.way,
+  ).toBe('paused')
 })
 
 it.each([

@@ -15,7 +15,7 @@ import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
 import { sparsePlan } from '../../../runs/engine/plan/sparse.ts'
 import { OLD_FIELDS } from '../../../runs/output/json/old-fields.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../../runs/engine/runner/runner.ts'
 import { planScenario, scenarios } from '../../../runs/plans/scenarios/index.ts'
 import { counterexampleOf } from '../../../runs/explain/shrink/explain.ts'
 import { jsonSchemas } from '../../support/helpers/json-schemas.ts'
@@ -126,7 +126,9 @@ describe('the schema of counterexamples', () => {
         return run(plan)
           .verdicts.filter(({ verdict }) => verdict === 'violated')
           .slice(0, 1)
-          .map(({ guarantee }) => counterexampleOf({ algorithm, guarantee, plan, minimal: false }))
+          .map(({ guarantee }) =>
+            counterexampleOf({ runner: new Runner(algorithm), guarantee, plan, minimal: false }),
+          )
       }),
     )
     expect(found.length).toBeGreaterThan(5)

@@ -5,6 +5,7 @@ import { judgeRuns, makeFreshRuns, recheckFiles } from '../../../runs/commands/c
 import type { RecordedLock } from '../../../runs/commands/check/folder.ts'
 import type { LockUpdate } from '../../../runs/commands/check/new-record.ts'
 import { sinceRecordOf } from '../../../runs/commands/check/since-record.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { codeOf } from '../../../runs/files/lock-code.ts'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
 
@@ -16,12 +17,12 @@ export const checkedVersion = async (
   const [lock] = (await loadAlgorithms([algorithm])) as [AnyAlgorithm]
   const code = await codeOf(lock)
   const budget = { seed: 0, runs, parameters: {}, service: {}, ...fields }
-  const made = makeFreshRuns(lock, { budget, files: [] })
+  const made = makeFreshRuns(new Runner(lock), { budget, files: [] })
   const judge = (saved: Pick<RecordedLock, 'record' | 'files'>, update = false) => {
     const recorded = { ...saved, algorithm, recordPath: undefined }
     const sinceRecord = sinceRecordOf(recorded, budget, code)
     const task = { ...recorded, budget, sinceRecord, edits: [], hasOnlyOtherRuns: false, update }
-    return judgeRuns(lock, task, { ...made, files: recheckFiles(lock, task) })
+    return judgeRuns(new Runner(lock), task, { ...made, files: recheckFiles(lock, task) })
   }
   return {
     /** What `check --update` would save in an empty folder. */

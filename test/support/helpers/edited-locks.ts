@@ -7,6 +7,7 @@ import type { Process } from '#sim'
 import { parsePlan, PLAN_FORMAT } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
 import { algorithmNamed } from '../../../runs/engine/plan/resolve.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { counterexampleOf } from '../../../runs/explain/shrink/explain.ts'
 import type { Counterexample } from '../../../runs/explain/shrink/counterexample.ts'
 import { noteReplacement } from '../runner/shortcuts/shortcuts.ts'
@@ -97,7 +98,7 @@ export const counterexampleWith = (
   rest: Partial<PlanInput> = {},
 ): Counterexample =>
   counterexampleOf({
-    algorithm: original,
+    runner: new Runner(original),
     guarantee: 'exclusion/effect',
     plan: parsePlan({ format: PLAN_FORMAT, algorithm: original.name, faults, ...rest }),
     minimal: true,

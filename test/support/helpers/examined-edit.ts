@@ -6,10 +6,11 @@ import {
   examinationToRecord,
 } from '../../../runs/commands/check/examined-differences.ts'
 import type { LockTask } from '../../../runs/commands/check/lock-task.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
+import type { SearchDeadline } from '../../../runs/engine/runner/runner.ts'
 import { examine } from '../../../runs/explain/examine/examine.ts'
 import type { Examined } from '../../../runs/explain/examine/examined.ts'
 import { loadAlgorithms } from '../../../runs/user-code/load/load-locks.ts'
-import { untilTimeIsUp } from '../../../runs/engine/run/time-up.ts'
 import { realModule } from './real-module.ts'
 
 const lockOf = async (source: string) =>
@@ -21,13 +22,14 @@ const records = new Map<string, ReturnType<typeof examinationToRecord>>()
 export const examineEdit = async (before: string, after: string) => {
   if (!records.has(before)) {
     const original = await lockOf(before)
-    records.set(before, examinationToRecord(original, examine(original, { effort: 0 })))
+    records.set(before, examinationToRecord(original, examine(new Runner(original), { effort: 0 })))
   }
   const lock = await lockOf(after)
-  const examineLock = () => examine(lock, { endsAtDefect: true, effort: 0 })
+  const examineLock = (deadline?: SearchDeadline) =>
+    examine(new Runner(lock, { deadline }), { endsAtDefect: true, effort: 0 })
   const compare = (now: Examined) =>
-    compareExamination(lock, { record: records.get(before) } as LockTask, now)
+    compareExamination(new Runner(lock), { record: records.get(before) } as LockTask, now)
   // Without any time, an examination only measures the profile.
-  const byProfile = compare(untilTimeIsUp(() => true, examineLock))
+  const byProfile = compare(examineLock({ hasPassed: () => true, isFinite: true }))
   return byProfile.differences.length > 0 ? byProfile : compare(examineLock())
 }

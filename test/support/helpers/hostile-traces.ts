@@ -12,7 +12,7 @@ import {
   traceEvent,
   traceHeader,
 } from '../../../runs/engine/run/trace.ts'
-import { recordRun } from '../../../runs/explain/story/rerun.ts'
+import { Runner } from '../../../runs/engine/runner/runner.ts'
 import { VERSION } from '../../../runs/files/version.ts'
 
 /** What is read here of the schemas of valibot. */
@@ -168,7 +168,7 @@ const drawnLines = fc
 
 const recordedLines = (algorithm: string, faults: readonly unknown[]): readonly string[] => {
   const plan = parsePlan({ format: 'locksim-plan/1', algorithm, faults })
-  const { result, events } = recordRun(plan, algorithmNamed(algorithm))
+  const { result, events } = new Runner(algorithmNamed(algorithm)).run(plan, 'trace')
   return [
     JSON.stringify({ format: TRACE_FORMAT, locksim: VERSION, ...result.setup, plan }),
     ...events.map(eventLine),

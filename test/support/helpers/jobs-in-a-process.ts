@@ -5,7 +5,7 @@ import '../../../runs/user-code/load/node-host.ts'
 import { loadRealLock } from '../../../runs/real-code/adapter/load-real-lock.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 export const runJobs = (file: string, exportName?: string, input: Partial<PlanInput> = {}) => {
   const { lock: algorithm } = loadRealLock(file, file, exportName)

@@ -3,7 +3,7 @@
 import type { TraceEvent } from '#sim'
 import { parsePlan } from '../../../runs/engine/plan/plan.ts'
 import type { PlanInput } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 export type Faults = NonNullable<PlanInput['faults']>
 export type LockValues = NonNullable<PlanInput['parameters']>

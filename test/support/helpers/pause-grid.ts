@@ -2,7 +2,7 @@
 
 import { lockCheckers } from '#checkers'
 import type { Plan } from '../../../runs/engine/plan/plan.ts'
-import { run } from '../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../runs/engine/runner/runner.ts'
 
 const checkers = lockCheckers.filter(({ guarantee }) => guarantee === 'exclusion/effect')
 

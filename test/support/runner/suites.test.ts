@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { partJob } from '../../../runs/commands/fuzz/schedule.ts'
+import { partTask } from '../../../runs/commands/fuzz/schedule.ts'
 import { GENERATORS } from './search/generators.ts'
 import { SAMPLED_FILES } from './shortcuts/sampled-files.ts'
 
@@ -12,7 +12,7 @@ const files = ['sim', 'algorithms', 'checkers', 'runs', 'bin', 'test', 'bench'].
 )
 
 it('a test that imports a source gets its compiled file', () => {
-  expect(partJob.module).toMatch(/\/dist\/runs\/commands\/fuzz\/schedule\.js$/)
+  expect(partTask.module).toMatch(/\/dist\/runs\/commands\/fuzz\/schedule\.js$/)
 })
 
 it('no file of npm test skips a test, on any machine', () => {

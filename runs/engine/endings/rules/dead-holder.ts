@@ -11,7 +11,7 @@ export const deadHolder: Rule = {
   demand: 'the lock of a dead client must end by itself',
   longWait(run, { blocker, endMs }) {
     if (blocker === undefined) return undefined
-    const { carrier } = run.nature
+    const { carrier } = run.measured
     const { client, left, enteredMs, renewedMs = 0, isCrashed = false } = blocker
     const isStopping = left !== undefined && isStoppingAt(run, client, left.atMs)
     const isGone =

@@ -1,7 +1,9 @@
 /** hold-lasts: a hold lasts for its lease or, if it is renewed or on a connection, for its work, also after a short fault or SIGTERM. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
+import { isPlainLock } from '../../plan/lock-setup.ts'
 import type { FailedRun, Revoked } from '../failed-run.ts'
+import { callsWork } from '../failed-run.ts'
 import { HINTS, UNTESTED_HINTS } from '../hints.ts'
 import type { Hint } from '../hints.ts'
 import { followsSignal, hindrancesOfLease, isUnlockRepeated } from '../lost-grant.ts'
@@ -18,10 +20,7 @@ const NOT_RENEWING = {
 
 type Loss = Pick<Broken, 'name' | 'way' | 'text' | 'hint' | 'declaration'>
 
-const afterSignal = (
-  { nature }: FailedRun,
-  { end, hold, revoked }: LostGrant,
-): Loss | undefined => {
+const afterSignal = ({ setup }: FailedRun, { end, hold, revoked }: LostGrant): Loss | undefined => {
   const early = (way: string, what: string, hint: Hint): Loss => ({
     name: 'stops-early',
     way,
@@ -39,7 +38,7 @@ const afterSignal = (
   }
   const what = `the heartbeat of ${client} ends before its work`
   const hint = HINTS.heartbeatLast
-  return end === 'expired' && nature.renews ? early('heartbeat-ends', what, hint) : undefined
+  return end === 'expired' && setup.renews ? early('heartbeat-ends', what, hint) : undefined
 }
 
 const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
@@ -57,19 +56,19 @@ const expired = (run: FailedRun, lost: LostGrant, after: string): Loss => {
       hint: HINTS.renewAfterError,
     }
   }
-  const isGuess = run.nature.intent?.renewal === 'tries'
+  const isGuess = run.measured.renewal === 'tries'
   return {
     name: 'not-renewed',
     way: 'no-renewal',
     text: `${client} loses the lock ${after} into its work`,
-    hint: run.nature.renews ? HINTS.renewEveryHold : undefined,
+    hint: run.setup.renews ? HINTS.renewEveryHold : undefined,
     declaration: isGuess ? NOT_RENEWING : undefined,
   }
 }
 
 /** The repair for a `withLock` that releases the lock so long after it has called the work. */
-const wrapperHint = ({ nature }: FailedRun, afterMs: number): Hint | undefined => {
-  if (nature.intent?.callsWork !== true) return undefined
+const wrapperHint = (run: FailedRun, afterMs: number): Hint | undefined => {
+  if (!isPlainLock(run.measured) || !callsWork(run)) return undefined
   return afterMs < RACE_MS ? HINTS.awaitWork : HINTS.abortWork
 }
 

@@ -1,6 +1,7 @@
 /** honest-validity: `validUntil` is not later than the expiry on the servers. */
 
 import { ALMOST_OVER } from '#checkers'
+import { isPlainLock } from '../../plan/lock-setup.ts'
 import { hasWrongClock } from '../failed-run.ts'
 import { HINTS } from '../hints.ts'
 import { ownRequests } from './rule.ts'
@@ -10,8 +11,8 @@ export const honestValidity: Rule = {
   name: 'honest-validity',
   demand: 'validUntil must not be later than the expiry on the servers',
   lostGrant(run, { end, hold, revoked, usedMs }, guarantee) {
-    const { intent, leaseMs } = run.nature
-    if (guarantee !== 'exclusion/validity' || end !== 'expired' || intent === undefined)
+    const leaseMs = run.setup.ttlMs
+    if (guarantee !== 'exclusion/validity' || end !== 'expired' || !isPlainLock(run.measured))
       return undefined
     const excessMs = (hold.validUntilMs ?? 0) - revoked.atMs
     if (hasWrongClock(run, usedMs) || excessMs <= (1 - ALMOST_OVER) * leaseMs) return undefined

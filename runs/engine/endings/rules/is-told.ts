@@ -1,7 +1,7 @@
 /** is-told: a leader, or a lock with `lost` or a signal, reports a loss within one lease after the servers answer again. */
 
 import { roundedDuration } from '../../plan/fault-words.ts'
-import { isClient } from '../../plan/lock-setup.ts'
+import { isClient, isPlainLock } from '../../plan/lock-setup.ts'
 import type { FaultSpan } from '../hindrances.ts'
 import { HINTS } from '../hints.ts'
 import { finalRecordOf } from '../hold-records.ts'
@@ -27,23 +27,23 @@ const reconnectedMs = ({ fault, fromMs, toMs, lingersMs = 0 }: FaultSpan): numbe
 export const isTold: Rule = {
   name: 'is-told',
   demand: 'a holder that has lost the lock must be told',
-  lostGrant({ nature, spans, facts }, { hold, revoked, excuse }, guarantee) {
-    const { intent, renews, carrier } = nature
+  lostGrant({ setup, measured, spans, facts }, { hold, revoked, excuse }, guarantee) {
+    const { takesLost = false, carrier } = measured
     const isSession = carrier === 'connection'
     if (guarantee !== 'exclusion/belief' || excuse === undefined || revoked === undefined)
       return undefined
-    if (intent?.takesLost !== true || !(renews || isSession)) return undefined
+    if (!isPlainLock(measured) || !takesLost || !(setup.renews || isSession)) return undefined
     if (!spans.every((span) => isNoticeable(span, isSession))) return undefined
     const { enteredMs = 0, toldMs = Infinity, releasingMs = 0 } = finalRecordOf(facts, hold)
     const untilMs = Math.min(toldMs, releasingMs)
     const overMs = Math.max(revoked.atMs, enteredMs, ...spans.map(reconnectedMs))
-    if (untilMs - overMs <= intent.scaleMs) return undefined
+    if (untilMs - overMs <= setup.leaseMs) return undefined
     return {
       name: 'never-told',
       way: 'never-told',
       ...ownRequests(hold, 'work', untilMs),
       text: `${hold.client} has lost the lock, and works on for ${roundedDuration(untilMs - revoked.atMs)} without being told`,
-      hint: HINTS.reportLoss(intent.tellsBy ?? 'a call of lost()'),
+      hint: HINTS.reportLoss(setup.algorithm.realCode?.notes.lossReport?.by ?? 'a call of lost()'),
     }
   },
 }

@@ -1,5 +1,7 @@
 /** release-frees: a release that nothing disturbs frees the lock or shortens its lease, also after failed work. */
 
+import { isPlainLock } from '../../plan/lock-setup.ts'
+import { callsWork } from '../failed-run.ts'
 import { demandsHandOver, wasHindered } from '../kept-grant.ts'
 import { ownRequests } from './rule.ts'
 import type { Rule } from './rule.ts'
@@ -22,7 +24,7 @@ export const releaseFrees: Rule = {
   longWait(run, { blocker, endMs }) {
     if (blocker?.releasingMs === undefined) return undefined
     const { client, left, hasFailed = false } = blocker
-    const isHandOver = demandsHandOver(run.nature, run.plan)
+    const isHandOver = demandsHandOver(run)
     // The error that has ended the work does not disturb the release.
     const { releasingMs } = blocker
     const isOver =
@@ -33,7 +35,9 @@ export const releaseFrees: Rule = {
     return {
       name: 'not-released',
       way:
-        hasFailed && run.nature.intent?.callsWork !== false ? 'kept-after-failure' : WAYS[outcome],
+        hasFailed && (callsWork(run) || !isPlainLock(run.measured))
+          ? 'kept-after-failure'
+          : WAYS[outcome],
       ...ownRequests(blocker, 'release', endMs),
       text: `the lock stays with ${client} after its ${hasFailed ? 'work has failed' : 'release'}`,
       declaration: isHandOver && !hasFailed ? STAYING : undefined,

@@ -1,6 +1,6 @@
 /** server-clock: the wall clock of a client does not decide when a hold ends. */
 
-import { isClient } from '../../plan/lock-setup.ts'
+import { isClient, isPlainLock } from '../../plan/lock-setup.ts'
 import type { Plan } from '../../plan/plan.ts'
 import { UNTESTED_HINTS } from '../hints.ts'
 import { isYoung } from '../lost-grant.ts'
@@ -22,7 +22,7 @@ export const serverClock: Rule = {
   name: 'server-clock',
   demand: 'the clock of the server must decide when a lease ends, not that of a client',
   lostGrant(run, { end, hold, revoked, excuse }) {
-    if (run.nature.intent === undefined || !hasOnlyClientOffsets(run.plan)) return undefined
+    if (!isPlainLock(run.measured) || !hasOnlyClientOffsets(run.plan)) return undefined
     // A job that removes orphans goes by more than their age. Its clock stays a limit.
     if (revoked?.by !== undefined && !isClient(revoked.by.client)) return undefined
     const isByClock =

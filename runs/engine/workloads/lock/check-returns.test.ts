@@ -5,7 +5,7 @@ import type { AnyLock, Grant } from '#algorithms'
 import { SimulationError } from '#sim'
 import type { Process } from '#sim'
 import { parsePlan } from '../../plan/plan.ts'
-import { run } from '../../run/run-plan.ts'
+import { run } from '../../runner/runner.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 
 const plan = parsePlan({ format: 'locksim-plan/1', algorithm: 'own-lock', seed: 7 })

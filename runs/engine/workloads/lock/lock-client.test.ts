@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import type { FactEvent } from '#sim'
 import { parsePlan } from '../../plan/plan.ts'
 import type { PlanInput } from '../../plan/plan.ts'
-import { run } from '../../run/run-plan.ts'
+import { run } from '../../runner/runner.ts'
 
 const exact = { latencyMs: { minMs: 1, maxMs: 1 } }
 

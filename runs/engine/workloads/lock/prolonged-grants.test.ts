@@ -8,7 +8,7 @@ import type { FactEvent } from '#sim'
 import { lockd, lockdLease } from '../../../../test/examples/lockd.ts'
 import { sqlLease } from '../../../../test/examples/sql-lease.ts'
 import { parsePlan } from '../../plan/plan.ts'
-import { run } from '../../run/run-plan.ts'
+import { run } from '../../runner/runner.ts'
 
 const TTL_MS = 5_000
 

@@ -9,7 +9,7 @@ import type { Plan, PlanInput } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 import { planScenario, scenarioNamed } from '../../../plans/scenarios/index.ts'
 import type { Overrides } from '../../../plans/scenarios/index.ts'
-import { run } from '../../run/run-plan.ts'
+import { run } from '../../runner/runner.ts'
 
 type Granted = Extract<TraceEvent, { kind: 'server-granted' }>
 

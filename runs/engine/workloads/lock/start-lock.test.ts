@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import type { TraceEvent } from '#sim'
 import { parsePlan } from '../../plan/plan.ts'
-import { run } from '../../run/run-plan.ts'
+import { run } from '../../runner/runner.ts'
 
 describe('a grant whose server crashes at the moment of the grant', () => {
   it('ends by that crash, and not by the next request that another server executes', () => {

@@ -43,7 +43,7 @@ const interpret = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked 
     ...hindrancesOf(run, client, renewedMs - RACE_MS, renewedMs).map(({ fromMs }) => fromMs),
   )
   const isOver =
-    atMs - (run.nature.expiresOnServer ? renewedMs : sinceMs) >= ALMOST_OVER * run.nature.leaseMs ||
+    atMs - (run.measured.expiresOnServer ? renewedMs : sinceMs) >= ALMOST_OVER * run.setup.ttlMs ||
     hasWrongClock(run, atMs)
   return isOver && by.activity !== 'releasing'
     ? { ...omitted(revoked, 'by'), cause: 'expired' }

@@ -57,20 +57,23 @@ const hasGrantLapsed = (run: DueRun, holds: readonly string[], untilMs: number):
     // A leader keeps one grant for many due times.
     return run.isPerDueTime
       ? dueTimesOfHolds(run, [one.hold]).some((ms) => ms >= firstMs)
-      : one.atMs >= firstMs - (run.nature.renews ? run.everyMs : 0)
+      : one.atMs >= firstMs - (run.setup.renews ? run.everyMs : 0)
   })
 }
 
 /** If the grant is a record of the last due time, its lease is that of a leader, and no fact shows the expiry. */
-const mayHaveLostLead = ({ isPerDueTime, nature, spans }: DueRun, untilMs: number): boolean => {
+const mayHaveLostLead = (
+  { isPerDueTime, setup, measured, spans }: DueRun,
+  untilMs: number,
+): boolean => {
   const lengths = spans.map((span) =>
     Math.max(0, Math.min(untilMs, lastEffectMs(span)) - span.fromMs),
   )
   // Half of the lease may have passed since its last renewal.
   return (
     isPerDueTime &&
-    !nature.expiresOnServer &&
-    lengths.reduce((sum, ms) => sum + ms, 0) >= nature.leaseMs / 2
+    !measured.expiresOnServer &&
+    lengths.reduce((sum, ms) => sum + ms, 0) >= setup.ttlMs / 2
   )
 }
 
@@ -92,7 +95,7 @@ const whyTwice = (run: DueRun, holds: readonly string[], overlap?: Ending): Endi
   if (overlap !== undefined && isDefect(overlap.name) && isOfLock) return overlap
   const [fromMs, toMs] = [Math.min(first.askedMs, second.askedMs), second.releasingMs ?? Infinity]
   // After a lease, or a period, no client may rely on what it knew before the fault.
-  const recoveryMs = Math.min(run.nature.leaseMs, run.everyMs)
+  const recoveryMs = Math.min(run.setup.ttlMs, run.everyMs)
   if (!isDisturbed(run, fromMs - recoveryMs, toMs))
     return run.isPerDueTime ? sharedDueTime(second) : endsTooSoon(first, second)
   const isExcused =
@@ -117,7 +120,7 @@ const turnsOf = ({ facts }: FailedRun, dueMs: number) => {
   return { fromMs: own[0]?.atMs ?? 0, toMs: Math.max(0, ...times) }
 }
 
-const hasLongLeadership = ({ plan, nature: { leaseMs }, everyMs }: DueRun): boolean =>
+const hasLongLeadership = ({ plan, setup: { ttlMs: leaseMs }, everyMs }: DueRun): boolean =>
   plan.workload.due?.asks === 'always' && leaseMs >= everyMs && leaseMs < Infinity
 
 /** Why nobody began the work for the last due time in these events. */
@@ -126,7 +129,7 @@ const whyMissed = (run: DueRun, { events }: Witness): Ending => {
   const named = events.flatMap((one) => ('dueMs' in one ? [one.dueMs] : []))
   const dueMs = dueTimesOfHolds(run, refused)[0] ?? named.at(-1) ?? Infinity
   const { fromMs, toMs } = turnsOf(run, dueMs)
-  const { leaseMs, carrier } = run.nature
+  const [leaseMs, { carrier }] = [run.setup.ttlMs, run.measured]
   const blocker = [...holdRecordsAt(run.facts, fromMs).values()].find(
     (hold) => isGranted(hold) && dueTimesOfHolds(run, [hold.name]).every((ms) => ms < dueMs),
   )

@@ -12,7 +12,7 @@ import type { PlanInput } from '../../plan/plan.ts'
 import { algorithmNamed } from '../../plan/resolve.ts'
 import { breaks, shrink } from '../../../explain/shrink/shrink-plan.ts'
 import { outcomeOf } from '../../run/outcome.ts'
-import { run } from '../../run/run-plan.ts'
+import { run, Runner } from '../../runner/runner.ts'
 
 const due = { everyMs: 10_000 }
 
@@ -215,7 +215,9 @@ describe('plans', () => {
       rounds: 2,
       workload: { due: { everyMs: 30_000 } },
     }).result
-    expect(shrink(lock, plan, breaks(lock, 'once')).plan.workload.due).toEqual({ everyMs: 30_000 })
+    expect(
+      shrink(new Runner(lock), plan, breaks(new Runner(lock), 'once')).plan.workload.due,
+    ).toEqual({ everyMs: 30_000 })
   })
 
   it('of a commit protocol cannot have them', () => {
@@ -248,7 +250,7 @@ describe('a dead leader whose lock outlasts the period', () => {
       faults: [{ kind: 'crash', node: 'client-1', at: 10_000 }],
       horizonMs: 600_000,
     }).result
-    const target = { algorithm, guarantee: 'once' } as const
+    const target = { runner: new Runner(algorithm), guarantee: 'once' } as const
     const { ending } = observe(target, plan)
     expect(ending && advise(target, plan, ending).repair.options).toBe(
       '--set lockTimeoutMs=20000 --set maxIntervalMs=4000',

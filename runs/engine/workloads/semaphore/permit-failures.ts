@@ -25,7 +25,7 @@ const withinPermits = {
 const withExpiries = (run: FailedRun, holds: readonly HoldRecord[], untilMs: number): FailedRun => {
   const expiries = holds.flatMap(({ name: hold, client, renewedMs = 0 }): FactEvent[] => {
     const grant = run.facts.find((one) => one.kind === 'service-granted' && one.hold === hold)
-    const { leaseMs } = run.nature
+    const leaseMs = run.setup.ttlMs
     if (grant === undefined || untilMs - renewedMs < ALMOST_OVER * leaseMs) return []
     const atMs = Math.min(untilMs, renewedMs + leaseMs)
     return [{ ...grant, kind: 'service-revoked', client, hold, cause: 'expired', atMs }]

@@ -8,7 +8,7 @@ import { drawPlan } from '../../../plans/random/draw.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../engine/plan/plan.ts'
 import type { PlanInput } from '../../../engine/plan/plan.ts'
 import { algorithmNamed } from '../../../engine/plan/resolve.ts'
-import { recordRun } from '../rerun.ts'
+import { Runner } from '../../../engine/runner/runner.ts'
 import type { Picture } from './picture.ts'
 import type { Span } from './span.ts'
 
@@ -80,7 +80,7 @@ describe('the picture of a run', () => {
       for (let seed = 0; seed < SEEDS; seed++) {
         const plan = drawPlan(algorithm, seed)
         if ('skip' in plan) continue
-        const { events } = recordRun(plan, algorithm)
+        const { events } = new Runner(algorithm).run(plan, 'trace')
         const { picture } = pictured(algorithm, plan)
         const state = startState()
         events.forEach((event, index) => {

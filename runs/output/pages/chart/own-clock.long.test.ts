@@ -5,7 +5,7 @@ import { algorithms } from '#algorithms'
 import type { TraceEvent } from '#sim'
 import { drawPlan } from '../../../plans/random/draw.ts'
 import { pictureOf } from '../../../commands/play/run-page.ts'
-import { run } from '../../../engine/run/run-plan.ts'
+import { run } from '../../../engine/runner/runner.ts'
 import { wallClockAt } from './own-clock.tsx'
 
 const CLASSES = ['clock-jump', 'clock-drift', 'client-clock-skew'] as const

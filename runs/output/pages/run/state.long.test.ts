@@ -12,7 +12,7 @@ const pictureWith = (clients: number, rounds: number): Picture => {
   const algorithm = algorithmNamed('redlock')
   const plan = planFor(algorithm, { scenario: 'gc-pause', clients, rounds })
   if ('skip' in plan) throw new Error(plan.skip)
-  const { result, events } = recordRun(plan, algorithm)
+  const { result, events } = new Runner(algorithm).run(plan, 'trace')
   return pictureOf({ ...result, events })
 }
 

@@ -2,7 +2,7 @@
 
 import { isRealCode } from '#algorithms'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
-import { STORE } from '../../../engine/plan/lock-setup.ts'
+import { isPlainLock, STORE } from '../../../engine/plan/lock-setup.ts'
 import { WORK_FAILURES } from '../../../engine/plan/plan.ts'
 import { AIMED, refusedWith, slowCommits } from '../../../engine/workloads/aimed-faults.ts'
 import { nodesOf } from '../../scenarios/scenario.ts'
@@ -29,7 +29,7 @@ function* otherWork(hold: HoldSite, parent: ParentRun): Generator<Move> {
   const rival = arrive({ atMs: at, workMs: usualMs })
   yield moveOf('long', 0, changeJob(hold, { workMs: fullMs }), arrive({ atMs: at + usualMs / 3 }))
   // Only the rules for plain locks tell long work from a lease that is not renewed.
-  if (parent.nature.intent !== undefined)
+  if (isPlainLock(parent.measured))
     yield moveOf('too-long', 4, changeJob(hold, { workMs: 1.4 * leaseMs }), rival)
   if (lasts && endlessMs > fullMs && parent.scene.scripts.length === 1) {
     const last = arrive({ atMs: at + endlessMs - leaseMs, workMs: shortMs })
@@ -157,14 +157,14 @@ function* outages(hold: HoldSite, parent: ParentRun): Generator<Move> {
 }
 
 export function* holdMoves(hold: HoldSite, parent: ParentRun): Generator<Move> {
-  const { scene, nature, setup, times } = parent
+  const { scene, measured, setup, times } = parent
   // These change the run before the hold, so that earlier faults would miss.
   const isCalm = scene.faults === undefined
   yield* otherWork(hold, parent)
   yield* ties(hold, parent)
   if (isCalm) yield* wrongClocks(hold, parent)
   yield* losses(hold, parent)
-  if (nature.reactsToStop) yield* signals(hold, parent)
+  if (measured.reactsToStop) yield* signals(hold, parent)
   if (isCalm) yield* outages(hold, parent)
   if ((setup.algorithm.realCode?.observed.work?.requests.length ?? 0) > 0) {
     const aim = { client: hold.client, servers: [STORE], at: hold.enteredMs, forMs: 0 }

@@ -34,16 +34,16 @@ type LimitFault = readonly [name: string, seeks: EndingName, ...edits: readonly 
 
 /** The faults that take the lock away at once. */
 function* suddenLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault> {
-  const { setup, nature, scene, times } = parent
+  const { setup, measured, scene, times } = parent
   const { algorithm, groups } = setup
   const all = aimAtHold(hold, parent, RACE_MS)
   const one = { ...all, servers: decidingServer(hold, parent) }
-  if (nature.carrier === 'connection')
+  if (measured.carrier === 'connection')
     yield ['restart', 'connection', amend({ keepsData: true }), inject(AIMED.restart(all))]
   if (one.servers.length > 0) {
     if (groups.some(({ definition }) => definition.keepsDisk === undefined))
       yield ['lost data', 'forgets', inject(AIMED.emptyRestart(one))]
-    const forMs = Number.isFinite(nature.leaseMs) ? nature.leaseMs : times.leaseMs
+    const forMs = Number.isFinite(setup.ttlMs) ? setup.ttlMs : times.leaseMs
     yield ['jump', 'clock', inject(AIMED.clockJump({ ...one, forMs }))]
   }
   // The others need other servers from the start.
@@ -53,7 +53,7 @@ function* suddenLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault>
     const services = { redis: { eviction: WORST_POLICY } }
     yield ['eviction', 'evicted', amend({ services }), inject(AIMED.evict({ ...all, servers }))]
   }
-  if (algorithm.realCode?.notes.mayHavePooler === true && nature.carrier !== 'lease')
+  if (algorithm.realCode?.notes.mayHavePooler === true && measured.carrier !== 'lease')
     yield ['pooler', 'setting', amend({ services: { sql: { pooler: 'transaction' } } })]
   const group = groups.find(({ service }) => service === algorithm.scales)
   if (group?.definition.replicas === undefined || isQuorum(setup)) return
@@ -74,11 +74,11 @@ function* suddenLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault>
 
 /** The faults during which a lease runs out, or a dead connection seems to be alive. */
 function* slowLosses(hold: HoldSite, parent: ParentRun): Generator<LimitFault> {
-  const { setup, nature, times } = parent
+  const { setup, times } = parent
   const aim = aimAtHold(hold, parent, 3 * times.leaseMs)
   yield ['suspend', 'late', inject(AIMED.suspend(aim))]
   yield ['write', 'late', inject(AIMED.late({ ...aim, servers: [STORE] }))]
-  if (!nature.renews || aim.servers.length === 0) return
+  if (!setup.renews || aim.servers.length === 0) return
   yield ['partition', 'cut-off', inject(AIMED.cutOff(aim))]
   const servers = serversWithDisk(setup).slice(0, 1)
   if (servers.length > 0)

@@ -1,8 +1,7 @@
 /** The contract of a move, and the edits of a scene that moves consist of. */
 
 import type { AnyFaultPlan } from '#sim'
-import type { LockNature } from '../../../engine/endings/failed-run.ts'
-import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
+import type { LockSetup, MeasuredLock } from '../../../engine/plan/lock-setup.ts'
 import type { ScriptTurn } from '../../../engine/plan/plan.ts'
 import type { Scene, SceneTimes } from '../scene.ts'
 import type { FixedRun } from '../search/fixed-run.ts'
@@ -32,7 +31,7 @@ export interface Move extends Pick<FixedRun, 'seeks' | 'testsWakeUp' | 'only'> {
 /** The lock that is searched. */
 export interface SearchedLock {
   readonly setup: LockSetup
-  readonly nature: LockNature
+  readonly measured: MeasuredLock
   readonly times: SceneTimes
 }
 

@@ -1,9 +1,8 @@
 /** The search of a job queue. A script has the start of a worker, and the jobs that it may get. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import type { LockNature } from '../../../engine/endings/failed-run.ts'
 import { given } from '../../../engine/plan/defaults.ts'
-import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
+import type { LockSetup, MeasuredLock } from '../../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../../engine/plan/plan.ts'
 import { othersStartMs } from '../../../engine/workloads/queue/queue-workload.ts'
 import type { ClassOverrides } from '../../scenarios/index.ts'
@@ -31,10 +30,10 @@ const planWithWorkers = (lock: AnyAlgorithm, scene: Scene, options: ClassOverrid
 
 export const queueSearch = (
   setup: LockSetup,
-  nature: LockNature,
+  measured: MeasuredLock,
   options: ClassOverrides,
 ): WorkloadSearch => {
-  const times = declaredTimes(setup, nature, 0, 3 * LATENCY_MS)
+  const times = declaredTimes(setup, measured, 0, 3 * LATENCY_MS)
   const brief = { workMs: times.shortMs }
   const faults = ['crash', 'pause', 'reply-lost', 'refused']
   const hold = [
@@ -56,7 +55,7 @@ export const queueSearch = (
   const crash = { kind: 'crash', node: FIRST, at: { node: FIRST, event: 'granted' } } as const
   return {
     setup,
-    nature,
+    measured,
     times,
     planOf: (scene) => planWithWorkers(setup.algorithm, scene, options),
     without: ['alone', 'gives-up', 'after-timeouts', 'again-later', 'same-tick', 'down', 'errors'],

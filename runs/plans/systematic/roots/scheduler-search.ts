@@ -1,11 +1,10 @@
 /** The search of a scheduler. Each job of a script is one due time, and the edges of a period are sites. */
 
 import type { AnyAlgorithm, Due } from '#algorithms'
-import type { LockNature } from '../../../engine/endings/failed-run.ts'
 import { PERIODS_TO_RECOVER } from '../../../engine/workloads/scheduler/due-failures.ts'
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
 import { given } from '../../../engine/plan/defaults.ts'
-import type { LockSetup } from '../../../engine/plan/lock-setup.ts'
+import type { LockSetup, MeasuredLock } from '../../../engine/plan/lock-setup.ts'
 import { WORK_FAILURES } from '../../../engine/plan/plan.ts'
 import type { Plan } from '../../../engine/plan/plan.ts'
 import { AIMED } from '../../../engine/workloads/aimed-faults.ts'
@@ -67,14 +66,14 @@ const latestMsOf = ({ everyMs }: Due): number =>
 
 export const schedulerSearch = (
   usual: LockSetup,
-  nature: LockNature,
+  measured: MeasuredLock,
   due: Due,
   options: ClassOverrides,
 ): WorkloadSearch => {
   const { algorithm } = usual
   const setup = scaledToPeriod(usual, due)
   const atMs = firstDueMs(algorithm, due)
-  const times = declaredTimes(setup, nature, atMs, RACE_MS / 2)
+  const times = declaredTimes(setup, measured, atMs, RACE_MS / 2)
   const turnAt = (ms: number): number => Math.max(0, Math.floor((ms - atMs) / due.everyMs))
   const edgeAfter = (ms: number): number => atMs + (turnAt(ms) + 1) * due.everyMs
   const brief = [{ atMs, workMs: times.shortMs }]
@@ -101,7 +100,7 @@ export const schedulerSearch = (
   })
   return {
     setup,
-    nature,
+    measured,
     times,
     turnAt,
     planOf: (scene) => planWithDue(algorithm, scene, due, options),

@@ -1,10 +1,8 @@
-/** The contract between the search of a workload, which plans fixed runs, and the runner, which judges them. */
+/** The contract between the search of a workload, which plans fixed runs, and the examiner, which judges them. */
 
 import type { EndingName } from '../../../engine/endings/endings.ts'
 import type { Plan } from '../../../engine/plan/plan.ts'
-import type { RunWithFacts } from '../../../engine/runner/recall.ts'
-import type { RunOptions } from '../../../engine/run/run-plan.ts'
-import type { AnyAlgorithm } from '#algorithms'
+import type { Detail, DetailOptions, Details } from '../../../engine/runner/details.ts'
 import type { Frontier } from './frontier.ts'
 
 export interface FixedRun {
@@ -22,13 +20,10 @@ export interface FixedRun {
   readonly isLeaf?: boolean
 }
 
-/** Makes a run with as much of its trace as its search needs. */
-export type MakeRun<Done> = (
-  plan: Plan,
-  options: Pick<RunOptions, 'checkers' | 'lines'> & { readonly algorithm: AnyAlgorithm },
-) => Done
+/** The details that have the facts, which the examiner reads. */
+export type JudgedDetail = Exclude<Detail, 'result'>
 
-export interface SearchRunner {
+export interface RunExaminer {
   readonly frontier: Frontier
   /** Whether any run beyond the first level may follow. */
   readonly goesDeeper: boolean
@@ -37,8 +32,9 @@ export interface SearchRunner {
   /** Whether the command allows the faults and settings of a plan. */
   allows(plan: Plan): boolean
   /** Makes and judges a run; undefined if it was left out, or the code under test failed. */
-  play<Done extends RunWithFacts>(
+  play<Wanted extends JudgedDetail>(
     run: FixedRun,
-    make: MakeRun<Done>,
-  ): (Done & { readonly showsDefect: boolean }) | undefined
+    detail: Wanted,
+    options?: DetailOptions,
+  ): (Details[Wanted] & { readonly showsDefect: boolean }) | undefined
 }

@@ -1,8 +1,6 @@
 /** The tree of fixed runs: a child is its parent plus one move at a later site of the parent's trace. Runs are pure, so the move hits. */
 
 import { RACE_MS } from '../../../engine/endings/hindrances.ts'
-import { traceRequests } from '../../../engine/requests/traced-requests.ts'
-import { runOrRecall } from '../../../engine/runner/recall.ts'
 import { endMoves } from '../moves/end-moves.ts'
 import { holdMoves } from '../moves/hold-moves.ts'
 import { inject } from '../moves/move.ts'
@@ -12,7 +10,7 @@ import type { SearchRoot, SiteKind, WorkloadSearch } from '../roots/root.ts'
 import type { Scene } from '../scene.ts'
 import { RANKS_PER_NAME } from './frontier.ts'
 import type { OfferedRun } from './frontier.ts'
-import type { FixedRun, SearchRunner } from './fixed-run.ts'
+import type { FixedRun, RunExaminer } from './fixed-run.ts'
 import { historyOf, namesOfEnd, namesOfHold, namesOfRequest, sitesOf } from './sites.ts'
 import type { AttemptSite, Sites } from './sites.ts'
 
@@ -87,31 +85,31 @@ const firstSites = (
 
 export class SearchTree {
   private readonly search: WorkloadSearch
-  private readonly runner: SearchRunner
+  private readonly examiner: RunExaminer
   private readonly histories = new Set<string>()
   private readonly seenNames = new Set<string>()
   /** The kinds of requests that are sent without a fault. */
   private readonly usualKinds = new Set<string>()
   private readonly firstLevel: { readonly offer: OfferedRun; readonly order: number }[] = []
 
-  constructor(search: WorkloadSearch, runner: SearchRunner) {
+  constructor(search: WorkloadSearch, examiner: RunExaminer) {
     this.search = search
-    this.runner = runner
+    this.examiner = examiner
   }
 
   /** Runs the roots, and offers their children and the timelines. */
   plant(timelines: readonly FixedRun[]): void {
-    const { runner, firstLevel } = this
+    const { examiner, firstLevel } = this
     for (const root of this.search.roots) this.playRoot(root)
-    for (const run of timelines.filter(({ plan }) => runner.allows(plan))) {
-      const play = (): void => void runner.play({ ...run, isLeaf: true }, runOrRecall)
+    for (const run of timelines.filter(({ plan }) => examiner.allows(plan))) {
+      const play = (): void => void examiner.play({ ...run, isLeaf: true }, 'facts')
       firstLevel.push({
         order: ORDER.timeline,
         offer: { move: 'timeline', names: [''], rank: 0, play },
       })
     }
     for (const { offer } of firstLevel.sort((one, other) => one.order - other.order))
-      runner.frontier.offer(offer)
+      examiner.frontier.offer(offer)
   }
 
   private playRoot(root: SearchRoot): void {
@@ -123,7 +121,7 @@ export class SearchTree {
       this.expandRoot(
         node,
         sitesOf(run, root.scene, this.search.turnAt),
-        this.runner.goesDeeper && !run.showsDefect,
+        this.examiner.goesDeeper && !run.showsDefect,
       )
     const larger = root.larger?.(run)
     if (larger !== undefined) this.playRoot(larger)
@@ -141,7 +139,7 @@ export class SearchTree {
       testsWakeUp,
       only: path.find((move) => move.only)?.only,
     }
-    if (this.runner.allows(plan)) return run
+    if (this.examiner.allows(plan)) return run
     const isOnlyState =
       root.isState === true && rank === 0 && path.every(({ name }) => name === 'long')
     return isOnlyState ? { ...run, only: 'safety' } : undefined
@@ -149,9 +147,7 @@ export class SearchTree {
 
   private trace(run: FixedRun) {
     const countsSteps = this.search.atRequest !== undefined
-    return this.runner.play(run, (plan, options) =>
-      traceRequests(plan, { ...options, countsSteps }),
-    )
+    return this.examiner.play(run, 'requests', { countsSteps })
   }
 
   private offerOf(parent: TreeNode, site: NamedSite, move: Move, rank: number): OfferedRun {
@@ -160,31 +156,31 @@ export class SearchTree {
   }
 
   private playChild(parent: TreeNode, site: NamedSite, move: Move, rank: number): void {
-    const { runner } = this
+    const { examiner } = this
     const scene = applied(parent.scene, move)
     const node = { root: parent.root, scene, path: [...parent.path, move], sinceMs: site.atMs }
     const fixed = this.runOf(node, rank)
     if (fixed === undefined) return
     const [kind = ''] = site.names
     if (site.kind !== 'hold' && site.kind !== 'end')
-      runner.kinds.set(kind, this.usualKinds.has(kind))
+      examiner.kinds.set(kind, this.usualKinds.has(kind))
     const isLeaf =
       move.isLeaf === true || node.path.length === DEPTH_MAX || scene.scripts.length >= CLIENTS_MAX
-    if (isLeaf || !runner.goesDeeper)
-      return void runner.play({ ...fixed, isLeaf: true }, runOrRecall)
+    if (isLeaf || !examiner.goesDeeper)
+      return void examiner.play({ ...fixed, isLeaf: true }, 'facts')
     const run = this.trace(fixed)
     // The children of a defect would show it again.
     if (run === undefined || run.showsDefect || run.result.why === 'event-budget') return
     const sites = sitesOf(run, scene, this.search.turnAt)
     const offerChildren = (): void => {
-      if (!runner.goesDeeper) return
+      if (!examiner.goesDeeper) return
       this.shorten(parent, site, move, sites)
       const history = `${node.root.name} ${historyOf(sites)}`
       if (this.histories.size < this.histories.add(history).size) this.expand(node, sites)
     }
     // The first level often ends the search, so the children of its runs are worked out after it.
     if (rank > 0) offerChildren()
-    else runner.frontier.offer({ move: 'children', names: [''], rank, play: offerChildren })
+    else examiner.frontier.offer({ move: 'children', names: [''], rank, play: offerChildren })
   }
 
   /** Lets a hold-up end right after the first timeout of an attempt, after a grant, and within each call before each kind of request. That hits narrow windows. */
@@ -224,7 +220,7 @@ export class SearchTree {
       }
       const rank =
         1 + parent.path.length + Math.min(1, move.cost) + (isUsual ? COST_OF_USUAL_END : 0)
-      this.runner.frontier.offer(this.offerOf(parent, site, shorter, rank))
+      this.examiner.frontier.offer(this.offerOf(parent, site, shorter, rank))
     }
   }
 
@@ -281,13 +277,14 @@ export class SearchTree {
         if (isFirst) {
           const order = orderOf(move, scene)
           this.firstLevel.push({ offer: this.offerOf(node, site, move, 0), order })
-        } else if (isNew) this.runner.frontier.offer(this.offerOf(node, site, move, 1 + move.cost))
+        } else if (isNew)
+          this.examiner.frontier.offer(this.offerOf(node, site, move, 1 + move.cost))
       }
     }
   }
 
   private expand(node: TreeNode, sites: Sites): void {
-    const { frontier } = this.runner
+    const { frontier } = this.examiner
     const depth = node.path.length
     for (const site of this.namedSites(node, sites)) {
       const level = this.noveltyOf(site)

@@ -2,6 +2,7 @@
 
 import type { FactEvent } from '#sim'
 import type { PlanInput } from '../../../engine/plan/plan.ts'
+import { Runner } from '../../../engine/runner/runner.ts'
 import { tryTrial } from '../../../engine/runner/trial.ts'
 import type { Declared } from '../module-exports.ts'
 import { realLock } from '../real-lock.ts'
@@ -81,7 +82,9 @@ export const observeShared = (
     },
     horizonMs: startMs + LENGTH_MS,
   }
-  tryTrial(realLock({ ...lock, sharesProcess: true }), plan, { fact: (event) => watch.see(event) })
+  tryTrial(new Runner(realLock({ ...lock, sharesProcess: true })), plan, {
+    fact: (event) => watch.see(event),
+  })
   return watch.end()
 }
 

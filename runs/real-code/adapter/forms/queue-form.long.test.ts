@@ -6,7 +6,7 @@ import type { AnyLock } from '#algorithms'
 import { realModule } from '../../../../test/support/helpers/real-module.ts'
 import type { Plan } from '../../../engine/plan/plan.ts'
 import { outcomeOf } from '../../../engine/run/outcome.ts'
-import { run } from '../../../engine/run/run-plan.ts'
+import { run } from '../../../engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../../plans/scenarios/index.ts'
 import { loadAlgorithms } from '../../../user-code/load/load-locks.ts'
 

@@ -6,6 +6,7 @@ import { SimulationError } from '#sim'
 import type { FactEvent, Process } from '#sim'
 import { changedLock } from '../../../engine/plan/changed-lock.ts'
 import type { PlanInput } from '../../../engine/plan/plan.ts'
+import { Runner } from '../../../engine/runner/runner.ts'
 import { runTrial } from '../../../engine/runner/trial.ts'
 import { othersStartMs, WORKERS_NETWORK } from '../../../engine/workloads/queue/queue-workload.ts'
 import type { BackendViews } from '../backends/backend.ts'
@@ -55,7 +56,7 @@ const runUntil = (
     if (event.kind === 'granted') grants.push(event)
     return isEnough(grants)
   }
-  const { landed } = runTrial(realLock(lock), plan, { until })
+  const { landed } = runTrial(new Runner(realLock(lock)), plan, { until })
   return { grants, landed }
 }
 
@@ -96,7 +97,7 @@ const observeTwoJobs = (lock: RealLock): readonly [string, string] | undefined =
     workload: { workMs: 3 * addEveryMsOf(lock) },
   }
   const noting = changedLock(plain, { acquire: (me) => noteId(plain, me, ids) })
-  runTrial(noting, plan, {
+  runTrial(new Runner(noting), plan, {
     until: ({ kind }) => kind === 'releasing',
   })
   const [first, second] = ids.filter((id) => typeof id === 'string' || typeof id === 'number')

@@ -11,7 +11,7 @@ import { drawPlan } from '../../../plans/random/draw.ts'
 import { answerPause } from '../../../commands/limit/answer-pause.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../engine/plan/plan.ts'
 import type { Plan, PlanInput } from '../../../engine/plan/plan.ts'
-import { run } from '../../../engine/run/run-plan.ts'
+import { run, Runner } from '../../../engine/runner/runner.ts'
 import { planScenario, scenarioNamed } from '../../../plans/scenarios/index.ts'
 import { isRealCode } from '../../../user-code/load/real-code.ts'
 import '../../../user-code/load/node-host.ts'
@@ -82,7 +82,7 @@ describe('a job queue', () => {
     const lock = lockOf(bullmq())
     const plan = planScenario(scenarioNamed('gc-pause'), lock, 0) as Plan
     expect(play(lock, plan).violated).toContain('exclusion/effect')
-    const target = { algorithm: lock, guarantee: 'exclusion/effect' } as const
+    const target = { runner: new Runner(lock), guarantee: 'exclusion/effect' } as const
     expect(diagnose(target, plan)?.ending.way).toBe('paused')
   })
 
@@ -172,7 +172,7 @@ export const services = { shop: () => ({ status: 200 }) }`)
       services: { redis: { persistence: 'always' } },
       faults: [{ kind: 'crash', node: 'redis', at, forMs: 1_000, silent: true }],
     })
-    const target = { algorithm: lock, guarantee: 'deadlock-freedom' } as const
+    const target = { runner: new Runner(lock), guarantee: 'deadlock-freedom' } as const
     expect(diagnose(target, plan)?.ending.way).toBe('waits-for-dead-server')
   })
 })
@@ -201,7 +201,7 @@ describe('the module of a job queue is refused', () => {
 })
 
 it('ends the search of limit if workers poll without a delay', () => {
-  const { finding, runs } = answerPause(packaged('groupmq'), {})
+  const { finding, runs } = answerPause(new Runner(packaged('groupmq')), {})
   expect(finding.untested).toMatch(/limit of events/)
   expect(runs).toBeLessThan(50)
 })

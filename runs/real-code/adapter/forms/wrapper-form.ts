@@ -1,6 +1,7 @@
 /** The form of a lock that calls the work itself: `withLock(name, work)`. */
 
 import type { AnyLock } from '#algorithms'
+import { Runner } from '../../../engine/runner/runner.ts'
 import { tryTrial } from '../../../engine/runner/trial.ts'
 import { realLock } from '../real-lock.ts'
 import type { ModuleForm, RealLock } from '../real-lock.ts'
@@ -20,7 +21,7 @@ const passesSignal = (lock: RealLock): boolean => {
       return held
     },
   }
-  tryTrial(watched, { clients: 1 }, { until: ({ kind }) => kind === 'granted' })
+  tryTrial(new Runner(watched), { clients: 1 }, { until: ({ kind }) => kind === 'granted' })
   return hasSignal
 }
 

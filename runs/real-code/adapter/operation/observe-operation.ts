@@ -11,6 +11,7 @@ import type { ScenarioPlan, ScriptTurn } from '../../../engine/plan/plan.ts'
 import { jobErrorNotes, JobErrors } from '../../../engine/requests/job-errors.ts'
 import { jobsIn, onlyReads, shapeOfText } from '../../../engine/requests/job-requests.ts'
 import type { JobOfRun } from '../../../engine/requests/job-requests.ts'
+import { Runner } from '../../../engine/runner/runner.ts'
 import { runTrial } from '../../../engine/runner/trial.ts'
 import {
   LONGEST_LEASE_MS,
@@ -75,7 +76,9 @@ const SERIAL = planOf(Array.from({ length: SERIAL_JOBS }, () => ({})))
 
 const factsOf = (operation: Operation, plan: ScenarioPlan): readonly FactEvent[] => {
   const facts: FactEvent[] = []
-  runTrial(operation, withOperationLimits(operation, plan), { fact: (one) => facts.push(one) })
+  runTrial(new Runner(operation), withOperationLimits(operation, plan), {
+    fact: (one) => facts.push(one),
+  })
   return facts
 }
 
@@ -203,7 +206,7 @@ export const observeOperation = (unknown: RealLock, declared: Declared): RealLoc
   const [lock, firstMs] = withServers(unobservedOperation(unknown), declared)
   const plain = realLock(lock) as Operation
   const [serial, trace]: [FactEvent[], TraceEvent[]] = [[], []]
-  runTrial(plain, withOperationLimits(plain, SERIAL), {
+  runTrial(new Runner(plain), withOperationLimits(plain, SERIAL), {
     lines: 'none',
     fact: (one) => serial.push(one),
     record: (one) => trace.push(one),

@@ -1,6 +1,7 @@
 /** Measures how many clients real code admits at once. */
 
 import type { FactEvent } from '#sim'
+import { Runner } from '../../../engine/runner/runner.ts'
 import { tryTrial } from '../../../engine/runner/trial.ts'
 import { PERMITS_MAX } from '../module-exports.ts'
 import { realLock, withoutOwnWork } from '../real-lock.ts'
@@ -24,7 +25,7 @@ export const askInTurn = (
   // The last client only keeps the run going, for a release that does not wait for its request.
   const horizonMs = 3 * workMs
   tryTrial(
-    realLock(withoutOwnWork(lock)),
+    new Runner(realLock(withoutOwnWork(lock))),
     {
       clients: clients + 1,
       workload: { startMs: [...startMs, 2 * horizonMs], workMs, retryMs: RETRY_MS },

@@ -5,6 +5,7 @@ import { SimulationError } from '#sim'
 import { relativeReference } from '../../../files/module-path.ts'
 import { loadRealLock } from '../../adapter/load-real-lock.ts'
 import { InputError } from '../../../engine/plan/errors.ts'
+import { Runner } from '../../../engine/runner/runner.ts'
 import { runTrial } from '../../../engine/runner/trial.ts'
 import { checkersFor } from '../../../engine/workloads/index.ts'
 
@@ -24,7 +25,7 @@ const problemWith = (lock: AnyLock, callsRelease: boolean): string | undefined =
     return flaw.hint
   if (flaw !== undefined) return undefined
   const { verdicts } = runTrial(
-    lock,
+    new Runner(lock),
     { rounds: 2 },
     { checkers: checkersFor(lock, 'deadlock-freedom') },
   )

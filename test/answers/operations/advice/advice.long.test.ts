@@ -11,6 +11,7 @@ import { examine } from '../../../../runs/explain/examine/examine.ts'
 import { planJobScene } from '../../../../runs/plans/systematic/operation/job-scenes.ts'
 import { loadAlgorithms } from '../../../../runs/user-code/load/load-locks.ts'
 import type { ScenarioPlan } from '../../../../runs/engine/plan/plan.ts'
+import { Runner } from '../../../../runs/engine/runner/runner.ts'
 import type { FailingRun } from '../../../../runs/explain/diagnosis/failing-run.ts'
 import { CASES, LOOKALIKES } from './cases.ts'
 import type { AdvisedRun } from './cases.ts'
@@ -24,18 +25,26 @@ const unaccepted = (operation: Operation, failures: readonly FailingRun[]) =>
   failures.filter(({ ending }) => acceptedBy(operation).every((name) => name !== ending))
 
 const failuresIn = (operation: Operation, scene: ScenarioPlan) =>
-  unaccepted(operation, runForFailures(operation, planJobScene(operation, scene, {})).failures)
+  unaccepted(
+    operation,
+    runForFailures(new Runner(operation), planJobScene(operation, scene, {})).failures,
+  )
 
 /** The mildest failure of the sweep. */
 const sweep = (operation: Operation): FailingRun | undefined => {
-  const { defects, limits } = examine(operation, { endsAtDefect: true })
+  const { defects, limits } = examine(new Runner(operation), { endsAtDefect: true })
   return unaccepted(operation, [...defects, ...limits])[0]
 }
 
 const adviceOn = (algorithm: Operation, failure: FailingRun | undefined) => {
   const { guarantee, plan } = failure ?? expect.fail('nothing fails')
-  const ending = observe({ algorithm, guarantee }, plan).ending ?? expect.fail('it has no ending')
-  return { ...nameAdvice({ algorithm, guarantee }, plan, ending).repair, ending: ending.name }
+  const ending =
+    observe({ runner: new Runner(algorithm), guarantee }, plan).ending ??
+    expect.fail('it has no ending')
+  return {
+    ...nameAdvice({ runner: new Runner(algorithm), guarantee }, plan, ending).repair,
+    ending: ending.name,
+  }
 }
 
 const adviceIn = async ({ before, scene }: AdvisedRun) => {

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest'
 import type { AnyAlgorithm, Operation } from '#algorithms'
 import type { TraceEvent } from '#sim'
 import { jobErrorsText } from '../../../../runs/engine/requests/job-errors.ts'
-import { run } from '../../../../runs/engine/run/run-plan.ts'
+import { run, Runner } from '../../../../runs/engine/runner/runner.ts'
 import { formatRun } from '../../../../runs/api/format-run.ts'
 import { toBeNoWorseThan } from '../../../../runs/api/vitest/to-be-no-worse-than.ts'
 import { toHold } from '../../../../runs/api/vitest/to-hold.ts'
@@ -19,7 +19,7 @@ import { POSTGRES_TRUTH, referenceTo } from './truth.ts'
 const load = async (name: string) => (await loadAlgorithms([referenceTo(name)]))[0] as AnyAlgorithm
 
 const examined = async (name: string) =>
-  examine(await load(name), {
+  examine(new Runner(await load(name)), {
     endsAtDefect: true,
     faults: ['pause', 'disk', 'stall', 'lag'],
     effort: 0,

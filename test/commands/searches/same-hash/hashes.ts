@@ -7,7 +7,7 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 import { RollingHash } from '#sim'
 import { PACKAGE_FOLDER } from '../../../../runs/files/version.ts'
 import { theRealm } from '../../../../runs/real-code/adapter/backends/index.ts'
-import { run } from '../../../../runs/engine/run/run-plan.ts'
+import { run } from '../../../../runs/engine/runner/runner.ts'
 import { faultClasses } from '../../../../runs/plans/random/classes/index.ts'
 import { copyProject } from './copy.ts'
 import { drawnPlans, packageNamed } from '../../../../bench/real-code/drawn.ts'

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { AnyAlgorithm } from '#algorithms'
-import { untilTimeIsUp } from '../../../../runs/engine/run/time-up.ts'
+import { Runner } from '../../../../runs/engine/runner/runner.ts'
+import type { SearchDeadline } from '../../../../runs/engine/runner/runner.ts'
 import { examine } from '../../../../runs/explain/examine/examine.ts'
 import type { ExamineOptions } from '../../../../runs/explain/examine/examined.ts'
 import { loadAlgorithms } from '../../../../runs/user-code/load/load-locks.ts'
@@ -18,12 +19,12 @@ import { setShortcuts } from './shortcuts.ts'
 const FIRST_LEVEL: ExamineOptions = { effort: 0, faults: ['pause'] }
 
 /** The result of a search, and how many runs it has really made. */
-const searched = (lock: AnyAlgorithm, options = FIRST_LEVEL) => {
+const searched = (lock: AnyAlgorithm, options = FIRST_LEVEL, deadline?: SearchDeadline) => {
   const counter = vi.spyOn(
     globalThis as unknown as { locksimCountEvents(): void },
     'locksimCountEvents',
   )
-  const result = examine(lock, options)
+  const result = examine(new Runner(lock, { deadline }), options)
   const runs = counter.mock.calls.length
   counter.mockRestore()
   return { result, runs }
@@ -51,10 +52,7 @@ describe('a search', () => {
     for (const { runs } of [
       searched(await loaded('// edited')),
       searched(lock, { ...FIRST_LEVEL, faults: ['crash'] }),
-      untilTimeIsUp(
-        () => false,
-        () => searched(lock),
-      ),
+      searched(lock, FIRST_LEVEL, { hasPassed: () => false, isFinite: true }),
     ])
       expect(runs).toBeGreaterThan(0)
   })
@@ -62,11 +60,7 @@ describe('a search', () => {
   it('is not remembered if it was interrupted', async () => {
     const lock = await loaded()
     let asked = 0
-    untilTimeIsUp(
-      () => ++asked > 3,
-      () => searched(lock),
-      false,
-    )
+    searched(lock, FIRST_LEVEL, { hasPassed: () => ++asked > 3, isFinite: false })
     expect(searched(lock).result.whyIncomplete).toBeUndefined()
   })
 

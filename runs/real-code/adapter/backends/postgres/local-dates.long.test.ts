@@ -5,7 +5,7 @@ import { realModule } from '../../../../../test/support/helpers/real-module.ts'
 import '../../../../user-code/load/node-host.ts'
 import { loadRealLock } from '../../load-real-lock.ts'
 import { parsePlan, PLAN_FORMAT } from '../../../../engine/plan/plan.ts'
-import { run } from '../../../../engine/run/run-plan.ts'
+import { run } from '../../../../engine/runner/runner.ts'
 
 const BY_CLIENT = { until: '$3', now: '$4', values: 'new Date(Date.now() + 10_000), new Date()' }
 const MIXED = { until: '$3', now: 'now()', values: 'new Date(Date.now() + 10_000)' }

@@ -8,7 +8,7 @@ import { keyLock, realModule } from '../../../../../test/support/helpers/real-mo
 import { examine } from '../../../../explain/examine/examine.ts'
 import { parsePlan } from '../../../../engine/plan/plan.ts'
 import type { PlanInput } from '../../../../engine/plan/plan.ts'
-import { run } from '../../../../engine/run/run-plan.ts'
+import { run, Runner } from '../../../../engine/runner/runner.ts'
 import '../../../../user-code/load/node-host.ts'
 import { loadRealLock } from '../../load-real-lock.ts'
 
@@ -135,7 +135,7 @@ describe('the lock of real code on PostgreSQL', () => {
     ['its lease has expired', 'l.owner IS NULL OR o.at < now()'],
   ])('has a defect if one statement reads from its snapshot that %s', (_, condition) => {
     const take = `UPDATE locks l SET owner = '\${me}', at = now() + interval '20 s' FROM locks o WHERE ${condition}`
-    const { defects } = examine(lockOf({ ...AGED, take }), {
+    const { defects } = examine(new Runner(lockOf({ ...AGED, take })), {
       faults: ['disk', 'crash'],
       endsAtDefect: true,
     })
