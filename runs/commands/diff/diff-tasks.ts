@@ -88,11 +88,11 @@ const explainGroup = (
     ...(ending === undefined ? {} : { ending }),
   })
   if (group.fixed !== undefined) {
-    const { guarantee, plan, key } = group.fixed
+    const { guarantee, plan, key, diagnosis } = group.fixed
     const difference = { plan, minimal: false, similar: { runs: 1, violated: 1 } }
     const byName = options.guarantee === undefined
     const found = {
-      ...foundDifference(group, contrastIn(guarantee), difference),
+      ...foundDifference(group, contrastIn(guarantee), difference, diagnosis?.ending),
       ...given({ key }),
       byName,
     }

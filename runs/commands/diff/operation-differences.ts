@@ -2,7 +2,7 @@
 
 import type { Operation } from '#algorithms'
 import { sourceOf } from '../fuzz/campaign-options.ts'
-import { diagnose } from '../../explain/diagnosis/diagnose.ts'
+import { diagnose, diagnosisOf } from '../../explain/diagnosis/diagnose.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { explainViolation } from '../fuzz/smallest.ts'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -67,7 +67,7 @@ export const explainOwnFailure = (
   const [algorithm, other] = [runner.algorithm as Operation, otherRunner.algorithm as Operation]
   const { guarantee, ending } = own
   const isDrawn = own.run !== undefined
-  const { plan } = (isDrawn && diagnose({ runner, guarantee }, own.plan)) || own
+  const { plan } = (isDrawn && diagnosisOf(runner, own)) || own
   // A fault that is not tried for the other version, such as the loss of its data, would prove nothing.
   const limits = { kinds: options.faults, stated: statedFor(other, options.service) }
   const isTried =

@@ -17,7 +17,13 @@ export const failingRunsIn = (
   { endings = [] }: CampaignSum,
   planOf: (run: number) => Plan,
 ): readonly FailingRun[] =>
-  endings.map(({ guarantee, ending, run }) => ({ guarantee, ending, run, plan: planOf(run) }))
+  endings.map(({ guarantee, ending, diagnosis, run }) => ({
+    guarantee,
+    ending,
+    diagnosis,
+    run,
+    plan: planOf(run),
+  }))
 
 /** The smallest random run that violated a guarantee. */
 export const smallestRunIn = (

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { closeSync, fsyncSync, openSync } from 'node:fs'
+import { omitted } from '../../engine/plan/defaults.ts'
 import { InputError } from '../../engine/plan/errors.ts'
 import { linesOf } from '../../files/read-text.ts'
 import { fileError, writeAll } from '../../files/text-file.ts'
@@ -70,7 +71,9 @@ export const openJournal = (path: string, campaign: string): Journal => {
       return part?.to === to ? part.sum : undefined
     },
     add({ from, to }, sum) {
-      const text = JSON.stringify({ from, to, sum })
+      // A diagnosis is large, and can be made again from the number of its run.
+      const endings = sum.endings?.map((one) => omitted(one, 'diagnosis'))
+      const text = JSON.stringify({ from, to, sum: { ...sum, endings } })
       attempt(() => {
         // The line before may be incomplete.
         writeAll(file, `\n${checksumOf(campaign, text)} ${text}`)

@@ -9,6 +9,7 @@ import {
   failuresIn,
   confirmEachEnding,
 } from '../../explain/diagnosis/hold-failures.ts'
+import { given } from '../../engine/plan/defaults.ts'
 import { currentHost } from '../../engine/plan/host.ts'
 import { beginRun } from '../../engine/run/heartbeat.ts'
 import { remembered } from '../../engine/runner/shortcuts.ts'
@@ -43,8 +44,8 @@ export const addFailures = (
   const named = currentHost().guarded(() =>
     confirmEachEnding(runner, failures.toSorted(bySize), ({ run }) => begun(run)),
   )
-  const runs = named.flatMap(({ guarantee, ending, run, seed, hash, size }) =>
-    ending ? { guarantee, ending, run, seed, hash, size } : [],
+  const runs = named.flatMap(({ guarantee, ending, diagnosis, run, seed, hash, size }) =>
+    ending ? { guarantee, ending, run, seed, hash, size, ...given({ diagnosis }) } : [],
   )
   addEndings(sum, runs)
 }

@@ -5,7 +5,7 @@ import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { advise, nameAdvice } from '../../explain/answer/advise.ts'
 import type { Advised } from '../../explain/answer/advise.ts'
-import { diagnose } from '../../explain/diagnosis/diagnose.ts'
+import { diagnose, diagnosisOf } from '../../explain/diagnosis/diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { endsLike, observe } from '../../explain/diagnosis/observe-run.ts'
@@ -27,7 +27,7 @@ import { reportProgress } from '../../engine/runner/task-progress.ts'
 import { remembered } from '../../engine/runner/shortcuts.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
-import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
+import type { Diagnosis, FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
 import { withoutIdleJobs } from '../../explain/shrink/idle-jobs.ts'
 import { failsAsSoonAs } from '../../explain/shrink/short-tries.ts'
@@ -71,6 +71,8 @@ const askedFor = ({ parameters, fencing }: PlanSource): readonly (keyof Plan)[] 
 interface Shrinking extends ExplainOptions {
   readonly failure: FailingRun
   readonly target: CheckTarget
+  /** That of the failure; undefined if only its guarantee counts. It is made at most once. */
+  readonly diagnosed: () => Diagnosis | undefined
   /** Whether a weaker plan may be tried. */
   readonly isAllowed: Fails
   readonly options: ShrinkOptions
@@ -101,12 +103,14 @@ const beginShrinking = (
     return plan.faults.every(({ kind }) => kinds.includes(kind)) && failsSoon(plan)
   }
   const options = { keep: askedFor(source) }
-  return { ...wanted, failure, target: { runner, guarantee }, isAllowed, options }
+  let diagnosis: Diagnosis | undefined
+  const diagnosed = () => failure.ending && (diagnosis ??= diagnosisOf(runner, failure))
+  return { ...wanted, failure, target: { runner, guarantee }, diagnosed, isAllowed, options }
 }
 
-const shrinkFully = ({ failure, target, isAllowed, options }: Shrinking) => {
+const shrinkFully = ({ failure, target, diagnosed, isAllowed, options }: Shrinking) => {
   const { runner, guarantee } = target
-  const diagnosis = failure.ending && diagnose(target, failure.plan)
+  const diagnosis = diagnosed()
   if (diagnosis !== undefined) {
     const { ending, ...shrunk } = shrinkEnding(target, diagnosis, isAllowed, options)
     return { ending, counterexample: counterexampleOf({ ...target, ...shrunk, everyFault: true }) }
@@ -125,8 +129,8 @@ const tryRepair: typeof advise = (target, ...input) => {
 }
 
 /** A limit with a plan that is shrunk only roughly; undefined if further shrinking may change its name. */
-const shrinkLimit = ({ failure, target, isAllowed, options }: Shrinking) => {
-  const diagnosis = failure.ending && diagnose(target, failure.plan)
+const shrinkLimit = ({ target, diagnosed, isAllowed, options }: Shrinking) => {
+  const diagnosis = diagnosed()
   // A limit that looks like a defect may turn out to be one. `shrinkEnding` renames no other.
   if (diagnosis === undefined || isDefect(diagnosis.looksLike.name)) return undefined
   const { ending } = diagnosis
@@ -175,19 +179,19 @@ const explainRoughly = (shrinking: Shrinking) => {
 }
 
 /** Keeps the name that the campaign has found. It takes only runs that the campaign has made for that, so none of them hangs. */
-const explainAsDrawn = ({ failure, target }: Shrinking) => {
+const explainAsDrawn = ({ failure, target, diagnosed }: Shrinking) => {
   const counterexample = counterexampleOf({ ...target, plan: failure.plan, minimal: false })
   const seen = failure.ending && observe(target, failure.plan).ending
-  const ending = seen?.name === failure.ending ? seen : diagnose(target, failure.plan)?.ending
+  const ending = seen?.name === failure.ending ? seen : diagnosed()?.ending
   return { counterexample, ...(ending && { ending, ...nameAdvice(target, failure.plan, ending) }) }
 }
 
 /** A fixed run has only the faults that it needs, and they are aimed by time. So it only loses the jobs that play no part. */
-const explainFixed = ({ target, failure }: Shrinking) => {
+const explainFixed = ({ target, failure, diagnosed }: Shrinking) => {
   const seen = observe(target, failure.plan).ending
   const isNamed =
     failure.ending === undefined || (isDefect(seen?.name) && seen?.name === failure.ending)
-  const ending = isNamed ? seen : diagnose(target, failure.plan)?.ending
+  const ending = isNamed ? seen : diagnosed()?.ending
   const plan =
     isNamed &&
     seen &&

@@ -8,6 +8,7 @@ import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import type { Remark } from '../../engine/run/warnings.ts'
+import type { Diagnosis } from '../../explain/diagnosis/failing-run.ts'
 
 /** A run as a sum keeps it. Its plan follows from its number. */
 export interface RunEntry {
@@ -72,6 +73,7 @@ export interface CampaignSum {
   endings?: readonly (RunEntry & {
     readonly guarantee: GuaranteeName
     readonly ending: EndingName
+    readonly diagnosis?: Diagnosis | undefined
   })[]
   /** Attempts that returned with the lock, and without it. */
   grants: number

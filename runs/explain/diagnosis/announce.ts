@@ -6,7 +6,7 @@ import { reportFailure } from '../../engine/runner/task-progress.ts'
 import { keepsPackages, sharedStateIn } from '../../engine/runner/kept-packages.ts'
 import { Runner } from '../../engine/runner/runner.ts'
 import { checkersFor } from '../../engine/workloads/index.ts'
-import type { Diagnosis } from './diagnose.ts'
+import type { Diagnosis } from './failing-run.ts'
 import type { CheckTarget } from './observe-run.ts'
 
 export interface AnnouncedFailure {

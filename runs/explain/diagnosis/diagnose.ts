@@ -34,15 +34,7 @@ import {
   withDurableServers,
   withKeepalive,
 } from '../../plans/systematic/sturdier-plans.ts'
-
-/** How a violation is to be named. */
-export interface Diagnosis {
-  readonly ending: Ending
-  /** A plan that shows it: the given one, or one with fewer faults. */
-  readonly plan: Plan
-  /** What a run of that plan looks like. It is a defect even if the ending is a limit, when only this limit brings it about. */
-  readonly looksLike: Ending
-}
+import type { Diagnosis, FailingRun } from './failing-run.ts'
 
 const isServerCrash = (fault: AnyFaultPlan): boolean =>
   fault.kind === 'shutdown' || (fault.kind === 'crash' && !isClient(fault.node))
@@ -295,3 +287,7 @@ export const diagnose = (target: CheckTarget, plan: Plan): Diagnosis | undefined
     ? { ending: inCalm, plan: calm, looksLike: inCalm }
     : { ending, plan, looksLike: ending }
 }
+
+/** The diagnosis that a failure has from its search, or else a new one. */
+export const diagnosisOf = (runner: Runner, failure: FailingRun): Diagnosis | undefined =>
+  failure.diagnosis ?? diagnose({ runner, guarantee: failure.guarantee }, failure.plan)

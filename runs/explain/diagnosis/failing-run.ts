@@ -1,14 +1,25 @@
 /** A failing run, as every search returns it. Shrinking and advice turn it into a `Finding`. */
 
 import type { GuaranteeName } from '#checkers'
-import type { EndingName } from '../../engine/endings/endings.ts'
+import type { Ending, EndingName } from '../../engine/endings/endings.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+
+/** How a violation is to be named. */
+export interface Diagnosis {
+  readonly ending: Ending
+  /** A plan that shows it: the given one, or one with fewer faults. */
+  readonly plan: Plan
+  /** What a run of that plan looks like. It is a defect even if the ending is a limit, when only this limit brings it about. */
+  readonly looksLike: Ending
+}
 
 export interface FailingRun {
   readonly guarantee: GuaranteeName
   readonly plan: Plan
   /** Its defect or limit, which shrinking preserves. Left out if only the guarantee counts. */
   readonly ending?: EndingName
+  /** How the search has found that name. Left out for the limit of a lock in a random run, which is diagnosed only if it is reported. */
+  readonly diagnosis?: Diagnosis | undefined
   /** For a random run: its number in the campaign, counted from 0. */
   readonly run?: number
   /** For a fixed run beyond the first level: its rank in the search. */

@@ -88,7 +88,7 @@ export const confirmFailure = <One extends FailingRun>(
   const found = diagnose({ runner, guarantee }, plan)
   if (found === undefined || (isDefectOnly && !isDefect(found.ending.name))) return undefined
   announceFailure({ runner, guarantee }, found)
-  return { ...failure, ending: found.ending.name }
+  return { ...failure, ending: found.ending.name, diagnosis: found }
 }
 
 /** Failures that look like the same defect and are examined. Most of those that need a limit as well are like their neighbours. */

@@ -4,10 +4,10 @@ import { shrink } from '../shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions, Shrunk } from '../shrink/shrink-plan.ts'
 import { diagnose } from './diagnose.ts'
 import { endsLike } from './observe-run.ts'
-import type { Diagnosis } from './diagnose.ts'
 import type { CheckTarget } from './observe-run.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
+import type { Diagnosis } from './failing-run.ts'
 
 /** A smallest plan, and how its hold ends. */
 export interface ShrunkEnding extends Pick<Shrunk, 'plan' | 'minimal'> {

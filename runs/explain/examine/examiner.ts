@@ -317,7 +317,7 @@ export class Examiner implements RunExaminer {
     const named = this.named(failure, found.ending, found.plan)
     if (!this.isKnown(named)) {
       announceFailure(target, found)
-      this.failures.push(named)
+      this.failures.push({ ...named, diagnosis: found })
     }
     return isDefect(named.ending)
   }
