@@ -1,11 +1,13 @@
 /** Turns the options of `locksim diff` into a request. */
 
+import { isOperation } from '#algorithms'
 import { oneOfWords } from '../../runs/plans/random/request.ts'
 import type { DiffRequest } from '../../runs/commands/diff/diff-versions.ts'
 import type { Versions } from '../../runs/commands/diff/compare.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
 import { refuseMixed } from '../../runs/engine/plan/only-locks.ts'
-import { guaranteesOf, workloadOf } from '../../runs/engine/workloads/index.ts'
+import { guaranteesOf } from '../../runs/engine/workloads/index.ts'
+import { RUNS_OF_OPERATION } from '../../runs/engine/workloads/operation/operation-workload.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
 import { RUNS_MAX } from './fuzz-budget.ts'
@@ -25,8 +27,7 @@ const USUAL_BUDGET = { timeMs: 30_000, randomRunsMin: 150 }
  */
 export const askDiff = (versions: Versions, options: DiffOptions): DiffRequest => {
   refuseMixed(versions)
-  const { randomRuns } = workloadOf(versions.after)
-  const usual = randomRuns === undefined ? USUAL_BUDGET : { runs: randomRuns }
+  const usual = isOperation(versions.after) ? { runs: RUNS_OF_OPERATION } : USUAL_BUDGET
   const { guarantee, runs, time: timeMs } = options
   const guarantees = guaranteesOf(versions.after)
   return {

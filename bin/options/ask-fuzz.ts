@@ -1,7 +1,7 @@
 /** Turns the options of `locksim fuzz` into a request. In a folder with a campaign, the earlier options apply. */
 
 import { availableParallelism } from 'node:os'
-import { algorithms, isRealCode } from '#algorithms'
+import { algorithms, isOperation, isRealCode } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import { campaignWords } from '../../runs/commands/fuzz/campaign-options.ts'
 import { RUNS_MIN } from '../../runs/commands/fuzz/campaign.ts'
@@ -11,7 +11,7 @@ import type { FuzzRequest } from '../../runs/commands/fuzz/fuzz-request.ts'
 import { oneOfWords } from '../../runs/plans/random/request.ts'
 import { given } from '../../runs/engine/plan/defaults.ts'
 import { InputError } from '../../runs/engine/plan/errors.ts'
-import { workloadOf } from '../../runs/engine/workloads/index.ts'
+import { RUNS_OF_OPERATION } from '../../runs/engine/workloads/operation/operation-workload.ts'
 import { loadUntrusted } from '../../runs/user-code/threads/load-untrusted.ts'
 import { askPlanOptions } from './ask-campaign.ts'
 import type { CampaignFlags } from './ask-campaign.ts'
@@ -43,8 +43,7 @@ export interface AskedFuzz {
 
 const runsFor = (locks: readonly AnyAlgorithm[]): number => {
   const [lock] = locks
-  const own = locks.map((one) => workloadOf(one).randomRuns)
-  if (own.every((runs) => runs !== undefined)) return Math.max(1, ...own)
+  if (lock !== undefined && locks.every(isOperation)) return RUNS_OF_OPERATION
   if (locks.length !== 1 || lock === undefined) return RUNS_OF_EACH
   if (lock.realCode?.observed.whyOutlastsRuns !== undefined) return RUNS_MIN
   return isRealCode(lock) ? RUNS_OF_REAL_CODE : RUNS_OF_ONE

@@ -147,17 +147,23 @@ function* askOnce(shared: Shared, member: ClientState): Process {
 /** Seven clients start at once in a drawn plan. Only its fixed runs have one that starts after the lease. */
 const startup: WorkloadDefinition = (algorithm) => {
   if (algorithm.name !== startupLock.name || !isLock(algorithm)) return undefined
+  const base = workloadOfLock(algorithm)
   return {
-    ...workloadOfLock(algorithm),
-    start: (context) => startLock(algorithm, context, askOnce),
-    drawShape: () => ({
-      clients: 7,
-      rounds: 1,
-      workload: { workMs: 10 },
-      network: { latencyMs: { minMs: 1, maxMs: 1 } },
-    }),
-    readEnding: (_run, guarantee) =>
-      guarantee === 'exclusion/effect' ? endingBy('repeated') : undefined,
+    ...base,
+    clients: { ...base.clients, start: (context) => startLock(algorithm, context, askOnce) },
+    plans: {
+      ...base.plans,
+      drawShape: () => ({
+        clients: 7,
+        rounds: 1,
+        workload: { workMs: 10 },
+        network: { latencyMs: { minMs: 1, maxMs: 1 } },
+      }),
+    },
+    failures: {
+      readEnding: (_run, guarantee) =>
+        guarantee === 'exclusion/effect' ? endingBy('repeated') : undefined,
+    },
   }
 }
 

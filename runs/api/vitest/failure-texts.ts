@@ -1,6 +1,7 @@
 /** The messages of failed matchers: the result, its story, and how to repeat it. Text of 80 columns, without colours. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { GuaranteeName, Verdict } from '#checkers'
 import { assumedOf, isAnswered } from '../../explain/answer/answer.ts'
@@ -35,7 +36,7 @@ import type { Counterexample } from '../../explain/shrink/counterexample.ts'
 import type { ShownRun } from './shown-run.ts'
 import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
 import { wrap } from '../../engine/plan/wrap.ts'
-import { wordsFor, workloadOf } from '../../engine/workloads/index.ts'
+import { wordsFor } from '../../engine/workloads/index.ts'
 
 /** The test runner puts "Error: " before the first line. */
 const HEAD_COLUMNS = plainStyle.columns - 7
@@ -104,7 +105,7 @@ const coverageText = ({ coverage: { landed, runs, contended } }: FuzzResult): st
 const repairText = (algorithm: AnyAlgorithm, found: AnsweredFinding): string => {
   const { name } = found.ending
   const ofLock = isDefect(name) ? 'A defect of this lock' : 'A limit of such locks'
-  const kind = workloadOf(algorithm).failsByLimits ? `The failure \`${name}\`` : ofLock
+  const kind = isOperation(algorithm) ? `The failure \`${name}\`` : ofLock
   const said = paragraph(printable(`${kind}: ${answerText(algorithm, found)}.`))
   return [
     said,

@@ -1,6 +1,6 @@
 /** `toHold`: a lock holds a guarantee in many runs with faults. */
 
-import { isLock, isProtocol, isRealCode } from '#algorithms'
+import { isLock, isOperation, isProtocol, isRealCode } from '#algorithms'
 import type { AnyAlgorithm, Due, Fencing } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { assumedOf } from '../../explain/answer/answer.ts'
@@ -21,7 +21,7 @@ import { parametersOf } from '../../engine/plan/resolve.ts'
 import { checkStated } from '../../engine/plan/service-options.ts'
 import type { StatedOptions } from '../../engine/plan/service-options.ts'
 import { run } from '../../engine/runner/runner.ts'
-import { guaranteesOf, workloadOf } from '../../engine/workloads/index.ts'
+import { guaranteesOf } from '../../engine/workloads/index.ts'
 import { brokenText, errorText, unbrokenText, untestedText } from './failure-texts.ts'
 import { runCounterexample } from './shown-run.ts'
 import { isAccepted, whyFewJudged } from '../../commands/fuzz/fuzz-outcome.ts'
@@ -161,7 +161,7 @@ export const toHold = (
   const guarantees = guaranteesOf(algorithm)
   const asked: GuaranteeName = oneOfWords('toHold', guarantee, guarantees)
   const request = { ...requestOf('toHold', algorithm, options), guarantee: asked }
-  const { failsByLimits = false } = workloadOf(algorithm)
+  const failsByLimits = isOperation(algorithm)
   // If limits count, the first failure that is not accepted is the answer.
   const result = fuzzHere(algorithm, failsByLimits ? { ...request, until: 'defect' } : request)
   const { found, mishaps, nondeterminism, coverage } = result

@@ -3,7 +3,7 @@
 import type { AnyAlgorithm } from '#algorithms'
 import { newlyAccepted } from '../../engine/run/accepted-limits.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
-import { isCovered } from '../../explain/examine/defect-keys.ts'
+import { isCovered } from '../../explain/diagnosis/defect-keys.ts'
 import { defectsBeyond, EXAMINATION_EDITION, keysOf } from '../../explain/examine/examined.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'

@@ -2,7 +2,7 @@
 
 import { isRegression } from '../../engine/endings/endings.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
-import { isCovered } from '../../explain/examine/defect-keys.ts'
+import { isCovered } from '../../explain/diagnosis/defect-keys.ts'
 import type { Examined } from '../../explain/examine/examined.ts'
 import type { LockRecord } from '../../files/record-file.ts'
 import type { CheckDifference } from './differences.ts'

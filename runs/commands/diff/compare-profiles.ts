@@ -1,6 +1,7 @@
 /** What the examinations of two versions add to a comparison. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
 import type { Examined, ExamineOptions } from '../../explain/examine/examined.ts'
@@ -8,7 +9,6 @@ import { placeChanges, profileChanges } from '../../plans/systematic/profile.ts'
 import type { ProfileChange } from '../../plans/systematic/profile.ts'
 import type { CampaignOptions } from '../fuzz/campaign.ts'
 import { given } from '../../engine/plan/defaults.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import { hasFailure } from '../../explain/diagnosis/failing-run.ts'
 import { defectsOnlyIn } from '../../explain/examine/examined.ts'
 import { otherSide, SIDES } from './compare.ts'
@@ -35,8 +35,10 @@ export const ranksToCatchUp = (examined: Readonly<Record<Side, Examined>>) =>
     return rank > (own.search?.completeRank ?? Infinity) ? [[side, rank] as const] : []
   })
 
+const observedOf = (lock: AnyAlgorithm) => (isOperation(lock) ? lock.observed : undefined)
+
 const releaseChanges = ({ before, after }: Versions): readonly ProfileChange[] =>
-  lostReleases(workloadOf(before).keyTimes, workloadOf(after).keyTimes).map((text) => ({
+  lostReleases(observedOf(before), observedOf(after)).map((text) => ({
     text,
     guarantee: 'progress',
     weight: 'worse',

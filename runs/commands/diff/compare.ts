@@ -60,7 +60,7 @@ export const otherSide = (side: Side): Side => (side === 'after' ? 'before' : 'a
 
 /** Whether the plans of each version aim at its own requests, so that they cannot share any. */
 export const hasOwnPlans = ({ after }: Versions): boolean =>
-  workloadOf(after).ownDrawer !== undefined
+  workloadOf(after).plans.ownDrawer !== undefined
 
 /**
  * Those of them for which any violation by only one version counts. The others are compared by the names of defects and limits: a lock that

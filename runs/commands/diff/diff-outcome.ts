@@ -1,13 +1,13 @@
 /** The outcome of a comparison: whether the new version is worse, and whether the runs say enough. */
 
-import { givesOf } from '#algorithms'
+import { givesOf, isOperation } from '#algorithms'
 import type { AnyAlgorithm } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { compareAnswers, hasLostTokens, isAlike } from '../../explain/answer/compare-answers.ts'
 import { fencingOf } from '../../engine/plan/fencing.ts'
 import { parametersOf } from '../../engine/plan/resolve.ts'
 import type { ClassOverrides } from '../../plans/scenarios/index.ts'
-import { guaranteesOf, workloadOf } from '../../engine/workloads/index.ts'
+import { guaranteesOf } from '../../engine/workloads/index.ts'
 import type { Side, Versions } from './compare.ts'
 import { decides, EXIT, isDoubtful } from '../../engine/run/outcome.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
@@ -56,17 +56,15 @@ export const sortedDifferences = (
       tokens: { gives: givesOf(lock, parameters).token, checks },
     }
   }
-  const rules = workloadOf(versions.after)
-  const { worse, better, changes, tokens } = compareAnswers(
-    answerOn('before'),
-    answerOn('after'),
-    rules,
-  )
+  const areOperations = isOperation(versions.after)
+  const { worse, better, changes, tokens } = compareAnswers(answerOn('before'), answerOn('after'), {
+    areOperations,
+  })
   const repeats = (one: FoundDifference, other: FoundDifference): boolean =>
-    (isAlike(one, other, rules.namesByFault) && other.key === one.key) ||
+    (isAlike(one, other, areOperations) && other.key === one.key) ||
     (!one.byName && other.guarantee === one.guarantee)
   return {
-    changes: changes.filter((one) => !worse.some((its) => isAlike(one, its, rules.namesByFault))),
+    changes: changes.filter((one) => !worse.some((its) => isAlike(one, its, areOperations))),
     tokens,
     found: [worse, better].flatMap((some) =>
       some.filter((one) => some.find((other) => repeats(one, other)) === one),

@@ -1,9 +1,9 @@
 /** Notices a job that no longer removes its key. In one version alone that looks like a rate limit, so `progress` allows it. */
 
+import type { ObservedOperation } from '#algorithms'
 import { spokenDuration } from '../../engine/plan/fault-words.ts'
-import type { Workload } from '../../engine/workloads/workload.ts'
 
-type KeyTimes = Workload['keyTimes']
+type KeyTimes = Pick<ObservedOperation, 'leasesMs' | 'keptKeysMs'> | undefined
 
 /** A sentence for each lease of the old version that the new one leaves to expire. */
 export const lostReleases = (before: KeyTimes, after: KeyTimes): readonly string[] =>

@@ -1,9 +1,9 @@
 /** The state of a running `fuzz` campaign: when it ends, and its result. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { isRealCode } from '#algorithms'
+import { isOperation, isRealCode } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
-import { acceptedBy } from '../../engine/run/accepted-limits.ts'
+import { acceptedBy, hasDecidingFailure } from '../../engine/run/accepted-limits.ts'
 import { isDefect, isOfAnyLease } from '../../engine/endings/endings.ts'
 import { FAULT_KINDS, usualKindsOf } from '../../plans/random/kinds.ts'
 import type { EndingName } from '../../engine/endings/endings.ts'
@@ -18,7 +18,7 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import { statedFor } from '../../engine/plan/service-options.ts'
 import { decides } from '../../engine/run/outcome.ts'
 import { whyNoFailover } from '../../plans/scenarios/stated-servers.ts'
-import { guaranteesOf, workloadOf } from '../../engine/workloads/index.ts'
+import { guaranteesOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { campaignOptionsOf, sourceOf } from './campaign-options.ts'
@@ -107,10 +107,7 @@ export class FuzzState {
 
   /** For an operation, a limit that is not accepted counts, too. */
   hasDefect(failures: readonly Pick<FailingRun, 'ending'>[]): boolean {
-    const { failsByLimits = false } = workloadOf(this.algorithm)
-    return failures.some(({ ending }) =>
-      failsByLimits ? this.accepts.every((name) => name !== ending) : isDefect(ending),
-    )
+    return hasDecidingFailure(this.algorithm, failures, this.request.accept)
   }
 
   /** Adds the next part. Results after the run that ends the campaign are dropped. */
@@ -173,7 +170,7 @@ export class FuzzState {
     const planOf = (run: number) => planOfRun(algorithm, source, run)
     const failures = failingRunsIn(sum, planOf)
     const isCutShort = this.ended === 'found' && (this.isShort || sum.runs === 0)
-    const named = workloadOf(algorithm).namesByFault
+    const named = isOperation(algorithm)
       ? firstOfEachName(this.examined, failures)
       : withFixedRuns(failures, isCutShort ? { ...this.examined, limits: [] } : this.examined, {
           isRealCode: isRealCode(this.algorithm),
@@ -210,7 +207,7 @@ export class FuzzState {
       unfinished = [],
       ...examination
     } = this.examined
-    const order = workloadOf(algorithm).namesByFault ? byMildness(this.accepts) : byReportOrder
+    const order = isOperation(algorithm) ? byMildness(this.accepts) : byReportOrder
     return {
       algorithm,
       guarantee: request.guarantee,

@@ -1,6 +1,7 @@
 /** The scheduler: distributes work to workers, takes the results in order, and continues without runs that crash their worker. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { LIMITS } from '../../engine/endings/endings.ts'
 import { examine } from '../../explain/examine/examine.ts'
 import { ENDED_EARLY, NOT_EXAMINED } from '../../explain/examine/examined.ts'
@@ -99,13 +100,13 @@ export const examinedBy = async (
   algorithm: AnyAlgorithm,
   options: ExamineOptions,
 ): Promise<Examined> => {
-  if (workloadOf(algorithm, options).search === undefined) return NOT_EXAMINED
+  if (workloadOf(algorithm, options).search.systematic === undefined) return NOT_EXAMINED
   const ended = await workers.run(examineTask, algorithm, options)
   if ('answer' in ended) return ended.answer
   const { kind, message } = ended.lockError
   return {
     ...NOT_EXAMINED,
-    ...(!workloadOf(algorithm).namesByFault && {
+    ...(!isOperation(algorithm) && {
       [kind === 'closed' ? 'unfinished' : 'unprobed']: LIMITS,
     }),
     whyIncomplete: kind === 'closed' ? ENDED_EARLY : `in a fixed run, its code ${message}`,

@@ -5,7 +5,7 @@ import type { GuaranteeName } from '#checkers'
 import { SimulationError } from '#sim'
 import { advise, nameAdvice } from '../../explain/answer/advise.ts'
 import type { Advised } from '../../explain/answer/advise.ts'
-import { diagnose, diagnosisOf } from '../../explain/diagnosis/diagnose.ts'
+import { diagnose, diagnosisOf, explainerOf } from '../../explain/diagnosis/diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { endsLike, observe } from '../../explain/diagnosis/observe-run.ts'
@@ -25,11 +25,9 @@ import { beginRun } from '../../engine/run/heartbeat.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import { reportProgress } from '../../engine/runner/task-progress.ts'
 import { remembered } from '../../engine/runner/shortcuts.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Finding } from '../../explain/answer/answer.ts'
 import type { Diagnosis, FailingRun } from '../../explain/diagnosis/failing-run.ts'
 import { counterexampleOf } from '../../explain/shrink/explain.ts'
-import { withoutIdleJobs } from '../../explain/shrink/idle-jobs.ts'
 import { failsAsSoonAs } from '../../explain/shrink/short-tries.ts'
 import { breaks, shrink, shrinkRoughly } from '../../explain/shrink/shrink-plan.ts'
 import type { Fails, ShrinkOptions } from '../../explain/shrink/shrink-plan.ts'
@@ -193,11 +191,8 @@ const explainFixed = ({ target, failure, diagnosed }: Shrinking) => {
     failure.ending === undefined || (isDefect(seen?.name) && seen?.name === failure.ending)
   const ending = isNamed ? seen : diagnosed()?.ending
   const plan =
-    isNamed &&
-    seen &&
-    failure.rank !== undefined &&
-    !workloadOf(target.runner.algorithm).namesByFault
-      ? withoutIdleJobs(failure.plan, endsLike(target, seen))
+    isNamed && seen && failure.rank !== undefined
+      ? explainerOf(target.runner.algorithm).trim(target, failure.plan, seen)
       : failure.plan
   const shown = plan === failure.plan ? ending : observe(target, plan).ending
   const counterexample = counterexampleOf({ ...target, plan, minimal: false, everyFault: true })

@@ -90,7 +90,7 @@ const refuseForOwnWork = (lock: AnyAlgorithm, { workMs, careful }: PauseOptions)
  */
 export const pauseSetupOf = (runner: Runner, options: PauseOptions): PauseSetup => {
   const { algorithm: lock } = runner
-  const { whyNoLimit } = workloadOf(lock)
+  const { whyNoLimit } = workloadOf(lock).search
   if (whyNoLimit !== undefined) throw new InputError(`${lock.name} ${whyNoLimit}`)
   refuseForOwnWork(lock, options)
   const { kind = 'pause', careful = false, parameters = {}, fencing, service } = options

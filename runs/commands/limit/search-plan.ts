@@ -50,7 +50,7 @@ export const planWith = (
       store: fencing === undefined ? {} : { fencing },
       faults,
       horizonMs: Math.ceil(afterMs + SPARE_MS),
-      ...given({ eventsMax: workloadOf(lock).limitEventsMax }),
+      ...given({ eventsMax: workloadOf(lock).search.limitEventsMax }),
     }),
     stated,
   )

@@ -75,7 +75,7 @@ const CLIENTS_MAX = 8
 const aimsOf = (algorithm: AnyAlgorithm, parameters: Parameters, plan: Plan): Controls['aims'] => {
   const setup = lockSetupOf(algorithm, parameters, plan.servers)
   const targets = withClients(setup, Math.min(plan.clients, CLIENTS_MAX))
-  const aims = workloadOf(algorithm).aims(targets)
+  const aims = workloadOf(algorithm).plans.aims(targets)
   return aims.map((aim) => ({ ...aim, text: withoutDelay(aim) }))
 }
 
@@ -87,7 +87,10 @@ export const controlsOf = (
   landed: readonly number[],
 ): Controls => {
   const { parameters } = lock
-  const { stores, settings } = workloadOf(algorithm)
+  const {
+    clients: { stores },
+    settings,
+  } = workloadOf(algorithm)
   const { refusal } = workloadOf(algorithm, { due: { everyMs: STEP_MS } })
   const lease = leaseOf(algorithm, parameters)
   const needed = settingsForFencing(algorithm, parameters)

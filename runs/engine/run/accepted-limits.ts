@@ -2,10 +2,10 @@
 
 import * as v from 'valibot'
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { didYouMean, InputError } from '../plan/errors.ts'
 import { isDefect, LIMITS } from '../endings/endings.ts'
 import type { EndingName } from '../endings/endings.ts'
-import { workloadOf } from '../workloads/index.ts'
 
 /** The names that some workload may accept. */
 const ACCEPTABLE = ['interrupted', ...LIMITS] as const
@@ -30,12 +30,25 @@ export const acceptedBy = (
   asked: readonly string[] = [],
 ): readonly EndingName[] => {
   const { accepts = [] } = algorithm
-  const names = [...(workloadOf(algorithm).acceptableDefects ?? []), ...LIMITS]
-  const wrong = asked.find((name) => !names.includes(name as EndingName))
+  // A job that sends a mail cannot be made safe against a crash.
+  const names = isOperation(algorithm) ? (['interrupted', ...LIMITS] as const) : LIMITS
+  const wrong = asked.find((name) => !names.some((known) => known === name))
   if (wrong !== undefined)
     throw new InputError(`--accept: found "${wrong}", expected ${expectedFor(wrong)}`)
   return names.filter((name) => accepts.includes(name) || asked.includes(name))
 }
+
+/** Whether one of these failures fails a search: a defect of a lock, or whatever an operation does not accept. */
+export const hasDecidingFailure = (
+  algorithm: AnyAlgorithm,
+  failures: readonly { readonly ending?: EndingName | undefined }[],
+  asked: readonly string[] | undefined,
+): boolean =>
+  failures.some(({ ending }) =>
+    isOperation(algorithm)
+      ? acceptedBy(algorithm, asked).every((name) => name !== ending)
+      : isDefect(ending),
+  )
 
 /** The note on limits that only the new version of a lock accepts. */
 export const newlyAccepted = (

@@ -26,7 +26,7 @@ export const lockSetupOf = (
   parameters: Parameters,
   servers?: number,
 ): LockSetup => {
-  const leaseMs = workloadOf(algorithm).timeScaleMs(parameters)
+  const leaseMs = workloadOf(algorithm).plans.timeScaleMs(parameters)
   const groups = groupsOf(algorithm, servers)
   const ttlMs = leaseMsOf(algorithm, parameters)
   const holdMaxMs = algorithm.holdMaxMs?.(parameters as never) ?? ttlMs
@@ -50,14 +50,14 @@ export const lockSetupWith = (lock: AnyAlgorithm, given: Plan['parameters'], ser
 /** Adds clients to a lock, with its jobs and the store that it protects. */
 export const withClients = (setup: LockSetup, clients: number): LockWithClients => {
   const { algorithm, leaseMs } = setup
-  const { stores, clientAims } = workloadOf(algorithm)
+  const workload = workloadOf(algorithm)
   // In Node 20, a spread that is followed by new fields takes 2 % of a run.
   return Object.assign({}, setup, {
     clients: numberedNames('client', clients),
     jobs: (algorithm.jobs ?? []).map(({ name }) => name),
-    stores,
+    stores: workload.clients.stores,
     spanMs: 2 * leaseMs,
-    clientAims,
+    clientAims: workload.plans.clientAims,
   })
 }
 
@@ -89,7 +89,7 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
   checkReplicas(setup, plan)
   const fencing = fencingOf(algorithm, parameters, plan.store.fencing)
   const { refusal, settings, search } = workloadOf(algorithm, plan.workload)
-  if (isScripted(plan) && search === undefined)
+  if (isScripted(plan) && search.systematic === undefined)
     throw new InputError(
       `workload.scripts: not for ${algorithm.name}; its clients cannot follow scripts, so use "clients" and "rounds"`,
     )

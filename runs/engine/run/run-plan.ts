@@ -189,7 +189,7 @@ export const simulate = (plan: Plan, lock: AnyAlgorithm, options: RunOptions): R
       ),
     stream: (kind, client) => choice.stream(streamOfNode(kind, client)),
   }
-  const { start, outlivesClients = false } = workloadOf(algorithm, plan.workload)
+  const { start, outlivesClients = false } = workloadOf(algorithm, plan.workload).clients
   const workload = start(context)
 
   const comesBack = ({ node, why, stopped }: FactOf<'crashed'>): boolean => {

@@ -1,6 +1,6 @@
 /** The setup of a run: everything that a checker or a report needs to know about the lock, without its code. A trace begins with it. */
 
-import { givesOf, leaseMsOf } from '#algorithms'
+import { givesOf, isOperation, leaseMsOf } from '#algorithms'
 import type { DueTimes, FaultReach, RunHeader } from '#checkers'
 import { faults } from '#sim'
 import * as v from 'valibot'
@@ -9,6 +9,7 @@ import type { ReadonlyDeep } from '../plan/issues.ts'
 import { dueSchema, FENCING, setting } from '../plan/plan.ts'
 import type { Plan } from '../plan/plan.ts'
 import { workloadOf } from '../workloads/index.ts'
+import { timesOf } from '../workloads/operation/operation-times.ts'
 import type { ResolvedPlan } from '../workloads/run-context.ts'
 
 const names = v.array(v.string())
@@ -86,7 +87,7 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
   const { algorithm, parameters, clients, groups, jobs, stores, fencing, settings } = resolved
   const { name, claims } = algorithm
   const { semaphore, holderBy } = algorithm.realCode?.observed ?? {}
-  const { kind, jobTimes } = workloadOf(algorithm)
+  const { kind } = workloadOf(algorithm)
   const { token, validity, reentry = false, perDueTime = false } = givesOf(algorithm, parameters)
   // A job that runs periodically removes a lease later than it is allowed to.
   const leaseMs = Math.min(leaseMsOf(algorithm, parameters), resolved.holdMaxMs)
@@ -110,7 +111,7 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
     },
     fencing,
     ...(settings?.due && { due: { ...settings.due, perDueTime } }),
-    ...(jobTimes && { operation: jobTimes() }),
+    ...(isOperation(algorithm) && { operation: timesOf(algorithm) }),
   }
 }
 

@@ -72,7 +72,10 @@ const triesToRenew = (runner: Runner, parameters: Plan['parameters'], leaseMs: n
 /** A renewal that never works is still meant to renew. */
 const measureRenewal = (runner: Runner, setup: LockSetup, given: Plan['parameters']) => {
   const { algorithm: lock, ttlMs, renews } = setup
-  if (workloadOf(lock).search !== 'lock' || lock.realCode?.observed.work?.ms === Infinity)
+  if (
+    workloadOf(lock).search.systematic !== 'lock' ||
+    lock.realCode?.observed.work?.ms === Infinity
+  )
     return undefined
   if (renews) return 'renews'
   const isSettled = ttlMs === Infinity || lock.holdMaxMs !== undefined

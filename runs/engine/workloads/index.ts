@@ -33,7 +33,7 @@ export const workloadOf = (algorithm: AnyAlgorithm, asked: WithSettings = {}): W
 }
 
 /** The checkers of an algorithm. */
-export const checkersOf = (algorithm: AnyAlgorithm) => workloadOf(algorithm).checkers
+export const checkersOf = (algorithm: AnyAlgorithm) => workloadOf(algorithm).clients.checkers
 
 /** The checkers of an algorithm for these guarantees. */
 export const checkersFor = (algorithm: AnyAlgorithm, ...wanted: readonly string[]) =>

@@ -1,7 +1,7 @@
 /** The contract of a workload: its clients, its plans, and how its failures are read. */
 
-import type { AnyAlgorithm, ObservedOperation, OperationParts } from '#algorithms'
-import type { Checker, GuaranteeName, OperationTimes, Witness } from '#checkers'
+import type { AnyAlgorithm } from '#algorithms'
+import type { Checker, GuaranteeName, Witness } from '#checkers'
 import type { Aim, Choice, FactKind, Stream } from '#sim'
 import type { Ending, EndingName, Repair } from '../endings/endings.ts'
 import type { FailedRun } from '../endings/failed-run.ts'
@@ -51,7 +51,7 @@ type RunSizes = {
   readonly [Size in 'servers' | 'clients' | 'rounds' | 'perProcess']?: number | undefined
 } & { readonly plan?: Plan | undefined; readonly scenario?: string | undefined }
 
-/** The workload of one algorithm. General code asks it, and never tests which one it is. */
+/** The workload of one algorithm. It does four things: it runs its clients, draws plans, searches, and explains a failure. */
 export interface Workload {
   /** How traces, stories and pages show its runs, and which scenarios apply. */
   readonly kind: RunKind
@@ -59,18 +59,26 @@ export interface Workload {
   readonly settings?: WorkloadSettings
   /** Why it cannot have the settings of the user; undefined if it can. */
   readonly refusal?: string | undefined
+
+  readonly clients: WorkloadClients
+  readonly plans: WorkloadPlans
+  readonly search: WorkloadSearches
+  /** Left out if its failures have no names, as those of a commit protocol. */
+  readonly failures?: WorkloadFailures
+}
+
+/** How it runs its clients, and what judges them. */
+export interface WorkloadClients {
+  readonly start: (context: RunContext) => RunningWorkload
   readonly checkers: readonly Checker[]
   /** The node of the protected store, if it has one. */
   readonly stores: readonly string[]
   /** Whether a run goes on after its last client, because servers may still wait. */
   readonly outlivesClients?: boolean
-  /** The times by which its jobs are judged. */
-  readonly jobTimes?: () => OperationTimes
-  /** The servers that keep its data, and never lose them. */
-  readonly dataServers?: () => readonly string[]
-  /** Sets up its clients. */
-  readonly start: (context: RunContext) => RunningWorkload
+}
 
+/** How it draws a plan, and how it adapts one that was written for a lock. */
+export interface WorkloadPlans {
   /** The time by which scenarios and drawn faults scale: the `leaseMs` of a `LockSetup`. */
   readonly timeScaleMs: (parameters: Parameters) => number
   /** The facts of a client at which drawn faults begin. */
@@ -91,53 +99,39 @@ export interface Workload {
   /** The setup for which a scenario is written, and its plan for this workload. */
   readonly scaleScenario?: (setup: LockSetup) => LockSetup
   readonly fitScenario?: (plan: Plan, written: ScenarioPlan) => Plan
-  /** Whether a scenario is aimed at it by trial runs, in which its code may hang. */
-  readonly aimsByTrial?: boolean
   /** Refuses options of `run` that would have no effect, and adds those that it needs. */
   readonly fitRequest?: <Request extends RunSizes>(request: Request) => Request
   /** Puts its settings into a plan that was made without them. */
   readonly applySettings?: (plan: Plan) => Plan
   /** Why no request of a client asks for the lock, if the servers hand it out by themselves. */
   readonly whyNoRequest?: string
+  /** The fewest servers to which a plan is shrunk, if it does not need a majority of them. */
+  readonly serversMin?: number
+}
+
+/** How it searches. A search makes runs, so its code is in a later folder, and is only named here. */
+export interface WorkloadSearches {
+  /** Its systematic search, in `runs/explain/examine`. Left out if its clients cannot follow scripts. */
+  readonly systematic?: 'lock' | 'scheduler' | 'queue' | 'operation'
   /** Why `limit` does not apply, after the name of the lock; or the events that its runs get. */
   readonly whyNoLimit?: string
   readonly limitEventsMax?: number
-  /** The fewest servers to which a plan is shrunk, if it does not need a majority of them. */
-  readonly serversMin?: number
-  /** Whether shrinking may change the scripts of its clients. Otherwise they are a fixed run, and stay. */
-  readonly shrinksScripts?: boolean
-  /** Whether its own code decides how long its work and its runs take, so that the usual times mean nothing. */
-  readonly hasOwnTimes?: boolean
+}
 
-  /** Whose roots and moves its fixed runs have. Left out if its clients cannot follow scripts. */
-  readonly search?: 'lock' | 'scheduler' | 'queue' | 'operation' | undefined
-  /** The default number of random runs, if its fixed runs find most failures. */
-  readonly randomRuns?: number
-  /** How the hold ended that violated a guarantee. Left out if it has no holds. */
-  readonly readEnding?: (
+/** How it explains a failure from one run. An `Explainer` in `runs/explain/diagnosis` makes the further runs that confirm the name. */
+export interface WorkloadFailures {
+  /** How the hold or the job ended that violated a guarantee. */
+  readonly readEnding: (
     run: FailedRun,
     guarantee: GuaranteeName,
     witness: Witness,
   ) => Ending | undefined
-  /** Whether a failure is named by the worst fault that it needs. Its name is then certain only in a reduced plan, and shrinking must keep it. */
-  readonly namesByFault?: boolean
-  /** Whether a limit counts like a defect, unless it is accepted. */
-  readonly failsByLimits?: boolean
-  /** The defects that its owner may accept like limits. */
-  readonly acceptableDefects?: readonly EndingName[]
-  readonly errorNotesOf?: OperationParts['errorNotesOf']
-  /** The words before the cause of a failure, if not those for a lock. */
-  readonly harmWords?: (guarantee: string, ending: Ending) => string
-  /** The TTLs of the keys that its code removes, and of those that it leaves to expire. */
-  readonly keyTimes?: Pick<ObservedOperation, 'leasesMs' | 'keptKeysMs'>
   /** The limit that a defect turns out to be, whichever fault it needs. */
   readonly limitOf?: (defect: EndingName, guarantee: GuaranteeName) => WayName | undefined
   /** What its clients did in a plan that belongs to the cause of a violation, in words. */
   readonly causesIn?: (plan: Plan) => readonly string[]
   /** Repairs to try before the general ones. */
   readonly repairsFor?: (ending: Ending, setup: LockSetup) => readonly ParameterRepair[]
-  /** Whether a repair must also hold without the settings. */
-  readonly needsDefaultToo?: boolean
 }
 
 /** The workload of an algorithm with the user's settings; undefined if another one applies. */

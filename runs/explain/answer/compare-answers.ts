@@ -4,7 +4,6 @@ import type { GuaranteeName } from '#checkers'
 import { isDefect, isRegression } from '../../engine/endings/endings.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { explainedBy } from '../../engine/endings/hold-readers.ts'
-import type { Workload } from '../../engine/workloads/workload.ts'
 import { hasFailure } from '../diagnosis/failing-run.ts'
 import type { NamedFailure } from '../diagnosis/failing-run.ts'
 
@@ -55,9 +54,9 @@ export interface VersionAnswer<One extends OwnFinding> {
 /** The name by which a finding is compared. */
 export const comparedName = ({ ending, guarantee }: OwnFinding) => ending?.name ?? guarantee
 
-/** Whether two findings have one name. A fault alone does not tell wrong data from stuck jobs. */
-export const isAlike = (one: OwnFinding, other: OwnFinding, namesByFault = false): boolean =>
-  comparedName(one) === comparedName(other) && (!namesByFault || one.guarantee === other.guarantee)
+/** Whether two findings have one name. For operations that is a fault, which alone does not tell wrong data from stuck jobs. */
+export const isAlike = (one: OwnFinding, other: OwnFinding, areOperations = false): boolean =>
+  comparedName(one) === comparedName(other) && (!areOperations || one.guarantee === other.guarantee)
 
 type Tokens = VersionAnswer<never>['tokens']
 
@@ -71,7 +70,9 @@ const tokenChangeOf = (before: Tokens, after: Tokens): TokenChange | undefined =
 export const hasLostTokens = ({ tokens }: { readonly tokens: TokenChange | undefined }): boolean =>
   tokens !== undefined && tokens !== 'new'
 
-interface ComparisonRules extends Pick<Workload, 'failsByLimits' | 'namesByFault'> {
+interface ComparisonRules {
+  /** Then a new limit is worse, too, unless it is accepted. */
+  readonly areOperations?: boolean
   /** For `check`, data that were safe must stay safe, unless a new limit is the price of a repair, such as a TTL. `diff` only names it. */
   readonly failsIfLimitHarmsStore?: boolean
 }
@@ -80,21 +81,21 @@ interface ComparisonRules extends Pick<Workload, 'failsByLimits' | 'namesByFault
 export const compareAnswers = <One extends OwnFinding>(
   before: VersionAnswer<One>,
   after: VersionAnswer<One>,
-  { failsIfLimitHarmsStore = false, failsByLimits = false, namesByFault = false }: ComparisonRules,
+  { failsIfLimitHarmsStore = false, areOperations = false }: ComparisonRules,
 ) => {
   const isRepaired = before.findings.some(({ ending }) => isDefect(ending?.name))
   const isWorse = ({ guarantee, ending, byName, key, wasHidden = false }: One): boolean => {
     if (key !== undefined && !wasHidden) return true
     if (byName && after.accepts?.includes(ending?.name ?? '') === true) return false
     if (!byName || ending === undefined) return true
-    if ((failsByLimits || isRegression(ending.name)) && !wasHidden) return true
+    if ((areOperations || isRegression(ending.name)) && !wasHidden) return true
     const harmsStore = explainedBy(guarantee as GuaranteeName) === 'exclusion/effect'
     return failsIfLimitHarmsStore && harmsStore && !isRepaired
   }
   // Both versions can have the same defect with different plans. That is no repair.
   const isShared = (one: One): boolean =>
     after.findings.some((other) =>
-      one.byName ? isAlike(one, other, namesByFault) : other.guarantee === one.guarantee,
+      one.byName ? isAlike(one, other, areOperations) : other.guarantee === one.guarantee,
     )
   return {
     worse: after.findings.filter(isWorse),

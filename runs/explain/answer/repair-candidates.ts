@@ -136,7 +136,9 @@ const withParameter = ({ name, value, others, ...repair }: ParameterRepair): Rep
 
 const ofWorkload: Candidates = ({ lock, plan, ending }) => {
   const setup = lockSetupWith(lock, plan.parameters)
-  return workloadOf(lock, plan.workload).repairsFor?.(ending, setup).map(withParameter) ?? []
+  return (
+    workloadOf(lock, plan.workload).failures?.repairsFor?.(ending, setup).map(withParameter) ?? []
+  )
 }
 
 /** Each other value of a parameter that is a flag or a choice. */

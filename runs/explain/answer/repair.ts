@@ -2,9 +2,8 @@
 
 import { isLock } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
-import { withoutSettings } from '../../engine/plan/workload-settings.ts'
+import { settingsIn, withoutSettings } from '../../engine/plan/workload-settings.ts'
 import { reseeded, similarPlans } from '../shrink/similar-plans.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import { endsLike, observe } from '../diagnosis/observe-run.ts'
 import { findPrice } from './repair-price.ts'
 import { otherSettings, sourcesFor } from './repair-candidates.ts'
@@ -102,7 +101,9 @@ const leavesDefect = (
 const isNoRepair = (failed: FailingPlan, candidate: RepairCandidate): boolean =>
   breaksCalmRun(failed, candidate) ||
   leavesDefect(failed, candidate) ||
-  (workloadOf(failed.lock, failed.plan.workload).needsDefaultToo === true &&
+  // A holder that keeps the lock for ever also does all due work once.
+  (failed.lock.due === undefined &&
+    settingsIn(failed.plan.workload) !== undefined &&
     leavesDefect({ ...failed, plan: withoutSettings(failed.plan) }, candidate))
 
 /** These say what is wrong with a value or a connection that jobs share, which is more than that they share it. */

@@ -1,6 +1,7 @@
 /** The answer on one run: its cause, ending and repair, found by running similar plans. */
 
 import type { AnyAlgorithm, Caveat } from '#algorithms'
+import { isOperation } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import type { TraceEvent } from '#sim'
 import { isDefect } from '../../engine/endings/endings.ts'
@@ -16,7 +17,6 @@ import type { EndedRun, Outcome } from '../../engine/run/outcome.ts'
 import type { RunSetup } from '../../engine/run/setup.ts'
 import { warningsOn } from '../../engine/run/unjudged-work.ts'
 import { Runner } from '../../engine/runner/runner.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import {
   causeAndHarmOf,
   causeSentence,
@@ -157,7 +157,9 @@ export const answerRun = (
     ...assumedOf(algorithm),
   }
   const warnings = [
-    ...((algorithm && workloadOf(algorithm).errorNotesOf?.(findJobFacts(run, runner))) ?? []),
+    ...(algorithm && isOperation(algorithm)
+      ? algorithm.errorNotesOf(findJobFacts(run, runner))
+      : []),
     ...(run.caveats ?? []).map(({ text }) => text),
     ...warningsOn(algorithm, effect && effect.verdict === 'untested'),
     ...priceWarnings(algorithm, plan.parameters),

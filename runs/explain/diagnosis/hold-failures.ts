@@ -9,7 +9,7 @@ import { isScripted } from '../../engine/plan/work.ts'
 import type { RunResult } from '../../engine/run/run-plan.ts'
 import { isUnrecoverable } from '../shrink/unrecoverable.ts'
 import { checkersFor, workloadOf } from '../../engine/workloads/index.ts'
-import { diagnose } from './diagnose.ts'
+import { diagnose, explainerOf } from './diagnose.ts'
 import { isDefect } from '../../engine/endings/endings.ts'
 import { measureLock } from '../../engine/runner/measure-lock.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
@@ -26,7 +26,7 @@ export const answeringGuarantees = (
   asked?: GuaranteeName,
   plan?: Plan,
 ): readonly GuaranteeName[] => {
-  if (workloadOf(algorithm).readEnding === undefined) return []
+  if (workloadOf(algorithm).failures === undefined) return []
   if (asked !== undefined) return [asked]
   return [...HARMFUL, ...(plan !== undefined && isScripted(plan) ? TELLING : TELLING.slice(0, 1))]
 }
@@ -108,8 +108,7 @@ export const confirmEachEnding = <One extends FailingRun>(
     const tries = examined.get(key) ?? 0
     if (first.has(key) || tries === EXAMINED_MAX) continue
     examined.set(key, tries + 1)
-    // The limit of a lock is confirmed when its plan is shrunk.
-    const isUnsure = isDefect(failure.ending) || workloadOf(runner.algorithm).namesByFault
+    const isUnsure = explainerOf(runner.algorithm).needsDiagnosis(failure.ending)
     if (isUnsure) begun(failure)
     const named = isUnsure ? confirmFailure(runner, failure) : failure
     if (named !== undefined && !first.has(keyOf(named))) first.set(keyOf(named), named)

@@ -49,12 +49,12 @@ export const endingOf = (
   const { algorithm, plan, setup, verdicts } = result
   const guarantee = explainedBy(violated)
   const witness = verdicts.find((one) => one.guarantee === guarantee)?.witness
-  const { readEnding, search } = workloadOf(algorithm, plan.workload)
-  if (witness === undefined || readEnding === undefined) return undefined
+  const { failures, search } = workloadOf(algorithm, plan.workload)
+  if (witness === undefined || failures === undefined) return undefined
   const measured = measureLock(runner, plan.parameters)
   const run = {
     setup: lockSetupWith(algorithm, plan.parameters),
-    measured: search === 'lock' ? measured : { ...measured, renewal: undefined },
+    measured: search.systematic === 'lock' ? measured : { ...measured, renewal: undefined },
     plan,
     facts,
     spans: faultSpansOf(plan, facts),
@@ -62,7 +62,7 @@ export const endingOf = (
     isDurable: isDurableIn(result),
     forgetting: forgettingOf(algorithm, plan),
   }
-  const ending = readEnding(run, guarantee, witness)
+  const ending = failures.readEnding(run, guarantee, witness)
   const isChecked = guarantee === 'exclusion/effect' && setup.fencing === 'all'
   return isChecked && ending !== undefined && isTokenBlamed(ending)
     ? sameToken(holdNames(witness)[0])

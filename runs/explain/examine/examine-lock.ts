@@ -28,7 +28,7 @@ const searchLock = (runner: Runner, options: ExamineOptions): Examined => {
   const { parameters = {}, due = lock.due } = options
   const examiner = new Examiner(runner, options)
   const [setup, measured] = [lockSetupWith(lock, parameters), measureLock(runner, parameters)]
-  const { search: kind } = workloadOf(lock, options)
+  const kind = workloadOf(lock, options).search.systematic
   const planOf = (scene: Scene): Plan => planScene(lock, scene, options)
   const profiled =
     kind === 'lock'
@@ -60,7 +60,7 @@ const searchLock = (runner: Runner, options: ExamineOptions): Examined => {
 export const examineWith =
   (search: (runner: Runner, options: ExamineOptions) => Examined) =>
   (runner: Runner, options: ExamineOptions): Examined =>
-    workloadOf(runner.algorithm, options).search === undefined
+    workloadOf(runner.algorithm, options).search.systematic === undefined
       ? NOT_EXAMINED
       : remembered(runner, ['search', options], () =>
           currentHost().guarded(() => search(runner, options)),

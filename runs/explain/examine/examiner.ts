@@ -1,7 +1,7 @@
 /** Makes all fixed runs: it judges each, collects the failures, and keeps the search within its budget. */
 
 import type { AnyAlgorithm } from '#algorithms'
-import { isRealCode } from '#algorithms'
+import { isOperation, isRealCode } from '#algorithms'
 import { isLiveness } from '#checkers'
 import { SimulationError } from '#sim'
 import type { AnyFaultPlan } from '#sim'
@@ -12,15 +12,13 @@ import { given } from '../../engine/plan/defaults.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import type { TracedRun } from '../../engine/requests/traced-requests.ts'
-import { acceptedBy } from '../../engine/run/accepted-limits.ts'
+import { hasDecidingFailure } from '../../engine/run/accepted-limits.ts'
 import { reportProgress } from '../../engine/runner/task-progress.ts'
 import type { RunResult, RunWithFacts } from '../../engine/run/run-plan.ts'
 import type { DetailOptions } from '../../engine/runner/details.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import { shortcuts } from '../../engine/runner/shortcuts.ts'
 import type { QuietRuns } from '../../engine/runner/shortcuts.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
-import type { Workload } from '../../engine/workloads/workload.ts'
 import { Frontier } from '../../plans/systematic/search/frontier.ts'
 import type {
   FixedRun,
@@ -29,12 +27,12 @@ import type {
 } from '../../plans/systematic/search/fixed-run.ts'
 import { usualKindsOf } from '../../plans/random/kinds.ts'
 import { announceFailure } from '../diagnosis/announce.ts'
-import { diagnose } from '../diagnosis/diagnose.ts'
+import { diagnose, explainerOf } from '../diagnosis/diagnose.ts'
 import { hasFailure, withoutShadowed } from '../diagnosis/failing-run.ts'
 import type { FailingRun } from '../diagnosis/failing-run.ts'
 import { answeringCheckers, failuresIn } from '../diagnosis/hold-failures.ts'
 import { endingOf } from '../diagnosis/how-it-ended.ts'
-import { defectKeyOf, isCovered } from './defect-keys.ts'
+import { isCovered } from '../diagnosis/defect-keys.ts'
 import { ENDED_EARLY, keysOf } from './examined.ts'
 import type { Examined, ExamineOptions } from './examined.ts'
 import { slowHandOvers } from './hand-over.ts'
@@ -76,14 +74,12 @@ export class Examiner implements RunExaminer {
   private readonly runner: Runner
   private readonly algorithm: AnyAlgorithm
   private readonly options: ExamineOptions
-  private readonly workload: Workload
 
   constructor(runner: Runner, options: ExamineOptions) {
     const { algorithm } = runner
     this.runner = runner
     this.algorithm = algorithm
     this.options = options
-    this.workload = workloadOf(algorithm, options)
     this.whyIncomplete = algorithm.realCode?.observed.whyOutlastsRuns
     this.quietRuns = shortcuts()?.quietRunsOf(algorithm, options.guarantee)
   }
@@ -100,11 +96,7 @@ export class Examiner implements RunExaminer {
   /** Whether it has found what the command waits for. */
   get isOver(): boolean {
     const { endsAtDefect = false, accept } = this.options
-    const counts = ({ ending }: FailingRun): boolean =>
-      this.workload.failsByLimits
-        ? acceptedBy(this.algorithm, accept).every((name) => name !== ending)
-        : isDefect(ending)
-    return endsAtDefect && this.failures.some(counts)
+    return endsAtDefect && hasDecidingFailure(this.algorithm, this.failures, accept)
   }
 
   allows({ faults, clocks, services }: Plan): boolean {
@@ -212,9 +204,9 @@ export class Examiner implements RunExaminer {
   }
 
   private runOptions(plan: Plan) {
-    const { algorithm, options, workload } = this
+    const { algorithm, options } = this
     // The search of an operation counts the verdicts of its invariant.
-    const asked = workload.namesByFault ? undefined : options.guarantee
+    const asked = isOperation(algorithm) ? undefined : options.guarantee
     return { checkers: answeringCheckers(algorithm, asked, plan), lines: 'none' } as const
   }
 
@@ -275,9 +267,7 @@ export class Examiner implements RunExaminer {
   }
 
   private named({ guarantee, rank }: FailingRun, ending: Ending, plan: Plan): FailingRun {
-    const key = this.workload.namesByFault
-      ? `${guarantee}, ${ending.name}`
-      : defectKeyOf(ending, plan, rank)
+    const key = explainerOf(this.algorithm).keyOf(guarantee, ending, plan, rank)
     return {
       guarantee,
       ending: ending.name,

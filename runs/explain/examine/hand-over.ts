@@ -44,7 +44,11 @@ export const slowHandOvers = (
   const { plan, algorithm } = done.result
   const isUndisturbed =
     (plan.faults.every(isRace) || isErrorOfWork(done)) && Object.keys(plan.clocks).length === 0
-  if (!isUndisturbed || !isScripted(plan) || workloadOf(algorithm, plan.workload).search !== 'lock')
+  if (
+    !isUndisturbed ||
+    !isScripted(plan) ||
+    workloadOf(algorithm, plan.workload).search.systematic !== 'lock'
+  )
     return []
   const within = (progressWithinMs: number) => {
     const strict = judgeAgain(done, { ...plan, progressWithinMs }, options)

@@ -87,7 +87,7 @@ export const limitsOf = (algorithm: AnyAlgorithm, plan: Plan): Limits => {
     leaseMs,
     holdMaxMs: algorithm.holdMaxMs?.(parameters) ?? leaseMs,
     ownWorkMs: algorithm.realCode?.observed.work?.ms,
-    ofWorkload: workloadOf(algorithm, plan.workload).causesIn?.(plan),
+    ofWorkload: workloadOf(algorithm, plan.workload).failures?.causesIn?.(plan),
   }
 }
 

@@ -1,12 +1,12 @@
 /** Finds the closest run that did not fail: one thing of the plan is changed, by as little as possible. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import type { Verdict } from '#checkers'
 import { SimulationError } from '#sim'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { weigh } from '../../engine/run/outcome.ts'
 import { run } from '../../engine/runner/runner.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import {
   amountsOfClocks,
   amountsOfFaults,
@@ -130,7 +130,7 @@ export const closestHeld = (
       nearestOfAll([...amountsOfFaults(plan), ...amountsOfClocks(plan)], grade, worst) ??
       withoutFaults(plan).find(isGood) ??
       nearestOfAll(amountsOfLease(plan, algorithm), grade, worst) ??
-      nearestOfAll(workloadOf(algorithm).hasOwnTimes ? [] : amountsOfWork(plan), grade, worst) ??
+      nearestOfAll(isOperation(algorithm) ? [] : amountsOfWork(plan), grade, worst) ??
       withNextSeeds(plan, SEEDS).find(isGood)
     if (found !== undefined) return found
   }

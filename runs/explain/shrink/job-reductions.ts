@@ -1,10 +1,10 @@
 /** Weaker plans of an operation: plainer scripts, and shorter faults with earlier rivals. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { omitted } from '../../engine/plan/defaults.ts'
 import type { Plan, ScriptTurn } from '../../engine/plan/plan.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
-import { lengthOfFault } from '../../engine/workloads/operation/operation-times.ts'
+import { lengthOfFault, timesOf } from '../../engine/workloads/operation/operation-times.ts'
 import { replaced, without } from './reduction.ts'
 import type { Reduction } from './reduction.ts'
 import { withLengths } from './simpler-faults.ts'
@@ -35,7 +35,7 @@ export const plainerScripts: Reduction = function* (plan, { algorithm }) {
 
 /** A rival comes just before a long fault ends, so the fault can only be shorter if the rival is earlier by as much. */
 export const shorterWithRivals: Reduction = function* (plan, { algorithm }) {
-  if (!workloadOf(algorithm).shrinksScripts) return
+  if (!isOperation(algorithm)) return
   for (const lengthMs of new Set(plan.faults.map(lengthOfFault))) {
     for (const shorterMs of simplerNumbers(lengthMs, { least: 1 })) {
       const moved = (ms: number): number =>
@@ -55,8 +55,8 @@ export const shorterWithRivals: Reduction = function* (plan, { algorithm }) {
 
 /** Whether a client that comes late in a long fault would come earlier. It would only poll, which makes the story longer. */
 export const hastensRival = (weaker: Plan, plan: Plan, algorithm: AnyAlgorithm): boolean => {
-  const { raceMs } = workloadOf(algorithm).jobTimes?.() ?? {}
-  if (raceMs === undefined) return false
+  if (!isOperation(algorithm)) return false
+  const { raceMs } = timesOf(algorithm)
   const isLong = (ms: number): boolean => ms > raceMs
   const starts = startsOf(weaker)
   return (

@@ -69,7 +69,7 @@ const serverCounts = (plan: Plan, algorithm: AnyAlgorithm): readonly (number | u
   const now = scaledGroup(plan, algorithm)?.nodes.length
   const usual = scaledGroup({ ...plan, servers: undefined }, algorithm)?.nodes.length
   if (now === undefined || usual === undefined || hasOwnReplicas(algorithm)) return []
-  const { serversMin } = workloadOf(algorithm)
+  const { serversMin } = workloadOf(algorithm).plans
   const isMajority = usual >= 3 && serversMin === undefined
   const least = isMajority ? 3 : Math.min(serversMin ?? 1, usual)
   const counts: (number | undefined)[] = []

@@ -1,10 +1,10 @@
 /** The start times and scripts of clients, when clients are removed or exchanged. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { isClient, numberOfNode } from '../../engine/plan/lock-setup.ts'
 import type { Plan, ScriptTurn } from '../../engine/plan/plan.ts'
 import { startOf } from '../../engine/plan/work.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import { renamed } from './node-names.ts'
 
 /** The start times without the repetition at the end, which a plan need not contain. */
@@ -26,7 +26,7 @@ export const withStarts = (plan: Plan, starts: readonly number[]): Plan => ({
 
 /** The scripts that shrinking may change. */
 export const scriptsToShrink = ({ workload }: Plan, algorithm: AnyAlgorithm) =>
-  workloadOf(algorithm).shrinksScripts ? workload.scripts : undefined
+  isOperation(algorithm) ? workload.scripts : undefined
 
 /** The plan with these scripts, if there are any. */
 export const withScripts = (plan: Plan, scripts: ScriptTurn[][] | undefined): Plan =>

@@ -1,6 +1,7 @@
 /** All plans that are one step weaker than a plan: one fault less, one client less, a shorter pause, a rounder time. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { settingsIn } from '../../engine/plan/workload-settings.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
@@ -23,10 +24,11 @@ import {
   usualForLonger,
 } from './surroundings.ts'
 
+/** The code of an operation decides how long its work and its runs take, so the usual times mean nothing for it. */
 const withUsualTimes =
   (part: Reduction): Reduction =>
   (plan, runner) =>
-    workloadOf(runner.algorithm).hasOwnTimes ? [] : part(plan, runner)
+    isOperation(runner.algorithm) ? [] : part(plan, runner)
 
 /** The parts of a plan that may add a second cause to its failure. */
 const roughParts: readonly Reduction[] = [

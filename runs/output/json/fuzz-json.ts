@@ -1,6 +1,7 @@
 /** A campaign as one JSON value: the output of `fuzz --json`. */
 
 import * as v from 'valibot'
+import { isOperation } from '#algorithms'
 import type { AnsweredCampaign } from '../../commands/fuzz/fuzz-outcome.ts'
 import type { FuzzRequest } from '../../commands/fuzz/fuzz-request.ts'
 import { profileSchema } from '../../plans/systematic/profile.ts'
@@ -8,7 +9,7 @@ import { given, omitted } from '../../engine/plan/defaults.ts'
 import type { ReadonlyDeep } from '../../engine/plan/issues.ts'
 import { planSchema, statedSchema } from '../../engine/plan/plan.ts'
 import type { ExitCode } from '../../engine/run/outcome.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
+import { dataServersOf } from '../../engine/workloads/operation/operation-workload.ts'
 import { searchSchema } from '../../explain/examine/examined.ts'
 import {
   ANSWER_FIELDS,
@@ -143,7 +144,7 @@ const coverageJson = (result: AnsweredCampaign): FuzzJson['coverage'][number] =>
       sweep: examination.sweep,
       jobs: seen.jobs,
     }),
-    ...given({ dataServers: workloadOf(algorithm).dataServers?.() }),
+    ...(isOperation(algorithm) && { dataServers: dataServersOf(algorithm) }),
     accepts: result.accepts,
     contended: seen.contended,
     faults: Object.fromEntries(

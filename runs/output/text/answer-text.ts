@@ -1,16 +1,16 @@
 /** The answer on a lock in words: its defects, the limits of its kind, and their repairs. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { isLiveness } from '#checkers'
 import type { AnsweredFinding } from '../../explain/answer/answer.ts'
 import { isDefect, isOnlyNamed } from '../../engine/endings/endings.ts'
-import type { Advice } from '../../engine/endings/endings.ts'
+import type { Advice, Ending } from '../../engine/endings/endings.ts'
 import { endingText } from '../../engine/endings/limit-ways.ts'
 import { statement } from '../verdict-signs.ts'
 import { hanging } from './style.ts'
 import type { Style } from './style.ts'
 import { FORGETS_UNKNOWN } from '../../engine/endings/job-endings.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import { frameLines } from './frame-text.ts'
 import type { CodeShown } from './frame-text.ts'
 
@@ -23,6 +23,11 @@ const harmOf = ({ realCode }: AnyAlgorithm, guarantee: string): string => {
     : `${semaphore ? 'too many' : 'two'} clients get in`
 }
 
+const harmOfJobs = (guarantee: string, { name, way }: Ending): string => {
+  const stuck = way === 'job-deadlock' ? 'your jobs deadlock in PostgreSQL' : 'your jobs get stuck'
+  return `${guarantee === 'progress' ? stuck : 'your data go wrong'} ${name === 'race' ? 'although' : 'when'}`
+}
+
 /** What happens, with the harm if it is a limit: "two clients get in when a clock jumps". */
 export const answerText = (
   algorithm: AnyAlgorithm,
@@ -30,8 +35,7 @@ export const answerText = (
 ): string => {
   const what = endingText(algorithm, ending)
   if (ending.forgetsUnknown === true) return FORGETS_UNKNOWN
-  const harm = workloadOf(algorithm).harmWords?.(guarantee, ending)
-  if (harm !== undefined) return `${harm} ${what}`
+  if (isOperation(algorithm)) return `${harmOfJobs(guarantee, ending)} ${what}`
   const namesHarm = isDefect(ending.name) || ending.name === 'repeated' || ending.name === 'missed'
   return namesHarm ? what : `${harmOf(algorithm, guarantee)} when ${what}`
 }

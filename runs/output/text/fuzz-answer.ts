@@ -1,6 +1,6 @@
 /** The answer of a campaign in words, which the brief report and the page share. */
 
-import { isRealCode } from '#algorithms'
+import { isOperation, isRealCode } from '#algorithms'
 import { countOf } from '#checkers'
 import { listOf } from '#sim'
 import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
@@ -13,7 +13,6 @@ import { roundedDuration } from '../../engine/plan/fault-words.ts'
 import { withShortTimes } from '../../engine/plan/time-words.ts'
 import { listed } from '../../engine/plan/wrap.ts'
 import { decides, EXIT } from '../../engine/run/outcome.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import type { Sign } from '../verdict-signs.ts'
 import { answerText } from './answer-text.ts'
 import { incompleteTexts, runsText, signOfFound } from './fuzz-text.ts'
@@ -21,7 +20,7 @@ import { greenHeadlineOf } from './operation-text.ts'
 
 /** Whether the answer on a campaign is that it found limits and no defect. */
 export const hasOnlyLimits = ({ algorithm, answer, stopped }: AnsweredCampaign): boolean => {
-  if (workloadOf(algorithm).failsByLimits) return false
+  if (isOperation(algorithm)) return false
   const [top] = answer.findings
   // A campaign that ends at the first violation may end before it finds a defect.
   return top !== undefined && isAnswered(top) && !isDefectFound(top) && stopped !== 'found'
@@ -37,7 +36,7 @@ export const headlineOf = (
   const sign = signOfFound(one)
   if (!isAnswered(one)) return [sign, `${name}: ${withShortTimes(one.counterexample.sentence)}`]
   const what = answerText(algorithm, one)
-  if (workloadOf(algorithm).failsByLimits) {
+  if (isOperation(algorithm)) {
     const isDoubted = one.ending.forgetsUnknown === true
     const lead = isDefectFound(one) && !isDoubted ? `${name} has a defect` : name
     return (

@@ -1,6 +1,7 @@
 /** The report of a campaign: what was violated, the story of the most important counterexample, and the coverage. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import { isAnswered, isDefectFound } from '../../explain/answer/answer.ts'
 import type { Explanation } from '../../explain/answer/answer.ts'
@@ -36,7 +37,6 @@ import type { Style } from './style.ts'
 import { coveredRows } from './operation-text.ts'
 import type { Ending } from '../../engine/endings/endings.ts'
 import { listed } from '../../engine/plan/wrap.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import { searchTexts } from './search-text.ts'
 
 export interface FuzzReportInput {
@@ -88,7 +88,7 @@ const showLines = (one: ViolatedGuarantee, reference: string): readonly string[]
 ]
 
 const kindText = (algorithm: AnyAlgorithm, { name }: Ending): string => {
-  if (workloadOf(algorithm).failsByLimits) return name
+  if (isOperation(algorithm)) return name
   return isDefect(name) ? 'a defect' : 'a limit of such locks'
 }
 
@@ -121,7 +121,7 @@ const foundText = (one: ViolatedGuarantee, input: FuzzReportInput, style: Style)
 }
 
 const groupIn = (algorithm: AnyAlgorithm, one: ViolatedGuarantee): string => {
-  if (!isAnswered(one) || workloadOf(algorithm).failsByLimits) return 'violated guarantees'
+  if (!isAnswered(one) || isOperation(algorithm)) return 'violated guarantees'
   return isDefect(one.ending.name) ? 'defects of this lock' : 'limits of such locks'
 }
 

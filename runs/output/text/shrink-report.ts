@@ -1,5 +1,6 @@
 /** The result of shrinking a plan as text and as JSON: its size before and after, the necessary faults, and the cause. */
 
+import { isOperation } from '#algorithms'
 import { countOf, numeral } from '#checkers'
 import type { NecessaryFault } from '../../explain/shrink/counterexample.ts'
 import type { PlanInput } from '../../engine/plan/plan.ts'
@@ -8,7 +9,6 @@ import type { Shrunk } from '../../explain/shrink/shrink-plan.ts'
 import { SIZES, sizeOf } from '../../explain/shrink/sizes.ts'
 import type { Size } from '../../explain/shrink/sizes.ts'
 import { sparsePlan } from '../../engine/plan/sparse.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import type { RunJson } from '../json/run-json.ts'
 import { indented, pageOf, printable } from './style.ts'
 import type { Style } from './style.ts'
@@ -105,7 +105,7 @@ const certificate = ({ shrunk, guarantee, after }: ShrinkReportInput): string =>
   const { tries, minimal, weaker } = shrunk
   const tried = `${countOf(tries, 'plan')} tried`
   if (!minimal) return `not 1-minimal: ${tried}, the limit set by --tries`
-  const how = workloadOf(after.algorithm).namesByFault ? ' in the same way' : ''
+  const how = isOperation(after.algorithm) ? ' in the same way' : ''
   const does = guarantee === undefined ? 'does it' : `violates ${guarantee}${how}`
   return `1-minimal: none of the ${countOf(weaker, 'plan')} that ${weaker === 1 ? 'is' : 'are'} one step smaller ${does} (${tried})`
 }

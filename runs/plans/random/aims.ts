@@ -16,7 +16,7 @@ export const requestMoment = (
   latencyMs: number,
   client: string | undefined,
 ): Moment => {
-  const { requestAims } = workloadOf(algorithm)
+  const { requestAims } = workloadOf(algorithm).plans
   const aim = { node: client ?? pickOne(stream, clients), event: pickOne(stream, requestAims) }
   return drawMomentAfter(stream, aim, [1, 2, 3], [latencyMs * FEW_LATENCIES])
 }
@@ -32,7 +32,7 @@ export const aimedMoment = (
   client: string | undefined,
 ): Moment => {
   const { algorithm, leaseMs } = targets
-  const { aims, drawAim } = workloadOf(algorithm)
+  const { aims, drawAim } = workloadOf(algorithm).plans
   const aim = drawAim?.(stream, targets, client) ?? pickOne(stream, aims(targets))
   return drawMomentAfter(stream, aim, OCCURRENCES, [
     0,

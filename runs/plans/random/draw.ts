@@ -148,7 +148,7 @@ export const planDrawer = (
   const usual = lockSetupWith(algorithm, parameters)
   const stated = statedFor(algorithm, options.service)
   const { under, faults: kinds = under === undefined ? undefined : FAULT_KINDS } = options
-  const own = workloadOf(algorithm).ownDrawer?.({
+  const own = workloadOf(algorithm).plans.ownDrawer?.({
     kinds,
     stated,
     under: under && faultClassNamed(under).name,
@@ -188,7 +188,7 @@ export const planDrawer = (
         ...drawLimits(stream, setup, shape),
       })
     }
-    const plan = menu.workload.drawPlan?.(choice, setup, draw) ?? draw(setup)
+    const plan = menu.workload.plans.drawPlan?.(choice, setup, draw) ?? draw(setup)
     const evicting = hasEviction(plan) ? withPolicy(plan, WORST_POLICY) : plan
     return withPossibleFaults(setup, onStatedServers(evicting, stated))
   }

@@ -114,8 +114,8 @@ export const planFor = (
   request: RunRequest,
   cell = cellFor(algorithm, request),
 ): Plan | Skip => {
-  const { refusal: skip, fitRequest } = workloadOf(algorithm, request)
-  const checked = fitRequest?.(request) ?? request
+  const { refusal: skip, plans } = workloadOf(algorithm, request)
+  const checked = plans.fitRequest?.(request) ?? request
   const plan = skip === undefined ? planOfRequest(algorithm, checked, cell) : { skip }
   const { perProcess: clientsPerProcess } = request
   return 'skip' in plan || clientsPerProcess === undefined
@@ -142,7 +142,7 @@ const planOfRequest = (
     const { statedOptions, ...plan } = forLock(request.plan, algorithm)
     const stated = statedFor(algorithm, { ...statedOptions, ...request.service })
     const skip = hasFailover(plan) ? whyNoFailover(stated) : undefined
-    const timed = settingsIn(request) && workloadOf(algorithm, request).applySettings?.(plan)
+    const timed = settingsIn(request) && workloadOf(algorithm, request).plans.applySettings?.(plan)
     return skip === undefined
       ? overridden(withStated(timed ?? plan, stated), algorithm, request)
       : { skip }

@@ -132,7 +132,7 @@ const sharpened = (
   const { algorithm, clients, servers } = targets
   const client = faults[fault.kind].nodes(fault).find((node) => clients.includes(node))
   const isOfServer = 'node' in fault && servers.includes(fault.node)
-  const hasRequests = workloadOf(algorithm).requestAims.length > 0
+  const hasRequests = workloadOf(algorithm).plans.requestAims.length > 0
   const at =
     (isOfServer || client !== undefined) && hasRequests && stream.pick(2) === 0
       ? requestMoment(stream, targets, latencyMs, client)
@@ -148,7 +148,7 @@ const DRAWS = [3, 4, 5] as const
 
 /** One draw of one fault class, as for the table, at the moments of its class or at any other. */
 const drawOneClass = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
-  const shape = menu.workload.drawShape(stream, setup, CALM_SHAPES)
+  const shape = menu.workload.plans.drawShape(stream, setup, CALM_SHAPES)
   const targets = withClients(setup, shape.clients)
   const drawn = drawClass(stream, menu, pickOne(stream, menu.classes), targets)
   if (stream.pick(2) === 0) return { shape, drawn }
@@ -157,7 +157,7 @@ const drawOneClass = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
 
 /** Several draws of one or two classes, at moments of all kinds. */
 const drawClasses = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
-  const shape = menu.workload.drawShape(stream, setup, ALL_SHAPES)
+  const shape = menu.workload.plans.drawShape(stream, setup, ALL_SHAPES)
   let targets = withClients(setup, shape.clients)
   const classes = [pickOne(stream, menu.classes), pickOne(stream, menu.classes)]
   const mixed = stream.pick(2) === 0 ? classes : classes.slice(0, 1)
@@ -188,7 +188,7 @@ const drawKinds = (stream: Stream, kinds: readonly FaultKindName[]): readonly Fa
 
 /** Several kinds of faults at once, with weights of their own for each plan. */
 const drawKindsMixed = (stream: Stream, setup: LockSetup, menu: Menu): Swarm => {
-  const shape = menu.workload.drawShape(stream, setup, ALL_SHAPES)
+  const shape = menu.workload.plans.drawShape(stream, setup, ALL_SHAPES)
   const targets = withClients(setup, shape.clients)
   const faultTargets: FaultTargets = {
     ...targets,

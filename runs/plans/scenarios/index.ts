@@ -133,7 +133,10 @@ export const plansOfScenario = (
 ): readonly [Plan, ...Plan[]] | Skip => {
   const { parameters = {}, servers, fencing } = overrides
   const usual = lockSetupWith(algorithm, parameters, servers)
-  const { kind, scaleScenario, fitScenario } = workloadOf(algorithm, overrides)
+  const {
+    kind,
+    plans: { scaleScenario, fitScenario },
+  } = workloadOf(algorithm, overrides)
   const setup = scaleScenario?.(usual) ?? usual
   const stated = statedFor(algorithm, overrides.service)
   const skip = scenario.ruledOut?.(stated)

@@ -13,7 +13,7 @@ export const lateReply = defineScenario({
   plan(setup) {
     const { servers, leaseMs } = setup
     if (servers.length === 0) return { skip: 'it has no servers' }
-    const { whyNoRequest: skip } = workloadOf(setup.algorithm)
+    const { whyNoRequest: skip } = workloadOf(setup.algorithm).plans
     if (skip !== undefined) return { skip }
     const late = isQuorum(setup) ? firstMajority(setup) : [pivot(setup)]
     const plan: ScenarioPlan = {

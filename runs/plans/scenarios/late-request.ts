@@ -16,7 +16,7 @@ export const lateRequest = defineScenario({
         skip: 'its requests arrive in the order of their session, so none can arrive after its end',
       }
     }
-    const { whyNoRequest: skip } = workloadOf(setup.algorithm)
+    const { whyNoRequest: skip } = workloadOf(setup.algorithm).plans
     if (skip !== undefined) return { skip }
     if (servers.length === 0) return { skip: 'it has no servers' }
     return {

@@ -63,7 +63,7 @@ export const ensembleOf = (
  * second. A worker waits for its job, so its reply is under way when the server has granted the first one.
  */
 export const acquisitionOf = ({ algorithm, servers }: LockSetup) =>
-  workloadOf(algorithm).whyNoRequest !== undefined
+  workloadOf(algorithm).plans.whyNoRequest !== undefined
     ? ({ node: servers[0] as string, event: 'service-granted' } as const)
     : ({
         node: 'client-1',

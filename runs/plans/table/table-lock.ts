@@ -37,7 +37,7 @@ export const whyNotInTable = (algorithm: AnyAlgorithm, given: Plan['parameters']
   if (isProtocol(algorithm)) return 'it is a commit protocol'
   if (algorithm.due !== undefined) return 'it is a scheduler'
   if (algorithm.realCode?.observed.semaphore !== undefined) return 'it is a semaphore'
-  const { search } = workloadOf(algorithm)
+  const search = workloadOf(algorithm).search.systematic
   if (search !== 'lock') return search === 'queue' ? 'it is a job queue' : 'it is no lock'
   if (isLock(algorithm) && (algorithm.work ?? algorithm.realCode?.hooks.transaction) !== undefined)
     return 'its work does not use the store of locksim'

@@ -50,7 +50,8 @@ export const withLongLease = (lock: AnyLock): AnyLock => {
   const { realCode } = lock
   const leaseMs = leaseOf(lock)
   const isLong = leaseMs >= THOUSANDFOLD_MS && leaseMs < Infinity
-  if (!isLong || realCode === undefined || workloadOf(lock).search !== 'lock') return lock
+  if (!isLong || realCode === undefined || workloadOf(lock).search.systematic !== 'lock')
+    return lock
   const observed = {
     ...realCode.observed,
     ...(mayBeThousandfold(lock) && { likelyLeaseMs: leaseMs / 1_000 }),

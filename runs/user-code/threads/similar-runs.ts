@@ -1,6 +1,7 @@
 /** Runs plans that are similar to one that violated a guarantee. A lock may hang in these runs only. */
 
 import type { AnyAlgorithm } from '#algorithms'
+import { isOperation } from '#algorithms'
 import type { GuaranteeName } from '#checkers'
 import { answerRun } from '../../explain/answer/run-answer.ts'
 import type { AnswerOptions, RunToAnswer } from '../../explain/answer/run-answer.ts'
@@ -12,7 +13,6 @@ import { measureRow } from '../../plans/table/measure-row.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { keepsPackages, keptOrFresh, sharedStateIn } from '../../engine/runner/kept-packages.ts'
 import { Runner } from '../../engine/runner/runner.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
 import { causeOf } from '../../explain/shrink/cause.ts'
 import { closestHeld } from '../../explain/shrink/closest.ts'
 import { findShortCause } from '../../explain/shrink/short-cause.ts'
@@ -43,9 +43,7 @@ export const SEARCHES = {
     if ('predicate' in goal)
       return shrink(fresh, plan, failsWhere(fresh, await loadPredicate(goal.predicate)), options)
     const guarantee = goal.guarantee as GuaranteeName
-    const named = workloadOf(algorithm).namesByFault
-      ? diagnose({ runner: fresh, guarantee }, plan)
-      : undefined
+    const named = isOperation(algorithm) ? diagnose({ runner: fresh, guarantee }, plan) : undefined
     const failsBy = (runner: Runner) =>
       named ? endsLike({ runner, guarantee }, named.ending) : breaks(runner, guarantee)
     const smallest = keptOrFresh((keeping) => {

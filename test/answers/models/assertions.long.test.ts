@@ -27,9 +27,12 @@ describe('an assertion', () => {
     () =>
       void registry.unshift((algorithm) => ({
         ...workloadOfLock(algorithm as AnyLock),
-        start(context) {
-          node = context.clients[0] as Node
-          return startLock(algorithm as AnyLock, context, runClient)
+        clients: {
+          ...workloadOfLock(algorithm as AnyLock).clients,
+          start(context) {
+            node = context.clients[0] as Node
+            return startLock(algorithm as AnyLock, context, runClient)
+          },
         },
       })),
   )

@@ -45,17 +45,21 @@ export const commitWorkload: WorkloadDefinition = (protocol, asked) => {
   return {
     kind: 'protocol',
     refusal: asked.due && 'it is a commit protocol, and due times are for locks',
-    checkers: commitCheckers,
-    stores: [],
-    // Participants may stay in doubt after the last coordinator has finished.
-    outlivesClients: true,
-    start: (context) => startCoordinators(protocol, context),
-    timeScaleMs: (parameters) => protocol.timeoutMs(parameters as never),
-    clientAims: ['transaction-began', 'transaction-began', 'decided'],
-    requestAims: [],
-    aims,
-    drawShape,
-    whyNoLimit: 'is a commit protocol; limit needs a lock (see `npx locksim list`)',
-    serversMin: 2,
+    clients: {
+      checkers: commitCheckers,
+      stores: [],
+      // Participants may stay in doubt after the last coordinator has finished.
+      outlivesClients: true,
+      start: (context) => startCoordinators(protocol, context),
+    },
+    plans: {
+      timeScaleMs: (parameters) => protocol.timeoutMs(parameters as never),
+      clientAims: ['transaction-began', 'transaction-began', 'decided'],
+      requestAims: [],
+      aims,
+      drawShape,
+      serversMin: 2,
+    },
+    search: { whyNoLimit: 'is a commit protocol; limit needs a lock (see `npx locksim list`)' },
   }
 }

@@ -39,23 +39,26 @@ const drawAim = (stream: Stream, targets: LockWithClients, client: string | unde
 /** The workload of any lock. Other workloads change parts of it. */
 export const workloadOfLock = (lock: AnyLock): Workload => ({
   kind: 'lock',
-  checkers: lockCheckers,
-  stores: [STORE],
-  start: (context) =>
-    startLock(
-      lock,
-      context,
-      runClient,
-      lock.realCode?.observed.holderBy === 'told' ? watchToldGrants : undefined,
-    ),
-  timeScaleMs: (parameters) => leaseMsOf(lock, parameters),
-  clientAims: CLIENT_AIMS,
-  requestAims: ['acquiring', 'releasing'],
-  aims: ({ clients }) => clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event }))),
-  drawAim,
-  drawShape: drawLockShape,
-  search: 'lock',
-  readEnding: (run, guarantee, witness) => READERS[guarantee]?.(run, witness, guarantee),
+  clients: {
+    start(context) {
+      const isTold = lock.realCode?.observed.holderBy === 'told'
+      return startLock(lock, context, runClient, isTold ? watchToldGrants : undefined)
+    },
+    checkers: lockCheckers,
+    stores: [STORE],
+  },
+  plans: {
+    timeScaleMs: (parameters) => leaseMsOf(lock, parameters),
+    clientAims: CLIENT_AIMS,
+    requestAims: ['acquiring', 'releasing'],
+    aims: ({ clients }) => clients.flatMap((node) => CLIENT_AIMS.map((event) => ({ node, event }))),
+    drawAim,
+    drawShape: drawLockShape,
+  },
+  search: { systematic: 'lock' },
+  failures: {
+    readEnding: (run, guarantee, witness) => READERS[guarantee]?.(run, witness, guarantee),
+  },
 })
 
 export const lockWorkload: WorkloadDefinition = (lock) =>

@@ -37,14 +37,15 @@ const nameOfFault = (operation: Operation, plan: Plan, fault: AnyFaultPlan): Job
   return isLate ? 'race' : 'interrupted'
 }
 
-const dataServersOf = (operation: Operation): readonly string[] => [
+/** The servers that keep its data, and never lose them. */
+export const dataServersOf = (operation: Operation): readonly string[] => [
   ...groupsOf(operation, undefined).flatMap(({ service, nodes }) =>
     service === 'sql' ? nodes : [],
   ),
   ...operation.observed.dataServers,
 ]
 
-/** Few, because the sweep has made a few hundred runs before. */
+/** The default number of random runs. Few, because the sweep has made a few hundred runs before. */
 export const RUNS_OF_OPERATION = 200
 
 export const operationWorkload: WorkloadDefinition = (operation, asked) => {
@@ -52,56 +53,48 @@ export const operationWorkload: WorkloadDefinition = (operation, asked) => {
   return {
     kind: 'operation',
     refusal: asked.due && 'it is an operation, and due times are for locks',
-    checkers: operationCheckers,
-    stores: [STORE],
-    jobTimes: () => timesOf(operation),
-    dataServers: () => dataServersOf(operation),
-    start: (context) => new OperationRun(operation, context),
-    timeScaleMs: () => operation.observed.waitsMs[0] ?? Infinity,
-    clientAims: ['job-asks'],
-    requestAims: ['job-asks'],
-    aims: ({ clients }) => clients.map((node) => ({ node, event: 'job-asks' })),
-    drawShape: (stream) => drawCrowd(operation, stream),
-    ownDrawer: (limits) => jobPlanDrawer(operation, limits),
-    aimsByTrial: true,
-    fitRequest(request) {
-      const { servers, rounds, plan, scenario, perProcess = 1, clients } = request
-      if (servers !== undefined)
-        throw new InputError(
-          `--servers does not apply to the operation ${operation.name}: it has the servers that its code connects to`,
-        )
-      if (rounds !== undefined && plan !== undefined && isScripted(plan))
-        throw new InputError(
-          '--rounds does not apply to this plan: its workload.scripts name each job; add jobs there',
-        )
-      // A pause stops the whole process, so the rival needs another one.
-      return scenario === undefined || perProcess === 1
-        ? request
-        : { ...request, clients: clients ?? 2 * perProcess }
+    clients: {
+      start: (context) => new OperationRun(operation, context),
+      checkers: operationCheckers,
+      stores: [STORE],
     },
-    shrinksScripts: true,
-    hasOwnTimes: true,
-    search: 'operation',
-    randomRuns: RUNS_OF_OPERATION,
-    namesByFault: true,
-    failsByLimits: true,
-    // A job that sends a mail cannot be made safe against a crash.
-    acceptableDefects: ['interrupted'],
-    harmWords(guarantee, { name, way }) {
-      const stuck =
-        way === 'job-deadlock' ? 'your jobs deadlock in PostgreSQL' : 'your jobs get stuck'
-      return `${guarantee === 'progress' ? stuck : 'your data go wrong'} ${name === 'race' ? 'although' : 'when'}`
+    plans: {
+      timeScaleMs: () => operation.observed.waitsMs[0] ?? Infinity,
+      clientAims: ['job-asks'],
+      requestAims: ['job-asks'],
+      aims: ({ clients }) => clients.map((node) => ({ node, event: 'job-asks' })),
+      drawShape: (stream) => drawCrowd(operation, stream),
+      ownDrawer: (limits) => jobPlanDrawer(operation, limits),
+      fitRequest(request) {
+        const { servers, rounds, plan, scenario, perProcess = 1, clients } = request
+        if (servers !== undefined)
+          throw new InputError(
+            `--servers does not apply to the operation ${operation.name}: it has the servers that its code connects to`,
+          )
+        if (rounds !== undefined && plan !== undefined && isScripted(plan))
+          throw new InputError(
+            '--rounds does not apply to this plan: its workload.scripts name each job; add jobs there',
+          )
+        // A pause stops the whole process, so the rival needs another one.
+        return scenario === undefined || perProcess === 1
+          ? request
+          : { ...request, clients: clients ?? 2 * perProcess }
+      },
     },
-    errorNotesOf: operation.errorNotesOf,
-    keyTimes: operation.observed,
-    readEnding({ plan, spans }, _guarantee, { events }) {
-      const names = spans.map(({ fault }) => nameOfFault(operation, plan, fault))
-      if (Object.keys(plan.clocks).length > 0) names.push('clock')
-      const ending = jobEnding(JOB_ENDINGS.findLast((name) => names.includes(name)) ?? 'race')
-      if (ending.name === 'race' && events.some((one) => one.kind === 'job-ended' && one.deadlock))
-        return endingBy('job-deadlock')
-      const isDoubted = events.some((one) => one.kind === 'data-checked' && one.forgetsUnknown)
-      return isDoubted ? { ...ending, forgetsUnknown: true } : ending
+    search: { systematic: 'operation' },
+    failures: {
+      readEnding({ plan, spans }, _guarantee, { events }) {
+        const names = spans.map(({ fault }) => nameOfFault(operation, plan, fault))
+        if (Object.keys(plan.clocks).length > 0) names.push('clock')
+        const ending = jobEnding(JOB_ENDINGS.findLast((name) => names.includes(name)) ?? 'race')
+        if (
+          ending.name === 'race' &&
+          events.some((one) => one.kind === 'job-ended' && one.deadlock)
+        )
+          return endingBy('job-deadlock')
+        const isDoubted = events.some((one) => one.kind === 'data-checked' && one.forgetsUnknown)
+        return isDoubted ? { ...ending, forgetsUnknown: true } : ending
+      },
     },
   }
 }

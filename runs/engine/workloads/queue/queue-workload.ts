@@ -53,42 +53,54 @@ const interpret = (run: FailedRun, hold: HoldRecord, revoked: Revoked): Revoked 
 export const queueWorkload: WorkloadDefinition = (lock, asked) => {
   if (lock.realCode?.observed.jobQueue === undefined || !isLock(lock)) return undefined
   const { takeoverMs, firstJobMs = 0 } = lock.realCode.observed.jobQueue
+  const base = workloadOfLock(lock)
   return {
-    ...workloadOfLock(lock),
+    ...base,
     refusal: asked.due && 'it is a job queue, whose workers have no due times',
-    start(context) {
-      const { clients, rounds, workload } = context.resolved.plan
-      const { scripts = [] } = workload
-      const own = scripts.slice(0, clients)
-      const roundsLeft = own.flat().length + (clients - own.length) * rounds
-      const group = { roundsLeft, inboxes: new Map() }
-      return startLock(lock, context, (shared, ...client) => runWorker(shared, group, ...client))
+    clients: {
+      ...base.clients,
+      start(context) {
+        const { clients, rounds, workload } = context.resolved.plan
+        const { scripts = [] } = workload
+        const own = scripts.slice(0, clients)
+        const roundsLeft = own.flat().length + (clients - own.length) * rounds
+        const group = { roundsLeft, inboxes: new Map() }
+        return startLock(lock, context, (shared, ...client) => runWorker(shared, group, ...client))
+      },
     },
-    ...(Number.isFinite(takeoverMs) && { timeScaleMs: () => takeoverMs }),
-    fitScenario(plan, written) {
-      // The first hold begins later than with a lock, which matters only from some delay on.
-      const delayMs = firstJobMs < START_MS ? 0 : firstJobMs
-      const startMs = plan.workload.startMs.map((ms) =>
-        ms === 0 ? 0 : Math.min(delayMs + ms, othersStartMs(firstJobMs)),
-      )
-      const network = { ...plan.network, ...(written.network === undefined && WORKERS_NETWORK) }
-      return { ...withLaterFaults(plan, delayMs), network, workload: { ...plan.workload, startMs } }
+    plans: {
+      ...base.plans,
+      ...(Number.isFinite(takeoverMs) && { timeScaleMs: () => takeoverMs }),
+      fitScenario(plan, written) {
+        // The first hold begins later than with a lock, which matters only from some delay on.
+        const delayMs = firstJobMs < START_MS ? 0 : firstJobMs
+        const startMs = plan.workload.startMs.map((ms) =>
+          ms === 0 ? 0 : Math.min(delayMs + ms, othersStartMs(firstJobMs)),
+        )
+        const network = { ...plan.network, ...(written.network === undefined && WORKERS_NETWORK) }
+        return {
+          ...withLaterFaults(plan, delayMs),
+          network,
+          workload: { ...plan.workload, startMs },
+        }
+      },
+      whyNoRequest: 'it is a job queue, whose workers take the job with no particular request',
     },
-    whyNoRequest: 'it is a job queue, whose workers take the job with no particular request',
     // Workers that poll without a delay would keep the search busy for hours.
-    limitEventsMax: 50_000,
-    search: 'queue',
-    readEnding(run, guarantee, witness) {
-      const ending = READERS[guarantee]?.(
-        { ...run, interpret, isHandedOut: true },
-        witness,
-        guarantee,
-      )
-      // A queue may put a failed job aside, and ignore further ones with its id.
-      const hasFailed = [...holdRecordsAt(run.facts, Infinity).values()].some(
-        (one) => one.hasFailed,
-      )
-      return ending?.way === 'job-stuck' && hasFailed && isScripted(run.plan) ? undefined : ending
+    search: { systematic: 'queue', limitEventsMax: 50_000 },
+    failures: {
+      readEnding(run, guarantee, witness) {
+        const ending = READERS[guarantee]?.(
+          { ...run, interpret, isHandedOut: true },
+          witness,
+          guarantee,
+        )
+        // A queue may put a failed job aside, and ignore further ones with its id.
+        const hasFailed = [...holdRecordsAt(run.facts, Infinity).values()].some(
+          (one) => one.hasFailed,
+        )
+        return ending?.way === 'job-stuck' && hasFailed && isScripted(run.plan) ? undefined : ending
+      },
     },
   }
 }

@@ -76,43 +76,58 @@ export const schedulerWorkload: WorkloadDefinition = (lock, asked) => {
   if (due === undefined || !isLock(lock)) return undefined
   // A scheduler that is also an ordinary lock has due times only in half of its drawn plans.
   const isOptional = asked.due === undefined && lock.worksWithoutDue === true
+  const base = workloadOfLock(lock)
   const drawn: Workload = {
-    ...workloadOfLock(lock),
-    search: 'scheduler',
-    drawPlan(choice, setup, draw) {
-      // A stream of its own, so that plans without due times stay the same.
-      const stream = choice.stream('plan-of-due-times')
-      if (isOptional && stream.pick(2) !== 0) return draw(setup)
-      return drawDuePlan(stream, setup, due, draw)
+    ...base,
+    search: { systematic: 'scheduler' },
+    plans: {
+      ...base.plans,
+      drawPlan(choice, setup, draw) {
+        // A stream of its own, so that plans without due times stay the same.
+        const stream = choice.stream('plan-of-due-times')
+        if (isOptional && stream.pick(2) !== 0) return draw(setup)
+        return drawDuePlan(stream, setup, due, draw)
+      },
     },
   }
   if (isOptional) return drawn
   return {
     ...drawn,
     settings: { due },
-    start(context) {
-      const firstMs = firstDueMs(lock, due)
-      const table = { ...due, firstMs, done: new Set<number>(), lastMs: new Map() }
-      return startLock(lock, context, (shared, member) => runScheduledClient(shared, table, member))
+    clients: {
+      ...base.clients,
+      start(context) {
+        const firstMs = firstDueMs(lock, due)
+        const table = { ...due, firstMs, done: new Set<number>(), lastMs: new Map() }
+        return startLock(lock, context, (shared, member) =>
+          runScheduledClient(shared, table, member),
+        )
+      },
     },
-    scaleScenario: (setup) => scaledToPeriod(setup, due),
-    fitScenario: (plan) => withDueTimes(plan, lock, due),
-    applySettings: (plan) => ({
-      ...plan,
-      workload: { ...plan.workload, due },
-      horizonMs: Math.max(plan.horizonMs, dueEndMs(lock, due, plan.rounds + 1)),
-    }),
-    whyNoLimit:
-      'is a scheduler, and limit needs clients that keep asking for the lock; `fuzz --faults pause` shows what pauses do to it',
-    readEnding(run, ...violation) {
-      const { perDueTime = false } = givesOf(lock, parametersOf(lock, run.plan.parameters))
-      return readWithDue({ ...run, everyMs: due.everyMs, isPerDueTime: perDueTime }, ...violation)
+    plans: {
+      ...drawn.plans,
+      scaleScenario: (setup) => scaledToPeriod(setup, due),
+      fitScenario: (plan) => withDueTimes(plan, lock, due),
+      applySettings: (plan) => ({
+        ...plan,
+        workload: { ...plan.workload, due },
+        horizonMs: Math.max(plan.horizonMs, dueEndMs(lock, due, plan.rounds + 1)),
+      }),
     },
-    limitOf: (defect, guarantee) =>
-      LIMIT_OF_DEFECT[defect] ?? (guarantee === 'once' ? 'repeated' : undefined),
-    causesIn,
-    repairsFor: (ending, setup) => repairsFor(ending, setup, due),
-    // A holder that keeps the lock for ever also does all due work once.
-    needsDefaultToo: lock.due === undefined,
+    search: {
+      ...drawn.search,
+      whyNoLimit:
+        'is a scheduler, and limit needs clients that keep asking for the lock; `fuzz --faults pause` shows what pauses do to it',
+    },
+    failures: {
+      readEnding(run, ...violation) {
+        const { perDueTime = false } = givesOf(lock, parametersOf(lock, run.plan.parameters))
+        return readWithDue({ ...run, everyMs: due.everyMs, isPerDueTime: perDueTime }, ...violation)
+      },
+      limitOf: (defect, guarantee) =>
+        LIMIT_OF_DEFECT[defect] ?? (guarantee === 'once' ? 'repeated' : undefined),
+      causesIn,
+      repairsFor: (ending, setup) => repairsFor(ending, setup, due),
+    },
   }
 }

@@ -20,23 +20,35 @@ const withMoreClients = (plan: Plan, permits: number): Plan => ({
 export const semaphoreWorkload: WorkloadDefinition = (lock, { due }) => {
   const { semaphore } = lock.realCode?.observed ?? {}
   if (semaphore === undefined || !isLock(lock)) return undefined
+  const base = workloadOfLock(lock)
   return {
-    ...workloadOfLock(lock),
+    ...base,
     refusal: due && 'a semaphore lets several clients do the same due work',
-    start(context) {
-      const running = startLock(lock, context, runClient, watchPermits(semaphore))
-      const { handling: _handling, prolonged: _prolonged, ...withoutProlonged } = running
-      return semaphore.isPooled ? withoutProlonged : running
+    clients: {
+      ...base.clients,
+      start(context) {
+        const running = startLock(lock, context, runClient, watchPermits(semaphore))
+        const { handling: _handling, prolonged: _prolonged, ...withoutProlonged } = running
+        return semaphore.isPooled ? withoutProlonged : running
+      },
     },
-    drawPlan(choice, setup, draw) {
-      const plan = draw(setup)
-      return plan.clients > 1 && choice.stream('plan-of-permits').pick(2) === 0
-        ? withClientCopies(plan, lock)
-        : withMoreClients(plan, semaphore.permits)
+    plans: {
+      ...base.plans,
+      drawPlan(choice, setup, draw) {
+        const plan = draw(setup)
+        return plan.clients > 1 && choice.stream('plan-of-permits').pick(2) === 0
+          ? withClientCopies(plan, lock)
+          : withMoreClients(plan, semaphore.permits)
+      },
+      fitScenario: (plan) => withClientCopies(plan, lock),
     },
-    fitScenario: (plan) => withClientCopies(plan, lock),
-    whyNoLimit:
-      'is a semaphore, and limit needs a lock with one holder; `fuzz --faults pause` shows what pauses do to it',
-    readEnding: (run, guarantee, witness) => readWithPermits(run, semaphore, guarantee, witness),
+    search: {
+      ...base.search,
+      whyNoLimit:
+        'is a semaphore, and limit needs a lock with one holder; `fuzz --faults pause` shows what pauses do to it',
+    },
+    failures: {
+      readEnding: (run, guarantee, witness) => readWithPermits(run, semaphore, guarantee, witness),
+    },
   }
 }
