@@ -139,6 +139,9 @@ const node = defineConfig({
     'diff-tasks': 'dist/runs/commands/diff/diff-tasks.js',
     'check-lock': 'dist/runs/commands/check/check-lock.js',
     'inputs-task': 'dist/runs/commands/check/inputs-task.js',
+    // What `node-host.ts` loads when a run first needs it.
+    'redis-wire': 'dist/sim/wire/redis-wire.js',
+    'sql-wire': 'dist/sim/wire/sql-wire.js',
     // For the tests of hostile modules, which start many threads.
     'dry-run': 'dist/runs/user-code/threads/dry-run.js',
     pool: 'dist/runs/user-code/threads/pool.js',
@@ -182,10 +185,9 @@ const codeCache = defineConfig({
 })
 
 /** `locksim/core`: one file with everything it imports. */
-const core = (name, alias) =>
+const core = (name, entry) =>
   defineConfig({
-    resolve: { alias },
-    input: 'dist/runs/api/core.js',
+    input: `dist/runs/api/${entry}.js`,
     platform: 'browser',
     plugins: [licences],
     optimization: { inlineConst: { mode: 'all', pass: 2 } },
@@ -227,6 +229,10 @@ const builtins = defineConfig({
   },
 })
 
-const WITH_SQL_TEXT = { '#sql-text': `${import.meta.dirname}/dist/sim/services/sql/with-text.js` }
-
-export default [node, codeCache, core('core', WITH_SQL_TEXT), core('core.browser', {}), builtins]
+export default [
+  node,
+  codeCache,
+  core('core', 'core-with-sql'),
+  core('core.browser', 'core'),
+  builtins,
+]

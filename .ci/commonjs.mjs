@@ -44,6 +44,7 @@ export const commonJs = {
     const changed = code
       .replaceAll(/(?<=await )import\((?!['"][.#])/g, "require('./outside.cjs').load(")
       .replaceAll(/(?<=new URL\(['"]\.\/[\w-]+)\.js\b/g, '.cjs')
+      .replaceAll(/(?<=new URL\(['"])[./]+sim\/wire\/([\w-]+)\.js\b/g, './$1.cjs')
     return changed === code ? null : { code: changed, map: null }
   },
   intro: ({ name, isEntry }) =>

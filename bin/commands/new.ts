@@ -2,7 +2,6 @@
 
 import type { Workflow } from '../../runs/commands/new/create-ci.ts'
 import { createLock } from '../../runs/commands/new/create-model.ts'
-import type { NewRealLock, RealLockRequest } from '../../runs/real-code/new/create-real.ts'
 import { SHARDS_MAX } from '../../runs/commands/new/workflow-template.ts'
 import { InputError } from '../../runs/engine/plan/errors.ts'
 import { newJson } from '../../runs/output/json/new-json.ts'
@@ -32,6 +31,11 @@ interface NewOptions {
   readonly js?: boolean
   readonly json?: boolean
 }
+
+const loadCreateReal = () => import('../../runs/real-code/new/create-real.ts')
+
+type CreateRealLock = Awaited<ReturnType<typeof loadCreateReal>>['createRealLock']
+type NewRealLock = Awaited<ReturnType<CreateRealLock>>
 
 /** The folder that `--ci` records in. */
 const CI_FOLDER = 'counterexamples'
@@ -92,8 +96,12 @@ const realLines = (created: NewRealLock, io: Io): readonly string[] => {
 }
 
 /** `--real` and `--job`: returns the exit code. */
-const writeReal = async (request: RealLockRequest, json: boolean, io: Io): Promise<number> => {
-  const { createRealLock } = await import('../../runs/real-code/new/create-real.ts')
+const writeReal = async (
+  request: Parameters<CreateRealLock>[0],
+  json: boolean,
+  io: Io,
+): Promise<number> => {
+  const { createRealLock } = await loadCreateReal()
   const { signal, follow, clear, exitCode } = liveCampaign(io)
   const { what, isJob = false } = request
   follow(() => ({ subject: what, phase: isJob ? 'trying the job' : 'trying its functions' }))

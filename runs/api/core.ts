@@ -1,5 +1,7 @@
 /** `locksim/core`: the simulator with its locks, faults and checkers, without Node APIs. It runs in a browser, in one thread. */
 
+import '../../sim/wire/redis-wire.ts'
+
 // Locks and commit protocols.
 export { algorithms, isProtocol } from '#algorithms'
 export type { AnyAlgorithm } from '#algorithms'

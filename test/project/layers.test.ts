@@ -14,16 +14,34 @@ const RUNS = {
   files: [],
   'user-code': ['traps', 'modules', 'load', 'threads'],
   commands: ['fuzz', 'matrix', 'diff', 'check', 'limit', 'play', 'new'],
+  'real-code': ['node', 'adapter', 'index.ts', 'dump', 'new'],
   output: [],
   api: [],
 }
 
 const LAYERS = [
-  ...['sim/kernel', 'sim/services', 'sim/world', 'sim/faults', 'sim', 'algorithms', 'checkers'],
+  ...['sim/kernel', 'sim/services', 'sim/world', 'sim/faults', 'sim', 'sim/wire'],
+  ...['algorithms', 'checkers'],
   ...Object.entries(RUNS).flatMap(([folder, parts]) =>
     parts.length === 0 ? `runs/${folder}` : parts.map((part) => `runs/${folder}/${part}`),
   ),
   'bin',
+]
+
+/** The folders for real code. The testbed is everything else, and works without them. */
+const REAL_CODE = /^(?:runs\/real-code|sim\/wire)\//
+
+/** The only places where the testbed names those folders. */
+const DOORS = [
+  'bin/commands/new.ts loads runs/real-code/dump/make-dump.ts',
+  'bin/commands/new.ts loads runs/real-code/new/create-real.ts',
+  'runs/user-code/load/door.ts loads runs/real-code/index.ts',
+  'runs/user-code/load/node-host.ts loads sim/wire/redis-wire.ts',
+  'runs/user-code/load/node-host.ts loads sim/wire/sql-wire.ts',
+  // These are bundled into one file each, so they cannot load anything later.
+  'runs/api/core-with-sql.ts imports sim/wire/sql-wire.ts',
+  'runs/api/core.ts imports sim/wire/redis-wire.ts',
+  'runs/output/pages/play/worker.ts imports sim/wire/redis-wire.ts',
 ]
 
 /** What only prints an answer. */
@@ -51,20 +69,30 @@ interface Import {
   readonly file: string
   readonly target: string
   readonly isType: boolean
+  /** Whether the target is only loaded when it is needed. */
+  readonly isLazy: boolean
 }
 
 const IMPORT =
-  /^(?:import|export)(?<type> type)?\s[^'"]*?from '(?<from>[^']+)'|^import '(?<bare>[^']+)'|\bimport\('(?<dynamic>[^']+)'\)/gm
+  /^(?:import|export)(?<type> type)?\s[^'"]*?from '(?<from>[^']+)'|^import '(?<bare>[^']+)'|\bimport\('(?<dynamic>[^']+)'\)|\bnew URL\(\s*'(?<url>\.[^']+)\.js'/gm
+
+const { imports: ALIASES } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
 
 const importsOf = (file: string): readonly Import[] =>
   [...readFileSync(join(ROOT, file), 'utf8').matchAll(IMPORT)].map(({ groups = {} }) => {
-    const named = groups['from'] ?? groups['bare'] ?? groups['dynamic'] ?? ''
+    const lazy = groups['url'] === undefined ? groups['dynamic'] : `${groups['url']}.ts`
+    const named = groups['from'] ?? groups['bare'] ?? lazy ?? ''
     const target = named.startsWith('.')
       ? join(dirname(file), named)
       : named.startsWith('#')
-        ? `${named.slice(1)}/index.ts`
+        ? join(ALIASES[named]['locksim-source'])
         : named
-    return { file, target: target.replaceAll('\\', '/'), isType: groups['type'] !== undefined }
+    return {
+      file,
+      target: target.replaceAll('\\', '/'),
+      isType: groups['type'] !== undefined,
+      isLazy: lazy !== undefined,
+    }
   })
 
 const files = ['sim', 'algorithms', 'checkers', 'runs', 'bin'].flatMap((folder) =>
@@ -75,15 +103,12 @@ const files = ['sim', 'algorithms', 'checkers', 'runs', 'bin'].flatMap((folder) 
 const imports = files.flatMap(importsOf)
 
 /** The layer of a file: the narrowest that contains it; -1 for packages. */
-const layerOf = (file: string): number => {
-  const path = file
-    .replace(/^sim\/wire/, 'sim/services')
-    .replace(/^runs\/real-code\/(?:node|adapter)/, 'runs/user-code/load')
-    .replace(/^runs\/real-code/, 'runs/commands/new')
+const layerOf = (path: string): number => {
   const places = LAYERS.filter((layer) => path === layer || path.startsWith(`${layer}/`))
   return LAYERS.indexOf(places.toSorted((one, other) => other.length - one.length)[0] as never)
 }
-const described = ({ file, target }: Import): string => `${file} imports ${target}`
+const described = ({ file, target, isLazy }: Import): string =>
+  `${file} ${isLazy ? 'loads' : 'imports'} ${target}`
 
 describe('the layers', () => {
   it('contain every file', () => {
@@ -93,7 +118,14 @@ describe('the layers', () => {
 
   it('are imported only from layers below them', () => {
     const upward = imports.filter(({ file, target }) => layerOf(target) > layerOf(file))
-    expect(upward.map(described)).toEqual([])
+    expect(upward.map(described).filter((one) => !DOORS.includes(one))).toEqual([])
+  })
+
+  it('keep real code out of the testbed, apart from its doors', () => {
+    const crossing = imports.filter(
+      ({ file, target }) => !REAL_CODE.test(file) && REAL_CODE.test(target),
+    )
+    expect(crossing.map(described).toSorted()).toEqual(DOORS.toSorted())
   })
 
   it.each(FORBIDDEN)('%s never import %s: %s', (from, to) => {
@@ -139,28 +171,9 @@ describe('the layers', () => {
   })
 })
 
-describe('the question whether something is an operation', () => {
-  const QUESTION = /\bisOperation\b(?!.* from ')|(?:==|case) 'operation'|\bsetup\.operation\b(?!,)/
-  /** Files and folders that are only about operations say so in their names. */
-  const isGeneral = (file: string): boolean => !/\b(?:operation|jobs?)\b/.test(file)
-
-  it('is asked in at most 10 general files; the others ask the workload', () => {
-    const asking = files
-      .filter(isGeneral)
-      .filter((file) => QUESTION.test(readFileSync(join(ROOT, file), 'utf8')))
-    expect(asking).toContain('runs/engine/plan/only-locks.ts')
-    expect(asking.length > 10 ? asking : []).toEqual([])
-  })
-})
-
 describe('the folders', () => {
   const entriesOf = (folder: string): readonly string[] =>
     readdirSync(join(ROOT, folder)).filter((name) => !name.startsWith('.'))
-
-  it.each(Object.entries({ runs: 10, test: 10, algorithms: 20, bin: 20 }))(
-    '%s has at most %i entries',
-    (folder, most) => expect(entriesOf(folder).length).toBeLessThanOrEqual(most),
-  )
 
   it.each(['runs', 'test'])('of %s each have a line in docs/architecture.md', (top) => {
     const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8')

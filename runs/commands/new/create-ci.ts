@@ -18,12 +18,12 @@ import { isPathReference, splitReference } from '../../engine/plan/reference.ts'
 import { serviceFlags } from '../../engine/plan/service-options.ts'
 import { shellWord } from '../../engine/plan/shell.ts'
 import { warn } from '../../engine/plan/warn.ts'
-import { upwards } from '../../real-code/node/loader/project-view.ts'
 import { loadUntrusted } from '../../user-code/threads/load-untrusted.ts'
 import { installForCi } from './install.ts'
 import { generatorsIn, PACKAGE_MANAGERS, shardsIn, workflowTemplate } from './workflow-template.ts'
 import type { CheckedProject } from './workflow-template.ts'
 import { findIgnored } from './ignored-files.ts'
+import { upwards } from '../../user-code/modules/package-file.ts'
 
 /** The options of `locksim new --ci`. */
 export interface NewCiRequest extends Pick<

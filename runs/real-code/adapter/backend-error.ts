@@ -1,7 +1,5 @@
 /** Explains the failure of real code whose lock is on a backend that is not simulated. */
 
-import { dirname } from 'node:path'
-import { installedManifest } from '../../files/manifest.ts'
 import { readCode } from '../../files/read-text.ts'
 import { nameIn, nodesIn, parseFile } from '../../files/syntax-tree.ts'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -10,13 +8,10 @@ import {
   backendOfCall,
   backendOfPackage,
 } from '../../user-code/modules/other-backends.ts'
-import { packageWith } from '../../user-code/modules/package-file.ts'
-import { backends, theRealm } from '../../real-code/adapter/backends/index.ts'
+import { theRealm } from '../../real-code/adapter/backends/index.ts'
 import { importsOf } from '../../user-code/load/imports.ts'
 import { StartError } from '../../user-code/load/start-error.ts'
-
-const isSimulated = (name: string): boolean =>
-  Object.values(backends).some(({ packages }) => packages.test(name))
+import { isSimulated, packagesBehind } from '../../user-code/load/backend-clients.ts'
 
 /** Code that gets its client as an argument may import no package for it. */
 const REDIS_CODE = /redis|\bNX\b|setnx/i
@@ -31,23 +26,6 @@ const hasRedisCode = (file: string): boolean => {
     REDIS_CODE.test(node.type === 'TemplateElement' ? node.value.raw : (nameIn(node) ?? '')),
   )
 }
-
-/** The packages that a file imports, followed by those on which they and its own package depend. */
-const packagesBehind = (file: string, packages = importsOf(file).packages): readonly string[] => {
-  const needed = [packageWith(file) ?? [], packages].flat().flatMap((name) => {
-    // The client of a backend may have an optional cache.
-    if (backendOfPackage(name) !== undefined) return []
-    const { peerDependencies, dependencies } = installedManifest(name, dirname(file)) ?? {}
-    return Object.keys({ ...peerDependencies, ...dependencies })
-  })
-  return [...packages, ...needed]
-}
-
-/** Whether one of these packages, which a file imports, is the client of a backend or depends on one. */
-export const hasBackendClient = (file: string, packages: readonly string[]): boolean =>
-  packagesBehind(file, packages).some(
-    (name) => isSimulated(name) || backendOfPackage(name) !== undefined,
-  )
 
 /** Whether the code of a file may speak the protocol of a simulated backend. */
 export const mayUseSimulatedBackend = (file: string): boolean => {

@@ -4,7 +4,6 @@ import { promiseHooks } from 'node:v8'
 import * as v from 'valibot'
 import { LOADING } from '../node/builtins/loading.ts'
 import type { Loading } from '../node/builtins/loading.ts'
-import type { LoadFailure } from '../../user-code/modules/module-error.ts'
 import type { Loader, Provided } from '../node/loader/modules.ts'
 import { awaitErrors } from '../node/loader/top-level-await.ts'
 import { InputError } from '../../engine/plan/errors.ts'
@@ -14,6 +13,7 @@ import { settingsSchema } from './module-exports.ts'
 import { loadWithServers } from './module-start.ts'
 import { messageOf } from './running-module.ts'
 import type { CallResult } from './running-module.ts'
+import type { LoadFailure } from '../node/loader/load-advice.ts'
 
 /** One attempt to load a module. */
 export interface LoadResult {

@@ -1,7 +1,6 @@
 /** Validates the exports of a module that uses real code as a lock. */
 
 import { didYouMean, InputError } from '../../engine/plan/errors.ts'
-import { moduleError } from '../../user-code/modules/module-error.ts'
 import type { Provided } from '../node/loader/modules.ts'
 import { exportsText, formOf, hasForm, hasOnlyOperation } from './forms/index.ts'
 import { firstSqlOf } from './migrations/read-migrations.ts'
@@ -10,12 +9,13 @@ import type { ModuleExports } from './module-exports.ts'
 import { loadAlone } from './module-loading.ts'
 import type { LoadResult } from './module-loading.ts'
 import { checkEarlySettings } from './module-mocks.ts'
+import { loadError } from '../node/loader/load-advice.ts'
 
 const loadOrThrow = (path: string, file: string, provided?: Provided): LoadResult => {
   const result = loadAlone(file, { provided })
   if (result.failure === undefined) return result
   const { failure = result.failure } = loadAlone(file, { provided, hasStacks: true })
-  throw moduleError(path, file, failure.error, failure)
+  throw loadError(path, file, failure)
 }
 
 /**

@@ -1,8 +1,9 @@
 /** Ends a run for what a simulated process cannot do. The user cannot change a package, so for one the error names its mock. */
 
 import { endRun, refuse } from '../../user-code/traps/traps.ts'
+import { ownImportIn } from '../../user-code/modules/failed-imports.ts'
 import type { FailedImport } from '../../user-code/modules/failed-imports.ts'
-import { mockAdvice, ownImportIn, packageRefusals } from './loader/load-advice.ts'
+import { mockAdvice, packageRefusals } from './loader/load-advice.ts'
 import type { ModuleFile } from './loader/module-files.ts'
 import type { Modules } from './loader/modules.ts'
 import { isPackageFile, packageWith } from '../../user-code/modules/package-file.ts'

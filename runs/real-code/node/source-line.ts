@@ -1,42 +1,11 @@
 /** Finds the line of the user's code that sends a request, for the story of a run. */
 
-import { basename, dirname, isAbsolute, relative, sep } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { dirname, relative, sep } from 'node:path'
 import { isOwnCode } from '../../files/version.ts'
-import { lockLineOf } from '../../user-code/modules/lock-lines.ts'
 import { isPackageFile, packageWith } from '../../user-code/modules/package-file.ts'
 import { wrapperLinesOf } from './wrapper-lines.ts'
-
-type Frames = readonly NodeJS.CallSite[]
-
-const asTheyAre = (_: Error, frames: NodeJS.CallSite[]): Frames => frames
-
-/** The stack, innermost frame first. Formatting it as text would be several times slower. */
-const framesNow = (limit = Infinity): Frames => {
-  // Changes only the host's `Error`, not that of the simulated processes.
-  const { prepareStackTrace, stackTraceLimit } = Error
-  Error.prepareStackTrace = asTheyAre
-  Error.stackTraceLimit = limit
-  const { stack } = new Error('here') as { readonly stack: unknown }
-  Error.stackTraceLimit = stackTraceLimit
-  Error.prepareStackTrace = prepareStackTrace
-  return stack as Frames
-}
-
-/** Paths by URL, because a traced run looks at the stack for each promise. */
-const paths = new Map<string, string>()
-
-const pathOfUrl = (url: string): string => {
-  const path = paths.get(url) ?? fileURLToPath(url)
-  paths.set(url, path)
-  return path
-}
-
-const fileOf = (frame: NodeJS.CallSite): string | undefined => {
-  const name = frame.getFileName()
-  if (name === null || name === undefined) return undefined
-  return name.startsWith('file:') ? pathOfUrl(name) : isAbsolute(name) ? name : undefined
-}
+import { fileOf, framesNow } from '../../user-code/modules/lock-lines.ts'
+import type { Frames } from '../../user-code/modules/lock-lines.ts'
 
 /** A line of the user's code on the current stack. */
 export interface SourceLine {
@@ -150,22 +119,3 @@ export const filesOnStack = (isOfProgram: (file: string) => boolean): readonly s
 /** The same for its packages. */
 export const packagesOnStack = (isOfProgram: (file: string) => boolean): readonly string[] =>
   filesOnStack(isOfProgram).flatMap((file) => packageWith(file) ?? [])
-
-const builtInLine = (frames: Frames): string | undefined => {
-  for (const frame of frames) {
-    const file = fileOf(frame)
-    const line = file && lockLineOf(file, frame.getLineNumber() ?? 0, frame.getColumnNumber() ?? 0)
-    if (line !== undefined) return line
-  }
-  return undefined
-}
-
-/** Between the line that sends a request and the innermost frame there are only a few functions of the client library. */
-const FRAMES_MAX = 20
-
-/** The innermost line of this module on the current stack, or of a built-in lock. */
-export const lineIn = (module: string | undefined): string | undefined => {
-  if (module === undefined) return builtInLine(framesNow(FRAMES_MAX))
-  const frame = framesNow(FRAMES_MAX).find((one) => fileOf(one) === module)
-  return frame && `${basename(module)}:${frame.getLineNumber()}`
-}

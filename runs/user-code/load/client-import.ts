@@ -28,7 +28,7 @@ const isClient = async (id: string, from: string): Promise<boolean> => {
   if (isBuiltin(id)) return SOCKETS.test(id) && !definesModel(from)
   const name = packageNameOf(id)
   if (id.startsWith('.') || NO_CLIENT.test(name) || needsLocksim(name, from)) return false
-  const { hasBackendClient } = await import('../../real-code/adapter/backend-error.ts')
+  const { hasBackendClient } = await import('./backend-clients.ts')
   return ORM.test(name) || hasBackendClient(from, [name])
 }
 

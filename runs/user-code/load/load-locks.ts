@@ -18,6 +18,7 @@ import { loadedAlgorithm, remember } from '../../engine/plan/loaded.ts'
 import { whileReading } from '../traps/traps.ts'
 import { checkAlgorithm } from './check-shape.ts'
 import { refuseClientImport } from './client-import.ts'
+import { openDoor } from './door.ts'
 
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.cts', '.cjs']
 
@@ -89,9 +90,7 @@ const loadModule = async (reference: string): Promise<AnyAlgorithm> => {
   const kind = await kindOfModule(path, file, exportName)
   if (typeof kind === 'object') throw applicationError(path, kind)
   if (kind === 'real code') {
-    // Loaded on demand, because it is large.
-    const { loadRealLock } = await import('../../real-code/adapter/load-real-lock.ts')
-    const { explainingBackends } = await import('../../real-code/adapter/backend-error.ts')
+    const { explainingBackends, loadRealLock } = await openDoor()
     const { lock, files } = explainingBackends(path, file, () =>
       loadRealLock(path, file, exportName),
     )

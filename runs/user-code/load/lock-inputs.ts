@@ -7,37 +7,20 @@ import { moduleOf } from '../../engine/plan/loaded.ts'
 import { readCode } from '../../files/read-text.ts'
 import { isDependency, isOwnCode } from '../../files/version.ts'
 import { importsIn } from './source-imports.ts'
-import { withImports } from '../../real-code/node/loader/module-files.ts'
-import { isPackageFile, packageWith } from '../modules/package-file.ts'
+import { isPackageFile, packageWith, upwards } from '../modules/package-file.ts'
 import { configPathsIn } from '../modules/project-config.ts'
-import { upwards } from '../../real-code/node/loader/project-view.ts'
-import { findImport, isPath } from '../modules/resolve-import.ts'
-import { theRealm } from '../../real-code/adapter/backends/index.ts'
+import { findImport } from '../modules/resolve-import.ts'
 import { passedTraps } from '../traps/traps.ts'
 import { readByModels } from './load-locks.ts'
+import { openedDoor } from './door.ts'
 
-type ImportInput = Parameters<typeof findImport>
+export type ImportInput = Parameters<typeof findImport>
 
 export interface LockInputs {
   /** Files and folders, also those that were looked for and not found. */
   readonly paths: readonly string[]
   /** Imports that a new file, link or alias would lead elsewhere. */
   readonly imports: readonly ImportInput[]
-}
-
-const ofRealCode = (files: readonly string[]): LockInputs => {
-  const { modules } = theRealm()
-  // A migration is a program of its own.
-  const paths = files.flatMap((file) => [file, ...modules.pathsOf(file)])
-  const all = [...withImports(paths.map((path) => modules.files.at(path)))]
-  const imports = all.flatMap(({ path, required, imported }) =>
-    [required, imported].flatMap((targets) =>
-      [...targets]
-        .filter(([id, found]) => found === undefined || !isPath(id) || !isPackageFile(path))
-        .map(([id]): ImportInput => [id, path, targets === imported]),
-    ),
-  )
-  return { paths: all.map(({ path }) => path), imports }
 }
 
 const SOURCE = /\.[cm]?[jt]sx?$/i
@@ -80,7 +63,9 @@ export const inputsOf = (
 ): LockInputs | undefined => {
   const module = moduleOf(algorithm)
   if (module === undefined) return { paths: [], imports: [] }
-  const inputs = isRealCode(algorithm) ? ofRealCode([module, ...files]) : ofModel(module)
+  const inputs = isRealCode(algorithm)
+    ? openedDoor()?.inputsOfRealCode([module, ...files])
+    : ofModel(module)
   if (inputs === undefined) return undefined
   const folders = [...new Set([...new Set(inputs.paths.map(dirname))].flatMap(upwards))]
   const settings = [

@@ -8,6 +8,7 @@ import { commandLine } from '../../engine/plan/repeat.ts'
 import { looksLikeAlgorithm } from './check-shape.ts'
 import { definesModel, importsLocksim, isRealCode } from './real-code.ts'
 import { needsLocksim } from './client-import.ts'
+import { openDoor } from './door.ts'
 
 /** A file that locksim cannot run as it is. */
 interface ApplicationFile {
@@ -23,7 +24,7 @@ type ModuleKind = 'model' | 'real code' | ApplicationFile
 const isModelByImports = async (file: string): Promise<boolean> => {
   if (definesModel(file)) return true
   const { importsOf } = await import('./imports.ts')
-  const { hasBackendClient } = await import('../../real-code/adapter/backend-error.ts')
+  const { hasBackendClient } = await import('./backend-clients.ts')
   const { files, packages } = importsOf(file, definesModel)
   const hasModel =
     files.some((one) => isOwnCode(one) || importsLocksim(one) || definesModel(one)) ||
@@ -39,8 +40,7 @@ const isModel = (value: unknown): boolean =>
 const isPlainObject = (value: unknown): boolean => (value as object).constructor?.name === 'Object'
 
 const kindByExports = async (path: string, file: string): Promise<'model' | ApplicationFile> => {
-  const { exportsOf, locksIn } = await import('../../real-code/adapter/module.ts')
-  const { secretsOf } = await import('../../real-code/node/secrets.ts')
+  const { exportsOf, locksIn, secretsOf } = await openDoor()
   const locksim = await import('locksim')
   try {
     const exports = exportsOf(path, file, new Map([['locksim', locksim]]))

@@ -1,5 +1,7 @@
 /** Records the imports through which an error passes, because errors of simulated processes have no stack. */
 
+import { isPackageFile } from './package-file.ts'
+
 /** An import that was running when an error was thrown. */
 export interface FailedImport {
   readonly id: string
@@ -22,3 +24,7 @@ export class FailedImports {
     this.last = undefined
   }
 }
+
+/** The innermost of these imports that the user has written. */
+export const ownImportIn = (imports: readonly FailedImport[]): FailedImport | undefined =>
+  imports.find(({ from }) => !isPackageFile(from))

@@ -1,9 +1,41 @@
-/** The lines of the built-in locks in the bundles of the package. Users find these locks in its folder `algorithms`. */
+/** Finds the line of a model on the stack. Users find the built-in locks in the folder `algorithms` of the package, not in its bundles. */
 
 import { readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, isAbsolute, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { PACKAGE_FOLDER } from '../../files/version.ts'
 import { withoutTraps } from '../../user-code/traps/traps.ts'
+
+export type Frames = readonly NodeJS.CallSite[]
+
+const asTheyAre = (_: Error, frames: NodeJS.CallSite[]): Frames => frames
+
+/** The stack, innermost frame first. Formatting it as text would be several times slower. */
+export const framesNow = (limit = Infinity): Frames => {
+  // Changes only the host's `Error`, not that of the simulated processes.
+  const { prepareStackTrace, stackTraceLimit } = Error
+  Error.prepareStackTrace = asTheyAre
+  Error.stackTraceLimit = limit
+  const { stack } = new Error('here') as { readonly stack: unknown }
+  Error.stackTraceLimit = stackTraceLimit
+  Error.prepareStackTrace = prepareStackTrace
+  return stack as Frames
+}
+
+/** Paths by URL, because a traced run looks at the stack for each promise. */
+const paths = new Map<string, string>()
+
+const pathOfUrl = (url: string): string => {
+  const path = paths.get(url) ?? fileURLToPath(url)
+  paths.set(url, path)
+  return path
+}
+
+export const fileOf = (frame: NodeJS.CallSite): string | undefined => {
+  const name = frame.getFileName()
+  if (name === null || name === undefined) return undefined
+  return name.startsWith('file:') ? pathOfUrl(name) : isAbsolute(name) ? name : undefined
+}
 
 /** By bundle, lock and line of the bundle: each column, counted from 0, from which on another line of the lock applies. */
 type Table = Readonly<
@@ -15,7 +47,7 @@ const FILE = join(PACKAGE_FOLDER, 'dist/bundle/lock-lines.json')
 let table: Table | undefined
 
 /** The line of a built-in lock, e.g. `redlock.ts:118`, at this place of a bundle; columns are counted from 1. */
-export const lockLineOf = (file: string, line: number, column: number): string | undefined => {
+const lockLineOf = (file: string, line: number, column: number): string | undefined => {
   // This is called during a run, where reading a file would be blamed on the lock.
   table ??= withoutTraps(() => JSON.parse(readFileSync(FILE, 'utf8')) as Table)
   for (const [lock, lines] of Object.entries(table[basename(file)] ?? {})) {
@@ -23,4 +55,23 @@ export const lockLineOf = (file: string, line: number, column: number): string |
     if (place !== undefined) return `${lock}:${place[1]}`
   }
   return undefined
+}
+
+const builtInLine = (frames: Frames): string | undefined => {
+  for (const frame of frames) {
+    const file = fileOf(frame)
+    const line = file && lockLineOf(file, frame.getLineNumber() ?? 0, frame.getColumnNumber() ?? 0)
+    if (line !== undefined) return line
+  }
+  return undefined
+}
+
+/** Between the line that sends a request and the innermost frame there are only a few functions of the client library. */
+const FRAMES_MAX = 20
+
+/** The innermost line of this module on the current stack, or of a built-in lock. */
+export const lineIn = (module: string | undefined): string | undefined => {
+  if (module === undefined) return builtInLine(framesNow(FRAMES_MAX))
+  const frame = framesNow(FRAMES_MAX).find((one) => fileOf(one) === module)
+  return frame && `${basename(module)}:${frame.getLineNumber()}`
 }

@@ -1,32 +1,15 @@
 /** Turns an error from loading a module into one message that names the file. */
 
 import { stripVTControlCharacters } from 'node:util'
-import { SimulationError } from '#sim'
 import { isOwnCode } from '../../files/version.ts'
 import { InputError } from '../../engine/plan/errors.ts'
-import type { Loading } from '../../real-code/node/builtins/loading.ts'
-import { SettingsError } from '../../real-code/node/loader/early-settings.ts'
+import { ownImportIn } from './failed-imports.ts'
 import type { FailedImport } from './failed-imports.ts'
 import { importsIn } from './imports-in.ts'
-import {
-  envAdvice,
-  mockAdvice,
-  ownImportIn,
-  packageRefusals,
-} from '../../real-code/node/loader/load-advice.ts'
 import { isPackageFile, packageNameOf } from './package-file.ts'
 import { findImport, isPath } from './resolve-import.ts'
 import { configsFor } from './project-config.ts'
 import { relativeReference } from '../../files/module-path.ts'
-
-/** Why a module did not load in a simulated process, and what it did before. */
-export interface LoadFailure extends Loading {
-  readonly error: unknown
-  /** The imports that led to the error, the innermost first. */
-  readonly imports: readonly FailedImport[]
-  /** Whether the lock is known to need what failed, so that a stub would not help. */
-  readonly isNeeded?: boolean
-}
 
 const oneLine = (text: string): string => stripVTControlCharacters(text).replace(/\s+/g, ' ').trim()
 
@@ -93,31 +76,29 @@ const remedyFor = (id: string, from: string): string => {
     : `; \`npm install ${packageNameOf(id)}\` may be missing`
 }
 
-/**
- * The error for the user: `path` is as the user wrote it, `file` is the absolute path.
- *
- * @param failure what is known if it was loaded in a simulated process
- */
+/** What is known about a failure in a simulated process. */
+interface Circumstances {
+  readonly imports?: readonly FailedImport[]
+  readonly printed?: readonly string[]
+  readonly exitStack?: string | undefined
+  /** The advice to replace an import, and the advice on the environment variables that a text names. */
+  readonly mock?: string
+  readonly envAdviceFor?: ((text: string) => string) | undefined
+}
+
+/** The error for the user: `path` is as the user wrote it, `file` is the absolute path. */
 export const moduleError = (
   path: string,
   file: string,
   error: unknown,
-  failure?: LoadFailure,
+  { imports = [], printed = [], exitStack = '', mock = '', envAdviceFor }: Circumstances = {},
 ): InputError => {
   if (error instanceof InputError) return error
-  if (error instanceof SettingsError)
-    return new InputError(`${path}: ${error.message}`, { code: 'bad-setup' })
-  const { printed = [], imports = [], exitStack = '' } = failure ?? {}
   const shown = ({ file: other, line }: Place): string =>
     `${other === file ? path : other}${line === undefined ? '' : `, line ${line}`}`
   const failed = ownImportIn(imports)
-  const advice = failure?.isNeeded === true ? '' : mockAdvice(failed, file)
-  const mock = packageRefusals.has(error as object) ? '' : advice
   const output = oneLine(printed.join(' '))
-  const adviceFor = (text: string): string =>
-    (failure === undefined || error instanceof SimulationError
-      ? ''
-      : envAdvice(`${text} ${output}`, failure.missing)) + mock
+  const adviceFor = (text: string): string => (envAdviceFor?.(`${text} ${output}`) ?? '') + mock
   // Thrown by `process.exit` in a simulated process, to stop its code.
   if (typeof error === 'symbol') {
     const after = output === '' ? '' : `, after printing: ${output}`

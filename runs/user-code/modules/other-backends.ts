@@ -3,7 +3,6 @@
 import { algorithms } from '#algorithms'
 import type { ServiceName } from '#sim'
 import { commandLine } from '../../engine/plan/repeat.ts'
-import type { HttpRequest } from '../../real-code/node/outside.ts'
 
 /** A backend that real code cannot use yet. */
 export interface OtherBackend {
@@ -82,7 +81,10 @@ export const backendAt = (endpoint: string): OtherBackend | undefined =>
   BACKENDS.find(({ port }) => port !== undefined && endpoint.endsWith(`:${port}`))
 
 /** The backend for which an HTTP request is meant. */
-export const backendOfRequest = ({ host, path }: HttpRequest): OtherBackend | undefined =>
+export const backendOfRequest = ({
+  host,
+  path,
+}: Record<'host' | 'path', string>): OtherBackend | undefined =>
   BACKENDS.find(({ url }) => url?.test(host + path))
 
 /** The backend that the refused call in a message may be for, and the words that name the call. */

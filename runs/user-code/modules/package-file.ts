@@ -1,5 +1,7 @@
 /** Tells the code of installed packages from the user's own. */
 
+import { dirname } from 'node:path'
+
 const PACKAGES = /[\\/]node_modules[\\/]/
 
 /** Whether a file belongs to an installed package. */
@@ -16,3 +18,7 @@ export const packageWith = (file: string): string | undefined =>
 /** The folder of that package. */
 export const packageFolderOf = (file: string): string | undefined =>
   /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+(?=[\\/])/.exec(file)?.[0]
+
+/** A folder and all those that contain it, nearest first. */
+export const upwards = (folder: string): readonly string[] =>
+  dirname(folder) === folder ? [folder] : [folder, ...upwards(dirname(folder))]

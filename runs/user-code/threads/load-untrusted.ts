@@ -11,6 +11,7 @@ import { armLastingTraps } from '../traps/traps.ts'
 import { standInFor } from './stand-in.ts'
 import type { LockOutline } from './stand-in.ts'
 import type { Limits } from './watch.ts'
+import { openDoor } from '../load/door.ts'
 
 interface LoadingOptions extends Limits {
   /** Whether the command makes its runs in other threads. This one then loads real code only if it turns out to need it. */
@@ -19,7 +20,7 @@ interface LoadingOptions extends Limits {
 
 const rememberStandIn = async (reference: string, outline: LockOutline): Promise<void> => {
   if (loadedAlgorithm(reference) !== undefined) return
-  const { loadRealLock } = await import('../../real-code/adapter/load-real-lock.ts')
+  const { loadRealLock } = await openDoor()
   const { path, exportName } = splitReference(reference)
   const file = resolve(path)
   const standIn = standInFor(outline, () => loadRealLock(path, file, exportName).lock)

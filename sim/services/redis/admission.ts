@@ -3,17 +3,19 @@
 import type { Reply } from '../../kernel/reply.ts'
 import { isWrite, needsData, needsMemory } from './command-flags.ts'
 import { injected, injectedForWrite } from './injected-errors.ts'
-import { declaredFlags } from '../../wire/redis/scripting/lua-scripts.ts'
 import { refusalOfWrites } from './replicas.ts'
 import type { RedisRequest } from './requests.ts'
 import type { RedisState } from './state.ts'
+import { redisSlot } from './wire-slot.ts'
 
 /** After MULTI, a full server refuses all other commands, because their queue needs memory. */
 const NEVER_QUEUED: ReadonlySet<RedisRequest['op']> = new Set(['exec', 'discard', 'reset', 'wrong'])
 
 /** A script with flags counts as the command that they describe (script.c, scriptFlagsToCmdFlags). */
 const refusalAsWrite = (state: RedisState, body: RedisRequest): Reply<never> | undefined => {
-  const flags = declaredFlags(state, body)
+  const isLua =
+    body.op === 'fcall' || body.op === 'evalsha' || (body.op === 'eval' && 'text' in body)
+  const flags = isLua ? redisSlot.get().declaredFlags(state, body) : undefined
   if (flags?.includes('no-writes') ?? !isWrite(body)) return undefined
   const grows = flags === undefined ? needsMemory(body) : !flags.includes('allow-oom')
   return refusalOfWrites(state) ?? injectedForWrite(state, grows)

@@ -2,11 +2,11 @@
 
 import { commands } from './commands.ts'
 import type { RedisRequest } from './requests.ts'
-import { wordCommands } from '../../wire/redis/word-commands/index.ts'
+import { redisSlot } from './wire-slot.ts'
 
 /** Whether a request is a command that writes, which a replica refuses. A script is refused at its first write. */
 export const isWrite = (request: RedisRequest): boolean => {
-  if ('words' in request) return wordCommands[request.op].effect !== 'reads'
+  if ('words' in request) return redisSlot.get().effectOf(request) !== 'reads'
   switch (request.op) {
     case 'subscribe':
     case 'unsubscribe':
@@ -47,7 +47,7 @@ const WRITES_WITHOUT_MEMORY: ReadonlySet<RedisRequest['op']> = new Set([
 
 /** Whether a command may need more memory, so that a full server refuses it. */
 export const needsMemory = (request: RedisRequest): boolean => {
-  if ('words' in request) return wordCommands[request.op].effect === 'grows'
+  if ('words' in request) return redisSlot.get().effectOf(request) === 'grows'
   return request.op === 'together'
     ? request.requests.some(needsMemory)
     : isWrite(request) && !WRITES_WITHOUT_MEMORY.has(request.op)

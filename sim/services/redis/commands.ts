@@ -40,7 +40,6 @@ import type {
   SetOptions,
   SetRequest,
 } from './requests.ts'
-import { forgetScripts, knowsScripts, loadScript } from '../../wire/redis/scripting/script-cache.ts'
 import { useDatabase } from './sessions.ts'
 import { streamCommands } from './streams/stream-commands.ts'
 import {
@@ -63,6 +62,7 @@ import {
   strlen,
   ttl,
 } from './strings.ts'
+import { redisSlot } from './wire-slot.ts'
 
 /** Every command that does not block, by its name in a request. */
 export const commands = {
@@ -324,7 +324,7 @@ export const commands = {
    */
   scriptLoad: reads(
     (text: string) => ({ op: 'scriptLoad', text }),
-    (state, { text }) => loadScript(state, text),
+    (state, { text }) => redisSlot.get().loadScript(state, text),
   ),
   /**
    * `SCRIPT EXISTS sha …`: checks which scripts the server knows.
@@ -332,13 +332,20 @@ export const commands = {
    */
   scriptExists: reads(
     (...shas: readonly string[]) => ({ op: 'scriptExists', shas }),
-    (state, { shas }) => knowsScripts(state, shas),
+    ({ scripts }, { shas }): Reply<readonly number[]> =>
+      ok(shas.map((sha) => (scripts.has(sha.toLowerCase()) ? 1 : 0))),
   ),
   /**
    * `SCRIPT FLUSH`: forgets all scripts.
    * @returns `OK`
    */
-  scriptFlush: reads(() => ({ op: 'scriptFlush' }), forgetScripts),
+  scriptFlush: reads(
+    () => ({ op: 'scriptFlush' }),
+    ({ scripts }): Reply<string> => {
+      scripts.clear()
+      return OK
+    },
+  ),
   /**
    * `PING`: only a round trip. `about` says in the trace what it stands for.
    * @returns `PONG`

@@ -5,7 +5,7 @@ import { isMaster } from './keys.ts'
 import { isAppendOnly } from './persistence.ts'
 import { connectedReplicas, replicasOf } from './replicas.ts'
 import type { RedisState } from './state.ts'
-import { notModelled } from '../../wire/redis/forms/words.ts'
+import { notModelled } from './refusals.ts'
 
 const PORT = 6379
 

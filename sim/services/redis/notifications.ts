@@ -4,7 +4,7 @@ import type { Outbox } from '../service.ts'
 import { deliver } from './publish.ts'
 import type { RedisRequest } from './requests.ts'
 import type { Entry, RedisState } from './state.ts'
-import { notModelled } from '../../wire/redis/forms/words.ts'
+import { notModelled } from './refusals.ts'
 
 /** The notification state of a server. */
 export interface Notifications {

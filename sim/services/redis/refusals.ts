@@ -2,6 +2,7 @@
 
 import { ok, refused } from '../../kernel/reply.ts'
 import type { Reply } from '../../kernel/reply.ts'
+import { SimulationError } from '../../kernel/errors.ts'
 
 /** A status reply. The protocol distinguishes it from a value. */
 export class StatusReply {
@@ -71,3 +72,8 @@ export const READ_ONLY_SCRIPT = refused(
 )
 /** A server with a delayed restart does not accept connections yet. */
 export const NOT_LISTENING = refused('connection refused')
+
+/** A feature that the real server has and the model lacks. This ends the run, because the lock must not get a wrong error. */
+export const notModelled = (command: string): never => {
+  throw new SimulationError(`the Redis client uses ${command}, which locksim does not model`)
+}

@@ -6,7 +6,6 @@ import type { Origin } from '../../kernel/trace.ts'
 import { lookUp, store, write } from './keys.ts'
 import { wake } from './lists.ts'
 import { toBytes } from '../utf8.ts'
-import { numberText } from '../../wire/redis/lua/numbers.ts'
 import { NAN_SCORE, NIL, NOT_A_SCORE, ONE, WRONG_TYPE, ZERO } from './refusals.ts'
 import type {
   MemberRange,
@@ -18,6 +17,7 @@ import type {
   ZrangeRequest,
 } from './requests.ts'
 import type { RedisState, SortedSet } from './state.ts'
+import { numberText } from './number-text.ts'
 
 type Members = SortedSet['members']
 type Member = Members[number]

@@ -2,7 +2,6 @@
 
 import type { LockWait } from '../../kernel/trace.ts'
 import type { StallPoint } from '../service.ts'
-import type { ErrorDetails } from '../../wire/sql/text/errors.ts'
 
 /** A value as text. One in binary format is written like a `bytea`: `\x00ff`. */
 export type Cell = string | null
@@ -62,6 +61,14 @@ export type ClientRequest = Query | SessionRequest
 /** FATAL ends the connection. WARNING and NOTICE do not end the statement. */
 export type Severity = 'FATAL' | 'ERROR' | 'WARNING' | 'NOTICE'
 
+/** The fields of an error besides its code and text (manual, protocol-error-fields). */
+export interface ErrorDetails {
+  readonly detail?: string
+  readonly table?: string
+  readonly column?: string
+  readonly constraint?: string
+}
+
 /** A column of a result. */
 interface Field {
   readonly name: string
@@ -94,6 +101,18 @@ export type Answer =
     }
   /** Idle, in a transaction, or in one that has failed. */
   | { readonly type: 'ready'; readonly status: 'I' | 'T' | 'E' }
+
+/** The error with which the server ends a session. */
+export type Fatal = Extract<Answer, { type: 'report' }>
+
+export const fatalError = (code: string, text: string): Fatal => ({
+  type: 'report',
+  severity: 'FATAL',
+  code,
+  text,
+})
+
+export const TERMINATED = fatalError('57P01', 'terminating connection due to administrator command')
 
 /** How often a request has passed each kind of point at which it could have stalled. */
 export type StallPoints = Readonly<Record<StallPoint, number>>

@@ -2,16 +2,30 @@
 
 import type { Session, SqlState } from './memory.ts'
 import { drop } from './session.ts'
-import { cancel, pushTo } from '../../wire/sql/text/backend.ts'
-import { SqlError, TERMINATED } from '../../wire/sql/text/errors.ts'
+import { fatalError, PUSHES, TERMINATED } from './client-requests.ts'
+import type { Answer } from './client-requests.ts'
 
-const IN_TRANSACTION = new SqlError(
+const IN_TRANSACTION = fatalError(
   '25P03',
   'terminating connection due to idle-in-transaction timeout',
 )
-const IDLE = new SqlError('57P05', 'terminating connection due to idle-session timeout')
-const TOO_LONG = new SqlError('25P04', 'terminating connection due to transaction timeout')
-const CLIENT_LOST = new SqlError('08006', 'connection to client lost')
+const IDLE = fatalError('57P05', 'terminating connection due to idle-session timeout')
+const TOO_LONG = fatalError('25P04', 'terminating connection due to transaction timeout')
+const CLIENT_LOST = fatalError('08006', 'connection to client lost')
+
+/** Sends a message that the client has not asked for. It is lost if the session belongs to a pooler and has no client now. */
+export const pushTo = (state: SqlState, session: Session, answer: Answer): void => {
+  const connection = state.pool === undefined ? session.connection : session.user?.connection
+  if (connection !== undefined && session.backend !== undefined)
+    state.out.push(connection, PUSHES, answer, answer.type === 'report')
+}
+
+/** Cancels the statement of a session, if one is in progress. */
+export const cancel = (state: SqlState, session: Session): void => {
+  if (session.execution === undefined || session.backend === undefined) return
+  session.deadlineMs = state.nowMs
+  session.backend.isCancelled = true
+}
 
 const interruptMsOf = ({ fatal, transactionEndMs, noticesCloseMs }: Session): number =>
   fatal === undefined ? Math.min(transactionEndMs, noticesCloseMs) : Infinity
@@ -36,7 +50,7 @@ export const endIdleSessions = (state: SqlState): void => {
   for (const session of state.sessions.values()) {
     if (endMsOf(session) > state.nowMs) continue
     const error = session.fatal ?? (session.transaction === 'none' ? IDLE : IN_TRANSACTION)
-    pushTo(state, session, error.asAnswer('FATAL'))
+    pushTo(state, session, error)
     drop(state, session, 'session-ended')
     // The pooler closes the connection of its client by itself.
     if (state.pool === undefined) state.out.close(session.connection)
@@ -54,6 +68,6 @@ export const nextIdleEndMs = ({ sessions, nowMs }: SqlState): number => {
 /** Tells every client that its session ends, also one whose statement waits. */
 export const announceShutdown = (state: SqlState): void => {
   for (const session of state.sessions.values()) {
-    pushTo(state, session, TERMINATED.asAnswer('FATAL'))
+    pushTo(state, session, TERMINATED)
   }
 }

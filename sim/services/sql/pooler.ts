@@ -6,7 +6,6 @@ import { error, newSession, remove } from './memory.ts'
 import type { Request, Session, SqlState } from './memory.ts'
 import { timeoutsOf } from './options.ts'
 import { closeSession, drop, start } from './session.ts'
-import type { Prepared } from '../../wire/sql/text/portals.ts'
 import { rollback } from './transactions.ts'
 
 export interface PoolClient {
@@ -17,7 +16,7 @@ export interface PoolClient {
   /** Requests that wait for the previous one, or for a backend. */
   readonly queue: Request[]
   /** Its named statements, which the pooler prepares on any backend (max_prepared_statements, on by default since 1.24). */
-  readonly statements: Map<string, Prepared>
+  readonly statements: Map<string, unknown>
   /** Since when it has been waiting for a backend. */
   waitsSinceMs: number
   lastActiveMs: number

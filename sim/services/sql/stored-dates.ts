@@ -1,8 +1,17 @@
 /** Reads the date in a column, for those who must know when a lease ends. */
 
 import { quantiseDown } from '../../kernel/index.ts'
-import { daysUntil, DAY_MS } from '../../wire/sql/text/values/times.ts'
 import type { Value } from './values.ts'
+
+export const DAY_MS = 86_400_000
+
+/** The days from 1970 to the first of a month, which is counted from January of the year 0. */
+export const daysUntil = (months: number): number => {
+  // Years begin in March here, so that a leap day is their last.
+  const year = Math.floor((months - 2) / 12)
+  const leapDays = Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400)
+  return year * 365 + leapDays + Math.floor((153 * (months - 2 - year * 12) + 2) / 5) - 719_468
+}
 
 /** Seconds or ms since 1970. */
 const COUNT = /^(?:\d{10}|\d{13})(?:\.\d+)?$/

@@ -1,6 +1,5 @@
 /** The state of a relational server that checkers can read. */
 
-import { definedTables } from '#sql-text'
 import type { Origin } from '../../kernel/index.ts'
 import { advisoryHolders, advisoryQueue } from './advisory.ts'
 import { rowsWhere } from './history.ts'
@@ -8,6 +7,7 @@ import type { RowTest } from './history.ts'
 import type { Session, SqlState, Version } from './memory.ts'
 import type { RecordLock } from './record-locks.ts'
 import type { Columns } from './values.ts'
+import { sqlSlot } from './wire-slot.ts'
 
 /** A table that SQL text has created. The keys of its rows have no meaning. */
 export interface DefinedTable {
@@ -128,15 +128,8 @@ export class View implements SqlView {
   }
 
   tables(): readonly DefinedTable[] {
-    return definedTables(this.state).map(({ id, columns, uniques }) => ({
-      name: id,
-      columns: columns.map(({ name, type, sequence }) => ({
-        name,
-        type,
-        isSerial: sequence !== undefined,
-      })),
-      keys: uniques.map((unique) => unique.columns).filter(({ length }) => length > 0),
-    }))
+    // While the slot is empty, no SQL text can have created one.
+    return sqlSlot.part?.tablesOf(this.state) ?? []
   }
 
   lockedRows(name: string): readonly LockedRow[] {

@@ -1,5 +1,7 @@
 /** All comparisons. A new one is a folder and a line here. */
 
+import '../../../sim/wire/redis-wire.ts'
+import '../../../sim/wire/sql-wire.ts'
 import type { AnyComparison } from './comparison.ts'
 import { consul } from './consul/index.ts'
 import { postgresqlErrors } from './errors/postgresql.ts'

@@ -10,7 +10,7 @@ import { OWN } from '../../../sim/wire/redis/protocol/conversation.ts'
 import { CONFIGURATION, SESSION_COMMANDS } from '../../../sim/wire/redis/protocol/session.ts'
 import { list, ROOT } from './fields.ts'
 
-const FOLDER = join(ROOT, 'sim/services/redis')
+const FOLDER = join(ROOT, 'sim')
 
 const commandList = (names: readonly string[]): string =>
   names
@@ -22,7 +22,7 @@ const commandList = (names: readonly string[]): string =>
 /** The uses of a command that the server refuses with a fixed message. */
 const unsupportedUses = (): readonly string[] =>
   readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
-    .filter((path) => /(?<!\.test)\.ts$/.test(path))
+    .filter((path) => /^\w+[\\/]redis[\\/].*(?<!\.test)\.ts$/.test(path))
     .flatMap((path) => [
       ...readFileSync(join(FOLDER, path), 'utf8').matchAll(/notModelled\('([A-Z][^']+)'\)/g),
     ])

@@ -1,10 +1,12 @@
-/** Seeds random cases, keeps temporary files apart, and makes child processes cheaper. */
+/** Gives the servers Lua and SQL text, seeds random cases, keeps temporary files apart, and makes child processes cheaper. */
 
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { env } from 'node:process'
 import fc from 'fast-check'
 import { inject } from 'vitest'
+import '../../../sim/wire/redis-wire.ts'
+import '../../../sim/wire/sql-wire.ts'
 
 fc.configureGlobal({ seed: inject('seed') })
 

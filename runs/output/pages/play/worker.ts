@@ -1,6 +1,7 @@
 /** The worker of the page: runs the core, one request after the other. */
 
 import { algorithms } from '#algorithms'
+import '../../../../sim/wire/redis-wire.ts'
 import { findCounterexample } from '../../../commands/play/find.ts'
 import { lockChoiceOf } from '../../../commands/play/lock-menu.ts'
 import { playRun } from '../../../commands/play/play-run.ts'

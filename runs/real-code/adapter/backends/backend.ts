@@ -62,8 +62,6 @@ export const byService = <Value>(backends: Backends, valueOf: (service: BackendS
 export interface Backend {
   readonly name: string
   readonly service: BackendService
-  /** Matches the packages that speak its protocol. */
-  readonly packages: RegExp
   /** Recognise a connection by its endpoint or first bytes. The first backend gets all others. */
   ownsEndpoint?(endpoint: string): boolean
   ownsGreeting?(bytes: Buffer): boolean

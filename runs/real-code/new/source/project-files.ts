@@ -3,8 +3,9 @@
 import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { readCode } from '../../../files/read-text.ts'
-import { projectFolder, upwards } from '../../node/loader/project-view.ts'
+import { projectFolder } from '../../node/loader/project-view.ts'
 import { isScript } from '../../../engine/plan/reference.ts'
+import { upwards } from '../../../user-code/modules/package-file.ts'
 
 /** Folders, and parts of file names such as `lock.spec.ts`, that have no code of the running application. */
 const SKIPPED = new Set(

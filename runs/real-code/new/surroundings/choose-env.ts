@@ -2,8 +2,8 @@
 
 import { stripVTControlCharacters } from 'node:util'
 import { variablesIn } from '../../node/loader/load-advice.ts'
+import type { LoadFailure } from '../../node/loader/load-advice.ts'
 import { thrownText } from '../../../user-code/modules/module-error.ts'
-import type { LoadFailure } from '../../../user-code/modules/module-error.ts'
 import { isBetterUnset } from '../../node/loader/variable-values.ts'
 import { addressIn, examplesFor, isSwitch } from './example-env.ts'
 import { inventedValues } from './invented-values.ts'

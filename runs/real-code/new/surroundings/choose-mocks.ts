@@ -2,8 +2,9 @@
 
 import { dirname } from 'node:path'
 import { relativeReference } from '../../../files/module-path.ts'
+import { ownImportIn } from '../../../user-code/modules/failed-imports.ts'
 import type { FailedImport } from '../../../user-code/modules/failed-imports.ts'
-import { mockKeyOf, ownImportIn } from '../../node/loader/load-advice.ts'
+import { mockKeyOf } from '../../node/loader/load-advice.ts'
 import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 import { findImport } from '../../../user-code/modules/resolve-import.ts'
 import { effectsOf, narrowIndexes } from './index-files.ts'

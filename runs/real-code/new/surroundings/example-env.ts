@@ -4,8 +4,9 @@ import { lstatSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parse } from 'dotenv'
 import { readCode } from '../../../files/read-text.ts'
-import { projectFolder, upwards } from '../../node/loader/project-view.ts'
+import { projectFolder } from '../../node/loader/project-view.ts'
 import { addressFor, asVariable, isBetterUnset } from '../../node/loader/variable-values.ts'
+import { upwards } from '../../../user-code/modules/package-file.ts'
 
 const NAMES = ['example', 'sample', 'template'].flatMap((kind) => [
   `.env.${kind}`,

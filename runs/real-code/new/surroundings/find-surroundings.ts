@@ -4,9 +4,7 @@ import { existsSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { SimulationError } from '#sim'
 import { relativeReference } from '../../../files/module-path.ts'
 import { writeWhole } from '../../../files/text-file.ts'
-import { ownImportIn } from '../../node/loader/load-advice.ts'
-import { isAboutSource, moduleError, thrownText } from '../../../user-code/modules/module-error.ts'
-import type { LoadFailure } from '../../../user-code/modules/module-error.ts'
+import { isAboutSource, thrownText } from '../../../user-code/modules/module-error.ts'
 import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 import { findImport } from '../../../user-code/modules/resolve-import.ts'
 import { theRealm } from '../../adapter/backends/index.ts'
@@ -16,6 +14,9 @@ import { EnvChoices } from './choose-env.ts'
 import { MockChoices } from './choose-mocks.ts'
 import { lateChecks } from './late-checks.ts'
 import { guessesText, importLine, importsText, settingsText } from './settings-text.ts'
+import { ownImportIn } from '../../../user-code/modules/failed-imports.ts'
+import { loadError } from '../../node/loader/load-advice.ts'
+import type { LoadFailure } from '../../node/loader/load-advice.ts'
 
 export interface Surroundings {
   /** Import lines that go first in the module. */
@@ -126,7 +127,7 @@ const search = ({ files, module, job, variables = [], copied = [] }: Request): S
     settings: settingsText(env.chosen, mocks.chosen, result.loading.wantsEnvFile === true),
     guesses: guessesText(env.chosen, mocks.chosen),
     ...(failure && {
-      problem: moduleError(path, module, failure.error, { ...failure, isNeeded: true }).message,
+      problem: loadError(path, module, { ...failure, isNeeded: true }).message,
     }),
   }
 }

@@ -1,11 +1,16 @@
 /** Says which setting may help a module that does not load. */
 
 import { dirname, resolve } from 'node:path'
+import { SimulationError } from '#sim'
+import { InputError } from '../../../engine/plan/errors.ts'
 import { relativeReference } from '../../../files/module-path.ts'
+import { ownImportIn } from '../../../user-code/modules/failed-imports.ts'
 import type { FailedImport } from '../../../user-code/modules/failed-imports.ts'
-import { isPackageFile } from '../../../user-code/modules/package-file.ts'
 import { isPath } from '../../../user-code/modules/resolve-import.ts'
 import { addressFor } from './variable-values.ts'
+import { moduleError } from '../../../user-code/modules/module-error.ts'
+import type { Loading } from '../builtins/loading.ts'
+import { SettingsError } from './early-settings.ts'
 
 /** Environment variables that packages read, but do not need. */
 const OPTIONAL =
@@ -18,7 +23,7 @@ export const variablesIn = (text: string): readonly string[] => [
 ]
 
 /** The advice if environment variables may be missing: those that the text names, or else those that were read last. */
-export const envAdvice = (text: string, missing: ReadonlySet<string>): string => {
+const envAdvice = (text: string, missing: ReadonlySet<string>): string => {
   // A validator may have copied the environment, so that no read was seen.
   const isRequired = (name: string): boolean =>
     name.includes('_') &&
@@ -33,10 +38,6 @@ export const envAdvice = (text: string, missing: ReadonlySet<string>): string =>
     : `; a simulated process lacks these environment variables: ${names.join(', ')}. If the code needs them, set them in the module: \`export const locksim = { env: { ${values.join(', ')} } }\``
 }
 
-/** The innermost of these imports that the user has written. */
-export const ownImportIn = (imports: readonly FailedImport[]): FailedImport | undefined =>
-  imports.find(({ from }) => !isPackageFile(from))
-
 /** The key in the mocks of a module for an import of any file. */
 export const mockKeyOf = ({ id, from }: FailedImport, module: string): string =>
   isPath(id) ? relativeReference(resolve(dirname(from), id), dirname(module)) : id
@@ -49,4 +50,28 @@ export const mockAdvice = (failed: FailedImport | undefined, module: string): st
   if (failed === undefined || failed.from === module) return ''
   const key = mockKeyOf(failed, module)
   return `. If the lock does not need "${key}", replace it in the module: \`export const locksim = { mocks: { '${key}': 'stub' } }\``
+}
+
+/** Why a module did not load in a simulated process, and what it did before. */
+export interface LoadFailure extends Loading {
+  readonly error: unknown
+  /** The imports that led to the error, the innermost first. */
+  readonly imports: readonly FailedImport[]
+  /** Whether the lock is known to need what failed, so that a stub would not help. */
+  readonly isNeeded?: boolean
+}
+
+/** The error for the user, with that advice. */
+export const loadError = (path: string, file: string, failure: LoadFailure): InputError => {
+  const { error, imports, isNeeded = false, missing } = failure
+  if (error instanceof SettingsError)
+    return new InputError(`${path}: ${error.message}`, { code: 'bad-setup' })
+  return moduleError(path, file, error, {
+    ...failure,
+    mock:
+      isNeeded || packageRefusals.has(error as object)
+        ? ''
+        : mockAdvice(ownImportIn(imports), file),
+    envAdviceFor: error instanceof SimulationError ? undefined : (text) => envAdvice(text, missing),
+  })
 }

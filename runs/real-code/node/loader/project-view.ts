@@ -7,6 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isNativeError } from 'node:util/types'
 import { packageOf } from '../../../user-code/modules/resolve-import.ts'
 import { escaped } from '../../../engine/plan/regexp.ts'
+import { upwards } from '../../../user-code/modules/package-file.ts'
 
 /** The folder of each project, as simulated processes see it. */
 const SHOWN = '/project'
@@ -18,10 +19,6 @@ export const shownPathOf = (from: string | URL): string =>
   typeof from === 'string' && !from.startsWith('file:')
     ? from
     : fileURLToPath(from, { windows: false })
-
-/** A folder and all those that contain it, nearest first. */
-export const upwards = (folder: string): readonly string[] =>
-  dirname(folder) === folder ? [folder] : [folder, ...upwards(dirname(folder))]
 
 /** The folder of the package to which a folder belongs. Scripts may have none, but use installed packages. */
 export const packageFolder = (folder: string): string => {

@@ -7,14 +7,13 @@ import { linsertIn, lposIn, rangeOf, scanOf, zaddIn } from './collection-words.t
 import { commands } from '../../../services/redis/commands.ts'
 import type { CommandRequest } from '../../../services/redis/commands.ts'
 import { argumentCounts, knownName } from './known-commands.ts'
-import { SYNTAX_ERROR } from '../../../services/redis/refusals.ts'
-import type { ImmediateRequest } from '../../../services/redis/requests.ts'
+import { notModelled, SYNTAX_ERROR } from '../../../services/redis/refusals.ts'
+import type { ImmediateRequest, WordsRequest } from '../../../services/redis/requests.ts'
 import { ScriptError } from '../../../services/redis/script.ts'
 import { xaddIn, xrangeIn, xreadInScript, xrevrangeIn, xtrimIn } from './stream-words.ts'
 import { requestOf, syntaxOf } from '../../../services/redis/syntax.ts'
 import type { CommandSyntax } from '../../../services/redis/syntax.ts'
 import { wordCommands } from '../word-commands/index.ts'
-import type { WordsRequest } from '../word-commands/index.ts'
 import {
   copy,
   delex,
@@ -22,7 +21,6 @@ import {
   expire,
   expireAt,
   getex,
-  notModelled,
   pairs,
   scan,
   score,

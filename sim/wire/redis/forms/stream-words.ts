@@ -1,8 +1,8 @@
 /** Parses the arguments of commands on streams. Mistakes are found in the same order as in t_stream.c. */
 
-import { NEGATIVE_TIMEOUT } from '../../../services/redis/refusals.ts'
+import { NEGATIVE_TIMEOUT, notModelled } from '../../../services/redis/refusals.ts'
 import { ScriptError } from '../../../services/redis/script.ts'
-import { isWholeWord, notModelled, refuse, refuseSyntax, whole } from './words.ts'
+import { isWholeWord, refuse, refuseSyntax, whole } from './words.ts'
 import type { Words, Writable } from './words.ts'
 import { idIn, INVALID_ID } from '../../../services/redis/streams/stream-ids.ts'
 import type { StreamTrim } from '../../../services/redis/streams/stream-nodes.ts'

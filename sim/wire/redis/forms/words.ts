@@ -1,11 +1,10 @@
 /** Parses the arguments of a command that a script calls: numbers, pairs and options. */
 
-import { SimulationError } from '../../../kernel/errors.ts'
 import { refused } from '../../../kernel/reply.ts'
 import type { CommandRequest } from '../../../services/redis/commands.ts'
 import { fits64Bits } from '../../../services/redis/integers.ts'
 import { wrongNumber } from './known-commands.ts'
-import { NOT_AN_INTEGER, SYNTAX_ERROR } from '../../../services/redis/refusals.ts'
+import { NOT_AN_INTEGER, notModelled, SYNTAX_ERROR } from '../../../services/redis/refusals.ts'
 import type {
   Comparison,
   End,
@@ -68,11 +67,6 @@ const timeIn = (name: string, word: string, unitMs: number, isDate: boolean): nu
   return fits64Bits(ms) && (isDate || fits64Bits(ms + TODAY_MS))
     ? Math.min(time, TIME_MAX)
     : refuseTime(name)
-}
-
-/** A feature that the real server has and the model lacks. This ends the run, because the lock must not get a wrong error. */
-export const notModelled = (command: string): never => {
-  throw new SimulationError(`the Redis client uses ${command}, which locksim does not model`)
 }
 
 export const pairs = (name: string, words: Words): Pairs => {

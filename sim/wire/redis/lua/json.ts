@@ -3,9 +3,10 @@
 import { functions, notModelled } from './arguments.ts'
 import type { Arguments } from './arguments.ts'
 import { toBytes } from '../../../services/utf8.ts'
-import { numberText, textNumber } from './numbers.ts'
+import { textNumber } from './numbers.ts'
 import { LuaTable, typeOf } from './values.ts'
 import type { LuaValue, Run } from './values.ts'
+import { numberText } from '../../../services/redis/number-text.ts'
 
 const DEPTH_MAX = 1_000
 

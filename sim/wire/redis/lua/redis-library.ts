@@ -7,12 +7,12 @@ import { bits } from './bits.ts'
 import { fromBytes } from '../../../services/utf8.ts'
 import { json } from './json.ts'
 import { messagePack } from './message-pack.ts'
-import { numberText } from './numbers.ts'
 import { sha1 } from './sha1.ts'
 import { strings } from './strings.ts'
 import { struct } from './struct.ts'
 import { GlobalNames, LuaError, LuaTable, NOTHING } from './values.ts'
 import type { LuaFunction, LuaValue } from './values.ts'
+import { numberText } from '../../../services/redis/number-text.ts'
 
 /** An error or a status: the answer of a command that has no value. */
 export const labelled = (label: 'err' | 'ok', text: string): LuaTable => {

@@ -3,10 +3,11 @@
 import { SimulationError } from '../../../kernel/errors.ts'
 import { functions, notModelled } from './arguments.ts'
 import type { Arguments } from './arguments.ts'
-import { fixedText, numberText, shown } from './numbers.ts'
+import { shown } from './numbers.ts'
 import { Matcher } from './patterns.ts'
 import { LuaTable, NOTHING, typeOf } from './values.ts'
 import type { LuaFunction, LuaValue } from './values.ts'
+import { fixedText, numberText } from '../../../services/redis/number-text.ts'
 
 /** Converts a position that counts from 1, or backwards from the end, to one that counts from 0. */
 const startOf = (position: number, length: number): number =>

@@ -2,10 +2,9 @@
 
 import { formNamed, requestIn } from '../forms/forms.ts'
 import { knownName, mistakeIn, wrongNumber } from '../forms/known-commands.ts'
-import type { RedisRequest } from '../../../services/redis/requests.ts'
+import type { RedisRequest, WordsRequest } from '../../../services/redis/requests.ts'
 import { timeoutIn, xreadIn } from '../forms/stream-words.ts'
-import type { WordsRequest } from '../word-commands/index.ts'
-import { countIn, end, isWholeWord, notModelled, refuse, whole } from '../forms/words.ts'
+import { countIn, end, isWholeWord, refuse, whole } from '../forms/words.ts'
 import type { Words } from './reader.ts'
 import {
   byKey,
@@ -19,6 +18,7 @@ import {
   withScore,
 } from './resp.ts'
 import type { Write } from './resp.ts'
+import { notModelled } from '../../../services/redis/refusals.ts'
 
 /** The request for a command. */
 export interface Asked {

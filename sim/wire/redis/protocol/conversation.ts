@@ -7,7 +7,7 @@ import { knownName, mistakeIn, wrongNumber } from '../forms/known-commands.ts'
 import { mailboxOf } from '../../../services/redis/publish.ts'
 import { ScriptError } from '../../../services/redis/script.ts'
 import { canWait } from '../../../services/redis/transactions.ts'
-import { notModelled, refuse } from '../forms/words.ts'
+import { refuse } from '../forms/words.ts'
 import { wrong } from './commands.ts'
 import type { Asked } from './commands.ts'
 import { CommandReader } from './reader.ts'
@@ -15,6 +15,7 @@ import type { Words } from './reader.ts'
 import { answer, bulk, error, list, plain, push, status } from './resp.ts'
 import type { Version, Write } from './resp.ts'
 import { greetingIn, hello, SESSION_COMMANDS } from './session.ts'
+import { notModelled } from '../../../services/redis/refusals.ts'
 
 /** The request for a command; `name` is its first word in lower case. */
 export type Understand = (name: string, words: Words) => Asked

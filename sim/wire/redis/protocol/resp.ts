@@ -2,8 +2,8 @@
 
 import type { Reply } from '../../../kernel/reply.ts'
 import { toBytes } from '../../../services/utf8.ts'
-import { numberText } from '../lua/numbers.ts'
 import { StatusReply, TypedValue } from '../../../services/redis/refusals.ts'
+import { numberText } from '../../../services/redis/number-text.ts'
 
 export type Version = 2 | 3
 

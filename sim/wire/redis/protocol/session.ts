@@ -6,11 +6,12 @@ import { isAppendOnly } from '../../../services/redis/persistence.ts'
 import type { SessionRequest } from '../../../services/redis/requests.ts'
 import type { SessionView } from '../../../services/redis/sessions.ts'
 import type { RedisOptions, Session } from '../../../services/redis/state.ts'
-import { notModelled, refuse } from '../forms/words.ts'
+import { refuse } from '../forms/words.ts'
 import type { Asked } from './commands.ts'
 import type { Words } from './reader.ts'
 import { bulk, fields, plain, status, verbatim } from './resp.ts'
 import type { Version, Write } from './resp.ts'
+import { notModelled } from '../../../services/redis/refusals.ts'
 
 /** Changes settings of the connection, and formats the state of the server. */
 const tell = (

@@ -120,10 +120,10 @@ export const loadLibrary = ({ random }: RedisState, code: string): Library => {
 
 /** The libraries in the data of a server. Those from its disk or its master are loaded at their first use. */
 export const librariesOf = (state: RedisState): readonly Library[] => {
-  state.libraries = state.keys.libraries.map(
-    (code) => state.libraries.find((one) => one.code === code) ?? loadLibrary(state, code),
-  )
-  return state.libraries
+  const loaded = state.libraries as readonly Library[]
+  return (state.libraries = state.keys.libraries.map(
+    (code) => loaded.find((one) => one.code === code) ?? loadLibrary(state, code),
+  ))
 }
 
 export const functionIn = (

@@ -7,21 +7,18 @@ import { isWrite, needsMemory } from '../../../services/redis/command-flags.ts'
 import { functionIn, librariesOf } from './libraries.ts'
 import { injected } from '../../../services/redis/injected-errors.ts'
 import { fromBytes, toBytes } from '../../../services/utf8.ts'
-import { numberText, shown } from '../lua/numbers.ts'
+import { shown } from '../lua/numbers.ts'
 import { GLOBALS, labelled } from '../lua/redis-library.ts'
 import { CHUNK, FUNCTION_CHUNK, GlobalNames, LuaError, LuaTable, Run } from '../lua/values.ts'
 import type { LuaValue, RedisAccess } from '../lua/values.ts'
 import {
   NO_SCRIPT,
+  notModelled,
   READ_ONLY_SCRIPT,
   StatusReply,
   TypedValue,
 } from '../../../services/redis/refusals.ts'
-import type {
-  ImmediateRequest,
-  ProgramRequest,
-  RedisRequest,
-} from '../../../services/redis/requests.ts'
+import type { ProgramRequest } from '../../../services/redis/requests.ts'
 import { loadScript } from './script-cache.ts'
 import type { Program } from './script-cache.ts'
 import { beforeWrite, replyOf, ScriptError } from '../../../services/redis/script.ts'
@@ -29,7 +26,8 @@ import { flagsIn } from './shebang.ts'
 import type { RedisState } from '../../../services/redis/state.ts'
 import { formOf, requestIn } from '../forms/forms.ts'
 import type { Form } from '../forms/forms.ts'
-import { notModelled } from '../forms/words.ts'
+import type { Execute } from '../../../services/redis/wire-slot.ts'
+import { numberText } from '../../../services/redis/number-text.ts'
 
 /** Converts an answer of the model for a script (script_lua.c, redisProtocolToLuaType). */
 const toLua = (value: unknown, form: Form): LuaValue => {
@@ -123,14 +121,12 @@ class Access implements RedisAccess {
   }
 }
 
-/** Runs a command of a script, or refuses it. */
-type Execute = (request: ImmediateRequest) => Reply<unknown>
+const scriptOf = ({ scripts }: RedisState, sha: string) => scripts.get(sha) as Program | undefined
 
 /** The flags that the script or the function of a request declares. */
-export const declaredFlags = (state: RedisState, request: RedisRequest): Program['flags'] => {
+export const declaredFlags = (state: RedisState, request: ProgramRequest): Program['flags'] => {
   if (request.op === 'fcall') return functionIn(librariesOf(state), request.name)?.flags
-  if (request.op === 'evalsha') return state.scripts.get(request.sha.toLowerCase())?.flags
-  if (request.op !== 'eval' || !('text' in request)) return undefined
+  if (request.op === 'evalsha') return scriptOf(state, request.sha.toLowerCase())?.flags
   const flags = replyOf(() => ok(flagsIn(request.text)))
   return flags.ok ? flags.value : undefined
 }
@@ -149,7 +145,7 @@ const programOf = (state: RedisState, request: ProgramRequest): Program | Reply<
   ) {
     state.scripts.clear()
   }
-  return state.scripts.get(sha.value) ?? NO_SCRIPT
+  return scriptOf(state, sha.value) ?? NO_SCRIPT
 }
 
 /** Runs a script or a function. `execute` runs its commands. */

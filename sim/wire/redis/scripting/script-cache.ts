@@ -8,7 +8,6 @@ import { shown } from '../lua/numbers.ts'
 import { sha1 } from '../lua/sha1.ts'
 import { LuaError } from '../lua/values.ts'
 import type { LuaFunction } from '../lua/values.ts'
-import { OK } from '../../../services/redis/refusals.ts'
 import { replyOf } from '../../../services/redis/script.ts'
 import { flagsIn, withoutShebang } from './shebang.ts'
 import type { RedisState } from '../../../services/redis/state.ts'
@@ -57,18 +56,6 @@ export const loadScript = ({ scripts }: RedisState, text: string): Reply<string>
   if (main instanceof LuaError) {
     return refused(`ERR Error compiling script (new function): ${shown(main.value)}`)
   }
-  scripts.set(sha, { name: sha, main, flags: flags.value })
+  scripts.set(sha, { name: sha, main, flags: flags.value } satisfies Program)
   return ok(sha)
-}
-
-/** SCRIPT EXISTS: 1 or 0 for each name. */
-export const knowsScripts = (
-  { scripts }: RedisState,
-  names: readonly string[],
-): Reply<readonly number[]> => ok(names.map((name) => (scripts.has(name.toLowerCase()) ? 1 : 0)))
-
-/** SCRIPT FLUSH. */
-export const forgetScripts = ({ scripts }: RedisState): Reply<string> => {
-  scripts.clear()
-  return OK
 }

@@ -1,7 +1,8 @@
 /** The first line of a script or a library, such as `#!lua flags=no-writes` (eval.c, evalExtractShebangFlags). */
 
-import { notModelled, refuse } from '../forms/words.ts'
+import { refuse } from '../forms/words.ts'
 import type { Words } from '../forms/words.ts'
+import { notModelled } from '../../../services/redis/refusals.ts'
 
 /** The last three have no effect without a cluster, on servers that serve stale data. */
 export const SCRIPT_FLAGS: Words = [

@@ -7,9 +7,10 @@ import { call } from '../../../services/redis/script.ts'
 import { sadd, sismember, smembers, srem } from '../../../services/redis/sets.ts'
 import type { RedisState } from '../../../services/redis/state.ts'
 import { delOne } from '../../../services/redis/strings.ts'
-import { countIn, notModelled, refuse, refuseSyntax, whole } from '../forms/words.ts'
+import { countIn, refuse, refuseSyntax, whole } from '../forms/words.ts'
 import type { Words } from '../forms/words.ts'
 import { changing, growing, reading } from './word-command.ts'
+import { notModelled } from '../../../services/redis/refusals.ts'
 
 const popSeveral = (end: End) =>
   changing(({ name, state, origin, announce }, [key = '', word = '', ...others]) => {

@@ -1,6 +1,7 @@
 /** The arithmetic of INCRBYFLOAT: `long double` of x86, which has 64 significant bits (util.c, string2ld and ld2string). */
 
-import { notModelled, refuse } from '../forms/words.ts'
+import { refuse } from '../forms/words.ts'
+import { notModelled } from '../../../services/redis/refusals.ts'
 
 /** A number in units of 2^-256, far below the last printed digit. */
 type LongDouble = bigint | 'infinite'

@@ -6,7 +6,6 @@ import { lookUp, store } from '../../../services/redis/keys.ts'
 import { call } from '../../../services/redis/script.ts'
 import { get, set } from '../../../services/redis/strings.ts'
 import {
-  notModelled,
   pairs,
   refuse,
   refuseSyntax,
@@ -18,6 +17,7 @@ import {
 import { longDoubleIn, sumText } from './long-double.ts'
 import { growing, reading } from './word-command.ts'
 import type { Execution } from './word-command.ts'
+import { notModelled } from '../../../services/redis/refusals.ts'
 
 const LENGTH_MAX = 2 ** 24
 

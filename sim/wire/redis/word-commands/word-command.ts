@@ -18,7 +18,6 @@ export interface Execution {
 export type RunWords = (execution: Execution, words: Words) => unknown
 
 export interface WordCommand {
-  /** A replica only runs commands that read. A full server refuses those that grow its data. */
   readonly effect: 'reads' | 'changes' | 'grows'
   readonly run: RunWords
 }

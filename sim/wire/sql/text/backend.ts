@@ -1,12 +1,11 @@
 /** The state of a session whose client sends SQL text, beyond what models of locks need. */
 
-import type { Request, Session, SqlState } from '../../../services/sql/memory.ts'
+import type { BackendBase, Request, Session, SqlState } from '../../../services/sql/memory.ts'
 import type { LockGrant } from '../../../services/sql/named-locks.ts'
 import type { Execution } from '../../../services/sql/waits.ts'
 import { SqlError } from './errors.ts'
 import type { Portal, Prepared } from './portals.ts'
 import type { RequestNotes } from './request-notes.ts'
-import { PUSHES } from '../../../services/sql/client-requests.ts'
 import type { Answer } from '../../../services/sql/client-requests.ts'
 import type { Reservation } from './storage/sequences.ts'
 import type { SerialTransaction } from './storage/serializable.ts'
@@ -46,7 +45,7 @@ export interface Savepoint {
   readonly revocable: Revocable
 }
 
-export interface Backend {
+export interface Backend extends BackendBase {
   readonly pid: number
   /** The settings with which the client has connected, and to which RESET returns. */
   initial: Variables
@@ -58,7 +57,6 @@ export interface Backend {
   readonly savepoints: Savepoint[]
   /** Whether a statement of this transaction has taken a snapshot. */
   hasRead: boolean
-  transactionId: number | undefined
   serial: SerialTransaction | undefined
   /** The wall clock when the current statement arrived. */
   statementAtMs: number
@@ -69,7 +67,6 @@ export interface Backend {
   transactions: number
   /** The rows of pg_stat_activity when its transaction first read them. */
   seenActivity: ReadonlyMap<Session, ViewRow> | undefined
-  isCancelled: boolean
   /** Whether it executes the query of a foreign key. */
   checksKey: boolean
   /** Whether it waits for a row that an exclusion constraint has found. */
@@ -104,43 +101,40 @@ export interface Running {
 /** The process ids of each server begin at a multiple of this. */
 const PIDS = 10_000
 
-/** The backend of a session. Its process id comes from the number of the statement that is in progress. */
+export const backendIn = ({ backend }: Session) => backend as Backend | undefined
+
+/** Its process id comes from the number of the statement that is in progress. */
+const newBackend = (state: SqlState, session: Session): Backend => ({
+  pid: (state.index + 1) * PIDS + session.arrival,
+  initial: {},
+  settled: {},
+  namedSettings: new Set(),
+  revocable: { settings: {}, local: {}, deferred: [] },
+  savepoints: [],
+  hasRead: false,
+  transactionId: undefined,
+  serial: undefined,
+  statementAtMs: 0,
+  connectedAtMs: state.wallMs(),
+  query: '',
+  transactions: 0,
+  seenActivity: undefined,
+  isCancelled: false,
+  checksKey: false,
+  checksExclusion: false,
+  reservations: new Map(),
+  lastSequence: undefined,
+  statements: new Map(),
+  portals: new Map(),
+  isSkipping: false,
+  channels: new Set(),
+  notifications: [],
+})
+
 export const backendOf = (state: SqlState, session: Session): Backend =>
-  (session.backend ??= {
-    pid: (state.index + 1) * PIDS + session.arrival,
-    initial: {},
-    settled: {},
-    namedSettings: new Set(),
-    revocable: { settings: {}, local: {}, deferred: [] },
-    savepoints: [],
-    hasRead: false,
-    transactionId: undefined,
-    serial: undefined,
-    statementAtMs: 0,
-    connectedAtMs: state.wallMs(),
-    query: '',
-    transactions: 0,
-    seenActivity: undefined,
-    isCancelled: false,
-    checksKey: false,
-    checksExclusion: false,
-    reservations: new Map(),
-    lastSequence: undefined,
-    statements: new Map(),
-    portals: new Map(),
-    isSkipping: false,
-    channels: new Set(),
-    notifications: [],
-  })
+  backendIn(session) ?? (session.backend = newBackend(state, session))
 
 export const databaseOf = ({ databaseName = 'postgres' }: SqlState): string => databaseName
-
-/** Sends a message that the client has not asked for. It is lost if the session belongs to a pooler and has no client now. */
-export const pushTo = (state: SqlState, session: Session, answer: Answer): void => {
-  const connection = state.pool === undefined ? session.connection : session.user?.connection
-  if (connection !== undefined && session.backend !== undefined)
-    state.out.push(connection, PUSHES, answer, answer.type === 'report')
-}
 
 /** Tells the client something without failing its statement. */
 export const warn = ({ answers }: Running, code: string, text: string): void =>
@@ -149,10 +143,3 @@ export const warn = ({ answers }: Running, code: string, text: string): void =>
       code === '00000' || code.startsWith('42') ? 'NOTICE' : 'WARNING',
     ),
   )
-
-/** Cancels the statement of a session, if one is in progress. */
-export const cancel = (state: SqlState, session: Session): void => {
-  if (session.execution === undefined || session.backend === undefined) return
-  session.deadlineMs = state.nowMs
-  session.backend.isCancelled = true
-}

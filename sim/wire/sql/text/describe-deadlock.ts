@@ -2,6 +2,7 @@
 
 import type { LockWait } from '../../../kernel/trace.ts'
 import type { CycleLink } from '../../../services/sql/deadlocks.ts'
+import { backendIn } from './backend.ts'
 import type { Running } from './backend.ts'
 import { namedAs } from './storage/catalog.ts'
 import type { TableDefinition } from './storage/catalog.ts'
@@ -24,11 +25,11 @@ export const noteDeadlock = (running: Running): void => {
   if (session.deadlock === undefined || notes === undefined) return
   notes.deadlock = session.deadlock.map((link) => ({
     hold: link.request?.origin.hold ?? '',
-    statement: link.session.backend?.query ?? '',
+    statement: backendIn(link.session)?.query ?? '',
     ...(link.request?.number !== undefined && { message: link.request.number }),
     ...lockOf(running, link),
-    ...(link.session.backend?.checksKey === true && { isForeignKey: true }),
-    ...(link.session.backend?.checksExclusion === true && { isExclusion: true }),
+    ...(backendIn(link.session)?.checksKey === true && { isForeignKey: true }),
+    ...(backendIn(link.session)?.checksExclusion === true && { isExclusion: true }),
   }))
   session.deadlock = undefined
 }

@@ -2,15 +2,7 @@
 
 import { SimulationError } from '../../../kernel/index.ts'
 import type { Ending } from '../../../services/sql/waits.ts'
-import type { Answer, Severity } from '../../../services/sql/client-requests.ts'
-
-/** The fields of an error besides its code and text (manual, protocol-error-fields). */
-export interface ErrorDetails {
-  readonly detail?: string
-  readonly table?: string
-  readonly column?: string
-  readonly constraint?: string
-}
+import type { Answer, ErrorDetails, Severity } from '../../../services/sql/client-requests.ts'
 
 /** An error that the client gets. It is no `Error`, because locks cause many, and a stack takes longer than a statement. */
 export class SqlError {
@@ -31,10 +23,6 @@ export class SqlError {
 }
 
 export const CANCELED = new SqlError('57014', 'canceling statement due to user request')
-export const TERMINATED = new SqlError(
-  '57P01',
-  'terminating connection due to administrator command',
-)
 
 /** Fails the statement. */
 export const raise = (code: string, text: string, details?: ErrorDetails): never => {

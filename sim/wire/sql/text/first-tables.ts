@@ -82,13 +82,12 @@ const probed = (
   }
 }
 
-/** A new server. */
+/** A new server that has this option. */
 export const withTables = (
   config: ServerConfig<SqlOptions>,
   emptyState: (config: ServerConfig<SqlOptions>) => SqlState,
 ): SqlState => {
   const state = emptyState(config)
-  if (config.options.tables === '') return state
   const emptyAt: EmptyAt = (ms) => emptyState({ ...config, wallMs: () => ms })
   const loaded = loadedScript(config.options, emptyAt)
   const wallMs = state.wallMs()

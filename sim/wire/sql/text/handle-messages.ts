@@ -53,7 +53,7 @@ function* simpleQuery(running: Running, sql: string): Execution<void> {
 
 /** A pooler keeps the named statements of each client. The unnamed one stays on its backend. */
 const statementsFor = ({ session, backend }: Running, name: string): Map<string, Prepared> =>
-  (name === '' ? backend : (session.user ?? backend)).statements
+  (name === '' ? backend : (session.user ?? backend)).statements as Map<string, Prepared>
 
 const statementNamed = (running: Running, name: string): Prepared =>
   statementsFor(running, name).get(name) ??
@@ -193,7 +193,7 @@ export function* handleMessages(
   session.deadlineMs = Infinity
   backend.isCancelled = false
   if (session.fatal !== undefined) {
-    answers.push(session.fatal.asAnswer('FATAL'))
+    answers.push(session.fatal)
     session.closed = true
   }
   const hidden = HIDDEN[settingOf(running, 'client_min_messages').toLowerCase()]

@@ -1,9 +1,10 @@
 /** LISTEN and NOTIFY (src/backend/commands/async.c). Both take effect at the commit. */
 
 import { toBytes } from '../../../services/utf8.ts'
-import { pushTo } from './backend.ts'
+import { backendIn } from './backend.ts'
 import type { Deferred, Running } from './backend.ts'
 import { raise } from './errors.ts'
+import { pushTo } from '../../../services/sql/idle.ts'
 
 const CHANNEL_MAX = 63
 const PAYLOAD_MAX = 7_999
@@ -38,7 +39,7 @@ export const commitDeferred = ({ state, backend }: Running): void => {
     const { channel, payload } = action
     const answer = { type: 'notification', pid, channel, payload } as const
     for (const session of state.sessions.values()) {
-      const listener = session.backend
+      const listener = backendIn(session)
       if (listener === undefined || listener.channels.size === 0) continue
       const isIdle = session.transaction === 'none' && session.execution === undefined
       if (!isIdle) listener.notifications.push(answer)

@@ -8,12 +8,12 @@ import type { LockRequest } from '../../../services/sql/named-locks.ts'
 import type { Value } from '../../../services/sql/values.ts'
 import { beginWait, untilEnded } from '../../../services/sql/waits.ts'
 import type { Obstacle } from '../../../services/sql/waits.ts'
-import { backendOf, cancel, databaseOf, warn } from './backend.ts'
+import { backendIn, backendOf, databaseOf, warn } from './backend.ts'
 import type { Running } from './backend.ts'
-import { raiseFor, TERMINATED } from './errors.ts'
+import { raiseFor } from './errors.ts'
 import { notify } from './notifications.ts'
 import { passPoint } from './request-notes.ts'
-import { SERVER_VERSION } from '../../../services/sql/client-requests.ts'
+import { SERVER_VERSION, TERMINATED } from '../../../services/sql/client-requests.ts'
 import { SEQUENCE_FUNCTIONS } from './sequence-functions.ts'
 import { nextTimestamp, timeAt } from './server-clock.ts'
 import { isUnknownSetting, settingOf, setVariable } from './settings.ts'
@@ -23,6 +23,7 @@ import { showTransactionId } from './storage/transaction-ids.ts'
 import { packed } from './values/arrays.ts'
 import type { Overload } from './values/overloads.ts'
 import type { Datum, Type } from './values/types.ts'
+import { cancel } from '../../../services/sql/idle.ts'
 
 const asking = (
   takes: readonly Type[],
@@ -79,7 +80,7 @@ const advisoryFunctions = (suffix: string, mode: number, lock: string) => ({
 })
 
 const sessionWith = ({ state }: Running, pid: number): Session | undefined =>
-  [...state.sessions.values()].find(({ backend }) => backend?.pid === pid)
+  [...state.sessions.values()].find((session) => backendIn(session)?.pid === pid)
 
 const signalling = (signal: (running: Running, session: Session) => void): readonly Overload[] =>
   asking(['int4'], 'bool', (running, pid: number) => {

@@ -2,13 +2,14 @@
 
 import type { Reply } from '../../../kernel/index.ts'
 import type { Request, Session, SqlState } from '../../../services/sql/memory.ts'
-import { backendOf, cancel } from './backend.ts'
+import { backendIn, backendOf } from './backend.ts'
 import type { Variables } from './backend.ts'
 import { answered } from './handle-messages.ts'
 import { SqlError } from './errors.ts'
 import type { Answered, SessionRequest } from '../../../services/sql/client-requests.ts'
 import { setInitial } from './settings.ts'
 import { zoneSettingIn } from './values/time-input.ts'
+import { cancel } from '../../../services/sql/idle.ts'
 
 /** The settings among the parameters of a startup message, with those in `options`: `-c lock_timeout=5s`. */
 const settingsIn = ({
@@ -72,7 +73,8 @@ export const replyAtDoor = (
   if (body.about === 'cancel') {
     for (const session of sessions.values()) {
       if (
-        (pool === undefined ? session.backend?.pid : session.user?.connection.number) === body.pid
+        (pool === undefined ? backendIn(session)?.pid : session.user?.connection.number) ===
+        body.pid
       )
         cancel(state, session)
     }

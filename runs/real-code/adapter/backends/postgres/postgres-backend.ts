@@ -74,7 +74,6 @@ const WRITE_AFTER_CLOSE = /Cannot read properties of null \(reading 'write'\)/
 export const postgresBackend: Backend = {
   name: 'PostgreSQL',
   service: 'sql',
-  packages: /^(?:pg|pg-pool|pg-promise|postgres)$/,
   ownsEndpoint: (endpoint) => ENDPOINT.test(endpoint),
   // The first byte for Redis is never 0.
   ownsGreeting: (bytes) =>

@@ -42,7 +42,6 @@ const UPSTASH_READS =
 export const redisBackend: Backend = {
   name: 'Redis',
   service: 'redis',
-  packages: /redis|valkey|redlock|^@upstash\/lock$|^@vercel\/kv$/,
   watch: watchRedis,
   handsOut: true,
   complaints,

@@ -3,6 +3,7 @@
 import type { Session } from '../../../../services/sql/memory.ts'
 import { waitForEndOf } from '../../../../services/sql/postgres.ts'
 import type { Execution } from '../../../../services/sql/waits.ts'
+import { backendIn } from '../backend.ts'
 import type { Running } from '../backend.ts'
 import { raise, unmodelled } from '../errors.ts'
 import type { TableDefinition } from '../storage/catalog.ts'
@@ -27,8 +28,9 @@ export const holdsLock =
     session.grants.some(({ lock, mode }) => lock === state.tableLocks.get(id) && mode >= leastMode)
 
 /** A statement has one while it waits, for example for an advisory lock. */
-export const hasSnapshot = ({ snapshot, wait, backend }: Session): boolean =>
-  snapshot !== undefined || (wait !== undefined && backend?.hasRead === true)
+export const hasSnapshot = (session: Session): boolean =>
+  session.snapshot !== undefined ||
+  (session.wait !== undefined && backendIn(session)?.hasRead === true)
 
 export const othersThat = (
   { state, session }: Running,

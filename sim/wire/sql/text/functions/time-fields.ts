@@ -7,17 +7,10 @@ import { truncatedTo } from '../values/interval-fields.ts'
 import { pure, stable } from '../values/overloads.ts'
 import type { Functions, Overload } from '../values/overloads.ts'
 import { unitNamed, UNITS } from '../values/time-input.ts'
-import {
-  calendarOf,
-  DAY_MS,
-  daysUntil,
-  epochMsOf,
-  floorTo,
-  spanOf,
-  timeOfDay,
-} from '../values/times.ts'
+import { calendarOf, epochMsOf, floorTo, spanOf, timeOfDay } from '../values/times.ts'
 import type { Value } from '../../../../services/sql/values.ts'
 import { fromLocal, toLocal, writtenZone } from '../values/zones.ts'
+import { DAY_MS, daysUntil } from '../../../../services/sql/stored-dates.ts'
 
 /** Those with a fraction are text, with all digits that EXTRACT gives. */
 type Fields = Readonly<Record<string, Value>>

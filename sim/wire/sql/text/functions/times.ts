@@ -9,7 +9,6 @@ import { dayAt } from '../values/time-input.ts'
 import {
   between,
   calendarOf,
-  DAY_MS,
   daysInMonth,
   inMicros,
   intervalOf,
@@ -22,6 +21,7 @@ import {
 } from '../values/times.ts'
 import type { Span } from '../values/times.ts'
 import { fromLocal, toLocal, writtenZone } from '../values/zones.ts'
+import { DAY_MS } from '../../../../services/sql/stored-dates.ts'
 
 const TIMESTAMPS = ['timestamp', 'timestamptz'] as const
 

@@ -1,5 +1,6 @@
 /** A database outside of any run, for migrations that are programs: what they send next depends on its answers. */
 
+import '../../../sql-wire.ts'
 import { randomChoice } from '../../../../kernel/index.ts'
 import { OPTIONS } from '../../../../services/sql/options.ts'
 import { sql as service } from '../../../../services/sql/sql.ts'

@@ -5,6 +5,7 @@ import { tableOf } from '../../../../services/sql/memory.ts'
 import type { Version } from '../../../../services/sql/memory.ts'
 import type { Value } from '../../../../services/sql/values.ts'
 import { isMarkedUnlogged, logWithoutCommit, SEQUENCES } from '../../../../services/sql/wal.ts'
+import { backendIn } from '../backend.ts'
 import type { Running } from '../backend.ts'
 import { raise } from '../errors.ts'
 import { valueIn } from '../values/types.ts'
@@ -165,7 +166,7 @@ export const redefineSequence = (
   putEntry(running, definition.id, definition, true)
   const sequence = sequenceOf(running, definition.id)
   logPosition(running, sequence, position)
-  for (const { backend } of running.state.sessions.values()) {
+  for (const backend of [...running.state.sessions.values()].map(backendIn)) {
     const current = backend?.reservations.get(former.key)?.current
     if (current !== undefined) backend?.reservations.set(sequence.key, { current, last: current })
   }

@@ -1,6 +1,7 @@
 /** SERIALIZABLE: finds two conflicts in a row between concurrent readers and writers (src/backend/storage/lmgr/predicate.c, README-SSI). */
 
 import type { Session, SqlState, Table } from '../../../../services/sql/memory.ts'
+import { backendIn } from '../backend.ts'
 import type { Running } from '../backend.ts'
 import { raise } from '../errors.ts'
 
@@ -54,11 +55,13 @@ export class SerialTransaction {
 export const notSerializable = (): never =>
   raise('40001', 'could not serialize access due to read/write dependencies among transactions')
 
+const serialsOf = (state: SqlState) => state.serializable as readonly SerialTransaction[]
+
 const isAborted = ({ sessions }: SqlState, transaction: SerialTransaction): boolean => {
   const { session, isCommitted } = transaction
   return (
     !isCommitted &&
-    (session.backend?.serial !== transaction || sessions.get(session.connection) !== session)
+    (backendIn(session)?.serial !== transaction || sessions.get(session.connection) !== session)
   )
 }
 
@@ -98,7 +101,7 @@ const addConflict = (
 
 const concurrent = ({ state }: Running, own: SerialTransaction): readonly SerialTransaction[] => {
   if (own.isDoomed) notSerializable()
-  return state.serializable.filter(
+  return serialsOf(state).filter(
     (other) => other !== own && other.visibleAt > own.beganAt && counts(state, other),
   )
 }
@@ -154,7 +157,7 @@ export const commitSerial = ({ state, backend: { serial: own } }: Running): void
 export const forgetSerial = ({ state, backend }: Running): void => {
   if (backend.serial === undefined) return
   backend.serial = undefined
-  const left = state.serializable.filter((each) => !isAborted(state, each))
+  const left = serialsOf(state).filter((each) => !isAborted(state, each))
   const oldest = left.find(({ visibleAt }) => visibleAt === Infinity)?.beganAt ?? Infinity
   state.serializable = left.filter(({ visibleAt }) => visibleAt > oldest)
 }

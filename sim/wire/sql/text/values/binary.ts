@@ -5,9 +5,10 @@ import type { Value } from '../../../../services/sql/values.ts'
 import { raise, unmodelled } from '../errors.ts'
 import { storedWhole } from './built-in-types.ts'
 import { bytesInHex, hexOf, hexOfWhole } from './bytes.ts'
-import { DAY_MS, YEAR_2000_MS } from './times.ts'
+import { YEAR_2000_MS } from './times.ts'
 import { aboutType, isEnum, isText, valueIn } from './types.ts'
 import type { Type } from './types.ts'
+import { DAY_MS } from '../../../../services/sql/stored-dates.ts'
 
 /** A format with a fixed number of bytes, which are read as one signed number. */
 type Fixed = readonly [size: number, read: (bits: bigint) => Value, write: (value: never) => bigint]

@@ -11,10 +11,11 @@ import type { Context } from './context.ts'
 import { decimalIn, roundDecimal } from './decimals.ts'
 import { asJsonb, kindOf } from './json.ts'
 import { FLOAT_DIGITS, floatAs } from './numbers.ts'
-import { DAY_MS, floorTo, intervalOf, spanOf, timeOfDay } from './times.ts'
+import { floorTo, intervalOf, spanOf, timeOfDay } from './times.ts'
 import { aboutType, elementOf, isText, textOf, valueIn, wholeAs } from './types.ts'
 import type { Datum, Type } from './types.ts'
 import { fromLocal, toLocal } from './zones.ts'
+import { DAY_MS } from '../../../../services/sql/stored-dates.ts'
 
 /** A type with the numbers in its brackets: `varchar(20)`. */
 export interface SizedType {

@@ -2,19 +2,10 @@
 
 import type { TimeZone } from '../../../../kernel/index.ts'
 import { raise, unmodelled } from '../errors.ts'
-import {
-  DAY_MS,
-  daysInMonth,
-  daysUntil,
-  inMicros,
-  intervalOf,
-  offsetText,
-  scaled,
-  spanOf,
-  sumOf,
-} from './times.ts'
+import { daysInMonth, inMicros, intervalOf, offsetText, scaled, spanOf, sumOf } from './times.ts'
 import type { Span } from './times.ts'
 import { fromLocal, offsetIn, sessionZone, writtenZone } from './zones.ts'
+import { DAY_MS, daysUntil } from '../../../../services/sql/stored-dates.ts'
 
 const DATE = /(?:(\d{4,6})[-/](\d\d?)[-/](\d\d?)(?![-\d])|(\d{4})(\d\d)(\d\d))?/
 const CLOCK = /(?:(?:^|\s+|t)(\d\d?):(\d\d?)(?::(\d\d?(?:\.\d+)?))?)?/

@@ -4,8 +4,8 @@ import { UTC } from '../../../../kernel/index.ts'
 import type { TimeZone } from '../../../../kernel/index.ts'
 import { raise, unmodelled } from '../errors.ts'
 import { fromLocal, toLocal } from './zones.ts'
+import { DAY_MS, daysUntil } from '../../../../services/sql/stored-dates.ts'
 
-export const DAY_MS = 86_400_000
 /** PostgreSQL counts from here. */
 export const YEAR_2000_MS = 946_684_800_000
 /** The start of the year 294,277. */
@@ -16,14 +16,6 @@ const MONTH_DAYS = 30
 export const inMicros = (ms: number): number => {
   const whole = Math.floor(ms)
   return Number.isFinite(ms) ? whole + Math.round((ms - whole) * 1_000) / 1_000 : ms
-}
-
-/** The days from 1970 to the first of a month, which is counted from January of the year 0. */
-export const daysUntil = (months: number): number => {
-  // Years begin in March here, so that a leap day is their last.
-  const year = Math.floor((months - 2) / 12)
-  const leapDays = Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400)
-  return year * 365 + leapDays + Math.floor((153 * (months - 2 - year * 12) + 2) / 5) - 719_468
 }
 
 const monthOf = (days: number): number => {

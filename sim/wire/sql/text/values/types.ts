@@ -10,7 +10,7 @@ import type { Context } from './context.ts'
 import { compareLists } from './order.ts'
 import { compareRanges, mapBounds, RANGE_TYPES, rangeIn, rangeText } from './ranges.ts'
 import type { Elements, RangeType } from './ranges.ts'
-import { DAY_MS } from './times.ts'
+import { DAY_MS } from '../../../../services/sql/stored-dates.ts'
 
 /** A value, or NULL. */
 export type Datum = Value | null
