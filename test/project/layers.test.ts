@@ -8,7 +8,7 @@ const ROOT = join(import.meta.dirname, '../..')
 
 /** The folders of `runs` with their parts. Each may import only those before it. */
 const RUNS = {
-  engine: ['plan', 'endings', 'workloads', 'run', 'requests'],
+  engine: ['plan', 'endings', 'workloads', 'run', 'requests', 'runner'],
   plans: ['scenarios', 'published', 'table', 'random', 'systematic'],
   explain: ['shrink', 'diagnosis', 'examine', 'answer', 'story'],
   files: [],
