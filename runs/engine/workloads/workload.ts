@@ -68,7 +68,7 @@ export interface Workload {
 }
 
 /** How it runs its clients, and what judges them. */
-export interface WorkloadClients {
+interface WorkloadClients {
   readonly start: (context: RunContext) => RunningWorkload
   readonly checkers: readonly Checker[]
   /** The node of the protected store, if it has one. */
@@ -78,7 +78,7 @@ export interface WorkloadClients {
 }
 
 /** How it draws a plan, and how it adapts one that was written for a lock. */
-export interface WorkloadPlans {
+interface WorkloadPlans {
   /** The time by which scenarios and drawn faults scale: the `leaseMs` of a `LockSetup`. */
   readonly timeScaleMs: (parameters: Parameters) => number
   /** The facts of a client at which drawn faults begin. */
@@ -110,7 +110,7 @@ export interface WorkloadPlans {
 }
 
 /** How it searches. A search makes runs, so its code is in a later folder, and is only named here. */
-export interface WorkloadSearches {
+interface WorkloadSearches {
   /** Its systematic search, in `runs/explain/examine`. Left out if its clients cannot follow scripts. */
   readonly systematic?: 'lock' | 'scheduler' | 'queue' | 'operation'
   /** Why `limit` does not apply, after the name of the lock; or the events that its runs get. */
@@ -119,7 +119,7 @@ export interface WorkloadSearches {
 }
 
 /** How it explains a failure from one run. An `Explainer` in `runs/explain/diagnosis` makes the further runs that confirm the name. */
-export interface WorkloadFailures {
+interface WorkloadFailures {
   /** How the hold or the job ended that violated a guarantee. */
   readonly readEnding: (
     run: FailedRun,

@@ -5,7 +5,7 @@ import { pictureOf } from '../../../api/core.ts'
 import type { Picture } from '../../../api/core.ts'
 import { planFor } from '../../../plans/random/request.ts'
 import { algorithmNamed } from '../../../engine/plan/resolve.ts'
-import { recordRun } from '../../../explain/story/rerun.ts'
+import { Runner } from '../../../engine/runner/runner.ts'
 import { choicesIn, hashOf } from './state.ts'
 
 const pictureWith = (clients: number, rounds: number): Picture => {
