@@ -139,10 +139,16 @@ const conditionOf =
 /** Turns a condition on the result of a run into one on its plan. A plan on which the lock's own code fails does not count. */
 export const failsWhere = conditionOf(shrinking.failsWhere)
 
-/** Whether a plan violates this guarantee, and not only because it waits for a promotion that never happens. */
+/**
+ * Whether a plan violates this guarantee, and not only because it waits for a promotion that never happens. Runs no
+ * other checker, which would take half of the time.
+ */
 export const breaks = conditionOf(shrinking.breaks)
 
-/** Plans that are one step weaker, the largest steps first: finitely many, the same for the same plan, and all of them can be run. */
+/**
+ * Plans that are one step weaker, the largest steps first: finitely many, the same for the same plan, and all of them
+ * can be run. The requirements on a run (`progressWithinMs`) do not change, and its time limit is never lowered.
+ */
 export const weakenings = (plan: Plan, algorithm: AnyAlgorithm) =>
   weaken.weakenings(plan, new Runner(algorithm))
 

@@ -10,12 +10,12 @@ import { effectOf } from '../../engine/requests/deciding-requests.ts'
 import { isRead } from '../../engine/requests/traced-requests.ts'
 import type { TracedRequest, TracedRun } from '../../engine/requests/traced-requests.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { trialPlan, tryTrial } from './trial.ts'
 import { workloadOf } from '../../engine/workloads/index.ts'
 import type { LockSetup, MeasuredLock } from '../plan/lock-setup.ts'
 import type { PlanInput } from '../plan/plan.ts'
 import { reactsToStop } from './reacts-to-stop.ts'
 import type { Runner } from './runner.ts'
+import { trialPlan, tryTrial } from './trial.ts'
 
 /** The fixed runs have no jitter, so that a fault can be aimed at a request by its time. */
 export const STEADY_NETWORK = { latencyMs: { minMs: 1, maxMs: 1 } } as const

@@ -1,11 +1,11 @@
 /** Recalls recent runs: naming, shrinking and repairing a failure ask for the same plans several times. */
 
 import type { Plan } from '../plan/plan.ts'
-import { checkersOf } from '../workloads/index.ts'
 import { heartbeat } from '../run/heartbeat.ts'
 import { judge } from '../run/judge.ts'
 import type { RunOptions, RunWithFacts } from '../run/run-plan.ts'
 import { headerOf } from '../run/setup.ts'
+import { checkersOf } from '../workloads/index.ts'
 
 /** The events that are kept, of all runs together: a few MB. */
 export const RECALLED_EVENTS_MAX = 20_000

@@ -1,13 +1,13 @@
 /** Names a violation, by the explainer for its kind of code. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { isOperation } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import type { Plan } from '../../engine/plan/plan.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
 import type { Explainer } from './explainer.ts'
-import type { CheckTarget } from './observe-run.ts'
 import type { Diagnosis, FailingRun } from './failing-run.ts'
 import { lockExplainer } from './lock-explainer.ts'
+import type { CheckTarget } from './observe-run.ts'
 import { operationExplainer } from './operation-explainer.ts'
 
 export const explainerOf = (algorithm: AnyAlgorithm): Explainer =>

@@ -1,14 +1,15 @@
-/** The contract for explaining a failure by further runs. Locks, schedulers and queues share one implementation, and operations have the other. */
+/** The contract for explaining a failure by further runs, and the first step that both implementations take. */
 
 import type { GuaranteeName } from '#checkers'
-import { isForGood } from '../../plans/random/kinds.ts'
+import type { Ending, EndingName } from '../../engine/endings/endings.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
+import { isForGood } from '../../plans/random/kinds.ts'
 import { without } from '../shrink/reduction.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
-import type { Ending, EndingName } from '../../engine/endings/endings.ts'
-import type { CheckTarget } from './observe-run.ts'
 import type { Diagnosis } from './failing-run.ts'
+import type { CheckTarget } from './observe-run.ts'
 
+/** Locks, schedulers and queues share one implementation, and operations have the other. */
 export interface Explainer {
   /** Names the violation of a plan; undefined if there is none, or if it has no name. It takes a few runs per fault. */
   readonly diagnose: (target: CheckTarget, plan: Plan) => Diagnosis | undefined

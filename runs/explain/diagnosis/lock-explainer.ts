@@ -1,9 +1,12 @@
 /** Explains the failures of locks, schedulers and queues by how a hold has ended. A drawn run often has two causes, so its plan is reduced before it is called a defect. */
 
-import type { AnyAlgorithm } from '#algorithms'
 import { isRealCode } from '#algorithms'
+import type { AnyAlgorithm } from '#algorithms'
 import { faults as faultKinds, RESEND_MAX_MS } from '#sim'
 import type { AnyFaultPlan } from '#sim'
+import { isDefect } from '../../engine/endings/endings.ts'
+import type { Ending } from '../../engine/endings/endings.ts'
+import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { demandsHandOver } from '../../engine/endings/kept-grant.ts'
 import { endingBy } from '../../engine/endings/limit-ways.ts'
 import type { WayName } from '../../engine/endings/limit-ways.ts'
@@ -13,19 +16,11 @@ import { isClient } from '../../engine/plan/lock-setup.ts'
 import type { Plan } from '../../engine/plan/plan.ts'
 import { isScripted } from '../../engine/plan/work.ts'
 import { lockSetupWith } from '../../engine/run/resolve-plan.ts'
-import { ensembleOf, nodesOf } from '../../plans/scenarios/scenario.ts'
-import { withStated } from '../../plans/scenarios/stated-servers.ts'
-import type { Fails } from '../shrink/shrink-plan.ts'
-import { withLengths } from '../shrink/simpler-faults.ts'
-import { workloadOf } from '../../engine/workloads/index.ts'
-import { isDefect } from '../../engine/endings/endings.ts'
-import type { Ending } from '../../engine/endings/endings.ts'
-import { RACE_MS } from '../../engine/endings/hindrances.ts'
 import { measureLock } from '../../engine/runner/measure-lock.ts'
 import type { Runner } from '../../engine/runner/runner.ts'
-import { commitsUnsafely, findBackend, poolerRefusalIn } from './planned-backend.ts'
-import { endsLike, observe } from './observe-run.ts'
-import type { CheckTarget } from './observe-run.ts'
+import { workloadOf } from '../../engine/workloads/index.ts'
+import { ensembleOf, nodesOf } from '../../plans/scenarios/scenario.ts'
+import { withStated } from '../../plans/scenarios/stated-servers.ts'
 import {
   durableOptions,
   forgettingOf,
@@ -33,10 +28,15 @@ import {
   withKeepalive,
 } from '../../plans/systematic/sturdier-plans.ts'
 import { withoutIdleJobs } from '../shrink/idle-jobs.ts'
+import type { Fails } from '../shrink/shrink-plan.ts'
+import { withLengths } from '../shrink/simpler-faults.ts'
 import { defectKeyOf } from './defect-keys.ts'
 import { withoutNeedless } from './explainer.ts'
 import type { Explainer } from './explainer.ts'
 import type { Diagnosis } from './failing-run.ts'
+import { endsLike, observe } from './observe-run.ts'
+import type { CheckTarget } from './observe-run.ts'
+import { commitsUnsafely, findBackend, poolerRefusalIn } from './planned-backend.ts'
 
 const isServerCrash = (fault: AnyFaultPlan): boolean =>
   fault.kind === 'shutdown' || (fault.kind === 'crash' && !isClient(fault.node))

@@ -5,9 +5,9 @@ import type { Plan } from '../../engine/plan/plan.ts'
 import type { Fails } from '../shrink/shrink-plan.ts'
 import { withoutNeedless } from './explainer.ts'
 import type { Explainer } from './explainer.ts'
+import type { Diagnosis } from './failing-run.ts'
 import { observe } from './observe-run.ts'
 import type { CheckTarget } from './observe-run.ts'
-import type { Diagnosis } from './failing-run.ts'
 
 /** Each fault is left out or made milder. */
 const diagnose = (target: CheckTarget, drawn: Plan): Diagnosis | undefined => {

@@ -40,10 +40,7 @@ export const failsWhere =
     }
   }
 
-/**
- * Whether a plan violates this guarantee, and not only because it waits for a promotion that never happens. Runs no
- * other checker, which would take half of the time.
- */
+/** Whether a plan violates this guarantee, and not only because it waits for a promotion that never happens. */
 export const breaks = (
   runner: Runner,
   guarantee: string,

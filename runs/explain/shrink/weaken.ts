@@ -92,10 +92,7 @@ export const weakeningsByPart: readonly Reduction[] = parts.map(
 /** The first of them, which remove faults, clients, rounds, servers and settings. */
 export const roughWeakenings = weakeningsByPart.slice(0, roughParts.length)
 
-/**
- * Plans that are one step weaker, the largest steps first: finitely many, the same for the same plan, and all of them
- * can be run. The requirements on a run (`progressWithinMs`) do not change, and its time limit is never lowered.
- */
+/** The weaker plans of all parts, one part after the other. */
 export function* weakenings(plan: Plan, runner: Runner): Generator<Plan, void, void> {
   for (const part of weakeningsByPart) yield* part(plan, runner)
 }
