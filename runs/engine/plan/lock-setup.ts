@@ -63,8 +63,8 @@ export const workMaxMsOf = ({ ttlMs, holdMaxMs }: LockSetup): number => Math.min
 
 /** A setup with the other nodes of a run. A scenario gets only the lock, because it chooses the number of clients. */
 export interface LockWithClients extends LockSetup, Omit<FaultTargets, keyof LockSetup> {
-  /** Nodes of the lock's own jobs. */
-  readonly jobs: readonly string[]
+  /** Nodes of the lock's background processes, which it declares as `jobs`. */
+  readonly daemons: readonly string[]
 }
 
 /** Name of the node that runs the protected store. */
@@ -111,6 +111,6 @@ export const groupsOf = (
 export const nodesOfRun = ({
   clients,
   servers,
-  jobs,
+  daemons,
   stores,
-}: LockWithClients): readonly string[] => [...clients, ...servers, ...jobs, ...stores]
+}: LockWithClients): readonly string[] => [...clients, ...servers, ...daemons, ...stores]

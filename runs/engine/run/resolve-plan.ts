@@ -47,14 +47,14 @@ export const lockSetupOf = (
 export const lockSetupWith = (lock: AnyAlgorithm, given: Plan['parameters'], servers?: number) =>
   lockSetupOf(lock, parametersOf(lock, given), servers)
 
-/** Adds clients to a lock, with its jobs and the store that it protects. */
+/** Adds clients to a lock, with its daemons and the store that it protects. */
 export const withClients = (setup: LockSetup, clients: number): LockWithClients => {
   const { algorithm, leaseMs } = setup
   const workload = workloadOf(algorithm)
   // In Node 20, a spread that is followed by new fields takes 2 % of a run.
   return Object.assign({}, setup, {
     clients: numberedNames('client', clients),
-    jobs: (algorithm.jobs ?? []).map(({ name }) => name),
+    daemons: (algorithm.jobs ?? []).map(({ name }) => name),
     stores: workload.clients.stores,
     spanMs: 2 * leaseMs,
     clientAims: workload.plans.clientAims,
@@ -99,7 +99,7 @@ export const resolvePlan = (plan: Plan, lock?: AnyAlgorithm): ResolvedPlan => {
 }
 
 const checkFaults = (plan: Plan, nodes: ReadonlySet<string>, setup: LockWithClients): void => {
-  const { clients, jobs } = setup
+  const { clients, daemons } = setup
   plan.faults.forEach((fault, index) => {
     const kind = faults[fault.kind]
     const aimed = typeof fault.at === 'object' ? [fault.at.node] : []
@@ -111,10 +111,10 @@ const checkFaults = (plan: Plan, nodes: ReadonlySet<string>, setup: LockWithClie
     const why = whyImpossible(setup, plan, fault)
     if (why !== undefined) throw new InputError(`faults.${index}: ${why}`)
     const signalled = kind.isSignal === true ? kind.nodes(fault) : []
-    const server = signalled.find((node) => !clients.includes(node) && !jobs.includes(node))
+    const server = signalled.find((node) => !clients.includes(node) && !daemons.includes(node))
     if (server !== undefined) {
       throw new InputError(
-        `faults.${index}: ${server} is a server, and "${fault.kind}" is only for ${[...clients, ...jobs].join(', ')}; to restart a server, use "crash" with "forMs"`,
+        `faults.${index}: ${server} is a server, and "${fault.kind}" is only for ${[...clients, ...daemons].join(', ')}; to restart a server, use "crash" with "forMs"`,
       )
     }
     if (typeof fault.at === 'object' && 'event' in fault.at) {

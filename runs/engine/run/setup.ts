@@ -84,12 +84,12 @@ export const setupIn = (whole: RunSetup): RunSetup => v.parse(schema, whole)
 
 /** The setup for a resolved plan. */
 export const setupOf = (resolved: ResolvedPlan): RunSetup => {
-  const { algorithm, parameters, clients, groups, jobs, stores, fencing, settings } = resolved
+  const { algorithm, parameters, clients, groups, daemons, stores, fencing, settings } = resolved
   const { name, claims } = algorithm
   const { semaphore, holderBy } = algorithm.realCode?.observed ?? {}
   const { kind } = workloadOf(algorithm)
   const { token, validity, reentry = false, perDueTime = false } = givesOf(algorithm, parameters)
-  // A job that runs periodically removes a lease later than it is allowed to.
+  // A daemon that runs periodically removes a lease later than it is allowed to.
   const leaseMs = Math.min(leaseMsOf(algorithm, parameters), resolved.holdMaxMs)
   return {
     lock: {
@@ -106,7 +106,7 @@ export const setupOf = (resolved: ResolvedPlan): RunSetup => {
     nodes: {
       clients,
       servers: groups.map(({ service, nodes }) => ({ service, nodes })),
-      jobs,
+      jobs: daemons,
       stores,
     },
     fencing,

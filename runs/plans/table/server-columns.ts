@@ -156,7 +156,7 @@ export const clockJumps = defineColumn({
       const jumpOf = (node: string) => ({ kind: 'clock', node, at: at(), jumpMs }) as const
       return [
         ...lock.groups.flatMap((group) => onEachServer(lock, group, jumpOf)),
-        ...[...lock.clients, ...lock.jobs].map((node) => ({ faults: [jumpOf(node)] })),
+        ...[...lock.clients, ...lock.daemons].map((node) => ({ faults: [jumpOf(node)] })),
       ]
     }
     return [...jumping(2), ...jumping(-2).map(asMinor)]

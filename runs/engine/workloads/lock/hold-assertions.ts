@@ -3,7 +3,7 @@
 import { assert } from '#sim'
 import type { FactEvent, Origin } from '#sim'
 
-/** `nodes` are the clients and jobs: a request outside of any hold has the name of its node. */
+/** `nodes` are the clients and daemons: a request outside of any hold has the name of its node. */
 export const assertHolds = (nodes: readonly string[]) => {
   const begun = new Set(nodes)
   // A hold stays in it, because the `holders` of a user may name one hold twice.

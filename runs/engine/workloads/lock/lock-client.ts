@@ -43,11 +43,11 @@ export interface Shared extends Pick<RunContext, 'world' | 'services' | 'stream'
   readonly acquired: (me: Client<Needs, unknown>) => void
 }
 
-/** A job has no hold that it could lose. */
+/** A daemon has no hold that it could lose. */
 function* nothingIsLost(): Process {}
 
-/** A job of the lock, from the start of its process to its end. */
-export function* runJob(shared: Shared, node: Node): Process {
+/** A background process of the lock, from the start of its process to its end. */
+export function* runDaemon(shared: Shared, node: Node): Process {
   const { world, algorithm, parameters, services } = shared
   const { name } = node
   const stream = shared.stream('jitter', name)
@@ -61,9 +61,9 @@ export function* runJob(shared: Shared, node: Node): Process {
     jitterMs: (maxMs: number) => stream.pick(Math.floor(maxMs) + 1),
     lost: nothingIsLost,
   })
-  const job = algorithm.jobs?.find((one) => one.name === name)
+  const daemon = algorithm.jobs?.find((one) => one.name === name)
   node.isWorking = true
-  if (job !== undefined) yield* checkedGenerator(`the job ${name}`, job.run(me, parameters))
+  if (daemon !== undefined) yield* checkedGenerator(`the job ${name}`, daemon.run(me, parameters))
   rest(node)
 }
 

@@ -1,4 +1,4 @@
-/** A lock in one run: its clients, its jobs, the store, and the grants on its servers. */
+/** A lock in one run: its clients, its daemons, the store, and the grants on its servers. */
 
 import { services, SimulationError, wordsOf } from '#sim'
 import type { Node, Origin, Process, RevokeCause, Server, ServiceClients, World } from '#sim'
@@ -11,7 +11,7 @@ import { watchProlonged } from './prolonged-grants.ts'
 import type { ResolvedPlan, RunContext, RunningWorkload } from '../run-context.ts'
 import { STORE } from '../../plan/lock-setup.ts'
 import { watchServers } from './server-grants.ts'
-import { runJob, LOCK } from './lock-client.ts'
+import { runDaemon, LOCK } from './lock-client.ts'
 import type { Shared, ClientState } from './lock-client.ts'
 import { watchCommits } from './committed-writes.ts'
 
@@ -36,7 +36,7 @@ export const startLock = (
   const [store] = world.addServers(services.store, 1, { fencing }) as [Server]
   const members = clients.map((node, index) => makeMember(world, node, index, plan))
   const grants = watch(world, lock, resolved, members)
-  const jobs = resolved.jobs.map((name) => world.addNode(name))
+  const daemons = resolved.daemons.map((name) => world.addNode(name))
   const committed = new Map<string, number>()
   const shared: Shared = {
     world,
@@ -62,8 +62,8 @@ export const startLock = (
           loop(shared, member, first),
         )
       }
-      for (const node of jobs)
-        keepRunning(world, node, 'job', outsideHolds(node.name), () => runJob(shared, node))
+      for (const node of daemons)
+        keepRunning(world, node, 'job', outsideHolds(node.name), () => runDaemon(shared, node))
     },
     changed: grants.look,
     changing: grants.remember,
@@ -71,7 +71,7 @@ export const startLock = (
     handled: watchServers(world, lock, resolved),
     ...watchCommits(world, lock, committed),
     deserted: drain,
-    ...assertHolds([...resolved.clients, ...resolved.jobs]),
+    ...assertHolds([...resolved.clients, ...resolved.daemons]),
   }
 }
 
