@@ -13,7 +13,6 @@ const textsOf = async (body: string, faults: PlanInput['faults'] = []) => {
   const source = `import { AsyncLocalStorage } from 'node:async_hooks'
 import { Redis } from 'ioredis'
 import pg from 'pg'
-import { Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner } from '../../engine/runner/runner.ts'
 const redis = new Redis('redis://redis')
 export const services = { pay: () => ({}) }
 export const job = async () => { await redis.incr('n'); ${body} }

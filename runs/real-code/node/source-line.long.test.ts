@@ -10,7 +10,6 @@ import { loadAlgorithms } from '../../user-code/load/load-locks.ts'
 
 const MODULE = `import { Redis } from 'ioredis'
 import { set } from 'wrapper'
-import { Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner, Runner } from '../../engine/runner/runner.ts'
 const redis = new Redis('redis://redis')
 export const acquire = async (name) => (await set(redis, [name, 'mine', 'PX', 10_000, 'NX'])) && name
 export const release = (name) => redis.del(name)
