@@ -17,7 +17,7 @@ import { reactsToStop } from './reacts-to-stop.ts'
 import type { Runner } from './runner.ts'
 import { trialPlan, tryTrial } from './trial.ts'
 
-/** The fixed runs have no jitter, so that a fault can be aimed at a request by its time. */
+/** Systematic runs have no jitter, so that a fault can be aimed at a request by its time. */
 export const STEADY_NETWORK = { latencyMs: { minMs: 1, maxMs: 1 } } as const
 
 /** A job of so many leases needs several renewals. */

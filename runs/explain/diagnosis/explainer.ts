@@ -15,9 +15,9 @@ export interface Explainer {
   readonly diagnose: (target: CheckTarget, plan: Plan) => Diagnosis | undefined
   /** Whether the name that one run shows may change when its plan is reduced. */
   readonly needsDiagnosis: (seen: EndingName | undefined) => boolean
-  /** What tells a defect in a fixed run from others, also in another version of the code. */
+  /** What tells a defect in a systematic run from others, also in another version of the code. */
   readonly keyOf: (guarantee: GuaranteeName, ending: Ending, plan: Plan, rank?: number) => string
-  /** The plan of a deeper fixed run without what plays no part in its failure. */
+  /** Removes from the plan of a deeper systematic run what plays no part in its failure. */
   readonly trim: (target: CheckTarget, plan: Plan, seen: Ending) => Plan
 }
 

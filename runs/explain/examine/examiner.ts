@@ -1,4 +1,4 @@
-/** Makes all fixed runs: it judges each, collects the failures, and keeps the search within its budget. */
+/** Makes all systematic runs: it checks each, collects the failures, and keeps the search within its budget. */
 
 import type { AnyAlgorithm } from '#algorithms'
 import { isOperation, isRealCode } from '#algorithms'

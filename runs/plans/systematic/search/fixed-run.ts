@@ -1,4 +1,4 @@
-/** The contract between the search of a workload, which plans fixed runs, and the examiner, which judges them. */
+/** The contract between the search of a workload, which plans systematic runs, and the examiner, which checks them. */
 
 import type { EndingName } from '../../../engine/endings/endings.ts'
 import type { Plan } from '../../../engine/plan/plan.ts'
